@@ -120,12 +120,14 @@ void FastElection::checkQuorum(Instant now) {
         decideAt_ = now + options_.finalizeWait;
 }
 
-// Has every voter that can be reached voted as we do? Then a better vote can come from nobody.
+// Has every voter that can be reached voted as we do? Then a better vote can come from nobody. In
+// the first round who cannot be reached may be starting, too: servers that start together elect as Apache's
+// do.
 bool FastElection::everybodyAgrees() const {
     const std::set<Sid>& voters = options_.quorum.voters();
     return std::all_of(voters.begin(), voters.end(), [this](Sid voter) {
         const auto found = current_.find(voter);
-        return unreachable_.contains(voter) ||
+        return (vote_.round > 1 && unreachable_.contains(voter)) ||
                (found != current_.end() && agree(found->second, {vote_, ServerState::Looking, 2}));
     });
 }

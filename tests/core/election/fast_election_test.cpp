@@ -94,13 +94,23 @@ TEST(Election, DecidesAtOnceWhereTheSilentOneCannotBeReached) {
         Single single({1, 2, 3});
         if (knownBefore) single.election->unreachable(single.now, 3);
         single.election->start(single.now, Zxid(0), 0);
-        single.election->receive(single.now, 2, looking(2, Zxid(0), 0, 1));
+        single.election->receive(single.now, 2, looking(2, Zxid(0), 0, 2));
         if (!knownBefore) single.election->unreachable(single.now, 3);
         const auto decided = single.decidesAtOnce();
         ASSERT_TRUE(decided);
         EXPECT_EQ(decided->state, ServerState::Following);
         EXPECT_EQ(decided->vote.leader, 2);
     }
+}
+
+TEST(Election, WaitsInTheFirstRoundForWhoMayBeStartingToo) {
+    Single single({1, 2, 3});
+    single.election->start(single.now, Zxid(0), 0);
+    single.election->unreachable(single.now, 3);
+    single.election->receive(single.now, 2, looking(2, Zxid(0), 0, 1));
+    EXPECT_FALSE(single.decidesAtOnce());
+    single.now += milliseconds(200);
+    EXPECT_TRUE(single.decidesAtOnce());
 }
 
 TEST(Election, DecidesAtOnceWhereAllHaveVotedAlike) {
@@ -121,7 +131,7 @@ TEST(Election, WaitsForOneWhoIsBack) {
     single.election->start(single.now, Zxid(0), 0);
     single.election->unreachable(single.now, 3);
     single.election->reachable(3);
-    single.election->receive(single.now, 2, looking(2, Zxid(0), 0, 1));
+    single.election->receive(single.now, 2, looking(2, Zxid(0), 0, 2));
     EXPECT_FALSE(single.decidesAtOnce());
 }
 
@@ -149,13 +159,13 @@ TEST(Election, ALeaderThatItsElectorsLeaveBeforeItServesLooksAgain) {
         Single single({1, 2, 3}, 2);
         single.election->unreachable(single.now, 3);
         single.election->start(single.now, Zxid(0), 0);
-        single.election->receive(single.now, 1, looking(2, Zxid(0), 0, 1));
+        single.election->receive(single.now, 1, looking(2, Zxid(0), 0, 2));
         ASSERT_TRUE(single.decidesAtOnce());
         if (serves) single.election->epochAgreed(1);
-        single.election->receive(single.now, 1, looking(2, Zxid(0), 0, 1));
+        single.election->receive(single.now, 1, looking(2, Zxid(0), 0, 2));
         EXPECT_FALSE(single.election->take().undone) << "it has only asked again";
         single.election->receive(single.now, 1,
-                                 looking(3, Zxid(0), 0, 1)); // 3 has come, and 1 heard it first
+                                 looking(3, Zxid(0), 0, 2)); // 3 has come, and 1 heard it first
         EXPECT_EQ(single.election->take().undone, !serves);
     }
 }
@@ -164,11 +174,11 @@ TEST(Election, AFollowerWhoseLeaderWantsAnotherLooksAgain) {
     Single single({1, 2, 3});
     single.election->unreachable(single.now, 3);
     single.election->start(single.now, Zxid(0), 0);
-    single.election->receive(single.now, 2, looking(2, Zxid(0), 0, 1));
+    single.election->receive(single.now, 2, looking(2, Zxid(0), 0, 2));
     ASSERT_TRUE(single.decidesAtOnce());
-    single.election->receive(single.now, 3, looking(3, Zxid(0), 0, 1));
+    single.election->receive(single.now, 3, looking(3, Zxid(0), 0, 2));
     EXPECT_FALSE(single.election->take().undone) << "2 leads, and 3 will join";
-    single.election->receive(single.now, 2, looking(3, Zxid(0), 0, 1));
+    single.election->receive(single.now, 2, looking(3, Zxid(0), 0, 2));
     EXPECT_TRUE(single.election->take().undone);
 }
 
@@ -176,9 +186,9 @@ TEST(Election, AFollowerWhoseLeaderBeginsAnewLooksAgain) {
     Single single({1, 2, 3});
     single.election->unreachable(single.now, 3);
     single.election->start(single.now, Zxid(0), 0);
-    single.election->receive(single.now, 2, looking(2, Zxid(0), 0, 1));
-    ASSERT_TRUE(single.decidesAtOnce());
     single.election->receive(single.now, 2, looking(2, Zxid(0), 0, 2));
+    ASSERT_TRUE(single.decidesAtOnce());
+    single.election->receive(single.now, 2, looking(2, Zxid(0), 0, 3));
     EXPECT_TRUE(single.election->take().undone);
 }
 
@@ -186,11 +196,11 @@ TEST(Election, ALeaderWhoseElectorIsGoneLooksAgainWithWhoComes) {
     Single single({1, 2, 3}, 2);
     single.election->unreachable(single.now, 3);
     single.election->start(single.now, Zxid(0), 0);
-    single.election->receive(single.now, 1, looking(2, Zxid(0), 0, 1));
+    single.election->receive(single.now, 1, looking(2, Zxid(0), 0, 2));
     ASSERT_TRUE(single.decidesAtOnce());
     single.election->unreachable(single.now, 1);
     EXPECT_FALSE(single.election->take().undone);
-    single.election->receive(single.now, 3, looking(3, Zxid(0), 0, 1));
+    single.election->receive(single.now, 3, looking(3, Zxid(0), 0, 2));
     EXPECT_TRUE(single.election->take().undone);
 }
 
@@ -198,12 +208,12 @@ TEST(Election, ADecisionThatIsTakenBackInTheSameTurnIsNone) {
     Single single({1, 2, 3}, 2);
     single.election->unreachable(single.now, 3);
     single.election->start(single.now, Zxid(0), 0);
-    single.election->receive(single.now, 1, looking(2, Zxid(0), 0, 1));
+    single.election->receive(single.now, 1, looking(2, Zxid(0), 0, 2));
     single.election->tick(single.now);
     EXPECT_FALSE(single.election->looking());
-    single.election->receive(single.now, 1, looking(3, Zxid(0), 0, 1));
+    single.election->receive(single.now, 1, looking(3, Zxid(0), 0, 2));
     EXPECT_TRUE(single.election->looking());
-    EXPECT_EQ(single.election->round(), 2);
+    EXPECT_EQ(single.election->round(), 3);
     const Ready ready = single.election->take();
     EXPECT_FALSE(ready.decided);
     EXPECT_FALSE(ready.undone) << "it has begun anew by itself";
@@ -218,6 +228,7 @@ TEST(Election, CandidatesThatDoNotReachOneAnotherComeToAnEnd) {
     Network network(shape);
     network.cut(2, 3);
     network.start(1, Zxid(0), 0);
+    network.at(1).start({}, Zxid(0), 0); // in the first round they would wait for one another
     network.minDelay = network.maxDelay = milliseconds(5);
     network.start(3, Zxid(0), 0);
     network.minDelay = network.maxDelay = milliseconds(1);
