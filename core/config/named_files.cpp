@@ -76,7 +76,7 @@ Parser::Done Parser::readDirectory(const Property& property, std::string ServerC
 
 // Apache's server reads this file in Latin-1, so its data lies under another name than "données".
 void Parser::findWhatApacheLeft(const Property& property, std::string& directory) {
-    const std::string apaches = readAsLatin1(directory);
+    const std::string apaches = readAsLatin1(property.inJava.empty() ? directory : property.inJava);
     if (apaches == directory || !disk_.exists(apaches + "/version-2")) return;
     const bool both = disk_.exists(directory + "/version-2");
     parsed_.warnings.push_back(Core::tr(

@@ -3,6 +3,7 @@
 #include "config/config.h"
 #include "config/plain_text.h"
 
+#include <cctype>
 #include <charconv>
 
 namespace zk::config {
@@ -45,7 +46,7 @@ class PropertiesReader {
             skipBlanks(line);
             if (line.empty() || line.front() == '#' || line.front() == '!') continue;
             std::string whole(line);
-            while (goesOn(whole)) {
+            while (goesOn(whole) && !namesWindowsPath(whole)) {
                 whole.pop_back();
                 if (text_.empty()) break;
                 std::string_view next = nextLine();
@@ -80,7 +81,8 @@ class PropertiesReader {
         return (line.size() - (last == std::string::npos ? 0 : last + 1)) % 2 == 1;
     }
 
-    Result<Property> split(std::string_view line, int at) {
+    // As they are written.
+    static std::pair<std::string_view, std::string_view> keyAndValue(std::string_view line) {
         std::size_t keyEnd = 0;
         while (keyEnd < line.size() && line[keyEnd] != '=' && line[keyEnd] != ':' && !isBlank(line[keyEnd]))
             keyEnd += line[keyEnd] == '\\' ? 2 : 1;
@@ -88,11 +90,26 @@ class PropertiesReader {
         std::string_view value = line.substr(keyEnd);
         skipBlanks(value);
         if (!value.empty() && (value.front() == '=' || value.front() == ':')) value.remove_prefix(1);
-        auto key = unescape(line.substr(0, keyEnd), at);
+        skipBlanks(value);
+        return {line.substr(0, keyEnd), value};
+    }
+
+    static bool namesWindowsPath(std::string_view line) {
+        const auto [key, value] = keyAndValue(line);
+        return value.size() > 3 && std::isalpha(static_cast<unsigned char>(value[0])) &&
+               value.substr(1, 2) == ":\\" && value.find("\\\\") == std::string_view::npos &&
+               value.find('\0') == std::string_view::npos && !isSecret(key);
+    }
+
+    Result<Property> split(std::string_view line, int at) {
+        const auto [name, value] = keyAndValue(line);
+        auto key = unescape(name, at);
         if (!key) return key.error();
         if (const auto sign = lookAlikeAtName(*key))
             return Error{Errc::Unreadable, Core::tr("%1:%2: %3", file_, at, *sign)};
         auto plain = unescape(value, at);
+        if (namesWindowsPath(line))
+            return Property{trimmed(*key), trimmed(std::string(value)), at, {}, plain ? trimmed(*plain) : ""};
         if (!plain) return plain.error();
         return Property{trimmed(*key), trimmed(*plain), at, {}};
     }

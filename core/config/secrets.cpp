@@ -35,7 +35,8 @@ std::string withoutSecrets(std::string_view text) {
         start = end + 1;
         const std::string_view carriage = line.ends_with('\r') ? "\r" : "";
         line.remove_suffix(carriage.size());
-        const bool inside = std::exchange(continued, goesOn(line));
+        // Only a secret's own line is sure to go on: a remark and a path of Windows may end in a backslash.
+        const bool inside = std::exchange(continued, goesOn(line)) && hidden;
         if (!inside) {
             const std::size_t key = std::min(line.find_first_not_of(kAroundKeys), line.size());
             const std::size_t behind = std::min(line.find_first_of(kBehindKey, key), line.size());
@@ -43,7 +44,7 @@ std::string withoutSecrets(std::string_view text) {
             hidden = isSecret(line.substr(key, behind - key));
             if (hidden) (shown += line.substr(0, value)) += kHidden;
         }
-        if (hidden && inside) continue;
+        if (inside) continue;
         if (!hidden) shown += line;
         (shown += carriage) += rest;
     }

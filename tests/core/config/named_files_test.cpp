@@ -109,5 +109,13 @@ TEST(Directories, DataThatApacheLeftUnderAnotherNameIsUsed) {
     EXPECT_EQ(both->warnings.size(), 1U);
 }
 
+TEST(Directories, DataThatApacheLeftWithoutTheBackslashesIsUsed) {
+    const std::string text = "clientPort=2181\ndataDir=D:\\zk\\data\n";
+    EXPECT_EQ(read(text, {})->config.dataDir, "D:\\zk\\data");
+    const auto apaches = read(text, {{"D:zkdata/version-2", ""}});
+    EXPECT_EQ(apaches->config.dataDir, "D:zkdata");
+    EXPECT_EQ(apaches->warnings.size(), 1U);
+}
+
 } // namespace
 } // namespace zk::config

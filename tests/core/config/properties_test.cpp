@@ -45,6 +45,15 @@ TEST(Properties, Escapes) {
               (std::vector<Line>{{"a=b", "c:d", 1}, {"e", "é中", 2}, {"f", "C:\\data", 3}, {"g", "q", 4}}));
 }
 
+TEST(Properties, APathAsWindowsShowsItIsThatPath) {
+    EXPECT_EQ(read("a=C:\\temp\\new\nb = d:\\users\\my data\\\nssl.keyStore.password=x:\\ty"),
+              (std::vector<Line>{{"a", "C:\\temp\\new", 1},
+                                 {"b", "d:\\users\\my data\\", 2},
+                                 {"ssl.keyStore.password", "x:\ty", 3}}));
+    EXPECT_EQ(withoutSecrets("dataDir=C:\\data\\\nssl.keyStore.password=hush\n").find("hush"),
+              std::string::npos);
+}
+
 TEST(Properties, EmptyText) {
     EXPECT_TRUE(read("").empty());
     EXPECT_TRUE(read("\n\r\n \t\n").empty());
