@@ -4,7 +4,6 @@
 #include "lesson/player.h"
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
-#include "net/dialer.h"
 #include "net/lab.h"
 #include "sim/sim_ensemble.h"
 
@@ -52,24 +51,9 @@ int checkLessons(const LessonArguments& arguments) {
 }
 
 Result<ensemble::Stage::Opened> open(const lesson::Lesson& lesson, std::uint64_t seed, bool live) {
-    if (!live) {
-        auto options = lesson.simulation();
-        options.seed = seed;
-        return sim::openSimulation(options);
-    }
-    if (lesson.olderElection)
-        return Error{Errc::Malformed,
-                     Core::tr("This lesson has the older election, which real servers do not. "
-                              "Play it without --live.")};
-    const auto& seats = lesson.seats;
-    ensemble::LabOptions options;
-    options.data = ensemble::LabOptions::Data::Memory;
-    options.servers = seats.servers;
-    options.observers = seats.observers;
-    options.clientPort = 0;
-    auto lab = net::openLab(options);
-    if (!lab) return lab.error();
-    return ensemble::Stage::Opened{std::move(lab->ensemble), false, net::makeDialer()};
+    auto options = lesson.simulation();
+    options.seed = seed;
+    return live ? net::openReal(options) : sim::openSimulation(options);
 }
 
 std::string clock(const lesson::Played& step, Instant begin) {

@@ -41,7 +41,7 @@ struct Lesson {
     Text title, about;
     Seats seats;
     std::uint64_t seed = 1;     // of the simulated ensemble
-    bool olderElection = false; // likewise: real servers have none
+    bool olderElection = false; // that of the textbooks
     std::vector<Step> steps;
     std::vector<Condition> atEnd; // what the lesson has shown
 

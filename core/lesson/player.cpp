@@ -298,8 +298,13 @@ Sentence Player::await(const Step& step) {
 }
 
 Sentence Player::check(const std::vector<Condition>& conditions) {
-    watch_->takeAllAsOneStep();
-    const std::string open = watch_->unmetNow(conditions);
+    std::string open;
+    // Real servers do not stand still for it: a write may be under way.
+    for (const Instant since = now();; pass()) {
+        watch_->takeAllAsOneStep();
+        open = watch_->unmetNow(conditions);
+        if (open.empty() || on_.ensemble->timeline() != nullptr || now() - since >= kAnswerPatience) break;
+    }
     return open.empty() ? Sentence() : Core::tr("At the end this does not hold: %1.", open);
 }
 

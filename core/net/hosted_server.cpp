@@ -9,8 +9,9 @@ std::unique_ptr<storage::Disk> openDisk(const std::optional<VolatileDisk>& memor
 }
 
 HostedServer::HostedServer(lab::Server server, HeldPorts& ports, std::optional<VolatileDisk> memory,
-                           ensemble::Observers& observers, std::function<void()> changed)
-    : LabMember(std::move(server), ports, observers), memory_(std::move(memory)),
+                           ensemble::Observers& observers, std::function<void()> changed,
+                           config::ElectionWay election)
+    : LabMember(std::move(server), ports, observers), memory_(std::move(memory)), election_(election),
       host_(sid(), *this, std::move(changed), [this] { return openDisk(memory_); }) {}
 
 void HostedServer::start(Done done) {
@@ -18,6 +19,7 @@ void HostedServer::start(Done done) {
         auto parsed = loadConfig(*openDisk(memory_), file);
         if (!parsed) return parsed;
         parsed->config.keepsHistory = !memory_;
+        parsed->config.electionWay = election_;
         ports_.release(parsed->config);
         return parsed;
     };

@@ -11,7 +11,8 @@ class HostedServer : public LabMember, private trace::Sink {
   public:
     // As MakeMember says. `memory`: its files are there, and the view names no directory.
     HostedServer(lab::Server server, HeldPorts& ports, std::optional<VolatileDisk> memory,
-                 ensemble::Observers& observers, std::function<void()> changed);
+                 ensemble::Observers& observers, std::function<void()> changed,
+                 config::ElectionWay election = config::ElectionWay::Prompt);
 
     void start(Done done) override;
     void stop(Done done) override { host_.stop(std::move(done)); }
@@ -30,6 +31,7 @@ class HostedServer : public LabMember, private trace::Sink {
     bool wantsTransactions() const override { return observers_.wantTransactions(); }
 
     const std::optional<VolatileDisk> memory_;
+    const config::ElectionWay election_;
     Host host_; // last: its thread uses all of the above
 };
 

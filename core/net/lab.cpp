@@ -99,14 +99,20 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
 }
 
 // No directory, so nothing to lock and no control port to leave word of.
-Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::SavedLabs& others) {
+Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::SavedLabs& others,
+                               config::ElectionWay election = config::ElectionWay::Prompt) {
     const std::string directory = "/memory";
     VolatileDisk disk;
     auto ports = std::make_unique<HeldPorts>();
     auto servers = lab::openLayout(disk, directory, others.withPorts(options, directory), ports->finder());
     if (!servers) return servers.error();
+    const auto makeMember = [disk, election](lab::Server server, HeldPorts& held,
+                                             ensemble::Observers& observers, std::function<void()> changed) {
+        return std::make_shared<HostedServer>(std::move(server), held, disk, observers, std::move(changed),
+                                              election);
+    };
     return OpenedLab{std::make_shared<EmbeddedEnsemble>(directory, std::move(*servers), std::move(ports),
-                                                        MakeMember(), disk),
+                                                        makeMember, disk),
                      nullptr};
 }
 
@@ -208,6 +214,20 @@ std::unique_ptr<ensemble::Stage> makeStage(Simulate simulate) {
 Result<OpenedLab> openLab(const ensemble::LabOptions& options, std::function<void()> onShutDown,
                           const MakeMember& makeMember) {
     return openAmong(lab::SavedLabs(portIsFree), options, std::move(onShutDown), makeMember);
+}
+
+Result<ensemble::Stage::Opened> openReal(const ensemble::SimulationOptions& like) {
+    ensemble::LabOptions options;
+    options.data = ensemble::LabOptions::Data::Memory;
+    options.servers = like.servers;
+    options.observers = like.observers;
+    options.tickTimeMs = like.tickTimeMs;
+    options.clientPort = 0;
+    auto opened =
+        hostInMemory(options, lab::SavedLabs(portIsFree),
+                     like.olderElection ? config::ElectionWay::Polled : config::ElectionWay::Patient);
+    if (!opened) return opened.error();
+    return ensemble::Stage::Opened{std::move(opened->ensemble), false, makeDialer()};
 }
 
 Result<std::shared_ptr<AttachedEnsemble>> attachLab(const std::string& wanted) {

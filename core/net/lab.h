@@ -31,6 +31,9 @@ struct OpenedLab {
 Result<OpenedLab> openLab(const ensemble::LabOptions& options, std::function<void()> onShutDown = {},
                           const MakeMember& makeMember = {});
 
+// Real servers in place of simulated ones, with the same election: in memory, on free ports, not yet started.
+Result<ensemble::Stage::Opened> openReal(const ensemble::SimulationOptions& like);
+
 // Only attaches. Errors: nobody hosts it now.
 Result<std::shared_ptr<AttachedEnsemble>> attachLab(const std::string& directory);
 

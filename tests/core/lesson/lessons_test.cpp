@@ -1,14 +1,15 @@
 // The lessons that come with the program are true: on a simulated ensemble, and on real servers.
+#include "election/election.h"
 #include "lesson/player.h"
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
-#include "net/dialer.h"
 #include "net/lab.h"
 #include "sim/sim_ensemble.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <atomic>
 
 namespace zk::lesson {
 namespace {
@@ -22,14 +23,6 @@ Lesson lessonOf(const Shipped& shipped) {
 
 std::vector<Shipped> all() {
     return {shipped().begin(), shipped().end()};
-}
-
-// The older election is not one that real servers have.
-std::vector<Shipped> live() {
-    std::vector<Shipped> found = all();
-    std::erase_if(found,
-                  [](const Shipped& each) { return each.text.find("\nelection: older") != each.text.npos; });
-    return found;
 }
 
 std::string nameOf(const testing::TestParamInfo<Shipped>& test) {
@@ -76,17 +69,22 @@ class LiveLessons : public testing::TestWithParam<Shipped> {};
 
 TEST_P(LiveLessons, AreTrueOfRealServers) {
     const Lesson lesson = lessonOf(GetParam());
-    ensemble::LabOptions options;
-    options.data = ensemble::LabOptions::Data::Memory;
-    options.servers = lesson.seats.servers;
-    options.observers = lesson.seats.observers;
-    options.clientPort = 0;
-    const auto lab = net::openLab(options);
-    ASSERT_TRUE(lab) << lab.error().message();
-    EXPECT_EQ(play(lesson, {lab->ensemble, false, net::makeDialer()}).problem, "");
+    struct Questions : ensemble::Observer {
+        void event(const trace::Event& event) override {
+            const auto* const sent = event.as<trace::VoteSent>();
+            if (sent != nullptr && event.server == 1 && sent->vote.leader == election::kNobody) asked = true;
+        }
+        void changed() override {}
+        std::atomic<bool> asked = false;
+    } questions;
+    const auto on = net::openReal(lesson.simulation());
+    ASSERT_TRUE(on) << on.error().message();
+    const auto listening = on->ensemble->subscribe(questions);
+    EXPECT_EQ(play(lesson, *on).problem, "");
+    EXPECT_EQ(questions.asked, lesson.olderElection);
 }
 
-INSTANTIATE_TEST_SUITE_P(All, LiveLessons, testing::ValuesIn(live()), nameOf);
+INSTANTIATE_TEST_SUITE_P(All, LiveLessons, testing::ValuesIn(all()), nameOf);
 
 } // namespace
 } // namespace zk::lesson
