@@ -9,7 +9,7 @@ namespace viv {
 namespace {
 constexpr double kLargestDisc = 46, kSmallestDisc = 18;
 constexpr double kShare = 0.62; // of the room between neighbours
-constexpr double kWords = 26;   // beneath a server, and above the first
+constexpr double kWords = 26;   // beneath a server, and above the upper ones
 } // namespace
 
 Ring::Ring(const QRectF& area, std::vector<Sid> servers)
@@ -30,7 +30,7 @@ QPointF Ring::of(Sid sid) const {
 }
 
 bool Ring::isAtTop(Sid sid) const {
-    return servers_.size() > 1 && of(sid).y() < centre_.y() - radius_ * 0.8;
+    return servers_.size() > 1 && of(sid).y() < centre_.y() - radius_ * 0.25;
 }
 
 QLineF Ring::link(Sid from, Sid to) const {

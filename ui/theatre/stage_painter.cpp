@@ -45,6 +45,14 @@ void write(QPainter& painter, QPointF centre, const QString& text, const QFont& 
         Qt::AlignCenter, text);
 }
 
+// Its link, less the room that an envelope needs to be read beside a server: time stops where one sets out.
+QLineF routeOf(const Ring& ring, const Recording::Message& message) {
+    const QLineF link = ring.link(message.from, message.to);
+    if (link.length() < 1) return link;
+    const double room = std::min(ring.disc() * 0.75 / link.length(), 0.3);
+    return {link.pointAt(room), link.pointAt(1 - room)};
+}
+
 QPointF asideOf(const QLineF& line) {
     return QPointF(-line.dy(), line.dx()) / line.length() * kLane;
 }
@@ -186,7 +194,7 @@ void Stage::envelope(const Recording::Flight& flight, Envelope look) {
     const Recording::Message& message = *flight.message;
     if (!scene_.servers.contains(message.from) || !scene_.servers.contains(message.to)) return;
     const zk::trace::Event& sending = picture_.recording.events()[message.sending];
-    const QLineF line = ring_.link(message.from, message.to);
+    const QLineF line = routeOf(ring_, message);
     if (line.length() < 1) return;
     const QPointF at = placeOf(ring_, flight, picture_.still);
     QColor colour = flight.lost ? theme_.crashed : colourOf(matterOf(sending), theme_);
@@ -287,7 +295,7 @@ Ring ringOf(const ElectionScene& scene, const QRectF& area) {
 }
 
 QPointF placeOf(const Ring& ring, const Recording::Flight& flight, bool still) {
-    const QLineF line = ring.link(flight.message->from, flight.message->to);
+    const QLineF line = routeOf(ring, *flight.message);
     if (line.length() < 1) return line.p1();
     const double way = still ? 0.5 : flight.lost ? std::min(flight.way, kLostAt) : flight.way;
     const double fallen = still ? 0 : fallenBy(flight);

@@ -1,5 +1,6 @@
 // Where servers stand: for any number of them, in any room, they do not touch and nothing is cut off.
 #include "theatre/ring.h"
+#include "theatre/stage_painter.h"
 
 #include <gtest/gtest.h>
 
@@ -27,6 +28,17 @@ TEST(Ring, ServersDoNotTouchAndStandInTheirRoom) {
                     }
             }
         }
+}
+
+TEST(Ring, AMessageSetsOutAndArrivesBesideItsServers) {
+    const Ring ring({0, 0, 700, 540}, {1, 2, 3});
+    Recording::Message message;
+    message.from = 3;
+    message.to = 2;
+    for (const double way : {0.0, 1.0}) {
+        const QPointF at = placeOf(ring, {.message = &message, .way = way}, false), halfAnEnvelope(28, 0);
+        EXPECT_FALSE(ring.serverAt(at - halfAnEnvelope) || ring.serverAt(at + halfAnEnvelope)) << way;
+    }
 }
 
 TEST(Ring, TellsWhatLiesUnderThePointer) {
