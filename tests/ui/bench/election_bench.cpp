@@ -7,6 +7,7 @@
 // Prints a table in Markdown, or JSON; the exit status is 1 where a figure is over its limit.
 #include "ensemble/mailbox.h"
 #include "models/staged_ensemble.h"
+#include "net/clock.h"
 #include "net/lab.h"
 #include "tests/ui/bench/program.h"
 
@@ -52,6 +53,12 @@ class Lab {
     double election(bool recorded) {
         std::unique_ptr<StagedEnsemble> staged;
         if (recorded) staged = std::make_unique<StagedEnsemble>(*live_, nullptr);
+        if (recorded) // behind the stage's own connection, so it has them by then
+            QObject::connect(live_.get(), &LiveEnsemble::told, staged.get(),
+                             [this](const std::vector<Event>& events) {
+                                 for (const Event& event : events)
+                                     latest_ = std::max(latest_, zk::net::now() - event.at);
+                             });
         const auto& servers = live_->view().servers;
         const Sid leader =
             std::ranges::find(servers, ServerState::Leading, &zk::ensemble::ServerView::state)->sid;
@@ -71,6 +78,9 @@ class Lab {
         return std::chrono::duration<double, std::milli>(serves - crashed).count();
     }
 
+    // The longest that an event has taken from its server to the stage.
+    double latestMs() const { return std::chrono::duration<double, std::milli>(latest_).count(); }
+
   private:
     void settle() {
         do {
@@ -79,6 +89,7 @@ class Lab {
         } while (!std::ranges::all_of(live_->view().servers, [](const auto& each) { return each.serving; }));
     }
 
+    Duration latest_{};
     Ear ear_;
     std::unique_ptr<LiveEnsemble> live_;
     zk::ensemble::Subscription listening_;
@@ -99,7 +110,8 @@ std::vector<Figure> run(int rounds) {
     const double before = middle(plain), with = middle(recorded);
     return {{"an election", before, 0, "ms"},
             {"one that is recorded", with, 0, "ms"},
-            {"what that costs it", std::max(0.0, (with / before - 1) * 100), kMostPercent, "%"}};
+            {"what that costs it", std::max(0.0, (with / before - 1) * 100), kMostPercent, "%"},
+            {"an event is on the stage within", lab.latestMs(), 100, "ms"}};
 }
 
 } // namespace

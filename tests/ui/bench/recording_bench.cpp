@@ -16,6 +16,7 @@
 #include <QElapsedTimer>
 #include <QMouseEvent>
 #include <QPixmap>
+#include <QSemaphore>
 #include <QWheelEvent>
 
 #include <algorithm>
@@ -86,6 +87,22 @@ std::pair<double, double> frames() {
     return {scrolled, pointed};
 }
 
+// Of the servers themselves, as an act in the past needs it: to just before the end is the longest way. In
+// ms.
+double rewinding(int seconds) {
+    const auto opened = *zk::sim::openSimulation({.servers = kServers});
+    zk::ensemble::Timeline& time = *opened.ensemble->timeline();
+    QSemaphore done;
+    opened.ensemble->actOnAll(zk::ensemble::Verb::Start, [](const zk::Sentence&) {});
+    time.runTo(Instant(std::chrono::seconds(seconds + 1)), [&done] { done.release(); });
+    done.acquire();
+    QElapsedTimer clock;
+    clock.start();
+    time.returnTo(Instant(std::chrono::seconds(seconds)), [&done] { done.release(); });
+    done.acquire();
+    return double(clock.nsecsElapsed()) / 1e6;
+}
+
 std::vector<Figure> run(int seconds) {
     Recording recording;
     record(recording, seconds);
@@ -107,7 +124,8 @@ std::vector<Figure> run(int seconds) {
             {"a frame while one scrolls in 10,000 messages", scrolled, kFrameMs, "ms"},
             {"a frame while the pointer goes over them", pointed, kFrameMs, "ms"},
             {"any moment, on average", all / kLooks, Playback::kFrameMs, "ms"},
-            {"the one that took longest", longest, 0, "ms"}};
+            {"the one that took longest", longest, 0, "ms"},
+            {"the servers go back, for another ending", rewinding(seconds), 200, "ms"}};
 }
 
 } // namespace

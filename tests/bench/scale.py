@@ -1,0 +1,110 @@
+#!/usr/bin/env python3
+"""scale: `viv server run` with millions of znodes of 100 bytes, on the usual zoo.cfg.
+
+    tests/bench/scale.py [--viv build/release/bin/viv] [--dir build/bench] [MILLIONS ...]
+
+One server is filled, a million znodes below each parent; writes a snapshot while a session writes one value after the other;
+is killed and started; and is emptied. Then a follower of three servers misses 100,000 transactions and comes back.
+Ten million znodes need 3 GB of memory and some 20 GB of disk for a few minutes. Prints Markdown.
+"""
+import argparse
+import contextlib
+import pathlib
+import re
+import shutil
+import statistics
+import subprocess
+import time
+
+from compare import ONE, Team, peers, run_json
+
+MILLION, MISSED = 1_000_000, 100_000
+
+
+@contextlib.contextmanager
+def running(arguments, size):
+    folder = pathlib.Path(arguments.dir).resolve() / "scale"
+    team = Team("viv", folder, str(pathlib.Path(arguments.viv).resolve()), size)
+    try:
+        team.start()
+        yield team
+    finally:
+        team.stop()
+        shutil.rmtree(folder)
+
+
+def shell(team, *words):
+    subprocess.run([team.viv, "shell", "-server", team.connect(), *words], stdout=subprocess.DEVNULL, check=True)
+
+
+def fill(team, server, parent, count):
+    shell(team, "create", parent)
+    run_json([team.viv, "bench", "nodes", "--server", f"127.0.0.1:{server.client_port}{parent}", "--count", str(count),
+              "--keep", "--json"])
+
+
+def longest_wait_over_a_snapshot(team, files):
+    """Milliseconds. The writes themselves make snapshots due: the second that is finished has begun under them."""
+    before, longest = set(files.glob("snapshot.*")), 0
+    while len(set(files.glob("snapshot.*")) - before) < 2:
+        longest = max(longest, team.bench("write", 10, 0, (*ONE, "--keys", "1"))["rounds"][0]["longestMs"])
+    return longest
+
+
+def alone(team, millions):
+    server = team.servers[0]
+    files = server.folder / "data/version-2"
+    parents = [f"/p{number}" for number in range(millions)]
+    for parent in parents:
+        fill(team, server, parent, MILLION)
+    figures = {"memory": f"{server.resident():,.0f} MB",
+               "logs on the disk": f"{sum(log.stat().st_blocks for log in files.glob('log.*')) / 2048:,.0f} MB",
+               "a writer's longest wait while a snapshot is written": f"{longest_wait_over_a_snapshot(team, files):,.0f} ms"}
+    server.kill()
+    figures["ready again after kill -9"] = f"{team.start():.1f} s"
+    peak = re.search(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{server.process.pid}/status").read_text())[1]
+    figures["the most that this start needs"] = f"{int(peak) / 1024:,.0f} MB"
+    for parent in parents:
+        shell(team, "deleteall", parent)
+    longest_wait_over_a_snapshot(team, files)  # one that is under way holds what was deleted
+    figures["memory after all of them were deleted"] = f"{server.resident():,.0f} MB"
+    return figures
+
+
+def catching_up(team, rounds=5):
+    """Seconds from the start of its process until it serves, which includes reading its own million znodes."""
+    leader = team.leader()
+    follower = next(server for server in team.servers if server is not leader)
+    fill(team, leader, "/p", MILLION)
+    for number in range(rounds):
+        peers.wait_for("equal trees", lambda: len({peers.mntr(s.client_port)["zk_znode_count"] for s in team.servers}) == 1)
+        follower.kill()
+        fill(team, leader, f"/missed{number}", MISSED)
+        begin = time.monotonic()
+        follower.start(team.viv)
+        team.wait()
+        yield time.monotonic() - begin
+        shell(team, "deleteall", f"/missed{number}")
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--viv", default="build/release/bin/viv")
+    parser.add_argument("--dir", default="build/bench")
+    parser.add_argument("millions", type=int, nargs="*", default=[1, 10])
+    arguments = parser.parse_args()
+    columns = []
+    for millions in arguments.millions:
+        with running(arguments, 1) as team:
+            columns.append(alone(team, millions))
+    print("| |" + "".join(f" {millions} million |" for millions in arguments.millions) + "\n|---|" + "---|" * len(columns))
+    for row in columns[0]:
+        print(f"| {row} |" + "".join(f" {column[row]} |" for column in columns), flush=True)
+    with running(arguments, 3) as team:
+        times = list(catching_up(team))
+    print(f"\nA follower with a million znodes that has missed {MISSED:,} transactions serves "
+          f"{statistics.median(times):.1f} s after its start ({min(times):.1f} to {max(times):.1f}).")
+
+
+if __name__ == "__main__":
+    main()
