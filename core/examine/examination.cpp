@@ -81,6 +81,10 @@ class Walk {
                 });
             });
         }
+        if (const auto proxy = net::proxyFor(server().host, net::systemProxies())) {
+            tell(skipped(Step::Name, Core::tr("the system's proxy %1 looks it up", toString(*proxy))));
+            return connect(server().host, server().port);
+        }
         lookup_ = std::make_unique<net::Lookup>(loop_, server().host, patience_,
                                                 [this](Result<std::vector<std::string>> addresses) {
                                                     tell(ofLookup(addresses, server().host));

@@ -20,16 +20,17 @@ Probe::Probe(net::Loop& loop, const std::string& host, std::uint16_t port, const
              std::function<void(const Outcome&)> done)
     : loop_(loop), patience_(patience), begun_(net::now()), since_(begun_), done_(std::move(done)),
       silence_(loop) {
-    dial_ = std::make_unique<net::Dial>(loop, host, port, patience,
-                                        [this, name, tls](Result<std::unique_ptr<net::Stream>> stream) {
-                                            if (!stream) return end(stream.error().sentence());
-                                            outcome_.connected = net::now() - begun_;
-                                            since_ = net::now();
-                                            stream_ = std::move(*stream);
-                                            if (tls) stream_->secure({tls, name, false, patience_, shown_});
-                                            stream_->start(*this, out_);
-                                            if (!tls && stream_->isOpen()) ask();
-                                        });
+    dial_ = std::make_unique<net::ClientDial>(loop, client::Address{host, port}, patience,
+                                              [this, name, tls](Result<std::unique_ptr<net::Stream>> stream) {
+                                                  if (!stream) return end(stream.error().sentence());
+                                                  outcome_.connected = net::now() - begun_;
+                                                  since_ = net::now();
+                                                  stream_ = std::move(*stream);
+                                                  if (tls)
+                                                      stream_->secure({tls, name, false, patience_, shown_});
+                                                  stream_->start(*this, out_);
+                                                  if (!tls && stream_->isOpen()) ask();
+                                              });
 }
 
 Probe::~Probe() = default;

@@ -2,6 +2,7 @@
 // the examination; a server that is spoken to so changes nothing.
 #pragma once
 
+#include "net/proxy.h"
 #include "net/sockets.h"
 #include "net/tls.h"
 
@@ -43,7 +44,7 @@ class Probe : private net::StreamUser {
     Instant since_;
     std::function<void(const Outcome&)> done_;
     std::shared_ptr<std::vector<CertificateInfo>> shown_ = std::make_shared<std::vector<CertificateInfo>>();
-    std::unique_ptr<net::Dial> dial_;
+    std::unique_ptr<net::ClientDial> dial_;
     std::unique_ptr<net::Stream> stream_;
     std::string out_;
     Outcome outcome_;

@@ -129,7 +129,10 @@ void AskpassDesk::leave(std::uint64_t id) {
 }
 
 std::map<std::string, std::string> AskpassDesk::environment(const std::string& program) const {
-    return {{"SSH_ASKPASS", program},
+    // Before 8.4 ssh cannot be forced: it asks a program where it has no terminal, and a display is named.
+    const char* const display = std::getenv("DISPLAY");
+    return {{"DISPLAY", display != nullptr && *display != '\0' ? display : "none"},
+            {"SSH_ASKPASS", program},
             {"SSH_ASKPASS_REQUIRE", "force"},
             {kVariable, std::to_string(listener_->port()) + " " + token_}};
 }

@@ -25,4 +25,8 @@ EndSignals::~EndSignals() {
     impl_->thread.finish();
 }
 
+bool askToEnd(long process) {
+    return ::kill(static_cast<pid_t>(process), SIGTERM) == 0;
+}
+
 } // namespace zk::net

@@ -1,36 +1,54 @@
 // The end of a program on Windows: Ctrl-C and Ctrl-Break in its console, the console's own end, that of the
 // session and that of the system. After the last three the process is ended as soon as its handler returns:
 // the handler stays until the program has ended in order, for which the system gives it some seconds.
+// Other processes ask for it by an event that is named for this one, which only its own user may set.
 #include "net/quit.h"
 
 #include <csignal>
 #include <mutex>
+#include <string>
 #include <utility>
 
 #include <windows.h>
 
 namespace zk::net {
 
+namespace {
+
+std::string endEventOf(DWORD process) {
+    return "Global\\vivarium-end-" + std::to_string(process);
+}
+
+} // namespace
+
 struct EndSignals::Impl {
     explicit Impl(std::function<void(int)> told) : arrived(std::move(told)) {
         const std::lock_guard lock(mutex);
         living = this;
-        SetConsoleCtrlHandler(handle, TRUE);
+        SetConsoleCtrlHandler(fromConsole, TRUE);
+        event = CreateEventA(nullptr, TRUE, FALSE, endEventOf(GetCurrentProcessId()).c_str());
+        if (event != nullptr && GetLastError() != ERROR_ALREADY_EXISTS) // or it would be somebody else's
+            RegisterWaitForSingleObject(&waiting, event, fromProcess, nullptr, INFINITE, WT_EXECUTEONLYONCE);
     }
     ~Impl() {
-        SetConsoleCtrlHandler(handle, FALSE);
+        if (waiting != nullptr) UnregisterWaitEx(waiting, INVALID_HANDLE_VALUE);
+        if (event != nullptr) CloseHandle(event);
+        SetConsoleCtrlHandler(fromConsole, FALSE);
         const std::lock_guard lock(mutex);
         living = nullptr;
     }
 
-    static BOOL WINAPI handle(DWORD event) {
-        const bool asked = event == CTRL_C_EVENT || event == CTRL_BREAK_EVENT;
-        {
-            const std::lock_guard lock(mutex);
-            if (living == nullptr) return FALSE;
-            if (const auto arrived = std::exchange(living->arrived, nullptr))
-                arrived(asked ? SIGINT : SIGTERM);
-        }
+    // False where nobody listens any more.
+    static bool tell(int number) {
+        const std::lock_guard lock(mutex);
+        if (living == nullptr) return false;
+        if (const auto arrived = std::exchange(living->arrived, nullptr)) arrived(number);
+        return true;
+    }
+    static void CALLBACK fromProcess(void*, BOOLEAN) { tell(SIGTERM); }
+    static BOOL WINAPI fromConsole(DWORD what) {
+        const bool asked = what == CTRL_C_EVENT || what == CTRL_BREAK_EVENT;
+        if (!tell(asked ? SIGINT : SIGTERM)) return FALSE;
         if (!asked) Sleep(INFINITE);
         return TRUE;
     }
@@ -38,10 +56,19 @@ struct EndSignals::Impl {
     static inline std::mutex mutex; // held while the program is told
     static inline Impl* living = nullptr;
     std::function<void(int)> arrived;
+    HANDLE event = nullptr, waiting = nullptr;
 };
 
 EndSignals::EndSignals(std::function<void(int)> arrived)
     : impl_(std::make_unique<Impl>(std::move(arrived))) {}
 EndSignals::~EndSignals() = default;
+
+bool askToEnd(long process) {
+    const HANDLE event = OpenEventA(EVENT_MODIFY_STATE, FALSE, endEventOf(DWORD(process)).c_str());
+    if (event == nullptr) return false;
+    const bool asked = SetEvent(event);
+    CloseHandle(event);
+    return asked;
+}
 
 } // namespace zk::net

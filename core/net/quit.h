@@ -36,4 +36,7 @@ class EndSignals {
     std::unique_ptr<Impl> impl_;
 };
 
+// Gives SIGTERM to the EndSignals of a process, which may be this one. False where it cannot be asked.
+bool askToEnd(long process);
+
 } // namespace zk::net

@@ -2,6 +2,7 @@
 
 #include "net/clock.h"
 #include "net/port_holder.h"
+#include "net/resolver.h"
 #include "net/stream_impl.h"
 #include "net/wait_awake.h"
 
@@ -248,7 +249,7 @@ namespace {
 template <class Value>
 struct Attempt {
     using Done = std::function<void(Result<Value>)>;
-    Attempt(Loop& loop, Done then) : resolver(loop.context()), deadline(loop), done(std::move(then)) {}
+    Attempt(Loop& loop, Done then) : resolver(loop), deadline(loop), done(std::move(then)) {}
     virtual ~Attempt() = default;
 
     void finish(Result<Value> result) {
@@ -262,7 +263,7 @@ struct Attempt {
         resolver.cancel();
     }
 
-    tcp::resolver resolver;
+    Resolver resolver;
     Timer deadline;
     Done done;
 };
@@ -276,20 +277,17 @@ struct Dial::Impl : Attempt<std::unique_ptr<Stream>>, std::enable_shared_from_th
         where = hostAndPort(host, port);
         deadline.at(now() + patience,
                     [self = shared_from_this()] { self->fail({}, Core::tr("no answer in time")); });
-        // All names are looked up one after the other. An address does not wait for a name server that is
-        // silent.
         error_code isName;
         if (const auto address = asio::ip::make_address(host, isName); !isName)
             return connect({{address, port}}, 0);
-        resolver.async_resolve(
-            host, std::to_string(port),
-            [self = shared_from_this(), turn](const error_code& error, tcp::resolver::results_type found) {
-                if (!self->done) return;
+        resolver.resolve(
+            host, port,
+            [self = shared_from_this(), turn](const error_code& error, Resolver::Endpoints found) {
                 if (error)
                     return self->fail(error, isUnknownName(error)
                                                  ? Core::tr("this name is not known here")
                                                  : Core::tr("the name is not known: %1", error));
-                self->connect({found.begin(), found.end()}, turn);
+                self->connect(std::move(found), turn);
             });
     }
 
@@ -364,13 +362,13 @@ struct Lookup::Impl : Attempt<std::vector<std::string>>, std::enable_shared_from
             self->finish(Error{make_error_code(asio::error::timed_out),
                                Core::tr("no name server answers for %1", host)});
         });
-        resolver.async_resolve(
-            host, "", [self = shared_from_this(), host](const error_code& error, const auto& found) {
+        resolver.resolve(
+            host, 0, [self = shared_from_this(), host](const error_code& error, const auto& found) {
                 if (error)
                     return self->finish(Error{error, Core::tr("the name %1 is not known: %2", host, error)});
                 std::vector<std::string> addresses;
                 for (const auto& each : found) {
-                    const std::string text = each.endpoint().address().to_string();
+                    const std::string text = each.address().to_string();
                     if (std::find(addresses.begin(), addresses.end(), text) == addresses.end())
                         addresses.push_back(text);
                 }

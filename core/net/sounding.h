@@ -2,6 +2,7 @@
 #pragma once
 
 #include "client/client.h"
+#include "net/proxy.h"
 #include "net/sockets.h"
 #include "net/tls.h"
 
@@ -20,7 +21,7 @@ class Sounding : private StreamUser {
     void lost(const Sentence& why) override;
 
     const std::function<void(bool)> done_;
-    std::unique_ptr<Dial> dial_;
+    std::unique_ptr<ClientDial> dial_;
     std::unique_ptr<Stream> stream_;
     std::string in_, out_{"isro"};
 };

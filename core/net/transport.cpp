@@ -137,7 +137,7 @@ void Transport::dial(const client::Address& server, const client::Address& at) {
         }
         dialled(server, std::move(*stream));
     };
-    dial_ = std::make_unique<Dial>(loop_, at.host, at.port, kDialBound, done, dials_[at.host]++);
+    dial_ = std::make_unique<ClientDial>(loop_, at, kDialBound, done, dials_[at.host]++);
 }
 
 // Files that cannot be read now may be later: each attempt tries them again.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "client/session.h"
+#include "net/proxy.h"
 #include "net/route.h"
 #include "net/sockets.h"
 #include "net/sounding.h"
@@ -45,7 +46,7 @@ class Transport : private StreamUser {
     const std::shared_ptr<Route> route_; // null: the servers are called directly
     const bool lost_;                    // a tunnel is asked for and nobody makes one
     std::unique_ptr<client::SessionClient> session_;
-    std::unique_ptr<Dial> dial_;
+    std::unique_ptr<ClientDial> dial_;
     std::unique_ptr<Stream> stream_;
     std::unique_ptr<Sounding> sounding_;
     std::string out_;

@@ -4214,6 +4214,26 @@
         <source>the log on the disk ends before what it lacks</source>
         <translation>磁盘上的日志没有包含它所缺的全部事务</translation>
     </message>
+    <message>
+        <source>the system&apos;s proxy %1 looks it up</source>
+        <translation>由系统代理 %1 解析</translation>
+    </message>
+    <message>
+        <source>the proxy does not speak SOCKS 5</source>
+        <translation>代理不支持 SOCKS 5</translation>
+    </message>
+    <message>
+        <source>the proxy wants a login</source>
+        <translation>代理要求登录</translation>
+    </message>
+    <message>
+        <source>the proxy cannot or may not reach it</source>
+        <translation>代理无法访问或不允许访问它</translation>
+    </message>
+    <message>
+        <source>cannot connect to %1 through the system&apos;s proxy %2: %3. To connect directly, add the host to the proxy&apos;s exceptions</source>
+        <translation>无法通过系统代理 %2 连接到 %1：%3。如需直接连接，请把该主机加入代理的例外列表</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>

@@ -1,7 +1,9 @@
 """Names with several addresses, as `localhost` and the names of a cluster have them: servers that stand together by such
-names, and a client whose first address serves nobody. It plays with an /etc/hosts of its own, where the system allows that."""
+names, a client whose first address serves nobody, and a name server that is silent. It plays with an /etc/hosts, a name server
+and a network of its own, where the system allows that."""
 import os
 import re
+import select
 import socket
 import subprocess
 import sys
@@ -12,7 +14,8 @@ import unittest
 import peers
 
 HOSTS = "127.0.0.1 localhost\n::1 localhost\n127.0.0.1 twofold\n127.0.0.2 twofold\n"
-MOUNT = 'mount --bind "$1" /etc/hosts && shift && exec "$@"'
+RESOLVER = "nameserver 127.0.0.1\noptions timeout:30 attempts:5\n"
+MOUNT = 'mount --bind "$1" /etc/hosts && mount --bind "$2" /etc/resolv.conf && ip link set lo up && shift 2 && exec "$@"'
 SKIPPED = 77
 
 
@@ -41,6 +44,18 @@ class Names(unittest.TestCase):
                                        capture_output=True, text=True, timeout=60)
                 self.assertIn("zookeeper", shell.stdout, shell.stderr)
 
+    def test_a_name_that_nobody_answers_for_holds_up_no_other(self):
+        with peers.Ensemble([peers.OURS]) as ensemble, socket.socket(type=socket.SOCK_DGRAM) as silent:
+            port = ensemble.start().client_port
+            silent.bind(("127.0.0.1", 53))
+
+            def listed_though_it_was_asked():  # chance says which name comes first
+                shell = subprocess.run([peers.VIV, "shell", "-timeout", "4000", "-server", f"slow.test:{port},twofold:{port}",
+                                        "ls", "/"], capture_output=True, text=True, timeout=60)
+                self.assertIn("zookeeper", shell.stdout, shell.stderr)
+                return select.select([silent], [], [], 0)[0]
+            self.assertTrue(any(listed_though_it_was_asked() for _ in range(40)))
+
     @staticmethod
     def close_all(listener):
         """As a server does that has no quorum."""
@@ -52,15 +67,16 @@ class Names(unittest.TestCase):
 
 
 def inside():
-    """Plays the tests again where /etc/hosts is ours."""
-    with tempfile.NamedTemporaryFile("w", suffix=".hosts") as hosts:
-        hosts.write(HOSTS)
-        hosts.flush()
-        if subprocess.run(["unshare", "-m", "sh", "-c", MOUNT, "sh", hosts.name, "true"], check=False).returncode:
+    """Plays the tests again where names are ours."""
+    with tempfile.NamedTemporaryFile("w") as hosts, tempfile.NamedTemporaryFile("w") as resolver:
+        print(HOSTS, file=hosts, flush=True)
+        print(RESOLVER, file=resolver, flush=True)
+        apart = ["unshare", "--mount", "--net", "sh", "-c", MOUNT, "sh", hosts.name, resolver.name]
+        if subprocess.run([*apart, "true"], check=False).returncode:
             print("this system lets nobody here have an /etc/hosts of his own")
             return SKIPPED
-        return subprocess.run(["unshare", "-m", "sh", "-c", MOUNT, "sh", hosts.name, sys.executable, *sys.argv],
-                              env={**os.environ, "NAMES_INSIDE": "1"}, check=False).returncode
+        return subprocess.run([*apart, sys.executable, *sys.argv], env={**os.environ, "NAMES_INSIDE": "1"},
+                              check=False).returncode
 
 
 if __name__ == "__main__":

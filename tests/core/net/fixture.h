@@ -15,6 +15,7 @@
 #include <functional>
 #include <future>
 #include <mutex>
+#include <random>
 #include <thread>
 
 namespace zk::net {
@@ -28,8 +29,11 @@ constexpr std::chrono::milliseconds kPatience = 60s;
 class Directory {
   public:
     Directory() {
-        std::string pattern = (std::filesystem::temp_directory_path() / "vivarium-net-XXXXXX").string();
-        path_ = ::mkdtemp(pattern.data());
+        const std::string start = (std::filesystem::temp_directory_path() / "vivarium-net-").generic_string();
+        do
+            path_ = start + std::to_string(std::random_device()() % 1'000'000);
+        while (!std::filesystem::create_directory(path_));
+        std::filesystem::permissions(path_, std::filesystem::perms::owner_all);
     }
     ~Directory() {
         std::error_code ignored;

@@ -1,0 +1,159 @@
+#include "net/proxy.h"
+
+#include "net/clock.h"
+
+#include <boost/asio/error.hpp>
+#include <boost/asio/ip/address.hpp>
+
+#include <algorithm>
+#include <charconv>
+#include <iterator>
+#include <sstream>
+#include <utility>
+
+namespace zk::net {
+
+namespace {
+
+constexpr std::uint16_t kSocksPort = 1080;
+constexpr std::size_t kSocksNameMax = 255;
+constexpr char kSocksVersion = 5, kNoLogin = 0, kSocksConnect = 1, kGranted = 0, kServerRefuses = 5;
+constexpr char kOfIpv4 = 1, kOfName = 3, kOfIpv6 = 4; // kinds of addresses
+
+std::string inSmallLetters(std::string text) {
+    for (char& letter : text)
+        if (letter >= 'A' && letter <= 'Z') letter += 'a' - 'A';
+    return text;
+}
+
+// Semicolons or blanks stand between them.
+std::vector<std::string> entriesOf(std::string list) {
+    std::ranges::replace(list, ';', ' ');
+    std::istringstream words(inSmallLetters(std::move(list)));
+    return {std::istream_iterator<std::string>(words), {}};
+}
+
+// A star stands for any letters.
+bool fitsPattern(std::string_view name, std::string_view pattern) {
+    const std::size_t star = pattern.find('*');
+    if (star == std::string_view::npos) return name == pattern;
+    if (!name.starts_with(pattern.substr(0, star))) return false;
+    for (std::size_t rest = star; rest <= name.size(); ++rest)
+        if (fitsPattern(name.substr(rest), pattern.substr(star + 1))) return true;
+    return false;
+}
+
+bool isThisMachine(const std::string& host) {
+    boost::system::error_code isName;
+    const auto address = boost::asio::ip::make_address(host, isName);
+    return isName ? host == "localhost" || isLocalSocket(host)
+                  : address.is_loopback() || address.is_unspecified();
+}
+
+// "gate", "gate:1080", "[::1]:1080", each also behind "socks5://".
+client::Address proxyAt(std::string_view text) {
+    if (const auto scheme = text.find("://"); scheme != std::string_view::npos)
+        text.remove_prefix(scheme + 3);
+    std::uint16_t port = kSocksPort;
+    if (const auto colon = text.rfind(':'); colon != std::string_view::npos && !text.ends_with(']')) {
+        std::from_chars(text.data() + colon + 1, text.data() + text.size(), port);
+        text = text.substr(0, colon);
+    }
+    if (text.starts_with('[') && text.ends_with(']')) text = text.substr(1, text.size() - 2);
+    return {std::string(text), port};
+}
+
+// Version, command, a zero, the address with its kind before it, the port.
+std::string socksRequest(const client::Address& server) {
+    std::string request{kSocksVersion, kSocksConnect, 0};
+    const auto append = [&request](char kind, const auto& bytes) {
+        request += kind;
+        request.append(bytes.begin(), bytes.end());
+    };
+    boost::system::error_code isName;
+    const auto address = boost::asio::ip::make_address(server.host, isName);
+    if (isName)
+        append(kOfName, static_cast<char>(server.host.size()) + server.host);
+    else if (address.is_v4())
+        append(kOfIpv4, address.to_v4().to_bytes());
+    else
+        append(kOfIpv6, address.to_v6().to_bytes());
+    return request + static_cast<char>(server.port >> 8) + static_cast<char>(server.port);
+}
+
+// It has the form of the request, with the outcome in place of the command.
+bool isWholeSocksReply(std::string_view reply) {
+    if (reply.size() < 5) return false;
+    const std::size_t name = 1 + static_cast<unsigned char>(reply[4]);
+    return reply.size() >= 4 + (reply[3] == kOfIpv4 ? 4 : reply[3] == kOfIpv6 ? 16 : name) + 2;
+}
+
+} // namespace
+
+std::optional<client::Address> proxyFor(const std::string& host, const ProxySettings& settings) {
+    const std::string name = inSmallLetters(host);
+    if (isThisMachine(name)) return std::nullopt;
+    for (const std::string& exception : entriesOf(settings.exceptions))
+        if (exception == "<local>" ? name.find_first_of(".:") == std::string::npos
+                                   : fitsPattern(name, exception))
+            return std::nullopt;
+    constexpr std::string_view kKey = "socks=";
+    for (const std::string& entry : entriesOf(settings.servers))
+        if (entry.starts_with(kKey) && entry != kKey) return proxyAt(entry.substr(kKey.size()));
+    return std::nullopt;
+}
+
+ClientDial::ClientDial(Loop& loop, client::Address server, Duration patience, Dial::Done done,
+                       std::size_t turn, const ProxySettings& settings)
+    : server_(std::move(server)), proxy_(proxyFor(server_.host, settings)), deadline_(loop) {
+    if (!proxy_) {
+        dial_ = std::make_unique<Dial>(loop, server_.host, server_.port, patience, std::move(done), turn);
+        return;
+    }
+    done_ = std::move(done);
+    deadline_.at(now() + patience, [this] { lost(Core::tr("no answer in time")); });
+    const auto dialled = [this](Result<std::unique_ptr<Stream>> stream) {
+        stream ? greet(std::move(*stream)) : lost(stream.error().sentence());
+    };
+    dial_ = std::make_unique<Dial>(loop, proxy_->host, proxy_->port, patience, dialled, turn);
+}
+
+void ClientDial::greet(std::unique_ptr<Stream> stream) {
+    if (server_.host.size() > kSocksNameMax) return lost(Core::tr("this name is not known here"));
+    stream_ = std::move(stream);
+    out_ = {kSocksVersion, 1, kNoLogin};
+    stream_->start(*this, out_);
+    stream_->flush();
+}
+
+// Nothing of the server's is among these bytes: clients speak first.
+void ClientDial::received(std::string_view bytes) {
+    in_ += bytes;
+    if (in_.size() < 2) return;
+    if (in_[0] != kSocksVersion) return lost(Core::tr("the proxy does not speak SOCKS 5"));
+    if (!std::exchange(asked_, true)) {
+        if (in_[1] != kNoLogin) return lost(Core::tr("the proxy wants a login"));
+        in_.clear();
+        out_ += socksRequest(server_);
+        return stream_->flush();
+    }
+    if (in_[1] == kServerRefuses) return lost(Core::tr("nobody listens there (connection refused)"));
+    if (in_[1] != kGranted) return lost(Core::tr("the proxy cannot or may not reach it"));
+    if (isWholeSocksReply(in_)) finish(std::move(stream_));
+}
+
+void ClientDial::lost(const Sentence& why) {
+    finish(Error{make_error_code(boost::asio::error::connection_aborted),
+                 Core::tr("cannot connect to %1 through the system's proxy %2: %3. To connect directly, add "
+                          "the host to the proxy's exceptions",
+                          client::toString(server_), client::toString(*proxy_), why)});
+}
+
+void ClientDial::finish(Result<std::unique_ptr<Stream>> result) {
+    deadline_.cancel();
+    dial_.reset();
+    stream_.reset();
+    std::exchange(done_, nullptr)(std::move(result)); // which may destroy this
+}
+
+} // namespace zk::net

@@ -1,0 +1,9 @@
+#include "net/proxy.h"
+
+namespace zk::net {
+
+ProxySettings systemProxies() {
+    return {};
+}
+
+} // namespace zk::net
