@@ -1,4 +1,11 @@
 # viv: the command line. What needs no network stands in the library viv_shell, so that tests can drive it.
+if(WIN32)
+  set(system windows)
+  # The macros of Windows' headers stay with them.
+  set_source_files_properties(background_windows.cpp service_windows.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+else()
+  set(system posix)
+endif()
 add_library(viv_shell STATIC
   bench_report.cpp client_file.cpp ensemble_text.cpp identities.cpp line_reader.cpp shell_loop.cpp shell_options.cpp shell_session.cpp)
 find_path(LIBEDIT_INCLUDE histedit.h)
@@ -7,21 +14,18 @@ if(UNIX AND LIBEDIT AND LIBEDIT_INCLUDE)
   target_sources(viv_shell PRIVATE line_reader_posix.cpp)
   target_include_directories(viv_shell PRIVATE ${LIBEDIT_INCLUDE})
   target_link_libraries(viv_shell PRIVATE ${LIBEDIT})
+elseif(WIN32)
+  target_sources(viv_shell PRIVATE line_reader_windows.cpp)
 else()
   target_sources(viv_shell PRIVATE line_reader_other.cpp)
 endif()
-target_sources(viv_shell PRIVATE $<IF:$<BOOL:${WIN32}>,terminal_windows.cpp,terminal_posix.cpp>)
+target_sources(viv_shell PRIVATE terminal_${system}.cpp)
 target_include_directories(viv_shell PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(viv_shell PUBLIC zk_options zk::config zk::ensemble zk::shell)
 
 find_package(CLI11 REQUIRED)
 find_package(spdlog REQUIRED)
-if(UNIX)
-  set(background background_posix.cpp)
-else()
-  set(background background_other.cpp)
-endif()
 zk_program(viv
   SOURCES bench.cpp bench_nodes.cpp bench_outage.cpp completion.cpp ensemble.cpp ensemble_record.cpp ensemble_watch.cpp lesson.cpp main.cpp server.cpp server_config.cpp server_log.cpp server_state.cpp shell.cpp tls_arguments.cpp
-          simulate.cpp ${background}
+          simulate.cpp background_${system}.cpp service_${system}.cpp
   DEPENDS examine launch lesson load recording sim EXTERNAL viv_shell CLI11::CLI11 spdlog::spdlog)

@@ -10,7 +10,8 @@ namespace zk::viv {
 
 // Runs `work` in a process of its own that outlives this one and has no terminal. `work` is given a function
 // to report with, once: an empty string when it runs, or the reason why it cannot. Gives the process's id,
-// after that report. Errors: the reason; not_supported on systems that have no such processes.
+// after that report. On Windows that process is this program on the same command line, which has to come to
+// this call again. Errors: the reason.
 using Report = std::function<void(const std::string& problem)>;
 Result<long> runInBackground(const std::function<int(const Report&)>& work);
 
@@ -18,7 +19,5 @@ bool isRunning(long process);
 long ownProcess();
 // From now on nobody but this user can look into what this process makes.
 void keepFilesPrivate();
-// Asks the process to end cleanly. False where it cannot be asked.
-bool askToEnd(long process);
 
 } // namespace zk::viv

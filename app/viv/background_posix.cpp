@@ -91,8 +91,4 @@ void keepFilesPrivate() {
     ::umask(077);
 }
 
-bool askToEnd(long process) {
-    return ::kill(static_cast<pid_t>(process), SIGTERM) == 0;
-}
-
 } // namespace zk::viv

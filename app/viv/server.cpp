@@ -1,4 +1,4 @@
-// viv server: one server, in the foreground, or started and stopped as zkServer.sh does.
+// viv server: one server, in the foreground, started and stopped as zkServer.sh does, or as a service.
 #include "base/path.h"
 #include "commands.h"
 
@@ -6,6 +6,7 @@
 #include "server_config.h"
 #include "server_log.h"
 #include "server_state.h"
+#include "service.h"
 
 #include "examine/ask.h"
 #include "net/host.h"
@@ -32,6 +33,15 @@ constexpr auto kNamePatience = 5s, kNamePause = 1s;
 
 std::string pidFile(const config::ServerConfig& config) {
     return config.dataDir + "/zookeeper_server.pid";
+}
+
+std::string wholePath(const std::string& path) {
+    return std::filesystem::absolute(pathOf(path)).string();
+}
+
+// Of a server without a terminal. Whoever reads it later has another working directory.
+std::string logFileOf(const ServerArguments& arguments, const config::ServerConfig& config) {
+    return wholePath(arguments.logFile.empty() ? config.dataDir + "/viv-server.log" : arguments.logFile);
 }
 
 std::optional<long> processIn(const std::string& pidFile) {
@@ -154,12 +164,7 @@ int startServer(const ServerArguments& arguments) {
     std::filesystem::create_directories(pathOf(config.dataDir), problem);
     if (problem)
         return fail("The data directory " + config.dataDir + " cannot be made: " + problem.message());
-    // The process that stays has another working directory in mind than whoever reads its log later: both are
-    // absolute.
-    const std::string logFile =
-        std::filesystem::absolute(
-            pathOf(arguments.logFile.empty() ? config.dataDir + "/viv-server.log" : arguments.logFile))
-            .string();
+    const std::string logFile = logFileOf(arguments, config);
     const auto process =
         runInBackground([&](const Report& report) { return serveInBackground(*parsed, logFile, report); });
     if (!process)
@@ -177,7 +182,7 @@ int stopServer(const ServerArguments& arguments) {
         std::cout << "No server to stop: " << file << " names no running server.\n";
         return 0;
     }
-    if (!askToEnd(*process))
+    if (!net::askToEnd(*process))
         return fail("Process " + std::to_string(*process) + " may not be stopped by you.");
     const auto until = std::chrono::steady_clock::now() + kStopPatience;
     while (isRunning(*process) && std::filesystem::exists(pathOf(file))) {
@@ -192,6 +197,55 @@ int stopServer(const ServerArguments& arguments) {
 int restartServer(const ServerArguments& arguments) {
     const int status = stopServer(arguments);
     return status == 0 ? startServer(arguments) : status;
+}
+
+std::string serviceName(const ServerArguments& arguments) {
+    return "vivarium-" + arguments.service;
+}
+
+int installServer(const ServerArguments& arguments) {
+    const auto parsed = readConfig(arguments);
+    if (!parsed) return noConfig(parsed.error());
+    const config::ServerConfig& config = parsed->config;
+    const std::string file = wholePath(config.file), logFile = logFileOf(arguments, config);
+    Service service{serviceName(arguments),
+                    "ZooKeeper server on " + file,
+                    {"server", "service", file, "--log-file", logFile, "--in", wholePath(".")},
+                    {file},
+                    {config.dataDir}};
+    if (!config.dataLogDir.empty()) service.writes.push_back(config.dataLogDir);
+    for (const std::string& definition : definitionsOf(arguments))
+        service.arguments.push_back("-D" + definition);
+    if (const auto done = installService(service); !done) {
+        const bool hasRun = done.error().code == boost::system::errc::operation_canceled;
+        return fail(done.error().message() + (hasRun ? "\nIts log is " + logFile : ""));
+    }
+    std::cout << "STARTED as service " << service.name << ", log in " << logFile << "\n";
+    return 0;
+}
+
+int uninstallServer(const ServerArguments& arguments) {
+    if (const auto done = removeService(serviceName(arguments)); !done) return fail(done.error().message());
+    std::cout << "REMOVED service " << serviceName(arguments) << "; its data stays\n";
+    return 0;
+}
+
+// Nobody reads what a service prints: a zoo.cfg that has become wrong is told in the log, too.
+int serveAsService(const ServerArguments& arguments) {
+    const auto status = runAsService([&](const Report& report) {
+        const auto log = ServerLog::toFile(arguments.logFile);
+        if (!log) return 1;
+        std::error_code closed;
+        std::filesystem::current_path(pathOf(arguments.folder), closed);
+        if (closed)
+            (*log)->say(trace::Severity::Warning,
+                        "Relative paths cannot begin in " + arguments.folder + ": " + closed.message());
+        const auto parsed = readConfig(arguments);
+        if (parsed) return serve(*parsed, **log, report);
+        (*log)->say(trace::Severity::Error, parsed.error().message());
+        return 1;
+    });
+    return status ? *status : fail(status.error().message());
 }
 
 } // namespace
@@ -233,6 +287,15 @@ void addServerCommand(CLI::App& program, Action& chosen) {
                   checkConfig);
     add("list", "Print your servers that run on this machine, those of labs too", printServers)
         ->add_flag("--json", arguments->json, "Print them as one line of JSON");
+    for (CLI::App* const command :
+         {addWithConfig("install", "Windows: make it a service that starts now and with the machine",
+                        installServer),
+          add("uninstall", "Windows: stop the service and remove it; its data stays", uninstallServer)})
+        command->add_option("--name", arguments->service, "The service is vivarium-NAME; main, if not said")
+            ->type_name("NAME");
+    addWithLog("service", "What Windows starts", serveAsService)
+        ->group("")
+        ->add_option("--in", arguments->folder);
     server->footer("Exit status: 0 done, and for stop also where nothing ran; 1 not: the server cannot start "
                    "or serves nobody.");
 }

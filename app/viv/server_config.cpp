@@ -50,6 +50,13 @@ void addDefinitions(std::vector<std::string>& definitions, const char* flags) {
 
 } // namespace
 
+std::vector<std::string> definitionsOf(const ServerArguments& arguments) {
+    std::vector<std::string> definitions = arguments.definitions;
+    addDefinitions(definitions, "JVMFLAGS");
+    addDefinitions(definitions, "SERVER_JVMFLAGS");
+    return definitions;
+}
+
 Result<config::Parsed> readConfig(const ServerArguments& arguments) {
     std::string file = arguments.config;
     if (file.empty()) {
@@ -62,10 +69,7 @@ Result<config::Parsed> readConfig(const ServerArguments& arguments) {
         file = *found;
         std::cerr << "Using config: " << file << "\n";
     }
-    std::vector<std::string> definitions = arguments.definitions;
-    addDefinitions(definitions, "JVMFLAGS");
-    addDefinitions(definitions, "SERVER_JVMFLAGS");
-    return net::loadConfig(file, definitions);
+    return net::loadConfig(file, definitionsOf(arguments));
 }
 
 int noConfig(const Error& error) {

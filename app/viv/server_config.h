@@ -14,11 +14,15 @@ struct ServerArguments {
     std::string
         logFile; // empty: standard output in the foreground, <dataDir>/viv-server.log in the background
     std::vector<std::string> definitions; // "zookeeper.x=y"
+    std::string service = "main";         // its name, as one of Windows
+    std::string folder;                   // where the relative paths of a service begin
     bool json = false;
 };
 
-// Reads it, and says on standard error which one it is where nobody named it. Properties of
-// the command line go before those of JVMFLAGS, and these before SERVER_JVMFLAGS. Errors: those of the file;
+// The properties that count: those of the command line go before those of JVMFLAGS, and these before
+// SERVER_JVMFLAGS.
+std::vector<std::string> definitionsOf(const ServerArguments& arguments);
+// Reads it, and says on standard error which one it is where nobody named it. Errors: those of the file;
 // invalid_argument where none is named or found.
 Result<config::Parsed> readConfig(const ServerArguments& arguments);
 // Prints why there is none. The exit status: 2 where none is named or found, otherwise 1.

@@ -1,12 +1,13 @@
 #include "terminal.h"
 
+#include "system_windows.h"
+
 #include <conio.h>
+#include <fcntl.h>
 #include <io.h>
 
 #include <cstdio>
 #include <cstdlib>
-
-#include <windows.h>
 
 namespace zk::viv {
 
@@ -15,6 +16,7 @@ Terminals terminals() {
 }
 
 void printUtf8() {
+    if (!terminals().out) _setmode(_fileno(stdout), _O_BINARY); // values keep their own ends of lines
     static const UINT usual = GetConsoleOutputCP();
     if (usual == 0) return; // there is no terminal
     SetConsoleOutputCP(CP_UTF8);
@@ -25,16 +27,16 @@ std::optional<std::string> askSecretly(const std::string& question) {
     if (_isatty(_fileno(stderr)) == 0) return std::nullopt;
     constexpr int kCtrlC = 3;
     std::fputs(question.c_str(), stderr);
-    std::string answer;
-    int letter = _getch();
-    for (; letter != '\r' && letter != '\n' && letter != kCtrlC; letter = _getch()) {
+    std::wstring answer;
+    int letter = _getwch();
+    for (; letter != '\r' && letter != '\n' && letter != kCtrlC; letter = _getwch()) {
         if (letter != '\b')
-            answer += static_cast<char>(letter);
+            answer += static_cast<wchar_t>(letter);
         else if (!answer.empty())
             answer.pop_back();
     }
     std::fputs("\n", stderr);
-    return letter == kCtrlC ? std::nullopt : std::optional(answer);
+    return letter == kCtrlC ? std::nullopt : std::optional(utf8(answer));
 }
 
 } // namespace zk::viv

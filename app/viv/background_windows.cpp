@@ -1,0 +1,91 @@
+// Windows has no fork. The program starts itself again, and a variable names the pipe to report on: "+" that
+// it runs, or "-" and the reason.
+#include "background.h"
+
+#include "system_windows.h"
+
+#include <cstdlib>
+#include <utility>
+#include <vector>
+
+namespace zk::viv {
+
+namespace {
+
+constexpr const char* kPipeVariable = "VIVARIUM_REPORT_TO";
+
+[[noreturn]] void workAndEnd(const std::function<int(const Report&)>& work, HANDLE pipe) {
+    // Neither is for the programs that the work starts.
+    SetEnvironmentVariableA(kPipeVariable, nullptr);
+    SetHandleInformation(pipe, HANDLE_FLAG_INHERIT, 0);
+    std::exit(work([&pipe](const std::string& problem) {
+        if (pipe == nullptr) return;
+        const std::string report = problem.empty() ? "+" : "-" + problem;
+        DWORD written = 0;
+        WriteFile(pipe, report.data(), DWORD(report.size()), &written, nullptr);
+        CloseHandle(std::exchange(pipe, nullptr));
+    }));
+}
+
+// It gets the pipe and nothing else: who reads this program's output would wait for the end of both.
+Result<long> startAgain(HANDLE pipe) {
+    SetHandleInformation(pipe, HANDLE_FLAG_INHERIT, HANDLE_FLAG_INHERIT);
+    SIZE_T size = 0;
+    InitializeProcThreadAttributeList(nullptr, 1, 0, &size);
+    std::vector<char> room(size);
+    STARTUPINFOEXW start{};
+    start.StartupInfo.cb = sizeof start;
+    start.StartupInfo.dwFlags = STARTF_USESTDHANDLES;
+    start.lpAttributeList = reinterpret_cast<LPPROC_THREAD_ATTRIBUTE_LIST>(room.data());
+    InitializeProcThreadAttributeList(start.lpAttributeList, 1, 0, &size);
+    UpdateProcThreadAttribute(start.lpAttributeList, 0, PROC_THREAD_ATTRIBUTE_HANDLE_LIST, &pipe, sizeof pipe,
+                              nullptr, nullptr);
+    SetEnvironmentVariableA(kPipeVariable, std::to_string(HandleToLong(pipe)).c_str());
+    std::wstring line = GetCommandLineW();
+    PROCESS_INFORMATION made{};
+    const bool started = CreateProcessW(ownProgram().c_str(), line.data(), nullptr, nullptr, TRUE,
+                                        DETACHED_PROCESS | EXTENDED_STARTUPINFO_PRESENT, nullptr, nullptr,
+                                        &start.StartupInfo, &made);
+    const DWORD why = GetLastError();
+    SetEnvironmentVariableA(kPipeVariable, nullptr);
+    DeleteProcThreadAttributeList(start.lpAttributeList);
+    if (!started) return systemError(Core::tr("No process can be started"), why);
+    CloseHandle(made.hThread);
+    CloseHandle(made.hProcess);
+    return long(made.dwProcessId);
+}
+
+} // namespace
+
+Result<long> runInBackground(const std::function<int(const Report&)>& work) {
+    if (const char* const pipe = std::getenv(kPipeVariable)) workAndEnd(work, LongToHandle(std::atol(pipe)));
+    HANDLE from = nullptr, to = nullptr;
+    if (!CreatePipe(&from, &to, nullptr, 0)) return systemError(Core::tr("No process can be started"));
+    const Result<long> process = startAgain(to);
+    CloseHandle(to);
+    std::string report;
+    char piece[512];
+    for (DWORD count = 0; ReadFile(from, piece, sizeof piece, &count, nullptr);)
+        report.append(piece, count);
+    CloseHandle(from);
+    if (!process || report == "+") return process;
+    return Error{boost::system::errc::make_error_code(boost::system::errc::operation_canceled),
+                 report.empty() ? Core::tr("the server ended without a word")
+                                : Sentence::phrase(report.substr(1))};
+}
+
+bool isRunning(long process) {
+    const HANDLE open = OpenProcess(SYNCHRONIZE, FALSE, DWORD(process));
+    if (open == nullptr) return GetLastError() == ERROR_ACCESS_DENIED;
+    const bool runs = WaitForSingleObject(open, 0) == WAIT_TIMEOUT;
+    CloseHandle(open);
+    return runs;
+}
+
+long ownProcess() {
+    return long(GetCurrentProcessId());
+}
+
+void keepFilesPrivate() {} // a user's folders are
+
+} // namespace zk::viv

@@ -1,0 +1,194 @@
+#include "service.h"
+
+#include "base/path.h"
+#include "net/quit.h"
+#include "storage/disk.h"
+
+#include "system_windows.h"
+
+#include <aclapi.h>
+
+namespace zk::viv {
+
+namespace {
+
+constexpr DWORD kRestartAfterMs = 5000, kStatePollMs = 50;
+constexpr DWORD kChangeTakesMs = 120'000; // a start or a stop, with millions of znodes
+constexpr DWORD kToRead = FILE_GENERIC_READ | FILE_GENERIC_EXECUTE;
+constexpr DWORD kToWrite = kToRead | FILE_GENERIC_WRITE | DELETE;
+
+struct CloseService {
+    void operator()(SC_HANDLE handle) const { CloseServiceHandle(handle); }
+};
+using ServiceHandle = std::unique_ptr<std::remove_pointer_t<SC_HANDLE>, CloseService>;
+
+// Of the call that has just failed.
+Error serviceError(const std::string& name) {
+    const DWORD number = GetLastError();
+    const Error error = systemError(Core::tr("The service %1", name), number);
+    switch (number) {
+    case ERROR_ACCESS_DENIED:
+        return {error.code, Core::tr("Services are for administrators. Open the terminal with \"Run as "
+                                     "administrator\", and say it there.")};
+    case ERROR_SERVICE_EXISTS:
+        return {error.code, Core::tr("There is a service %1 already. Give this one another --name, or remove "
+                                     "that one with viv server uninstall.",
+                                     name)};
+    case ERROR_SERVICE_DOES_NOT_EXIST:
+        return {error.code, Core::tr("There is no service %1. Say with --name which one it is.", name)};
+    default: return error;
+    }
+}
+
+// One word of a command line: backslashes count double before a quotation mark (CommandLineToArgvW).
+std::string asOneWord(const std::string& text) {
+    std::string word = "\"";
+    std::size_t backslashes = 0;
+    for (const char letter : text) {
+        if (letter == '"') word.append(backslashes + 1, '\\');
+        backslashes = letter == '\\' ? backslashes + 1 : 0;
+        word += letter;
+    }
+    return word.append(backslashes, '\\') + '"';
+}
+
+// Adds LocalService to those who may use a file, or a folder with all that is in it.
+Result<void> allow(const std::string& path, DWORD rights) {
+    SID account{SID_REVISION, 1, {SECURITY_NT_AUTHORITY}, {SECURITY_LOCAL_SERVICE_RID}};
+    EXPLICIT_ACCESS_W entry{rights, GRANT_ACCESS, SUB_CONTAINERS_AND_OBJECTS_INHERIT, {}};
+    BuildTrusteeWithSidW(&entry.Trustee, &account);
+    std::wstring name = pathOf(path).wstring();
+    PSECURITY_DESCRIPTOR descriptor = nullptr;
+    PACL before = nullptr, after = nullptr;
+    DWORD failure = GetNamedSecurityInfoW(name.c_str(), SE_FILE_OBJECT, DACL_SECURITY_INFORMATION, nullptr,
+                                          nullptr, &before, nullptr, &descriptor);
+    if (!failure && before != nullptr) // without a list everybody may
+        failure = SetEntriesInAclW(1, &entry, before, &after);
+    if (after != nullptr)
+        failure = SetNamedSecurityInfoW(name.data(), SE_FILE_OBJECT, DACL_SECURITY_INFORMATION, nullptr,
+                                        nullptr, after, nullptr);
+    LocalFree(after);
+    LocalFree(descriptor);
+    if (failure)
+        return systemError(Core::tr("%1 cannot be opened to the account LocalService", path), failure);
+    return {};
+}
+
+Result<void> allowFilesOf(const Service& service) {
+    for (const std::string& folder : service.writes) {
+        if (auto made = storage::systemDisk()->makeDirectories(folder); !made) return made;
+        if (auto done = allow(folder, kToWrite); !done) return done;
+    }
+    for (const std::string& file : service.reads)
+        if (auto done = allow(file, kToRead); !done) return done;
+    return allow(utf8(ownProgram()), kToRead);
+}
+
+// The state that it has when it neither starts nor stops any more, or when that has taken too long.
+DWORD settledState(SC_HANDLE service) {
+    SERVICE_STATUS status{};
+    for (DWORD waited = 0; QueryServiceStatus(service, &status) && waited < kChangeTakesMs;
+         waited += kStatePollMs) {
+        if (status.dwCurrentState != SERVICE_START_PENDING && status.dwCurrentState != SERVICE_STOP_PENDING)
+            break;
+        Sleep(kStatePollMs);
+    }
+    return status.dwCurrentState;
+}
+
+Result<void> start(SC_HANDLE made, const Service& service) {
+    if (auto allowed = allowFilesOf(service); !allowed) return allowed;
+    if (!StartServiceA(made, 0, nullptr)) return serviceError(service.name);
+    if (settledState(made) == SERVICE_STOPPED)
+        return Error{boost::system::errc::make_error_code(boost::system::errc::operation_canceled),
+                     Core::tr("The service %1 does not start, and is not installed.", service.name)};
+    std::string text = service.description;
+    SERVICE_DESCRIPTIONA description{text.data()};
+    ChangeServiceConfig2A(made, SERVICE_CONFIG_DESCRIPTION, &description);
+    SC_ACTION restart{SC_ACTION_RESTART, kRestartAfterMs};
+    SERVICE_FAILURE_ACTIONSA onFailure{INFINITE, nullptr, nullptr, 1, &restart};
+    ChangeServiceConfig2A(made, SERVICE_CONFIG_FAILURE_ACTIONS, &onFailure);
+    SERVICE_FAILURE_ACTIONS_FLAG alsoByExitStatus{TRUE};
+    ChangeServiceConfig2W(made, SERVICE_CONFIG_FAILURE_ACTIONS_FLAG, &alsoByExitStatus);
+    return {};
+}
+
+// The one service of this process. The system calls its functions without anything of ours.
+struct Running {
+    static void tell(DWORD state) {
+        SERVICE_STATUS told{};
+        told.dwServiceType = SERVICE_WIN32_OWN_PROCESS;
+        told.dwCurrentState = state;
+        if (state == SERVICE_RUNNING) {
+            told.dwControlsAccepted = SERVICE_ACCEPT_STOP | SERVICE_ACCEPT_SHUTDOWN;
+        } else if (state != SERVICE_STOPPED) {
+            told.dwWaitHint = kChangeTakesMs;
+        } else if (status != 0) {
+            told.dwWin32ExitCode = ERROR_SERVICE_SPECIFIC_ERROR;
+            told.dwServiceSpecificExitCode = DWORD(status);
+        }
+        SetServiceStatus(handle, &told);
+    }
+    static void WINAPI control(DWORD asked) {
+        if (asked != SERVICE_CONTROL_STOP && asked != SERVICE_CONTROL_SHUTDOWN) return;
+        tell(SERVICE_STOP_PENDING);
+        net::askToEnd(ownProcess());
+    }
+    static void WINAPI run(DWORD, char** names) {
+        handle = RegisterServiceCtrlHandlerA(names[0], control);
+        tell(SERVICE_START_PENDING);
+        status = work([](const std::string& problem) {
+            if (problem.empty()) tell(SERVICE_RUNNING);
+        });
+        tell(SERVICE_STOPPED);
+    }
+
+    static inline std::function<int(const Report&)> work;
+    static inline SERVICE_STATUS_HANDLE handle = nullptr;
+    static inline int status = 0;
+};
+
+} // namespace
+
+Result<void> installService(const Service& service) {
+    const ServiceHandle all(OpenSCManagerA(nullptr, nullptr, SC_MANAGER_CREATE_SERVICE));
+    if (!all) return serviceError(service.name);
+    std::string line = asOneWord(utf8(ownProgram()));
+    for (const std::string& argument : service.arguments)
+        line += " " + asOneWord(argument);
+    const ServiceHandle made(CreateServiceA(all.get(), service.name.c_str(), nullptr, SERVICE_ALL_ACCESS,
+                                            SERVICE_WIN32_OWN_PROCESS, SERVICE_AUTO_START,
+                                            SERVICE_ERROR_NORMAL, line.c_str(), nullptr, nullptr, nullptr,
+                                            "NT AUTHORITY\\LocalService", ""));
+    if (!made) return serviceError(service.name);
+    Result<void> started = start(made.get(), service);
+    if (!started) DeleteService(made.get());
+    return started;
+}
+
+Result<void> removeService(const std::string& name) {
+    const ServiceHandle all(OpenSCManagerA(nullptr, nullptr, SC_MANAGER_CONNECT));
+    if (!all) return serviceError(name);
+    const ServiceHandle service(
+        OpenServiceA(all.get(), name.c_str(), SERVICE_STOP | SERVICE_QUERY_STATUS | DELETE));
+    if (!service) return serviceError(name);
+    SERVICE_STATUS status{};
+    if (settledState(service.get()) != SERVICE_STOPPED &&
+        !ControlService(service.get(), SERVICE_CONTROL_STOP, &status))
+        return serviceError(name);
+    if (settledState(service.get()) != SERVICE_STOPPED)
+        return systemError(Core::tr("The service %1", name), ERROR_SERVICE_REQUEST_TIMEOUT);
+    if (!DeleteService(service.get())) return serviceError(name);
+    return {};
+}
+
+Result<int> runAsService(const std::function<int(const Report&)>& work) {
+    Running::work = work;
+    char anyName[] = "";
+    const SERVICE_TABLE_ENTRYA table[] = {{anyName, Running::run}, {}};
+    if (!StartServiceCtrlDispatcherA(table))
+        return systemError(Core::tr("Windows alone starts a service; viv server install makes one"));
+    return Running::status;
+}
+
+} // namespace zk::viv
