@@ -1,13 +1,31 @@
 #include "net/held_ports.h"
 
+#include "net/stream_impl.h"
+
+#include <boost/asio/ip/udp.hpp>
+
 namespace zk::net {
+
+struct HeldPorts::Claim {
+    Claim(Loop& loop, std::uint16_t port) : socket(loop.context()) {
+        socket.open(boost::asio::ip::udp::v4(), error);
+        if (error) return;
+        keepFromChildren(socket.native_handle());
+        socket.bind({boost::asio::ip::address_v4::loopback(), port}, error);
+    }
+    boost::asio::ip::udp::socket socket;
+    boost::system::error_code error;
+};
 
 bool HeldPorts::hold(const std::string& host, std::uint16_t port) {
     const std::lock_guard lock(mutex_);
-    if (held_.contains(port) || !portIsFree(host, port)) return false;
+    if (held_.contains(port)) return false;
+    auto claim = claimed_.contains(port) ? claimed_[port] : std::make_shared<Claim>(loop_, port);
+    if (claim->error == boost::asio::error::address_in_use || !portIsFree(host, port)) return false;
     auto listener = Listener::open(loop_, host, port, 1, Core::tr("port"));
     if (!listener) return false; // somebody was quicker
     held_.emplace(port, std::move(*listener));
+    claimed_[port] = std::move(claim);
     return true;
 }
 

@@ -45,6 +45,7 @@ JAVA_CLASSPATH, APACHE = find_apache()
 PORTS = 400
 _first_port = int(os.environ.get("INTEROP_PORTS", 22000 + os.getpid() * 37 % 9000))
 _next_port = _first_port
+_claims = {}  # by which labs leave these ports alone, and these tests those of labs: core/net/held_ports.h
 
 
 def free_ports(count):
@@ -55,6 +56,10 @@ def free_ports(count):
         _next_port = _first_port + (_next_port - _first_port + 1) % PORTS
         with socket.socket() as probe:
             try:
+                if _next_port not in _claims:
+                    claim = socket.socket(type=socket.SOCK_DGRAM)
+                    claim.bind(("127.0.0.1", _next_port))
+                    _claims[_next_port] = claim
                 probe.bind(("127.0.0.1", _next_port))
                 found.append(_next_port)
             except OSError:
@@ -242,7 +247,9 @@ class Ensemble:
 
         def ready():
             modes = [server.mode() for server in servers]
-            return all(modes) and ("leader" in modes or "standalone" in modes)
+            for server, mode in zip(servers, modes):
+                assert mode, f"{server} has said: {server.log_since(max(0, server.log_size() - 1000))}"
+            return "leader" in modes or "standalone" in modes
         wait_for(f"{len(servers)} servers serving", ready, seconds)
         return self.leader()
 
