@@ -232,9 +232,10 @@ void ProcessServer::rest(ServerState state, Sentence problem) {
 
 // Without a problem: it was killed on request.
 void ProcessServer::crashed(const Sentence& problem) {
+    trace::Tracer then = voice(); // the others may have a new leader before its process is cleared away
     rest(ServerState::Crashed, problem);
-    voice().tell(trace::StateChanged{ServerState::Crashed, rest_.zxid, rest_.epoch,
-                                     problem ? problem : Core::tr("killed")});
+    then.tell(trace::StateChanged{ServerState::Crashed, rest_.zxid, rest_.epoch,
+                                  problem ? problem : Core::tr("killed")});
 }
 
 // Tells what the process cannot tell itself.

@@ -139,8 +139,8 @@ struct Host::Impl {
     void kill(const Done& done) {
         if (run) {
             run->kill();
+            say(ServerState::Crashed, Core::tr("killed")); // before the others can notice it
             end(ServerState::Crashed, {});
-            say(ServerState::Crashed, Core::tr("killed"));
         }
         done({});
     }
@@ -149,8 +149,8 @@ struct Host::Impl {
         if (!run) return;
         const bool told = run->peek().state() == ServerState::Crashed;
         run->kill();
-        end(ServerState::Crashed, why);
-        if (!told) say(ServerState::Crashed, std::move(why));
+        if (!told) say(ServerState::Crashed, why);
+        end(ServerState::Crashed, std::move(why));
     }
 
     void end(ServerState state, Sentence why) {

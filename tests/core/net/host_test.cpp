@@ -57,6 +57,24 @@ TEST(Host, ServesAClient) {
     EXPECT_EQ(session.status().state, client::SessionState::Connected);
 }
 
+TEST(Host, TellsOfItsCrashBeforeOthersCanNotice) {
+    struct Witness : Record {
+        void event(const trace::Event& event) override {
+            const auto* const changed = event.as<trace::StateChanged>();
+            if (changed != nullptr && changed->state == ServerState::Crashed)
+                listened = !portIsFree("127.0.0.1", port);
+        }
+        std::uint16_t port = 0;
+        bool listened = false;
+    } witness;
+    Directory directory;
+    Host host(1, witness);
+    ASSERT_EQ(outcome([&](auto done) { host.start(standalone(directory), done); }), "");
+    witness.port = host.view().clientPort;
+    ASSERT_EQ(outcome([&](auto done) { host.kill(done); }), "");
+    EXPECT_TRUE(witness.listened);
+}
+
 TEST(Host, SleepsOnceNothingIsUnderWay) {
     Directory directory;
     Server server(standalone(directory));
