@@ -33,12 +33,12 @@ steps:
         - {en: Only 5 has it, zh: 只有 5 上有}
       right: 2
       why:
-        en: It was never committed, and the leader's log decides. 5 cuts its own log back (TRUNC).
-        zh: 它从未提交，而日志以 Leader 为准。5 会截断自己的日志 (TRUNC)。
+        en: It was never committed, and the leader's log decides. 5 has to give it up.
+        zh: 它从未提交，而日志以 Leader 为准。5 必须丢弃它。
   - title: {en: 5 is brought level, zh: 5 重新加入}
     text:
-      en: 5 finds the new leader and tells it the end of its own log. 4 answers with the point up to which both agree. 5 drops the rest and follows.
-      zh: 5 找到新 Leader，报告自己日志的末尾。4 告诉它，双方的日志到哪里为止是一致的。5 丢弃其后的内容，开始跟随。
+      en: 5 finds the new leader and tells it the end of its own log. A leader of Apache's says how far to cut that back (TRUNC); ours sends its whole tree (SNAP). Either way /half is gone, and 5 follows.
+      zh: 5 找到新 Leader，报告自己日志的末尾。Apache 的 Leader 会告诉它日志应截断到哪里 (TRUNC)，这里的 Leader 则发送整棵树 (SNAP)。两种做法都会去掉 /half，随后 5 开始跟随。
     do: heal all
     until: [5 is FOLLOWING, all serve]
     within: 90 s

@@ -12,7 +12,7 @@ steps:
         Nobody sends votes around. Each server begins with a vote for itself. Then it asks the others one after another whom they
         vote for, and waits up to 200 ms for each answer. A question is an envelope with “?”.
       zh: 没有谁主动发送选票。每台服务器先投自己，然后逐一询问其他服务器投给谁，每个回答最多等 200 ms。带“?”的信封就是询问。
-    do: start all
+    do: [start 3, start 2, start 1] # two that find the third not there yet would elect without it
     until: 10 ms have passed
     slower: 500
     question:

@@ -201,10 +201,10 @@ void LessonPanel::refresh() {
 // As they typed it, and what came of it.
 QString LessonPanel::saidByClients() const {
     QStringList lines;
-    for (const auto& each : play_->said())
-        lines += QStringLiteral("%1%2 %3").arg(fromUtf8(each.client),
-                                               each.typed ? QStringLiteral(">") : QStringLiteral(":"),
-                                               fromUtf8(each.text));
+    for (const auto& each : play_->said()) {
+        const char* const sign = each.typed ? "> " : each.client.empty() ? "" : ": ";
+        lines += fromUtf8(each.client + sign + each.text);
+    }
     return lines.join(QLatin1Char('\n'));
 }
 

@@ -193,6 +193,9 @@ void Stage::clients() {
 void Stage::envelope(const Recording::Flight& flight, Envelope look) {
     const Recording::Message& message = *flight.message;
     if (!scene_.servers.contains(message.from) || !scene_.servers.contains(message.to)) return;
+    // It is shown for longer than it took, but not on its way to somebody who has had it and is gone.
+    const bool arrived = message.receiving != Recording::kNone && message.received <= picture_.moment;
+    if (arrived && !scene_.servers.at(message.to).isUp()) return;
     const zk::trace::Event& sending = picture_.recording.events()[message.sending];
     const QLineF line = routeOf(ring_, message);
     if (line.length() < 1) return;
