@@ -78,6 +78,10 @@ class Lint(unittest.TestCase):
         self.write("core/a.h", MOVED.replace("NAME", "leftOver"))
         self.assertFinds("core/a.h:7:", "bugprone-use-after-move")
 
+    def test_a_source_that_compiles_only_behind_another(self):
+        self.write("core/b.cpp", "int two() {\n    return 2 * one();\n}\n")
+        self.assertFinds("core/b.cpp:2:", "one")
+
     def test_python(self):
         self.write("fine.py", "import os\n")
         self.assertFinds("fine.py:1:1: F401")
