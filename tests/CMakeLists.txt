@@ -16,7 +16,7 @@ set(patterns core/*/CMakeLists.txt app/*/CMakeLists.txt sim/CMakeLists.txt inter
     player/CMakeLists.txt tidy/CMakeLists.txt windows/CMakeLists.txt library/CMakeLists.txt installers/CMakeLists.txt setup/CMakeLists.txt)
 if(WIN32) # what has sockets is tried there by Linux's clients, in windows/
   set(patterns windows/CMakeLists.txt)
-  foreach(module base jute trace config tree storage election zab admin client server ensemble acts shell recording)
+  foreach(module base jute trace config tree storage election zab admin client server ensemble acts shell recording lesson vivarium)
     list(APPEND patterns core/${module}/CMakeLists.txt)
   endforeach()
 endif()

@@ -5,13 +5,19 @@ set(CMAKE_AUTORCC ON)
 
 # What the window says in Chinese, compiled into the program. `cmake --build --preset release --target translations` brings
 # the catalogue up to date with the texts of the sources.
-find_program(LUPDATE NAMES lupdate lupdate-qt6 HINTS ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS} REQUIRED)
-find_program(LRELEASE NAMES lrelease lrelease-qt6 HINTS ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS} REQUIRED)
+if(QT_HOST_PATH) # built for another system, with Qt inside
+  set(tools_of_qt ${QT_HOST_PATH}/${QT6_HOST_INFO_BINDIR})
+  set(said_by_qt "<file alias=\"qtbase_zh_CN.qm\">${QT_HOST_PATH}/${QT6_HOST_INFO_TRANSLATIONSDIR}/qtbase_zh_CN.qm</file>")
+else()
+  set(tools_of_qt ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS})
+endif()
+find_program(LUPDATE NAMES lupdate lupdate-qt6 HINTS ${tools_of_qt} REQUIRED)
+find_program(LRELEASE NAMES lrelease lrelease-qt6 HINTS ${tools_of_qt} REQUIRED)
 set(catalogue ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_zh_CN.ts)
 set(compiled ${CMAKE_CURRENT_BINARY_DIR}/vivarium_zh_CN.qm)
 add_custom_command(OUTPUT ${compiled} COMMAND ${LRELEASE} -silent ${catalogue} -qm ${compiled} DEPENDS ${catalogue} VERBATIM)
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc CONTENT
-  "<RCC><qresource prefix=\"/translations\"><file alias=\"vivarium_zh_CN.qm\">${compiled}</file></qresource></RCC>\n" @ONLY)
+  "<RCC><qresource prefix=\"/translations\"><file alias=\"vivarium_zh_CN.qm\">${compiled}</file>${said_by_qt}</qresource></RCC>\n" @ONLY)
 # Called in the source directory, with a catalogue behind it. tidy.catalogue collects the texts with it, too.
 set(collect_texts ${LUPDATE} -silent -extensions cpp,h -I ${PROJECT_SOURCE_DIR}/app -locations none -no-obsolete
     -source-language en core ui app/vivarium -ts)

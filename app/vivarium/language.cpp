@@ -70,8 +70,10 @@ void Language::speak(const QString& chosen) {
     QCoreApplication::removeTranslator(&own_);
     QCoreApplication::removeTranslator(&qt_);
     if (name_ == kEnglish) return;
-    // What Qt says itself, where it is installed with its translations.
-    if (qt_.load(QStringLiteral("qtbase_") + name_, QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
+    // What Qt says itself: from this program where Qt is a part of it, or as it is installed.
+    const QString ofQt = QStringLiteral("qtbase_") + name_;
+    if (qt_.load(ofQt, QStringLiteral(":/translations")) ||
+        qt_.load(ofQt, QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
         QCoreApplication::installTranslator(&qt_);
     if (own_.load(QStringLiteral(":/translations/vivarium_") + name_))
         QCoreApplication::installTranslator(&own_);

@@ -147,17 +147,13 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
     return {};
 }
 
-// The program that hosts labs when the window has gone; empty: there is none. It leaves terminals on Unix
-// alone, and what runs from an image ends with it.
+// The program that hosts labs when the window has gone; empty: there is none. What runs from an image ends
+// with it.
 QString findViv() {
-#ifdef Q_OS_UNIX
     if (!qEnvironmentVariableIsEmpty("APPIMAGE")) return {};
     const QString beside = QStandardPaths::findExecutable(
         QStringLiteral("viv"), {QApplication::applicationDirPath(), viv::programFolder()});
     return beside.isEmpty() ? QStandardPaths::findExecutable(QStringLiteral("viv")) : beside;
-#else
-    return {};
-#endif
 }
 
 } // namespace

@@ -10,7 +10,7 @@ struct HeldPorts::Claim {
     Claim(Loop& loop, std::uint16_t port) : socket(loop.context()) {
         socket.open(boost::asio::ip::udp::v4(), error);
         if (error) return;
-        keepFromChildren(socket.native_handle());
+        keepFromChildren(boost::asio::ip::tcp::socket::native_handle_type(socket.native_handle()));
         socket.bind({boost::asio::ip::address_v4::loopback(), port}, error);
     }
     boost::asio::ip::udp::socket socket;

@@ -72,7 +72,7 @@ def alone(team, millions):
 
 
 def catching_up(team, rounds=5):
-    """Seconds from the start of its process until it serves, which includes reading its own million znodes."""
+    """Seconds from when it has read its own million znodes until it serves."""
     leader = team.leader()
     follower = next(server for server in team.servers if server is not leader)
     fill(team, leader, "/p", MILLION)
@@ -80,8 +80,9 @@ def catching_up(team, rounds=5):
         peers.wait_for("equal trees", lambda: len({peers.mntr(s.client_port)["zk_znode_count"] for s in team.servers}) == 1)
         follower.kill()
         fill(team, leader, f"/missed{number}", MISSED)
-        begin = time.monotonic()
         follower.start(team.viv)
+        peers.wait_for("its first word", lambda: peers.word(follower.client_port, "ruok"))
+        begin = time.monotonic()
         team.wait()
         yield time.monotonic() - begin
         shell(team, "deleteall", f"/missed{number}")
@@ -102,8 +103,8 @@ def main():
         print(f"| {row} |" + "".join(f" {column[row]} |" for column in columns), flush=True)
     with running(arguments, 3) as team:
         times = list(catching_up(team))
-    print(f"\nA follower with a million znodes that has missed {MISSED:,} transactions serves "
-          f"{statistics.median(times):.1f} s after its start ({min(times):.1f} to {max(times):.1f}).")
+    print(f"\nA follower with a million znodes that has missed {MISSED:,} transactions catches up in "
+          f"{statistics.median(times):.1f} s ({min(times):.1f} to {max(times):.1f}).")
 
 
 if __name__ == "__main__":

@@ -1,13 +1,13 @@
 """The installer and the zip: small, with all licences, and installed, started and removed without a trace."""
-import os
 import pathlib
-import subprocess
 import unittest
 import zipfile
 
-BUILD = pathlib.Path(os.environ["PACKAGES"])
-WINE = pathlib.Path(__file__).with_name("wine")
+import windows
+from windows import BUILD
+
 DRIVE = BUILD / "wine/drive_c"
+PROGRAMS = [program for program in (windows.VIV, windows.VIVARIUM) if program.exists()]
 MEGABYTE = 1 << 20
 SYSTEM = pathlib.Path("/usr/lib/x86_64-linux-gnu/wine/x86_64-windows")
 
@@ -17,39 +17,44 @@ def package(ending):
     return found
 
 
-def run(*command):
-    return subprocess.run([WINE, *command], capture_output=True, text=True, timeout=300)
-
-
-class Package(unittest.TestCase):
+class Package(windows.Test):
     def test_both_are_small(self):
         for ending in ("exe", "zip"):
             self.assertLess(package(ending).stat().st_size, 60 * MEGABYTE)
 
     def test_the_zip_has_all_licences(self):
         names = zipfile.ZipFile(package("zip")).namelist()
-        made = {path.name for path in (BUILD / "bin").glob("viv*.exe")} - {"viv_test.exe"}
+        made = {path.name for path in PROGRAMS}
         self.assertEqual(made, {pathlib.Path(name).name for name in names if name.endswith(".exe")})
-        for part in ("licences/openssl", "licences/boost", "licences/gcc", "licences/common-licenses/LGPL-3",
+        of_window = ("qt6-base", "qt6-svg", "qt6-charts", "qtkeychain", "qscintilla2") if windows.VIVARIUM in PROGRAMS else ()
+        for part in (*of_window, "licences/openssl", "licences/boost", "licences/gcc", "licences/common-licenses/LGPL-3",
                      "documents/LICENSES/Apache-2.0.txt", "documents/LICENSES/GPL-3.0-or-later.txt"):
             self.assertTrue(any(name.endswith(part) for name in names), part)
 
     def test_programs_need_no_library_but_those_of_windows(self):
-        for program in (BUILD / "bin").glob("viv*.exe"):
-            head = subprocess.run(["x86_64-w64-mingw32-objdump", "-p", program], capture_output=True, text=True, check=True)
-            needed = {line.split()[-1].lower() for line in head.stdout.splitlines() if "DLL Name:" in line}
+        for program in PROGRAMS:
+            head = windows.headers_of(program)
+            needed = {line.split()[-1].lower() for line in head.splitlines() if "DLL Name:" in line}
             self.assertTrue(needed)
             self.assertEqual(set(), {name for name in needed if not (SYSTEM / name).exists()}, program.name)
 
+    def start_from(self, folder):
+        for program in PROGRAMS:
+            self.assertRegex(self.says(folder / program.name, "--version"), rf"(?m)^{program.stem} \d")
+
+    def test_the_zip_starts_from_any_folder(self):
+        zipfile.ZipFile(package("zip")).extractall(self.folder)
+        self.start_from(self.folder / package("zip").stem)
+
     def test_installed_started_and_removed(self):
         folder = DRIVE / "Program Files/Vivarium"
-        self.assertEqual(0, run(package("exe"), "/S").returncode)
-        told = run(folder / "viv.exe", "--version")
-        self.assertTrue(told.stdout.startswith("viv "), told)
+        self.says(package("exe"), "/S")
+        self.start_from(folder)
         menu = DRIVE / "ProgramData/Microsoft/Windows/Start Menu/Programs/Vivarium"
         self.assertTrue(menu.is_dir())
+        self.assertEqual(windows.VIVARIUM in PROGRAMS, (menu / "Vivarium.lnk").exists())
         # Asked so, it stays where it is and can be waited for.
-        run(folder / "Uninstall.exe", "/S", r"_?=C:\Program Files\Vivarium")
+        self.says(folder / "Uninstall.exe", "/S", r"_?=C:\Program Files\Vivarium")
         self.assertEqual(["Uninstall.exe"], [left.name for left in folder.iterdir()])
         self.assertFalse(menu.exists())
         (folder / "Uninstall.exe").unlink()

@@ -8,7 +8,7 @@ zk_module(models
           shared_file.cpp shell.cpp staged_ensemble.cpp standing.cpp stat_model.cpp state_look.cpp
           structured_text.cpp text_encoding.cpp theme.cpp tree_level.cpp tree_model.cpp tree_model_levels.cpp
           tree_model_ranks.cpp tree_model_sight.cpp value_document.cpp view_choices.cpp xml_text.cpp
-          znode_edit.cpp znode_edits.cpp
+          znode_edit.cpp znode_edits.cpp $<IF:$<BOOL:${WIN32}>,desktop_windows.cpp,desktop_other.cpp>
   DEPENDS bridge recording lesson
   EXTERNAL Qt6::Gui)
 # What values are packed and written with.

@@ -1,5 +1,6 @@
 #include "models/settings.h"
 
+#include "models/desktop.h"
 #include "models/shared_file.h"
 #include "models/tree_model.h"
 
@@ -79,7 +80,8 @@ std::span<const ChoiceRule> Settings::rules() {
     };
     static const std::array<ChoiceRule, 11> kRules = {{
         {Choice::Language, key("language"), QStringLiteral("system"), words({"system", "en", "zh_CN"})},
-        {Choice::Theme, key("theme"), QStringLiteral("light"), words({"light", "dark", "contrast"})},
+        {Choice::Theme, key("theme"), desktopIsDark() ? QStringLiteral("dark") : QStringLiteral("light"),
+         words({"light", "dark", "contrast"})},
         {Choice::Motion, key("motion"), true},
         {Choice::ValueLetters, key("valueLetters"), 0, {}, 0, 48},
         {Choice::Live, key("live"), QStringLiteral("sight"), words({"nothing", "sight", "pinned"})},

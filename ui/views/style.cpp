@@ -175,7 +175,10 @@ const Theme& themeOf(const QWidget& widget) {
 }
 
 QFont fixedFont() {
-    return QFontDatabase::systemFont(QFontDatabase::FixedFont);
+    QFont font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
+    if (font.family() == QLatin1String("Courier New")) // Qt's choice on Windows, and thin on a screen
+        font.setFamilies({QStringLiteral("Consolas"), font.family()});
+    return font;
 }
 
 QFont scaled(QFont font, double factor) {

@@ -1,0 +1,9 @@
+#include "models/desktop.h"
+
+namespace viv {
+
+bool desktopIsDark() {
+    return false;
+}
+
+} // namespace viv
