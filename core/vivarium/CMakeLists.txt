@@ -21,3 +21,6 @@ target_link_libraries(libvivarium PRIVATE Threads::Threads OpenSSL::SSL OpenSSL:
 if(TARGET Snappy::snappy)
   target_link_libraries(libvivarium PRIVATE Snappy::snappy)
 endif()
+if(WIN32)
+  target_link_libraries(libvivarium PRIVATE crypt32 ws2_32 mswsock)
+endif()

@@ -14,6 +14,7 @@ set(CMAKE_FIND_ROOT_PATH_MODE_PACKAGE ONLY)
 # Qt's tools are those of this system.
 set(QT_HOST_PATH /usr CACHE PATH "")
 set(QT_HOST_PATH_CMAKE_DIR /usr/lib/${CMAKE_HOST_SYSTEM_PROCESSOR}-linux-gnu/cmake CACHE PATH "")
+set(CMAKE_AUTORCC_OPTIONS --no-zstd) # which they would pack with, and Qt for Windows could not unpack
 # Joined sources have more sections than a plain object can hold.
 set(CMAKE_CXX_FLAGS_INIT -Wa,-mbig-obj)
 # The programs need no DLL but those of Windows.

@@ -219,7 +219,7 @@ void CodeEditor::setText(std::string_view utf8) {
 void CodeEditor::append(std::string_view utf8) {
     const long told = sci_->SendScintilla(QsciScintilla::SCI_GETMODEVENTMASK);
     sci_->SendScintilla(QsciScintilla::SCI_SETMODEVENTMASK, 0UL); // nobody has to hear of it
-    sci_->SendScintilla(QsciScintilla::SCI_APPENDTEXT, (unsigned long)utf8.size(), utf8.data());
+    sci_->SendScintilla(QsciScintilla::SCI_APPENDTEXT, std::uintptr_t(utf8.size()), utf8.data());
     sci_->SendScintilla(QsciScintilla::SCI_SETMODEVENTMASK, (unsigned long)told);
 }
 
@@ -265,7 +265,7 @@ void CodeEditor::replaceText(std::string_view utf8) {
         const bool isLocked = sci_->isReadOnly();
         sci_->setReadOnly(false); // what is locked is not changed by a program either
         sci_->SendScintilla(QsciScintilla::SCI_SETTARGETRANGE, (unsigned long)from, long(now.size() - same));
-        sci_->SendScintilla(QsciScintilla::SCI_REPLACETARGET, (unsigned long)other.size(), other.data());
+        sci_->SendScintilla(QsciScintilla::SCI_REPLACETARGET, std::uintptr_t(other.size()), other.data());
         sci_->setReadOnly(isLocked);
     }
     fitMargin();
@@ -363,7 +363,7 @@ void CodeEditor::lookOn() {
     while (found() < kFoundAtMost) {
         ask(QsciScintilla::SCI_SETTARGETSTART, lookedTo_);
         ask(QsciScintilla::SCI_SETTARGETEND, reach);
-        const long at = sci_->SendScintilla(QsciScintilla::SCI_SEARCHINTARGET, (unsigned long)wanted_.size(),
+        const long at = sci_->SendScintilla(QsciScintilla::SCI_SEARCHINTARGET, std::uintptr_t(wanted_.size()),
                                             wanted_.constData());
         if (at < 0 || at >= to) break;
         lookedTo_ = ask(QsciScintilla::SCI_GETTARGETEND);
