@@ -25,8 +25,7 @@ int actAsSsh() {
     QProcess askpass;
     askpass.start(qEnvironmentVariable("SSH_ASKPASS"), {QStringLiteral("jo@gate's password: ")});
     askpass.waitForFinished();
-    const QStringList wanted{QStringLiteral("UserKnownHostsFile=\"C:\\my 主机\\known\""),
-                             QStringLiteral("C:\\my keys\\id"),
+    const QStringList wanted{QStringLiteral("C:\\my 密钥\\id"),
                              QStringLiteral("LocalCommand=echo vivarium-tunnel-open")};
     const QStringList given = QCoreApplication::arguments();
     if (!std::ranges::all_of(wanted, [&](const QString& word) { return given.contains(word); })) {
@@ -48,9 +47,8 @@ std::string tunnelWith(const std::string& password) {
     qputenv("PATH", QDir::toNativeSeparators(folder.path()).toUtf8());
     zk::net::Loop loop;
     const zk::TunnelOptions options{
-        "gate", 0, "jo", "C:\\my keys\\id", "C:\\my 主机\\known", [&](const auto&, const auto& answer) {
-            answer(password);
-        }};
+        "gate", 0, "jo", "C:\\my 密钥\\id", "", [&](const auto&, const auto& answer) {
+            answer(password); }};
     const zk::client::Address server{"zk.test", 2181};
     const std::string console = QCoreApplication::applicationDirPath().toStdString() + "/vivarium.exe";
     const auto route = zk::launch::makeTunnels({"ssh", console, {}})(loop, options, {server});

@@ -61,7 +61,8 @@ class Window(windows.Test):
 
         def edited():  # keys go nowhere until the value has been read
             xdotool("windowfocus", "--sync", window, "key", "ctrl+l")
-            xdotool("type", "/greeting\n")
+            xdotool("type", "/greeting")
+            xdotool("key", "Return")
             xdotool("mousemove", "--window", window, "950", "350", "click", "1", "key", "ctrl+End", "1", "ctrl+s")
             return saved.wait(3)
         peers.wait_for("the value to be saved", edited, 60)
