@@ -25,6 +25,7 @@ install(FILES /usr/share/doc/mingw-w64-common/copyright DESTINATION licences REN
 install(FILES /usr/share/doc/gcc-mingw-w64-base/copyright DESTINATION licences RENAME gcc)
 
 set(CPACK_GENERATOR "NSIS;ZIP")
+set(CPACK_MONOLITHIC_INSTALL ON) # or the installer would offer the library for C++
 set(CPACK_SYSTEM_NAME win64)
 set(CPACK_PACKAGE_INSTALL_DIRECTORY Vivarium)
 if(TARGET vivarium)
@@ -35,7 +36,8 @@ set(CPACK_NSIS_INSTALLED_ICON_NAME viv.exe)
 set(CPACK_NSIS_MUI_ICON ${icon})
 set(CPACK_NSIS_MUI_UNIICON ${icon})
 set(CPACK_NSIS_INSTALL_ROOT "$PROGRAMFILES64")
-set(CPACK_NSIS_DEFINES "Target amd64-unicode")
+set(CPACK_VERBATIM_VARIABLES ON)
+set(CPACK_NSIS_EXECUTABLE_PRE_ARGUMENTS "XTarget\\ amd64-unicode") # 64 bits, as the programs; CPack puts - before it
 set(CPACK_NSIS_COMPRESSOR "/SOLID lzma")
 set(CPACK_NSIS_MANIFEST_DPI_AWARE ON)
 set(CPACK_NSIS_MODIFY_PATH ON)

@@ -3,6 +3,7 @@ import pathlib
 import unittest
 import zipfile
 
+import peers
 import windows
 from windows import BUILD
 
@@ -35,12 +36,15 @@ class Package(windows.Test):
         for program in PROGRAMS:
             head = windows.headers_of(program)
             needed = {line.split()[-1].lower() for line in head.splitlines() if "DLL Name:" in line}
+            needed = {name for name in needed if not name.startswith("api-ms-win-core-")}  # names of Windows' own, no files
             self.assertTrue(needed)
             self.assertEqual(set(), {name for name in needed if not (SYSTEM / name).exists()}, program.name)
 
     def start_from(self, folder):
-        for program in PROGRAMS:
-            self.assertRegex(self.says(folder / program.name, "--version"), rf"(?m)^{program.stem} \d")
+        self.assertRegex(self.says(folder / "viv.exe", "--version"), r"^viv \d")
+        if windows.VIVARIUM in PROGRAMS:
+            self.says(folder / "vivarium.exe", "--settings", ".", "--ensemble", "3", "--screenshot", "it.png", cwd=self.folder)
+            self.assertTrue((self.folder / "it.png").exists())
 
     def test_the_zip_starts_from_any_folder(self):
         zipfile.ZipFile(package("zip")).extractall(self.folder)
@@ -50,15 +54,12 @@ class Package(windows.Test):
         folder = DRIVE / "Program Files/Vivarium"
         self.says(package("exe"), "/S")
         self.start_from(folder)
+        self.assertEqual([], list(folder.rglob("*.a")), "the library for C++ is no part of it")
         menu = DRIVE / "ProgramData/Microsoft/Windows/Start Menu/Programs/Vivarium"
         self.assertTrue(menu.is_dir())
         self.assertEqual(windows.VIVARIUM in PROGRAMS, (menu / "Vivarium.lnk").exists())
-        # Asked so, it stays where it is and can be waited for.
-        self.says(folder / "Uninstall.exe", "/S", r"_?=C:\Program Files\Vivarium")
-        self.assertEqual(["Uninstall.exe"], [left.name for left in folder.iterdir()])
-        self.assertFalse(menu.exists())
-        (folder / "Uninstall.exe").unlink()
-        folder.rmdir()
+        self.says(folder / "Uninstall.exe", "/S")  # a copy of it does the work
+        peers.wait_for("its folder and its menu to go", lambda: not folder.exists() and not menu.exists(), 60)
 
 
 if __name__ == "__main__":

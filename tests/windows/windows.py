@@ -46,6 +46,7 @@ class Test(unittest.TestCase):
                                    stdout=subprocess.PIPE)
         cls.addClassCleanup(display.terminate)
         os.environ["DISPLAY"] = f":{int(display.stdout.readline())}"
+        (BUILD / "wine").mkdir(exist_ok=True)
         wineserver("--kill", "--wait", "--persistent")
         cls.addClassCleanup(wineserver, "--kill", "--wait")
         run("wineboot")
