@@ -111,7 +111,7 @@ std::vector<Figure> run(int rounds) {
     return {{"an election", before, 0, "ms"},
             {"one that is recorded", with, 0, "ms"},
             {"what that costs it", std::max(0.0, (with / before - 1) * 100), kMostPercent, "%"},
-            {"an event is on the stage within", lab.latestMs(), 100, "ms"}};
+            {"an event has reached the classroom within", lab.latestMs(), 100, "ms"}};
 }
 
 } // namespace
