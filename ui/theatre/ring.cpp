@@ -9,7 +9,7 @@ namespace viv {
 namespace {
 constexpr double kLargestDisc = 46, kSmallestDisc = 18;
 constexpr double kShare = 0.62;   // of the room between neighbours
-constexpr double kOfStage = 0.23; // at most, so that a small one has room for messages
+constexpr double kOfStage = 0.25; // at most, so that a small one has room for messages
 constexpr double kWords = 26;     // beneath a server, and above the upper ones
 } // namespace
 
