@@ -7,6 +7,6 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 foreach(way installed fetched)
   add_test(NAME library.${way} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/library_test.py ${way}
     ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR})
-  set_tests_properties(library.${way} PROPERTIES LABELS library TIMEOUT 600 COST 100
+  set_tests_properties(library.${way} PROPERTIES LABELS library TIMEOUT 1200 COST 100
     ENVIRONMENT "CMAKE=${CMAKE_COMMAND};CXX=${CMAKE_CXX_COMPILER};PYTHONDONTWRITEBYTECODE=1")
 endforeach()

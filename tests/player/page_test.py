@@ -23,6 +23,9 @@ PICTURES = os.environ.get("VIV_PICTURES")
 # What a person does, and what the page says then: one list, which a test reads.
 ACTS = """
 <script>
+// Timers run by the browser's virtual time, and frames by the real one, of which none need pass meanwhile.
+window.requestAnimationFrame = (frame) => setTimeout(() => frame(performance.now()), 16);
+window.cancelAnimationFrame = (frame) => clearTimeout(frame);
 const told = [];
 const tell = (...what) => told.push(what);
 const seen = () => [find('clock').textContent, find('leader').textContent, find('note').textContent];
