@@ -18,7 +18,7 @@ import threading
 import order
 import peers
 from proxy import between
-from raw import RawClient, text
+from raw import RawClient, session_at, text
 
 GET_DATA, SET_DATA = 4, 5
 BAD_VERSION = -103
@@ -166,7 +166,7 @@ def play(kinds, faults, seed, clients=4):
             server.command = lambda plain=server.command: ["env", "--ignore-signal=XFSZ", *plain()]
         links = link(ensemble)
         ensemble.start()
-        raw = RawClient(ensemble.leader().client_port)
+        raw = session_at(ensemble.leader(), 30000)
         for register in REGISTERS:
             assert raw.create(register, b"0")[0] == 0
         raw.close()

@@ -23,11 +23,16 @@ from kazoo.security import make_digest_acl
 import peers
 from history import AUTH, CREATE, GET_ACL, GET_CHILDREN, GET_DATA, OPEN, SYNC, encode
 from proxy import between
-from raw import RawClient, text
+from raw import RawClient, session_at, text
 
 OURS = peers.OURS
 STAT = struct.Struct(">qqqqiiiqiiq")
 TRUNC, SNAP = 14, 15
+# Sessions that are left behind outlast the test: their end is a transaction, after which Apache's leader sends no TRUNC.
+SESSION_MS = 600000
+# Znodes that are asked for together, by three requests each. Beyond 250 requests one of five Apache servers stops reading,
+# and where all are answered just then, it does so for good (ServerCnxn.incrOutstandingAndCheckThrottle).
+AT_ONCE = 80
 APACHES_OWN = "nothing is written while an Apache server returns to another: under writes 3.8.0 breaks off (ZOOKEEPER-4394)"
 
 # What a server's log says when it brings a learner up to date, and when it is the learner.
@@ -55,14 +60,14 @@ def close(zk):
 
 def tree(server):
     """path -> (data, every field of Stat, ACL) as this server has them."""
-    zk = RawClient(server.client_port, timeout_ms=30000)
+    zk = session_at(server, 30000)
     zk.send(struct.pack(">ii", -4, AUTH) + encode(AUTH, ("digest", b"bob:pw")))
     zk.receive()
     zk.request(SYNC, text("/"))
     found, pending = {}, ["/"]
     while pending:
-        level = pending[:250]
-        del pending[:250]
+        level = pending[:AT_ONCE]
+        del pending[:AT_ONCE]
         answers = zk.requests([(op, text(path) + flag) for path in level
                                for op, flag in ((GET_DATA, b"\0"), (GET_ACL, b""), (GET_CHILDREN, b"\0"))])
         for path, (error, value), (_, acl), (_, children) in zip(level, *(answers[kind::3] for kind in range(3))):
@@ -104,7 +109,7 @@ class Writers:
                 break
             path, data = f"/load/s{server.sid}-{time.monotonic_ns()}", b"%d" % number
             try:
-                zk = zk or RawClient(server.client_port, timeout_ms=10000)
+                zk = zk or RawClient(server.client_port, SESSION_MS)
                 if zk.create(path, b"new")[0] or zk.set(path, data):
                     continue
                 self.acknowledged[path] = data
@@ -141,7 +146,7 @@ def zxid(server):
 
 def depose(ensemble, leader):
     """Stops all and starts the others again; the leader's log holds what nobody else has."""
-    raw = RawClient(leader.client_port, timeout_ms=60000)
+    raw = session_at(leader, SESSION_MS)
     assert raw.create("/before", b"all have this")[0] == 0
 
     def equal():  # a commit needs a quorum only: wait for the third
@@ -174,7 +179,7 @@ class Mixed(unittest.TestCase):
         """The last server leads the first; then the last but one leads the last, which has logged what nobody else has."""
         # Who was away gets a DIFF however much was written meanwhile, from the log on the disk; who has nothing gets a snapshot
         # all the same.
-        with peers.Ensemble(kinds, extra="commitLogCount=50\nsnapshotSizeFactor=0\n") as ensemble:
+        with peers.Ensemble(kinds, extra="commitLogCount=50\nsnapshotSizeFactor=0\n", max_timeout_ms=SESSION_MS) as ensemble:
             first, *others = ensemble.servers
             self.assertEqual(ensemble.start_led_by_last(others), others[-1])
             self.fill(others[-2], others[-1])

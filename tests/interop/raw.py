@@ -1,4 +1,5 @@
 """A client in raw bytes: a session that can vanish without a word, and bytes that no client sends."""
+import select
 import socket
 import struct
 
@@ -78,6 +79,35 @@ class RawClient(Stream):
 
     def vanish(self):
         self.socket.close()
+
+
+class PingingClient(RawClient):
+    """Pings each second while it waits for an answer. A member of an ensemble of Apache 3.8.0 may overlook a request until
+    the next one comes (ZOOKEEPER-4537)."""
+    PING = struct.pack(">ii", -2, 11)
+    session = 0  # until the handshake is over
+
+    def receive(self):
+        if not self.session:
+            return super().receive()
+        for _ in range(60):
+            if self.unread or select.select([self.socket], [], [], 1)[0]:
+                answer = super().receive()
+                if answer[:4] != self.PING[:4]:
+                    return answer
+            else:
+                self.send(self.PING)
+        raise TimeoutError("no answer")
+
+
+def session_at(server, timeout_ms):
+    """For a server of either kind. Ours must answer the first handshake, and without being pinged."""
+    if server.kind != "apache":
+        return RawClient(server.client_port, timeout_ms)
+    try:
+        return PingingClient(server.client_port, timeout_ms)
+    except TimeoutError:  # it was the handshake that has been overlooked
+        return PingingClient(server.client_port, timeout_ms)
 
 
 def text(value):

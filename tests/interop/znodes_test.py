@@ -5,7 +5,7 @@ import unittest
 
 import peers
 from mixed_test import client, close, tree
-from raw import RawClient, text
+from raw import RawClient, session_at, text
 
 OURS = peers.OURS
 CREATE_CONTAINER, CREATE_TTL, MULTI, QUOTA_EXCEEDED = 19, 21, 14, -125
@@ -25,7 +25,7 @@ class Kinds:
     """What a client does with containers, TTL znodes and quotas; every error must be 0 where nothing else is said."""
 
     def __init__(self, test, server):
-        self.test, self.raw = test, RawClient(server.client_port, 30000)
+        self.test, self.raw = test, session_at(server, 30000)
 
     def ok(self, answer):
         self.test.assertEqual(answer[0], 0, answer)
@@ -172,7 +172,7 @@ class Nodes(unittest.TestCase):
             ensemble.start()
             said = []
             for server in ensemble.servers:
-                raw = RawClient(server.client_port, 30000)
+                raw = session_at(server, 30000)
                 error, _, body = raw.request(4, text("/zookeeper/config") + b"\0")
                 self.assertEqual(error, 0)
                 size = struct.unpack(">i", body[:4])[0]
