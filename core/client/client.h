@@ -75,6 +75,9 @@ struct Options {
     bool readOnly = false;                        // the lock: no write leaves this client
     std::size_t maxReplyBytes = 64 * 1024 * 1024; // a larger reply fails its request, and nothing else
     std::uint64_t seed = 0;                       // for shuffling the hosts
+    // A session counts as expired once no server was heard for 4/3 of its timeout, as with Apache's Java
+    // client since 3.9.3 (ZOOKEEPER-4508). Else only a server tells that.
+    bool expiresByItself = false;
 };
 
 inline constexpr std::size_t kEphemeralsKept = 10'000; // those beyond are not told of

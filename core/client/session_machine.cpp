@@ -160,6 +160,7 @@ bool SessionMachine::welcome(std::string_view bytes) {
     negotiated_ = std::chrono::milliseconds(response->timeoutMs);
     failedAttempts_ = 0;
     connectedAt_ = lastSent_ = now_;
+    expiresAt_ = kNever;
     readOnlyServer_ = response->readOnly.value_or(false);
     everWritable_ = everWritable_ || !readOnlyServer_;
     soundPause_ = kFirstSounding;
@@ -323,10 +324,12 @@ bool SessionMachine::drop(const Sentence& why) {
     if (closing_) return finish(SessionState::Closed, ErrorCode::ConnectionLoss, why);
     if (phase_ == Phase::Running && now_ - connectedAt_ >= kSettled) hosts_.worked();
     hangUp();
-    if (phase_ == Phase::Running)
+    if (phase_ == Phase::Running) {
         disconnectedAt_ = now_;
-    else
+        if (options_.expiresByItself) expiresAt_ = lastHeard_ + negotiated_ * 4 / 3;
+    } else {
         ++failedAttempts_;
+    }
     readOnlyServer_ = false;
     soundAt_ = kNever;
     state_ = SessionState::Connecting;
@@ -400,7 +403,9 @@ void SessionMachine::tick(Instant now) {
                      Core::tr("the session was closed by us"));
         return;
     }
-    if (phase_ == Phase::Dialing && now >= deadline_) {
+    if (phase_ != Phase::Over && now >= expiresAt_) {
+        (void)finish(SessionState::Expired, ErrorCode::SessionExpired, Core::tr("the session has expired"));
+    } else if (phase_ == Phase::Dialing && now >= deadline_) {
         (void)drop(Core::tr("%1 does not answer within %2 ms", toString(server_), milliseconds(dialTime())));
     } else if (phase_ == Phase::Handshake && now >= std::min(silentAt_, deadline_)) {
         const Sentence why = Core::tr(
@@ -448,8 +453,8 @@ Instant SessionMachine::wakeAt() const {
     switch (phase_) {
     case Phase::Over: return kNever;
     case Phase::Idle: return closing_ ? deadline_ : kNever;
-    case Phase::Dialing: return deadline_;
-    case Phase::Handshake: return std::min(silentAt_, deadline_);
+    case Phase::Dialing: return std::min(deadline_, expiresAt_);
+    case Phase::Handshake: return std::min({silentAt_, deadline_, expiresAt_});
     case Phase::Running: break;
     }
     const Instant alarm = std::min({lastSent_ + pingEvery(), lastHeard_ + silenceMax(), soundAt_});

@@ -159,7 +159,8 @@ class SessionMachine final : public SessionClient {
 
     Instant now_{}, deadline_{}, connectedAt_{}, lastHeard_{}, lastSent_{};
     Instant disconnectedAt_{}, dialAt_{};
-    Instant silentAt_ = kNever; // when it is said that a server does not greet us; kNever: it has been said
+    Instant expiresAt_ = kNever; // by itself, unless a server greets us before
+    Instant silentAt_ = kNever;  // when it is said that a server does not greet us; kNever: it has been said
     std::size_t failedAttempts_ = 0;
     std::set<std::string> ephemerals_; // this session's own, by the user's paths
     std::string input_;

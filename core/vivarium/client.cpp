@@ -85,6 +85,7 @@ zk::client::Options toDial(const std::string& connectString, const ClientOptions
     zk::client::Options dialled;
     dialled.connect = std::move(*parsed);
     dialled.sessionTimeout = options.sessionTimeout;
+    dialled.expiresByItself = options.expiresByItself;
     return dialled;
 }
 

@@ -186,6 +186,23 @@ TEST(SessionEnd, AnyCallbackMayDestroyTheClient) {
     }
 }
 
+TEST(SessionEnd, WithoutAServerItExpiresOnlyWhereThatIsAskedFor) {
+    for (const bool byItself : {false, true}) {
+        Options options = testOptions();
+        options.expiresByItself = byItself;
+        Script script(options);
+        script.open();
+        script.lose();
+        script.now += 39s;
+        script.reopen(); // just in time: the count begins anew
+        const Instant heard = script.now;
+        while (script.states.back() != SessionState::Expired && script.now < heard + 1h)
+            script.sleep();
+        EXPECT_EQ(script.states.back(), byItself ? SessionState::Expired : SessionState::Connecting);
+        EXPECT_EQ(script.now == heard + 40s, byItself);
+    }
+}
+
 TEST(SessionEnd, ACallbackMayCallAgain) {
     Script script;
     script.open();

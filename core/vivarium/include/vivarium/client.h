@@ -83,6 +83,9 @@ struct ClientOptions {
     std::chrono::milliseconds sessionTimeout{10000};
     // How long each call, and the constructor, waits. Longer than that: OperationTimeout.
     std::chrono::milliseconds patience{10000};
+    // Calls fail with SessionExpired once no server was heard for 4/3 of the session's timeout, as with
+    // Apache's Java client. Else the client looks for a server, which may still know the session, for ever.
+    bool expiresByItself = false;
 };
 
 class Client {
