@@ -16,9 +16,9 @@
 namespace zk::net {
 
 // How soon is soon, and so how long it is looked for awake at the most: the answer of a sync,
-inline constexpr Duration kSyncAwake = std::chrono::microseconds(300);
+inline constexpr Duration kSyncAwake = std::chrono::microseconds(600);
 // the next request behind an answer, or the next batch behind the last.
-inline constexpr Duration kNextAwake = std::chrono::microseconds(150);
+inline constexpr Duration kNextAwake = std::chrono::microseconds(400);
 
 // How promptly one thing comes each time that it is awaited.
 class Promptness {
@@ -49,6 +49,24 @@ class Promptness {
     int prompt_ = 0;
 };
 
+// How long a thread sleeps like any other, once its processor was taken away. That happens on an idle machine
+// too, several times a second; on a busy one it happens again at once, and each such rest is longer.
+class Rest {
+  public:
+    // The processor was gone from one moment to the other.
+    void takenAway(Instant from, Instant to) {
+        length_ = from - until_ < kShortest ? std::min(length_ * 4, kLongest) : kShortest;
+        until_ = to + length_;
+    }
+    Instant until() const { return until_; }
+
+    static constexpr Duration kShortest = std::chrono::milliseconds(5), kLongest = std::chrono::seconds(1);
+
+  private:
+    Duration length_ = kShortest;
+    Instant until_{};
+};
+
 class WaitAwake {
   public:
     // True as soon as `isThere()`; false at `until`, at once where there is a single processor or none to
@@ -58,13 +76,13 @@ class WaitAwake {
         static const bool canSpare = std::thread::hardware_concurrency() > 1;
         if (!canSpare || until == Instant()) return false;
         Instant at = now();
-        if (at < asleepUntil_) return false;
+        if (at < rest_.until()) return false;
         while (at < until) {
             if (isThere()) return true;
             std::this_thread::yield();
             const Instant then = now();
             if (then - at > kTakenAway) {
-                asleepUntil_ = then + kAsleep;
+                rest_.takenAway(at, then);
                 return false;
             }
             at = then;
@@ -73,8 +91,8 @@ class WaitAwake {
     }
 
   private:
-    static constexpr Duration kTakenAway = std::chrono::microseconds(500), kAsleep = std::chrono::seconds(1);
-    Instant asleepUntil_{};
+    static constexpr Duration kTakenAway = std::chrono::microseconds(500);
+    Rest rest_;
 };
 
 } // namespace zk::net

@@ -82,6 +82,22 @@ TEST(WaitAwake, WhatNobodyAwaitsTellsNothing) {
     EXPECT_EQ(prompt.awakeUntil(), Instant());
 }
 
+TEST(WaitAwake, OnlyABusyMachineMakesTheRestLong) {
+    Rest rest;
+    const auto takenAwayAfter = [&rest](Duration awake) {
+        const Instant from = rest.until() + awake, to = from + microseconds(9000);
+        rest.takenAway(from, to);
+        return rest.until() - to;
+    };
+    for (int time = 0; time < 10; ++time)
+        EXPECT_EQ(takenAwayAfter(microseconds(100000)), Rest::kShortest);
+    for (const int times : {4, 16, 64})
+        EXPECT_EQ(takenAwayAfter(microseconds(200)), Rest::kShortest * times);
+    for (int time = 0; time < 100; ++time)
+        EXPECT_EQ(takenAwayAfter(microseconds(200)), Rest::kLongest);
+    EXPECT_EQ(takenAwayAfter(microseconds(100000)), Rest::kShortest);
+}
+
 TEST(WaitAwake, NothingIsLookedForWhereSleepingIsRight) {
     WaitAwake awake;
     int looks = 0;
