@@ -214,8 +214,12 @@ int installServer(const ServerArguments& arguments) {
                     {file},
                     {config.dataDir}};
     if (!config.dataLogDir.empty()) service.writes.push_back(config.dataLogDir);
-    for (const std::string& definition : definitionsOf(arguments))
+    for (const std::string& definition : definitionsOf(arguments)) {
+        if (const std::string name = definition.substr(0, definition.find('=')); config::isSecret(name))
+            return fail("-D" + name + " is a secret, and every user can read how a service is started. " +
+                        "Write it into " + file + " instead, and take it out of the command or of JVMFLAGS.");
         service.arguments.push_back("-D" + definition);
+    }
     if (const auto done = installService(service); !done) {
         const bool hasRun = done.error().code == boost::system::errc::operation_canceled;
         return fail(done.error().message() + (hasRun ? "\nIts log is " + logFile : ""));

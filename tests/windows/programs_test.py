@@ -157,6 +157,13 @@ class Programs(windows.Test):
         self.assertIn("db.autocreate", self.log())
         self.says(VIV, "server", "uninstall", "--name", "bad", status=1)
 
+    def test_no_password_stands_in_the_command_of_a_service(self):
+        config, _ = self.write_config(self.folder / "data")
+        said = self.says(VIV, "server", "install", name_of(config), "-Dzookeeper.ssl.keyStore.password=sesame", status=1)
+        self.assertIn("keyStore.password is a secret", said)
+        self.assertNotIn("sesame", said)
+        self.says(VIV, "server", "uninstall", status=1)
+
     def test_the_shell_reads_and_prints_values_as_they_are(self):
         _, port = self.started()
         zk = self.client(port)
