@@ -5,10 +5,12 @@
 
 One server is filled, a million znodes below each parent; writes a snapshot while a session writes one value after the other;
 is killed and started; and is emptied. Then a follower of three servers misses 100,000 transactions and comes back.
-Ten million znodes need 3 GB of memory and some 20 GB of disk for a few minutes. Prints Markdown.
+Ten million znodes need 3 GB of memory and some 11 GB of disk for a few minutes. Prints Markdown.
+With a --dir in memory, such as /dev/shm, the waits are the server's own, without the disk's.
 """
 import argparse
 import contextlib
+import os
 import pathlib
 import re
 import shutil
@@ -43,8 +45,15 @@ def fill(team, server, parent, count):
               "--keep", "--json"])
 
 
+def keep_newest_snapshot(files):
+    for old in sorted(files.glob("snapshot.*"), key=lambda file: int(file.suffix[1:], 16))[:-1]:
+        old.unlink()
+
+
 def longest_wait_over_a_snapshot(team, files):
     """Milliseconds. The writes themselves make snapshots due: the second that is finished has begun under them."""
+    keep_newest_snapshot(files)
+    os.sync()  # the disk's work for what came before is not to be measured
     before, longest = set(files.glob("snapshot.*")), 0
     while len(set(files.glob("snapshot.*")) - before) < 2:
         longest = max(longest, team.bench("write", 10, 0, (*ONE, "--keys", "1"))["rounds"][0]["longestMs"])
@@ -57,6 +66,7 @@ def alone(team, millions):
     parents = [f"/p{number}" for number in range(millions)]
     for parent in parents:
         fill(team, server, parent, MILLION)
+        keep_newest_snapshot(files)
     figures = {"memory": f"{server.resident():,.0f} MB",
                "logs on the disk": f"{sum(log.stat().st_blocks for log in files.glob('log.*')) / 2048:,.0f} MB",
                "a writer's longest wait while a snapshot is written": f"{longest_wait_over_a_snapshot(team, files):,.0f} ms"}
@@ -66,6 +76,7 @@ def alone(team, millions):
     figures["the most that this start needs"] = f"{int(peak) / 1024:,.0f} MB"
     for parent in parents:
         shell(team, "deleteall", parent)
+        keep_newest_snapshot(files)
     longest_wait_over_a_snapshot(team, files)  # one that is under way holds what was deleted
     figures["memory after all of them were deleted"] = f"{server.resident():,.0f} MB"
     return figures
