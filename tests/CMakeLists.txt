@@ -14,11 +14,8 @@ endif()
 
 set(patterns core/*/CMakeLists.txt app/*/CMakeLists.txt sim/CMakeLists.txt interop/CMakeLists.txt fuzz/CMakeLists.txt
     player/CMakeLists.txt tidy/CMakeLists.txt windows/CMakeLists.txt library/CMakeLists.txt installers/CMakeLists.txt setup/CMakeLists.txt)
-if(WIN32) # what has sockets is tried there by Linux's clients, in windows/
-  set(patterns windows/CMakeLists.txt)
-  foreach(module base jute trace config tree storage election zab admin client server ensemble acts shell recording lesson vivarium)
-    list(APPEND patterns core/${module}/CMakeLists.txt)
-  endforeach()
+if(WIN32) # the programs themselves are tried there by Linux's clients, in windows/
+  set(patterns core/*/CMakeLists.txt sim/CMakeLists.txt windows/CMakeLists.txt)
 endif()
 if(VIV_GUI AND NOT WIN32)
   list(APPEND patterns ui/CMakeLists.txt ui/*/CMakeLists.txt)

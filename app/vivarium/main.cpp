@@ -21,6 +21,7 @@
 #include <QFileInfo>
 #include <QFontDatabase>
 #include <QFontInfo>
+#include <QMessageBox>
 #include <QScreen>
 #include <QStandardPaths>
 #include <QTimer>
@@ -173,7 +174,11 @@ int main(int argc, char** argv) {
     describe(parser);
     parser.process(application);
     viv::Console::Choices choices;
-    if (const QString wrong = read(parser, choices); !wrong.isEmpty()) return complain(kBadUse, wrong);
+    if (const QString wrong = read(parser, choices); !wrong.isEmpty()) {
+        // On Windows a program with a window has nowhere to print to, unless it is given a file.
+        if (fileno(stderr) < 0) QMessageBox::critical(nullptr, {}, wrong);
+        return complain(kBadUse, wrong);
+    }
     choices.viv = findViv();
 
     const auto tunnels =

@@ -12,7 +12,6 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ip/v6_only.hpp>
-#include <boost/asio/local/stream_protocol.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 
@@ -144,16 +143,13 @@ struct Listener::Impl : std::enable_shared_from_this<Impl> {
 
 namespace {
 
-// Opens, binds and listens on one address. SO_REUSEADDR, so that a restart need not wait for old connections;
-// not on Windows, where that would let two servers share a port.
+// Opens, binds and listens on one address.
 error_code bind(tcp::acceptor& acceptor, const tcp::endpoint& endpoint, bool dualStack, int backlog) {
     error_code error;
     if (acceptor.is_open()) acceptor.close(error);
     acceptor.open(endpoint.protocol(), error);
     if (!error) keepFromChildren(acceptor.native_handle());
-#ifndef _WIN32
-    if (!error) acceptor.set_option(tcp::acceptor::reuse_address(true), error);
-#endif
+    if (!error) error = allowRestart(acceptor);
     if (!error && dualStack) acceptor.set_option(asio::ip::v6_only(false), error);
     if (!error) acceptor.bind(endpoint, error);
     if (!error) acceptor.listen(backlog > 0 ? backlog : asio::socket_base::max_listen_connections, error);
@@ -294,12 +290,7 @@ struct Dial::Impl : Attempt<std::unique_ptr<Stream>>, std::enable_shared_from_th
     // There is nobody to wait for, and from here on the two kinds of sockets are used alike.
     void startLocal(const std::string& path) {
         where = path;
-        error_code error = asio::error::operation_not_supported;
-#ifndef _WIN32
-        asio::local::stream_protocol::socket local(loop.context());
-        local.connect(path, error);
-        if (!error) socket.assign(tcp::v4(), local.release(), error);
-#endif
+        const error_code error = connectLocally(socket, path);
         asio::post(loop.context(), [self = shared_from_this(), error] {
             if (!self->done) return;
             if (error) return self->fail(error, sentence(error));

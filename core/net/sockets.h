@@ -152,11 +152,7 @@ class Listener {
 };
 
 // A path in place of a host names a Unix socket, which only those reach who may enter its directory.
-#ifdef _WIN32
-inline constexpr bool kLocalSockets = false;
-#else
-inline constexpr bool kLocalSockets = true;
-#endif
+extern const bool kLocalSockets; // this system has them
 inline bool isLocalSocket(std::string_view host) {
     return host.starts_with('/');
 }

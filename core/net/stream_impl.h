@@ -69,5 +69,10 @@ struct Stream::Impl : std::enable_shared_from_this<Impl>, TlsSession::Wire {
 
 // Child processes do not inherit this socket: its port would stay taken for as long as one of them runs.
 void keepFromChildren(Stream::Impl::tcp::socket::native_handle_type socket);
+// Before bind(): a server that starts again need not wait for the connections of the one before it.
+boost::system::error_code allowRestart(Stream::Impl::tcp::acceptor& acceptor);
+// Makes `socket` a connection to the Unix socket at `path`. Errors: operation_not_supported, and the
+// system's.
+boost::system::error_code connectLocally(Stream::Impl::tcp::socket& socket, const std::string& path);
 
 } // namespace zk::net

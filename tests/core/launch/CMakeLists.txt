@@ -1,3 +1,7 @@
+if(WIN32) # no sshd, no signals: tunnels and processes are tried in tests/windows
+  zk_test(launch SOURCES main.cpp askpass_test.cpp ssh_words_test.cpp DEPENDS launch EXTERNAL Threads::Threads)
+  return()
+endif()
 if(TARGET viv)
   set(processes process_server_test.cpp)
 endif()

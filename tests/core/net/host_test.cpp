@@ -1,11 +1,9 @@
-#include "fixture.h"
+#include "hosts.h"
 
 #include "base/assert.h"
 #include "storage/memory_disk.h"
 
 #include <algorithm>
-#include <unistd.h>
-
 #include <ctime>
 #include <fstream>
 
@@ -13,33 +11,6 @@ namespace zk::net {
 namespace {
 
 using trace::ServerState;
-
-config::ServerConfig standalone(const Directory& directory) {
-    config::ServerConfig config;
-    config.dataDir = directory / "data";
-    config.client = {"127.0.0.1", 0};
-    config.preallocateKilobytes = 64;
-    config.tickTime = 500ms;
-    return config;
-}
-
-struct Server {
-    explicit Server(config::ServerConfig with) : config(std::move(with)) {}
-    std::string start() {
-        return outcome([&](auto done) { host.start(config, done); });
-    }
-    std::string stop() {
-        return outcome([&](auto done) { host.stop(done); });
-    }
-    std::string kill() {
-        return outcome([&](auto done) { host.kill(done); });
-    }
-    std::uint16_t port() { return host.view().clientPort; }
-
-    config::ServerConfig config;
-    Record record;
-    Host host{1, record};
-};
 
 TEST(Host, ServesAClient) {
     Directory directory;
@@ -396,36 +367,6 @@ TEST(Host, ABrokenPromiseTakesDownItsServerOnly) {
     EXPECT_NE(host.view().problem.english().find("the test"), std::string::npos) << host.view().problem;
     ASSERT_EQ(outcome([&](auto done) { host.start(config, done); }), "");
     EXPECT_TRUE(eventually([&] { return create(session, "/a", "").has_value(); }));
-}
-
-TEST(Host, GoesOnWhenFileHandlesHaveRunOut) {
-    Directory directory;
-    Server server(standalone(directory));
-    ASSERT_EQ(server.start(), "");
-    Raw early(server.port());
-    // Accepted before the handles are gone: else it takes one of those that are left for the other.
-    ASSERT_TRUE(eventually([&] {
-        std::promise<std::size_t> connections;
-        server.host.status([&](const std::optional<admin::NodeStatus>& status) {
-            connections.set_value(status->connections.size());
-        });
-        return connections.get_future().get() == 1;
-    }));
-    std::vector<int> handles;
-    for (int handle = ::dup(0); handle >= 0; handle = ::dup(0))
-        handles.push_back(handle);
-    const auto free = [&](std::size_t count) {
-        for (; count > 0 && !handles.empty(); --count, handles.pop_back())
-            ::close(handles.back());
-    };
-    free(4); // enough for the test's own side of one connection
-    Raw late(server.port());
-    EXPECT_TRUE(server.record.says<trace::Log>("could not be accepted"));
-    free(handles.size());
-    late.send("ruok");
-    early.send("ruok");
-    EXPECT_TRUE(late.closed());
-    EXPECT_TRUE(early.closed());
 }
 
 TEST(Host, StatusComesFromTheServerItself) {

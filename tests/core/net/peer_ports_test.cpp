@@ -3,9 +3,7 @@
 #include "jute/quorum_records.h"
 #include "net/lab.h"
 
-#include <arpa/inet.h>
-#include <sys/socket.h>
-#include <unistd.h>
+#include <list>
 
 namespace zk::net {
 namespace {
@@ -178,21 +176,12 @@ TEST_F(PeerPorts, AFollowersQuorumPortAnswersNobody) {
 }
 
 TEST_F(PeerPorts, ManyConnectionsThatSayNothingDoNotKeepOthersOut) {
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    address.sin_port = htons(leader().electionPort);
-    std::vector<int> silent;
-    for (int index = 0; index < 100; ++index) { // all there before the first one's time is over
-        silent.push_back(::socket(AF_INET, SOCK_STREAM, 0));
-        ASSERT_EQ(::connect(silent.back(), reinterpret_cast<const sockaddr*>(&address), sizeof address), 0);
-    }
+    std::list<Raw> silent;
+    for (int index = 0; index < 100; ++index) // all there before the first one's time is over
+        silent.emplace_back(leader().electionPort);
     // Those beyond the bound go at once, the others in time; then there is room again.
-    for (const int one : silent) {
-        char byte = 0;
-        EXPECT_EQ(::read(one, &byte, 1), 0);
-        ::close(one);
-    }
+    for (Raw& one : silent)
+        EXPECT_TRUE(one.closed());
     EXPECT_TRUE(record.says<trace::Log>("too many connections"));
     Sid follower = -1;
     for (const auto& server : lab->view().servers)
