@@ -10,10 +10,6 @@ using jute::CreateMode;
 using jute::ErrorCode;
 using jute::OpCode;
 
-namespace {
-
-// What leaves the data as it is. Everything else, numbers that we do not know included, the read-only lock
-// holds back.
 bool isRead(OpCode op) {
     switch (op) {
     case OpCode::Exists:
@@ -33,6 +29,8 @@ bool isRead(OpCode op) {
     default: return false;
     }
 }
+
+namespace {
 
 // What the session says by itself: as a request of the user's it would confuse the order of the replies.
 bool isOwn(OpCode op) {
@@ -58,8 +56,8 @@ constexpr bool hasLifetime(CreateMode mode) {
 }
 
 // Of a mode without a lifetime.
-OpCode createCode(CreateMode mode) {
-    return mode == CreateMode::Container ? OpCode::CreateContainer : OpCode::Create2;
+OpCode createCode(CreateMode mode, OpCode plain) {
+    return mode == CreateMode::Container ? OpCode::CreateContainer : plain;
 }
 
 // An Answer that is only ever called with an error.
@@ -69,8 +67,6 @@ auto errorTo(Callback<T> done) {
         if (done) done(refused.error());
     };
 }
-
-constexpr std::size_t kOpCodeAt = 8; // in a frame, behind its length and the xid; four bytes
 
 } // namespace
 
@@ -98,9 +94,7 @@ std::optional<Error> SessionMachine::refusalOf(OpCode op) const {
     case SessionState::Closed: return refusal(ErrorCode::SessionExpired, Core::tr("the session is closed"));
     }
     if (closing_) return refusal(ErrorCode::SessionExpired, Core::tr("the session is being closed"));
-    // Who does not know an operation ends the connection. Of a write it may mean that a setting forbids it.
-    if (isRead(op) && unknown_.contains(op))
-        return refusal(ErrorCode::Unimplemented, jute::describe(ErrorCode::Unimplemented));
+    if (auto error = tooNew(op)) return error;
     if (options_.readOnly && !isRead(op))
         return refusal(ErrorCode::NotReadOnly,
                        Core::tr("this connection is locked read-only, and %1 would write", jute::name(op)));
@@ -109,6 +103,16 @@ std::optional<Error> SessionMachine::refusalOf(OpCode op) const {
             ErrorCode::ThrottledOp,
             Core::tr("%1 requests wait for their answers already: wait for some of them", kPendingMax));
     return std::nullopt;
+}
+
+std::string SessionMachine::frameOf(std::int32_t xid, OpCode op, std::string_view body) {
+    std::string frame;
+    jute::Writer out(frame);
+    out.i32(static_cast<std::int32_t>(2 * sizeof(std::int32_t) + body.size()));
+    out.i32(xid);
+    out.i32(static_cast<std::int32_t>(op));
+    out.raw(body);
+    return frame;
 }
 
 void SessionMachine::enqueue(OpCode op, const std::string& subject, std::string_view body, Answer done) {
@@ -120,11 +124,7 @@ void SessionMachine::enqueue(OpCode op, const std::string& subject, std::string_
     // The fixed xids are negative, so the count starts anew before it would become so.
     lastXid_ = lastXid_ == std::numeric_limits<std::int32_t>::max() ? 1 : lastXid_ + 1;
     pending.xid = lastXid_;
-    jute::Writer out(pending.frame);
-    out.i32(static_cast<std::int32_t>(2 * sizeof(std::int32_t) + body.size()));
-    out.i32(pending.xid);
-    out.i32(static_cast<std::int32_t>(op));
-    out.raw(body);
+    pending.frame = frameOf(pending.xid, op, body);
     pending_.push_back(std::move(pending));
 }
 
@@ -146,18 +146,14 @@ void SessionMachine::create(std::string path, Buffer data, std::vector<jute::Acl
             errorTo(std::move(done)));
     const jute::CreateRequest request{toServer(path), std::move(data), std::move(acl),
                                       static_cast<std::int32_t>(mode)};
-    const OpCode op = createCode(mode);
+    const OpCode op = createCode(mode, OpCode::Create2);
     call<jute::Create2Response, Created>(op, path, request, std::move(done),
                                          [this](jute::Create2Response response) {
                                              Created created{toUser(response.path), response.stat};
                                              keepEphemeral(created.path, created.stat);
                                              return created;
                                          });
-    Pending& asked = pending_.back();
-    if (op != OpCode::Create2 || hasCreate2_ == true || asked.refusal) return;
-    asked.older = asked.frame;
-    asked.older[kOpCodeAt + 3] = static_cast<char>(OpCode::Create);
-    if (hasCreate2_ == false) asked.useOlder();
+    if (op == OpCode::Create2 && mayNeedOlder()) offerOlder(OpCode::Create, jute::encode(request));
 }
 
 void SessionMachine::createTtl(std::string path, Buffer data, std::vector<jute::Acl> acl, CreateMode mode,
@@ -252,14 +248,14 @@ void SessionMachine::sync(std::string path, Callback<void> done) {
                         [](Nothing) { return Result<void>(); });
 }
 
-jute::MultiOp SessionMachine::toWire(const Op& op) const {
+jute::MultiOp SessionMachine::toWire(const Op& op, OpCode plainCreate) const {
     if (const auto* create = std::get_if<CreateOp>(&op)) {
         const auto flags = static_cast<std::int32_t>(create->mode);
         if (hasLifetime(create->mode))
             return {OpCode::CreateTtl,
                     jute::encode(jute::CreateTtlRequest{toServer(create->path), create->data, create->acl,
                                                         flags, create->ttl.count()})};
-        return {createCode(create->mode),
+        return {createCode(create->mode, plainCreate),
                 jute::encode(jute::CreateRequest{toServer(create->path), create->data, create->acl, flags})};
     }
     if (const auto* remove = std::get_if<DeleteOp>(&op))
@@ -299,15 +295,21 @@ void SessionMachine::multi(std::vector<Op> ops, Callback<std::vector<OpOutcome>>
         tell(std::move(outcomes));
     };
     if (auto error = refusalOf(OpCode::Multi)) return refuse(std::move(*error), std::move(answer));
-    std::vector<jute::MultiOp> wire;
-    for (const Op& op : ops)
-        wire.push_back(toWire(op));
-    enqueue(OpCode::Multi, "", jute::encodeMulti(wire), std::move(answer));
+    const auto bodyWith = [&](OpCode plainCreate) {
+        std::vector<jute::MultiOp> wire;
+        for (const Op& op : ops)
+            wire.push_back(toWire(op, plainCreate));
+        return jute::encodeMulti(wire);
+    };
+    const std::string body = bodyWith(OpCode::Create2);
+    enqueue(OpCode::Multi, "", body, std::move(answer));
+    if (!mayNeedOlder()) return;
+    if (const std::string older = bodyWith(OpCode::Create); older != body) offerOlder(OpCode::Multi, older);
 }
 
 void SessionMachine::addAuth(Identity identity, Callback<void> done) {
     // Adding an identity writes nothing, so the read-only lock lets it pass.
-    if (auto error = refusalOf(OpCode::WhoAmI)) return refuse(std::move(*error), errorTo(std::move(done)));
+    if (auto error = refusalOf(OpCode::Sync)) return refuse(std::move(*error), errorTo(std::move(done)));
     identities_.push_back({std::move(identity), std::move(done)});
     if (phase_ == Phase::Running) {
         sendWaiting(); // what was asked before goes before

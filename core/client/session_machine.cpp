@@ -172,9 +172,7 @@ bool SessionMachine::welcome(std::string_view bytes) {
 }
 
 void SessionMachine::sendFixed(std::int32_t xid, jute::OpCode op, std::string_view body) {
-    std::string payload = jute::encode(jute::RequestHeader{xid, static_cast<std::int32_t>(op)});
-    payload.append(body);
-    appendFrame(ready_.send, payload);
+    ready_.send += frameOf(xid, op, body);
     lastSent_ = now_;
 }
 
@@ -228,6 +226,7 @@ bool SessionMachine::authReply(std::int32_t err) {
 }
 
 bool SessionMachine::reply(const jute::ReplyHeader& header, std::string_view body) {
+    if (const auto release = releaseLacking(header)) return doWithout(*release);
     if (awaited_ == 0 || pending_.front().xid != header.xid)
         return drop(Core::tr("%1 answers request %2 out of its turn", toString(server_), header.xid));
     lastZxid_ = std::max(lastZxid_, header.zxid);
@@ -239,12 +238,8 @@ bool SessionMachine::reply(const jute::ReplyHeader& header, std::string_view bod
         return finish(SessionState::Closed, ErrorCode::SessionExpired, Core::tr("the session is closed"));
     const auto alive = alive_;
     const auto code = static_cast<ErrorCode>(header.err);
-    if (!pending.older.empty()) {
-        if (code == ErrorCode::Unimplemented) return createAsBefore(std::move(pending));
-        hasCreate2_ = true;
-    }
-    if (code == ErrorCode::Unimplemented) unknown_.insert(pending.op);
     if (header.err == 0) {
+        hasCreate2_ = hasCreate2_ || !pending.older.empty();
         pending.done(pending.lacksStat ? std::string(body) + std::string(kStatBytes, '\0') : body);
     } else {
         const Sentence why = jute::describe(code);
@@ -252,17 +247,6 @@ bool SessionMachine::reply(const jute::ReplyHeader& header, std::string_view bod
                            pending.subject.empty() ? why : Core::tr("%1: %2", pending.subject, why)});
     }
     return *alive && answerRefusals();
-}
-
-// Servers of 3.4 know only a create whose answer has no Stat. They end a connection on which they are asked
-// for anything else.
-bool SessionMachine::createAsBefore(Pending pending) {
-    hasCreate2_ = false;
-    pending_.insert(pending_.begin() + static_cast<std::ptrdiff_t>(awaited_), std::move(pending));
-    for (std::size_t index = awaited_; index < pending_.size(); ++index)
-        if (!pending_[index].older.empty()) pending_[index].useOlder();
-    return drop(Core::tr("%1 is older than ZooKeeper 3.5: it is asked in its own way from now on",
-                         toString(server_)));
 }
 
 // A reply of which no more than the header is read. Anything else of that size no server would send.
@@ -444,7 +428,7 @@ void SessionMachine::sendWaiting() {
         if (pending.refusal) continue;
         pending.sentAt = lastSent_ = now_;
         ready_.send.append(pending.frame);
-        pending.frame = {};
+        if (!isRead(pending.op)) pending.frame = {};
     }
 }
 

@@ -1,11 +1,12 @@
 // SessionMachine: the one implementation of SessionClient. session_machine.cpp holds the protocol:
 // connecting, pinging, matching replies with requests, giving up; session_calls.cpp holds the calls of
-// Client, session_reads.cpp those of them that came later: reads beyond one znode, and watches that stay.
+// Client, session_reads.cpp those of them that came later: reads beyond one znode, and watches that stay;
+// session_older.cpp what is done about servers that are too old for a call.
 //
-// Always true: pending_ is in the order of the calls, so callbacks come in that order, but for a create that
-// a server of 3.4 is asked a second time. The first awaited_ of its entries have been given to the driver or
-// are refusals; the rest wait for a connection. A request that has not been taken outlives a lost connection;
-// one that has been taken fails with ConnectionLoss, as nobody knows whether it was carried out.
+// Always true: pending_ is in the order of the calls, so callbacks come in that order. The first awaited_ of
+// its entries have been given to the driver or are refusals; the rest wait for a connection. A request that
+// has not been taken outlives a lost connection; one that has been taken fails with ConnectionLoss, as nobody
+// knows whether it was carried out.
 #pragma once
 
 #include "client/hosts.h"
@@ -25,6 +26,9 @@ inline constexpr std::chrono::milliseconds kFirstSounding{100},
     kLongestSounding{60000}; // of servers that take writes
 inline constexpr std::chrono::milliseconds kShortestDial{500}, kLongestDial{10000};
 inline constexpr std::chrono::seconds kSilenceNoted{2}; // of who has taken the connection
+
+// What leaves the data as it is; not numbers that we do not know.
+bool isRead(jute::OpCode op);
 
 class SessionMachine final : public SessionClient {
   public:
@@ -80,7 +84,7 @@ class SessionMachine final : public SessionClient {
         RequestNumber number = 0;
         std::int32_t xid = 0;
         jute::OpCode op = jute::OpCode::Error;
-        std::string frame;
+        std::string frame;   // of a write: until it is sent
         std::string subject; // what an error's sentence begins with: the path
         Answer done;
         std::optional<Error> refusal; // never sent; answered when its turn comes
@@ -89,7 +93,7 @@ class SessionMachine final : public SessionClient {
         Instant sentAt{};
         void useOlder() {
             frame = std::exchange(older, {});
-            lacksStat = true;
+            lacksStat = op == jute::OpCode::Create2;
         }
     };
     struct KnownIdentity {
@@ -101,13 +105,21 @@ class SessionMachine final : public SessionClient {
     template <class Response, class Value, class Request, class Convert>
     void call(jute::OpCode op, const std::string& path, const Request& request, Callback<Value> done,
               Convert convert);
+    static std::string frameOf(std::int32_t xid, jute::OpCode op, std::string_view body);
     void enqueue(jute::OpCode op, const std::string& subject, std::string_view body, Answer done);
     void refuse(Error error, Answer done);
     void keepEphemeral(const std::string& path, const jute::Stat& stat);
-    jute::MultiOp toWire(const Op& op) const;
+    jute::MultiOp toWire(const Op& op, jute::OpCode plainCreate) const;
     std::optional<Error> refusalOf(jute::OpCode op) const;
     std::string toServer(const std::string& path) const;
     std::string toUser(std::string_view path) const;
+
+    // Servers that are too old (session_older.cpp). A release is the N of ZooKeeper 3.N.
+    std::optional<Error> tooNew(jute::OpCode op) const;
+    // May the request that was just made need another form? offerOlder() gives it one.
+    bool mayNeedOlder() const { return !hasCreate2_ && !pending_.back().refusal; }
+    void offerOlder(jute::OpCode op, std::string_view body);
+    std::optional<int> releaseLacking(const jute::ReplyHeader& header) const;
 
     // Each returns false where a callback has destroyed this object: then nothing of it may be touched any
     // more.
@@ -116,7 +128,7 @@ class SessionMachine final : public SessionClient {
     [[nodiscard]] bool notification(std::string_view body);
     [[nodiscard]] bool authReply(std::int32_t err);
     [[nodiscard]] bool reply(const jute::ReplyHeader& header, std::string_view body);
-    [[nodiscard]] bool createAsBefore(Pending pending);
+    [[nodiscard]] bool doWithout(int release);
     [[nodiscard]] bool tooLarge(const jute::ReplyHeader& header, std::size_t size);
     [[nodiscard]] bool answerRefusals();
     [[nodiscard]] bool drop(const Sentence& why);
@@ -169,8 +181,8 @@ class SessionMachine final : public SessionClient {
     RequestNumber asked_ = 0;
     std::deque<Pending> pending_;
     std::size_t awaited_ = 0;
-    std::optional<bool> hasCreate2_;      // does the ensemble know it? Null: nobody has asked
-    std::set<jute::OpCode> unknown_;      // what the servers are too old for
+    bool hasCreate2_ = false;             // a server has carried one out
+    std::optional<int> lacking_;          // the first release that the servers are known to be older than
     std::deque<Answer> cancelled_;        // to be told so
     std::deque<Instant> pings_;           // sent and not answered
     std::deque<std::size_t> authAwaited_; // indices of identities_

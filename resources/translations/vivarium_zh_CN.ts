@@ -91,8 +91,12 @@
 <context>
     <name>Core</name>
     <message>
-        <source>%1 is older than ZooKeeper 3.5: it is asked in its own way from now on</source>
-        <translation>%1 早于 ZooKeeper 3.5：从现在起按它的方式请求</translation>
+        <source>%1 is older than ZooKeeper 3.%2: it is asked in its own way from now on</source>
+        <translation>%1 早于 ZooKeeper 3.%2：从现在起按它的方式请求</translation>
+    </message>
+    <message>
+        <source>%1 came with ZooKeeper 3.%2, and these servers are older</source>
+        <translation>%1 是 ZooKeeper 3.%2 才有的，而这些服务器的版本更早</translation>
     </message>
     <message>
         <source>the end of a session lists the ephemerals that go with it; the same in every server</source>

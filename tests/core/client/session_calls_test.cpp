@@ -343,25 +343,6 @@ TEST(SessionCalls, ARawRequestGivesTheBodyOfTheAnswer) {
     EXPECT_EQ(answer, "1234");
 }
 
-// Each time that such a server is asked it ends the connection.
-TEST(SessionCalls, AnOlderServerIsAskedOnceForWhatItDoesNotKnow) {
-    Script script;
-    script.open();
-    std::vector<ErrorCode> codes;
-    const auto ask = [&](Client& client) {
-        client.whoAmI([&](const auto& told) { codes.push_back(toErrorCode(told.error())); });
-    };
-    script.use(ask);
-    script.refuse(script.requests().at(0).xid, ErrorCode::Unimplemented);
-    script.lose();
-    script.reopen();
-    script.use(ask);
-    EXPECT_TRUE(script.requests().empty());
-    EXPECT_EQ(codes, std::vector(2, ErrorCode::Unimplemented));
-    script.use([](Client& client) { client.sync("/", {}); });
-    EXPECT_EQ(script.requests().size(), 1u);
-}
-
 TEST(SessionCalls, MoreRequestsThanTheLimitAreRefused) {
     Script script;
     script.open();

@@ -1,0 +1,132 @@
+// A session with servers that are too old for what it asks.
+#include "script.h"
+
+namespace zk::client {
+namespace {
+
+using jute::ErrorCode;
+using jute::OpCode;
+
+class OlderServers : public testing::Test {
+  protected:
+    using Ops = std::vector<OpCode>;
+    using Codes = std::vector<ErrorCode>;
+
+    void SetUp() override { script.open(); }
+    auto noted() {
+        return
+            [this](const auto& told) { codes.push_back(told ? ErrorCode::Ok : toErrorCode(told.error())); };
+    }
+    void create(Client& client, jute::CreateMode mode = jute::CreateMode::Persistent) {
+        client.create("/a", "x", jute::openAcl(), mode, noted());
+    }
+    // What has been sent since; it stays in `sent`.
+    Ops ops() {
+        sent = script.requests();
+        Ops all;
+        for (const Request& request : sent)
+            all.push_back(request.op);
+        return all;
+    }
+    // The request in this place is answered so, and the next connection is made.
+    void refuse(std::size_t index, ErrorCode code = ErrorCode::Unimplemented) {
+        script.refuse(script.requests().at(index).xid, code);
+        script.reopen();
+    }
+
+    Script script;
+    std::vector<Request> sent;
+    Codes codes;
+};
+
+TEST_F(OlderServers, AreAskedOnceForWhatTheyDoNotKnow) {
+    script.use([&](Client& client) { client.getEphemerals("/", noted()); });
+    refuse(0);
+    script.use([&](Client& client) {
+        client.getEphemerals("/", noted());
+        client.whoAmI(noted()); // which came later still
+        client.checkWatches("/", jute::WatcherType::Any, noted());
+    });
+    EXPECT_EQ(codes, Codes(3, ErrorCode::Unimplemented));
+    EXPECT_EQ(ops(), Ops{OpCode::CheckWatches});
+}
+
+TEST_F(OlderServers, TakeIdentitiesThoughTheyDoNotTellThem) {
+    script.use([&](Client& client) { client.whoAmI(noted()); });
+    refuse(0);
+    script.use([&](Client& client) { client.addAuth({"digest", "bob:pw"}, noted()); });
+    EXPECT_EQ(ops(), Ops{OpCode::Auth});
+    script.reply(jute::kXidAuth);
+    EXPECT_EQ(codes, (Codes{ErrorCode::Unimplemented, ErrorCode::Ok}));
+}
+
+TEST_F(OlderServers, AreAskedAgainForTheReadsThatTheirRefusalHasOvertaken) {
+    script.use([&](Client& client) {
+        client.getData("/", {}, noted());
+        client.whoAmI(noted());
+        client.whoAmI(noted());
+        client.sync("/", noted());
+    });
+    refuse(1);
+    ASSERT_EQ(ops(), (Ops{OpCode::GetData, OpCode::Sync}));
+    script.reply(sent[0].xid, 1, dataBody("x"));
+    script.reply(sent[1].xid, 1, jute::encode(jute::PathRecord{"/"}));
+    EXPECT_EQ(codes,
+              (Codes{ErrorCode::Ok, ErrorCode::Unimplemented, ErrorCode::Unimplemented, ErrorCode::Ok}));
+}
+
+TEST_F(OlderServers, AreNotAskedAgainForAWriteThatTheyMayHaveCarriedOut) {
+    script.use([&](Client& client) {
+        client.getData("/", {}, noted()); // which would see the write
+        client.whoAmI(noted());
+        create(client);
+        client.sync("/", noted());
+    });
+    refuse(1);
+    EXPECT_EQ(codes, (Codes{ErrorCode::ConnectionLoss, ErrorCode::Unimplemented, ErrorCode::ConnectionLoss}));
+    EXPECT_EQ(ops(), Ops{OpCode::Sync});
+}
+
+TEST_F(OlderServers, CreateWithoutAStatAllThatWasAskedOfThem) {
+    script.use([&](Client& client) {
+        create(client);
+        create(client);
+        create(client, jute::CreateMode::Container);
+    });
+    refuse(0);
+    ASSERT_EQ(ops(), Ops(2, OpCode::Create));
+    for (const Request& request : sent)
+        script.reply(request.xid, 1, jute::encode(jute::PathRecord{"/a"}));
+    EXPECT_EQ(codes, (Codes{ErrorCode::Ok, ErrorCode::Ok, ErrorCode::Unimplemented}));
+    script.use([&](Client& client) { create(client); });
+    EXPECT_EQ(ops(), Ops{OpCode::Create});
+}
+
+TEST_F(OlderServers, CreateInAMultiToo) {
+    const auto firstPart = [this] {
+        return static_cast<OpCode>(jute::decode<jute::MultiHeader>(sent.at(0).body)->type);
+    };
+    script.use([&](Client& client) { client.multi({CreateOp{"/a", "x", jute::openAcl()}}, noted()); });
+    ASSERT_EQ(ops(), Ops{OpCode::Multi});
+    EXPECT_EQ(firstPart(), OpCode::Create2);
+    script.refuse(sent[0].xid, ErrorCode::MarshallingError);
+    script.reopen();
+    ASSERT_EQ(ops(), Ops{OpCode::Multi});
+    EXPECT_EQ(firstPart(), OpCode::Create);
+    script.refuse(sent[0].xid, ErrorCode::MarshallingError);
+    EXPECT_EQ(codes, Codes{ErrorCode::MarshallingError}) << "it has no third form";
+}
+
+TEST_F(OlderServers, AreNotThoseThatOnlyHaveNoLifetimes) {
+    script.use([&](Client& client) {
+        client.createTtl("/a", "x", jute::openAcl(), jute::CreateMode::Ttl, 1s, noted());
+    });
+    script.refuse(script.requests().at(0).xid, ErrorCode::Unimplemented);
+    script.use([&](Client& client) { create(client); });
+    EXPECT_EQ(codes, Codes{ErrorCode::Unimplemented});
+    EXPECT_EQ(ops(), Ops{OpCode::Create2});
+    EXPECT_EQ(script.hangUps, 0);
+}
+
+} // namespace
+} // namespace zk::client
