@@ -88,7 +88,15 @@ Ending endingOf(const std::string& printed, const TunnelOptions& options) {
         return {Kind::Name, Core::tr("the name of the tunnel's machine is not known (%1): correct it, or see "
                                      "to it that this machine's name service or ssh's configuration knows it",
                                      host)};
-    if (says("Address already in use") || says("Could not request local forwarding"))
+    // An ssh that goes on without a forward says this, too, long before it ends for another reason.
+    if (const std::string port = group(printed, "cannot listen to port: ([0-9]+)");
+        !port.empty() && says("Could not request local forwarding"))
+        return {
+            Kind::Port,
+            Core::tr("ssh cannot listen on port %1 here. Where a LocalForward for %2 in ssh's configuration "
+                     "names it, end the other ssh that has it, or go by a Host block without that line",
+                     port, host)};
+    if (says("Could not request local forwarding"))
         return {Kind::Port,
                 Core::tr("ssh found no free port here for its end of the tunnel: %1", lastLine(printed))};
     if (says("Connection refused"))

@@ -2231,6 +2231,10 @@
         <translation>隧道所经机器的名称无法解析（%1）：请更正它，或让这台机器的名称服务或 ssh 配置能够识别它</translation>
     </message>
     <message>
+        <source>ssh cannot listen on port %1 here. Where a LocalForward for %2 in ssh&apos;s configuration names it, end the other ssh that has it, or go by a Host block without that line</source>
+        <translation>ssh 无法监听本机的端口 %1。如果它来自 ssh 配置中 %2 的 LocalForward，请结束占用该端口的另一个 ssh，或改用不含这一行的 Host 配置</translation>
+    </message>
+    <message>
         <source>ssh found no free port here for its end of the tunnel: %1</source>
         <translation>ssh 在本机找不到用于隧道的空闲端口：%1</translation>
     </message>

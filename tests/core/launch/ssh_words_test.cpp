@@ -53,6 +53,17 @@ TEST(SshWords, EachEndingIsASentenceOfItsKind) {
     }
 }
 
+TEST(SshWords, AForwardOfTheUsersOwnIsNamedWhereSshEndsForIt) {
+    const std::string taken = "bind [127.0.0.1]:5432: Address already in use\r\n"
+                              "channel_setup_fwd_listener_tcpip: cannot listen to port: 5432\r\n";
+    const std::string said =
+        endingOf(taken + "Could not request local forwarding.\r\n", options()).sentence.english();
+    EXPECT_NE(said.find("port 5432 here. Where a LocalForward for jo@jump.example"), std::string::npos)
+        << said;
+    EXPECT_NE(int(endingOf(taken + "Connection to jump.example closed by remote host.\r\n", options()).kind),
+              int(Ending::Kind::Port));
+}
+
 TEST(SshWords, AChangedKeyIsSaidLoudly) {
     const Ending ending = endingOf(
         "@@@@@@@@@@@\n@    WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED!     @\n@@@@@@@@@@@\n"

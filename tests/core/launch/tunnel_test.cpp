@@ -249,6 +249,17 @@ TEST_F(TunnelTest, AForwardThatIsNotAllowedIsSaid) {
     expectTrouble("AllowTcpForwarding");
 }
 
+// As where the user has ssh open to the same machine.
+TEST_F(TunnelTest, AForwardOfTheUsersOwnMayBeTaken) {
+    const std::string taken = std::to_string(host.view().clientPort);
+    ssh.arguments.insert(ssh.arguments.end(),
+                         {"-o", "LocalForward=127.0.0.1:" + taken + " 127.0.0.1:" + taken});
+    dialer = net::makeDialer(makeTunnels(ssh));
+    dial(options());
+    ASSERT_TRUE(connects()) << last().lastError;
+    EXPECT_TRUE(writes("/through"));
+}
+
 TEST_F(TunnelTest, OneOfSeveralServersIsEnough) {
     dial(options({1, host.view().clientPort}));
     ASSERT_TRUE(connects()) << last().lastError;
