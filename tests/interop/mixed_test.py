@@ -157,8 +157,7 @@ def depose(ensemble, leader):
         follower.freeze()
     lost = b"nobody else has this"
     for number in range(5):
-        raw.xid += 1
-        raw.send(struct.pack(">ii", raw.xid, CREATE) + encode(CREATE, (f"/lost-{number}", lost, OPEN, 0)))
+        raw.ask(CREATE, encode(CREATE, (f"/lost-{number}", lost, OPEN, 0)))
     peers.wait_for("the lost transactions in the leader's log",
                    lambda: any(log.read_bytes().count(lost) == 5 for log in leader.data.glob("version-2/log.*")))
     for server in ensemble.servers:

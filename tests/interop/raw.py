@@ -38,10 +38,14 @@ class RawClient(Stream):
         self.password = answer[20:36]
         self.xid = 0
 
-    def request(self, op, body=b""):
-        """(error, zxid, body) of the answer; watch events on the way are passed over."""
+    def ask(self, op, body):
+        """Without waiting for the answer."""
         self.xid += 1
         self.send(struct.pack(">ii", self.xid, op) + body)
+
+    def request(self, op, body=b""):
+        """(error, zxid, body) of the answer; watch events on the way are passed over."""
+        self.ask(op, body)
         while True:
             answer = self.receive()
             xid, zxid, error = struct.unpack(">iqi", answer[:16])

@@ -2,6 +2,7 @@
 on either server."""
 import os
 import pathlib
+import re
 import shutil
 import socket
 import ssl
@@ -112,6 +113,18 @@ class Tls(unittest.TestCase):
     def test_our_shell_and_our_server(self):
         _, port = self.server("vivarium")
         self.check_shell(port)
+
+    def test_the_status_of_a_server_that_speaks_nothing_but_tls(self):
+        ensemble, port = self.server("vivarium")
+        server = ensemble.servers[0]
+        server.stop()
+        server.config.write_text(re.sub(r"(?m)^clientPort.*\n", "", server.config.read_text()))
+        server.start()
+
+        def status():
+            return subprocess.run([VIV, "server", "status", server.config], capture_output=True, text=True, timeout=60)
+        peers.wait_for("it to be found", lambda: status().returncode == 0, 60)
+        self.assertRegex(status().stdout, rf"(?s){port}.*Mode: standalone")
 
     def test_an_expired_certificate(self):
         expired = self.authority.issue("expired", until=["-days", "0"])
