@@ -125,7 +125,7 @@ struct Children {
 };
 struct Created {
     std::string path;
-    jute::Stat stat;
+    jute::Stat stat; // of ZooKeeper 3.4, which tells none, only the zxids and the owner
 };
 struct AclAndStat {
     std::vector<jute::Acl> acl;

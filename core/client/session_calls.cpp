@@ -148,8 +148,9 @@ void SessionMachine::create(std::string path, Buffer data, std::vector<jute::Acl
                                       static_cast<std::int32_t>(mode)};
     const OpCode op = createCode(mode, OpCode::Create2);
     call<jute::Create2Response, Created>(op, path, request, std::move(done),
-                                         [this](jute::Create2Response response) {
+                                         [this, mode](jute::Create2Response response) {
                                              Created created{toUser(response.path), response.stat};
+                                             completeStat(created.stat, mode);
                                              keepEphemeral(created.path, created.stat);
                                              return created;
                                          });
@@ -271,19 +272,25 @@ jute::MultiOp SessionMachine::toWire(const Op& op, OpCode plainCreate) const {
 
 void SessionMachine::multi(std::vector<Op> ops, Callback<std::vector<OpOutcome>> done) {
     std::vector<std::string> gone;
-    for (const Op& op : ops)
+    std::vector<CreateMode> modes; // of each operation, where it creates
+    for (const Op& op : ops) {
         if (const auto* const one = std::get_if<DeleteOp>(&op)) gone.push_back(one->path);
-    Answer answer = [this, expected = ops.size(), gone = std::move(gone),
+        const auto* const create = std::get_if<CreateOp>(&op);
+        modes.push_back(create != nullptr ? create->mode : CreateMode::Persistent);
+    }
+    Answer answer = [this, modes = std::move(modes), gone = std::move(gone),
                      done = std::move(done)](const Result<std::string_view>& body) {
         const auto tell = [&done](Result<std::vector<OpOutcome>> value) {
             if (done) done(std::move(value));
         };
         if (!body) return tell(body.error());
-        auto outcomes = decodeMultiReply(*body, expected);
+        auto outcomes = decodeMultiReply(*body, modes.size());
         if (outcomes) {
-            for (OpOutcome& outcome : *outcomes) {
+            for (std::size_t index = 0; index < modes.size(); ++index) {
+                OpOutcome& outcome = (*outcomes)[index];
                 if (outcome.path.empty()) continue;
                 outcome.path = toUser(outcome.path);
+                completeStat(outcome.stat, modes[index]);
                 keepEphemeral(outcome.path, outcome.stat);
             }
             const bool all = std::all_of(outcomes->begin(), outcomes->end(),

@@ -119,6 +119,8 @@ class SessionMachine final : public SessionClient {
     // May the request that was just made need another form? offerOlder() gives it one.
     bool mayNeedOlder() const { return !hasCreate2_ && !pending_.back().refusal; }
     void offerOlder(jute::OpCode op, std::string_view body);
+    // Of a znode whose creation is being answered: what is known of it where the answer has no Stat.
+    void completeStat(jute::Stat& stat, jute::CreateMode mode) const;
     std::optional<int> releaseLacking(const jute::ReplyHeader& header) const;
 
     // Each returns false where a callback has destroyed this object: then nothing of it may be touched any

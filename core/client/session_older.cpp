@@ -45,6 +45,13 @@ void SessionMachine::offerOlder(OpCode op, std::string_view body) {
     if (lacking_ == kCreate2Release) asked.useOlder();
 }
 
+// A write is answered with its own zxid.
+void SessionMachine::completeStat(jute::Stat& stat, jute::CreateMode mode) const {
+    if (lacking_ != kCreate2Release) return;
+    stat.czxid = stat.mzxid = stat.pzxid = lastZxid_;
+    if (jute::isEphemeral(mode)) stat.ephemeralOwner = session_;
+}
+
 // The release that this answer shows its server to be older than.
 std::optional<int> SessionMachine::releaseLacking(const jute::ReplyHeader& header) const {
     const auto code = static_cast<ErrorCode>(header.err);

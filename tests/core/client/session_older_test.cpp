@@ -102,6 +102,19 @@ TEST_F(OlderServers, CreateWithoutAStatAllThatWasAskedOfThem) {
     EXPECT_EQ(ops(), Ops{OpCode::Create});
 }
 
+// By it the console knows a znode again, to undo its creation.
+TEST_F(OlderServers, TellTheZxidOfACreationInTheHeadOfTheirAnswer) {
+    jute::Stat stat;
+    script.use([&](Client& client) {
+        client.create("/a", "x", jute::openAcl(), jute::CreateMode::Ephemeral,
+                      [&](const Result<Created>& made) { stat = made->stat; });
+    });
+    refuse(0);
+    script.reply(script.requests().at(0).xid, 42, jute::encode(jute::PathRecord{"/a"}));
+    EXPECT_EQ(stat.czxid, Zxid(42));
+    EXPECT_EQ(stat.ephemeralOwner, script.session->status().session);
+}
+
 TEST_F(OlderServers, CreateInAMultiToo) {
     const auto firstPart = [this] {
         return static_cast<OpCode>(jute::decode<jute::MultiHeader>(sent.at(0).body)->type);
