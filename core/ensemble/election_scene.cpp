@@ -130,7 +130,8 @@ void ElectionScene::changeState(SceneServer& server, const StateChanged& changed
     server.state = changed.state;
     if (wakes || changed.state == ServerState::Paused) return;
     server.epoch = changed.epoch;
-    server.zxid = changed.zxid;
+    // Of a crash others tell, who know what it had applied. Its log has what it acknowledged, too.
+    server.zxid = changed.state == ServerState::Crashed ? std::max(server.zxid, changed.zxid) : changed.zxid;
     server.lastWait = server.notice = {};
     switch (changed.state) {
     case ServerState::Looking: server.phase = Phase::Election; break;

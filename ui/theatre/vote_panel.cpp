@@ -97,6 +97,11 @@ double VotePanel::row(QPainter& painter, double top, Sid sid, const SceneServer&
         painter.setPen(theme.quiet);
         painter.setFont(letters());
         cell(painter, kFor, top, server.observer ? tr("no vote: an observer") : QStringLiteral("\u2013"));
+        if (!server.observer && !server.inferred && !server.isUp()) { // what it will come back with
+            painter.setFont(fixed);
+            cell(painter, kZxid, top, zxidText(server.zxid));
+            cell(painter, kEpoch, top, QString::number(server.epoch));
+        }
         return top + height;
     }
     if (shown_.votesInGroups()) {
@@ -113,8 +118,10 @@ double VotePanel::row(QPainter& painter, double top, Sid sid, const SceneServer&
     fixed.setBold(false);
     painter.setFont(fixed);
     cell(painter, kZxid, top, zxidText(zxid));
-    cell(painter, kEpoch, top, QString::number(epoch));
-    cell(painter, kRound, top, QString::number(round));
+    if (!server.polls) { // the votes of the older election have neither
+        cell(painter, kEpoch, top, QString::number(epoch));
+        cell(painter, kRound, top, QString::number(round));
+    }
     painter.setPen(theme.quiet);
     const double arrow = QFontMetricsF(fixed).horizontalAdvance(QString::number(leader) + QLatin1Char(' '));
     if (server.before && server.before->leader != leader)
