@@ -26,7 +26,7 @@ ${rows}    };
 } // namespace zk::lesson
 ")
 zk_module(lesson
-  SOURCES acts.cpp conditions.cpp phrase.cpp player.cpp reader.cpp yaml_tree.cpp ${shipped}
+  SOURCES acts.cpp conditions.cpp phrase.cpp player.cpp reader.cpp yaml_tree.cpp znodes.cpp ${shipped}
   DEPENDS shell ensemble
   EXTERNAL Threads::Threads)
 target_include_directories(zk_lesson PRIVATE ${YAML_INCLUDE})

@@ -129,6 +129,7 @@ class Player::Watch : public ensemble::Observer {
     }
 
     std::atomic<bool> givenUp = false;
+    Holdings holdings;
 
   private:
     Situation situation() const {
@@ -179,9 +180,13 @@ Instant Player::now() const {
 void Player::pass() {
     Timeline* const timeline = on_.ensemble->timeline();
     if (timeline == nullptr) return watch_->glance();
-    waitFor<bool>([&](const std::function<void(bool)>& done) {
-        timeline->runTo(timeline->now() + kMoment, [done] { done(true); });
+    const auto seen = waitFor<std::optional<Znodes>>([&](const auto& done) {
+        timeline->runTo(timeline->now() + kMoment, [] {});
+        timeline->znodes([done, watch = watch_](const Timeline::Znodes& all) {
+            done(all ? std::optional(watch->holdings.on(*all)) : std::nullopt);
+        });
     });
+    if (seen && *seen != znodes_.back().second) znodes_.emplace_back(now(), *seen);
 }
 
 // --- Acts ---
@@ -226,6 +231,7 @@ ensemble::Dialer::Connection& Player::client(const Act::OfClient& act) {
     connection =
         on_.dialer->dial(std::move(options), [watch = watch_, client = act.client,
                                               last = std::make_shared<Last>()](const client::Status& status) {
+            watch->holdings.name(status.session, client);
             if (status.state == std::exchange(last->state, status.state)) return;
             if (std::exchange(last->met, true))
                 watch->say(client, std::string(shell::zkCliName(status.state)), false);
@@ -243,7 +249,11 @@ Sentence Player::carryOut(const Act::OfClient& act, Played&) {
     }
     const auto answered = std::make_shared<std::atomic<bool>>(false);
     client(act).use([watch = watch_, act, answered](client::Client& client) {
-        const auto watched = [watch, name = act.client](const client::WatchEvent& event) {
+        const auto& words = act.command.arguments;
+        const bool watches = act.command.has("w") || act.command.spec->verb == shell::Verb::AddWatch;
+        // It lives as long as the client keeps the watcher.
+        const auto left = watches && !words.empty() ? watch->holdings.leave(act.client, words[0]) : nullptr;
+        const auto watched = [watch, name = act.client, left](const client::WatchEvent& event) {
             watch->say(name, std::string(jute::name(event.type)) + " " + event.path, false);
         };
         shell::Runner{client, false, watched}.run(
@@ -267,6 +277,7 @@ Played Player::play(const Step& step) {
     Played played;
     played.from = now();
     watch_->beginStep();
+    znodes_ = {{played.from, znodes_.back().second}};
     for (const Act& act : step.acts) {
         if (watch_->givenUp) break; // the ensemble is somebody else's by now
         watch_->beginAct(step.until);
@@ -279,6 +290,7 @@ Played Player::play(const Step& step) {
     if (!played.problem) played.problem = await(step);
     played.until = now();
     played.said = watch_->saidInStep();
+    played.znodes = znodes_;
     return played;
 }
 

@@ -5,11 +5,13 @@
 #pragma once
 
 #include "lesson/lesson.h"
+#include "lesson/znodes.h"
 
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace zk::lesson {
@@ -18,6 +20,8 @@ namespace zk::lesson {
 struct Played {
     Instant from{}, until{};
     std::vector<Said> said; // by and to clients
+    // As the step began, and whenever they changed. Of a simulated ensemble only.
+    std::vector<std::pair<Instant, Znodes>> znodes;
     struct Link {
         Instant at{};
         ensemble::Link link;
@@ -57,7 +61,8 @@ class Player {
     const std::shared_ptr<Watch> watch_;
     ensemble::Subscription events_, transactions_;
     std::map<std::string, std::shared_ptr<ensemble::Dialer::Connection>> clients_;
-    bool hasPlayed_ = false; // a step
+    std::vector<std::pair<Instant, Znodes>> znodes_{1}; // of this step
+    bool hasPlayed_ = false;                            // a step
 };
 
 // The whole lesson: of each step what came of it, up to one that failed.

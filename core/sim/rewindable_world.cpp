@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "ensemble/group.h"
 #include "sim/session.h"
+#include "tree/path.h"
 
 #include <algorithm>
 
@@ -149,6 +150,26 @@ std::optional<admin::NodeStatus> RewindableWorld::status(Sid sid) const {
     const server::Node* const node = world_->node(sid);
     if (node == nullptr || world_->isPaused(sid)) return std::nullopt;
     return node->status();
+}
+
+// Of the server that is furthest among those that serve: the others may hold what is never committed.
+ensemble::Timeline::Znodes RewindableWorld::znodes() const {
+    const auto furthest = std::ranges::max_element(
+        servers_, {}, [](const ServerView& view) { return std::pair(view.serving, view.zxid); });
+    if (!furthest->serving) return std::nullopt;
+    const tree::DataTree& tree = world_->node(furthest->sid)->tree();
+    std::vector<ensemble::Timeline::Znode> all;
+    for (std::vector<std::string> open{"/"}; !open.empty();) {
+        const std::string path = std::move(open.back());
+        open.pop_back();
+        if (tree::isReserved(path)) continue;
+        const tree::Znode& znode = *tree.find(path);
+        if (path != "/")
+            all.push_back({path, std::string(znode.data().value_or("")), znode.stat().ephemeralOwner});
+        for (const std::string_view name : znode.children())
+            open.push_back(tree::join(path, name));
+    }
+    return all;
 }
 
 // Reads how the servers stand. One that ran and is gone has fallen by a fault of its own.

@@ -32,6 +32,7 @@ class RewindableWorld : public ClientSide {
     const std::vector<ensemble::ServerView>& servers() const { return servers_; }
     // Null where it does not run, or is paused.
     std::optional<admin::NodeStatus> status(Sid sid) const;
+    ensemble::Timeline::Znodes znodes() const;
     // Has anything but the zxids of the servers changed since takeChanged()?
     bool changed() const { return changed_; }
     bool takeChanged() { return std::exchange(changed_, false); }

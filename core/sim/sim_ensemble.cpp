@@ -107,6 +107,9 @@ class SimEnsemble : public ensemble::Group, private ensemble::Timeline {
             done();
         });
     }
+    void znodes(std::function<void(Znodes)> done) override {
+        post([this, done = std::move(done)] { done(world_.znodes()); });
+    }
 
     // --- The ensemble's thread ---
     bool step(Instant limit) {

@@ -4678,6 +4678,18 @@
         <source>The moment that is shown. Click anywhere to go to another one.</source>
         <translation>当前显示的时刻。点击任意位置可跳到别的时刻。</translation>
     </message>
+    <message>
+        <source>A znode that the lesson&apos;s clients have made, with its value. It stands here once a majority has committed it.</source>
+        <translation>本课的客户端创建的节点及其值。过半服务器提交之后，它才会出现在这里。</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode: it belongs to the session of this client. When that ends, it goes.</source>
+        <translation>临时节点：属于这个客户端的会话。会话结束，它就消失。</translation>
+    </message>
+    <message>
+        <source>These clients have left a watch here. They are told of the next change, and then it is used up.</source>
+        <translation>这些客户端在这里设置了监视。下一次变化时它们会收到通知，监视随即失效。</translation>
+    </message>
 </context>
 <context>
     <name>Packing</name>
@@ -5198,10 +5210,6 @@
         <translation>需要 %1 台</translation>
     </message>
     <message>
-        <source>for %2: %1</source>
-        <translation>%1 票投给 %2</translation>
-    </message>
-    <message>
         <source>election</source>
         <translation>选举</translation>
     </message>
@@ -5224,6 +5232,14 @@
     <message>
         <source>round %1 has begun: all vote anew</source>
         <translation>第 %1 轮开始，全部重新投票</translation>
+    </message>
+    <message>
+        <source>%1 beats %2: same zxid, larger id</source>
+        <translation>%1 胜过 %2：zxid 相同，id 更大</translation>
+    </message>
+    <message>
+        <source>%1 beats %2: larger zxid</source>
+        <translation>%1 胜过 %2：zxid 更大</translation>
     </message>
     <message>
         <source>%1 beats %2: larger epoch</source>
@@ -5456,6 +5472,14 @@
     <message>
         <source>These servers do not tell which transactions they have.</source>
         <translation>这些服务器不透露自己有哪些事务。</translation>
+    </message>
+    <message>
+        <source>1 vote for %1</source>
+        <translation>1 票投给 %1</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2</source>
+        <translation>%1 票投给 %2</translation>
     </message>
 </context>
 <context>
@@ -11576,6 +11600,37 @@ The rest cannot be read. %1</source>
     <message>
         <source>%1 was not saved. %2</source>
         <translation>未保存 %1。%2</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ZnodePanel</name>
+    <message>
+        <source>Znodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>not there</source>
+        <translation>不存在</translation>
+    </message>
+    <message>
+        <source>ephemeral</source>
+        <translation>临时</translation>
+    </message>
+    <message>
+        <source>ephemeral: %1</source>
+        <translation>临时：%1</translation>
+    </message>
+    <message>
+        <source>watch: %1</source>
+        <translation>监视：%1</translation>
+    </message>
+    <message>
+        <source>There are none now.</source>
+        <translation>现在没有节点。</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>还有 %1 个</translation>
     </message>
 </context>
 <context>

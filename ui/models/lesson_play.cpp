@@ -92,7 +92,7 @@ void LessonPlay::follow() {
         step_ = std::size_t(std::min(other, played_.end() - 1) - played_.begin());
     }
     if (isOver()) done_ = std::max(done_, step_ + 1);
-    const Shown shown{step_, said().size(), isOver()};
+    const Shown shown{step_, said().size(), isOver(), znodes()};
     if (shown != std::exchange(shownLast_, shown)) Q_EMIT changed();
 }
 
@@ -118,6 +118,14 @@ std::vector<Said> LessonPlay::said() const {
             played_[step_].said, std::back_inserter(all),
             [now = staged_.playback().moment()](const Said& each) { return each.at <= now; });
     return all;
+}
+
+zk::lesson::Znodes LessonPlay::znodes() const {
+    if (isLeft() || played_.empty()) return {};
+    const auto& all = played_[std::min(step_, played_.size() - 1)].znodes;
+    const auto next = std::ranges::upper_bound(all, staged_.playback().moment(), {},
+                                               [](const auto& each) { return each.first; });
+    return (next == all.begin() ? next : std::prev(next))->second;
 }
 
 void LessonPlay::goOn() {

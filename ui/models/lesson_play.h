@@ -42,6 +42,8 @@ class LessonPlay : public QObject {
     zk::Sentence problem() const;
     // By and to clients in this step, up to the moment that is shown.
     std::vector<zk::lesson::Said> said() const;
+    // At the moment that is shown; none once the lesson is left.
+    zk::lesson::Znodes znodes() const;
 
     // To the end of the step, then to the next one. A question is answered first.
     void goOn();
@@ -66,7 +68,7 @@ class LessonPlay : public QObject {
     void countHands(std::size_t choice, int hands);
 
   Q_SIGNALS:
-    // Another step, its end, an answer, or something that a client was told.
+    // Another step, its end, an answer, something that a client was told, or other znodes.
     void changed();
 
   private:
@@ -86,6 +88,7 @@ class LessonPlay : public QObject {
     struct Shown {          // when changed() was told last
         std::size_t step = 0, said = 0;
         bool over = false;
+        zk::lesson::Znodes znodes;
         bool operator==(const Shown&) const = default;
     } shownLast_;
 };

@@ -22,10 +22,10 @@ constexpr QSize kSize(1000, 560);
 constexpr int kSharp = 2; // a picture has so many pixels for one on a usual screen
 } // namespace
 
-Exhibit::Exhibit(StagedEnsemble& staged) : staged_(staged), note_(new QLabel(this)) {
+Exhibit::Exhibit(StagedEnsemble& staged)
+    : staged_(staged), stage_(new StageView(this)), note_(new QLabel(this)) {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
-    auto* stage = new StageView(this);
     auto* votes = new VotePanel(this);
     note_->setTextFormat(Qt::PlainText); // what somebody has written
     note_->setWordWrap(true);
@@ -36,13 +36,13 @@ Exhibit::Exhibit(StagedEnsemble& staged) : staged_(staged), note_(new QLabel(thi
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(0);
-    grid->addWidget(stage, 0, 0);
+    grid->addWidget(stage_, 0, 0);
     grid->addWidget(votes, 0, 1);
     grid->addWidget(note_, 1, 0, 1, 2);
     grid->setColumnStretch(0, 1);
     grid->setRowStretch(0, 1);
-    stage->show(&staged);
-    stage->choose({});
+    stage_->show(&staged);
+    stage_->choose({});
     votes->show(&staged);
     setFixedSize(kSize);
     connect(&staged.playback(), &Playback::moved, this, &Exhibit::refresh);

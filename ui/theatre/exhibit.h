@@ -11,6 +11,8 @@ class QLabel;
 
 namespace viv {
 
+class StageView;
+
 class Exhibit : public QWidget {
     Q_OBJECT
 
@@ -18,6 +20,7 @@ class Exhibit : public QWidget {
     // In the program's theme. `staged` outlives it.
     explicit Exhibit(StagedEnsemble& staged);
 
+    StageView& stage() { return *stage_; }
     // The moment that it shows now.
     QImage picture();
     // Its name ends in .png or .svg. Empty: it is written; otherwise a sentence.
@@ -27,6 +30,7 @@ class Exhibit : public QWidget {
     void refresh();
 
     StagedEnsemble& staged_;
+    StageView* stage_;
     QLabel* note_;
 };
 

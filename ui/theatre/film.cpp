@@ -1,6 +1,7 @@
 #include "theatre/film.h"
 
 #include "bridge/written_file.h"
+#include "theatre/stage_view.h"
 #include "views/style.h"
 
 #include <algorithm>
@@ -16,6 +17,7 @@ Film::Film(const zk::recording::Recorded& recorded, double slowness, const QStri
     : QObject(parent), staged_(recorded), exhibit_(staged_), writer_(exhibit_.size(), themeOf(exhibit_)),
       file_(file) {
     staged_.playback().setSlowness(slowness);
+    exhibit_.stage().setFilmed();
     connect(&pace_, &QTimer::timeout, this, &Film::takeNext);
 }
 

@@ -123,10 +123,10 @@ void HappenedView::look(double left, double span) {
     Q_EMIT looked(left, span);
 }
 
-// Keeps the moment in sight.
+// Keeps the moment in sight, with more of what led to it than of what is to come.
 void HappenedView::follow() {
     const double place = staged_->recording().axis().at(staged_->playback().moment());
-    if (place < left_ || place > left_ + span_ * 0.92) look(place - span_ / 4, span_);
+    if (place < left_ || place > left_ + span_ * 0.92) look(place - span_ * 2 / 3, span_);
     update();
 }
 

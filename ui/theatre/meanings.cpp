@@ -114,6 +114,20 @@ QString Meanings::of(OnStage thing) {
     return {};
 }
 
+QString Meanings::of(OfZnodes thing) {
+    switch (thing) {
+    case OfZnodes::Znode:
+        return tr("A znode that the lesson's clients have made, with its value. It stands here once a "
+                  "majority has committed it.");
+    case OfZnodes::Ephemeral:
+        return tr("An ephemeral znode: it belongs to the session of this client. When that ends, it goes.");
+    case OfZnodes::Watch:
+        return tr("These clients have left a watch here. They are told of the next change, and then it is "
+                  "used up.");
+    }
+    return {};
+}
+
 QString Meanings::of(OfVotes thing) {
     switch (thing) {
     case OfVotes::Voter:

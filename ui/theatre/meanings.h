@@ -28,6 +28,8 @@ class Meanings {
     static QString of(OfVotes thing);
     enum class InHistory { Life, Silence, NewEpoch, Cut, Moment };
     static QString of(InHistory thing);
+    enum class OfZnodes { Znode, Ephemeral, Watch };
+    static QString of(OfZnodes thing);
     static QString of(zk::trace::ServerState state);
     static QString of(Phase phase);
     static QString of(Matter matter); // of messages

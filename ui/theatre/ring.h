@@ -21,6 +21,8 @@ class Ring {
     Ring(const QRectF& area, std::vector<Sid> servers);
 
     QPointF centre() const { return centre_; }
+    // Where the majority stands: in the centre, but beside the only link of two servers.
+    QPointF middle() const { return centre_ + QPointF(servers_.size() == 2 ? radius_ * 0.7 : 0, 0); }
     double disc() const { return disc_; } // the radius of a server
     double radius() const { return radius_; }
     QPointF of(Sid sid) const;

@@ -26,8 +26,7 @@ constexpr double kLostAt = 0.35;               // of its way, where a lost messa
 constexpr std::size_t kCrowd = 14;             // messages at once
 constexpr double kPaper = 600, kCovered = 0.2; // what a small one covers, and how much all may of the ring
 
-// How a message is drawn: where there are many each is smaller, and where they would hide the stage a dot.
-enum class Envelope { Whole, Small, Dot };
+using Look = Envelope::Look;
 
 QFont sized(QFont font, double factor, bool bold = false) {
     font.setPointSizeF(font.pointSizeF() * factor);
@@ -62,6 +61,34 @@ double fallenBy(const Recording::Flight& flight) {
     return flight.lost ? std::max(0.0, (flight.way - kLostAt) / (1 - kLostAt)) : 0;
 }
 
+QFont fontOf(Look look, const StagePicture& picture) {
+    return sized(picture.font, look == Look::Whole ? 1 : 0.82, true);
+}
+
+double flapOf(Look look, double height) {
+    return look == Look::Whole ? height * 0.85 : 0;
+}
+
+QSizeF sizeOf(Look look, const Recording::Message& message, const StagePicture& picture) {
+    if (look == Look::Dot) return {2 * kDot, 2 * kDot};
+    const QFontMetricsF metrics(fontOf(look, picture));
+    const double height = metrics.height() + 4;
+    const QString text = letterOf(picture.recording.events()[message.sending]).brief;
+    return {metrics.horizontalAdvance(text) + flapOf(look, height) + 12, height};
+}
+
+// The nearest place above or beneath at which it lies on none of the others; its own where none is near.
+QRectF besideOthers(const QRectF& paper, const std::vector<Envelope>& others) {
+    for (int pixels = 0; pixels <= int(3 * paper.height()); pixels += 2)
+        for (const int side : {-1, 1}) {
+            const QRectF moved = paper.translated(0, side * pixels), wide = moved.adjusted(-1, -1, 1, 1);
+            if (std::ranges::none_of(others,
+                                     [&](const Envelope& each) { return each.paper.intersects(wide); }))
+                return moved;
+        }
+    return paper;
+}
+
 class Stage {
   public:
     Stage(QPainter& painter, const Ring& ring, const StagePicture& picture)
@@ -78,7 +105,8 @@ class Stage {
     void cross(QPointF at);
     void server(Sid sid, const SceneServer& server);
     void wait(QPointF centre, const Wait& wait, double radius, double width, const QColor& colour);
-    void envelope(const Recording::Flight& flight, Envelope look);
+    void envelope(const Envelope& envelope);
+    void trail(const Envelope& envelope);
 
     QPainter& painter_;
     const Ring& ring_;
@@ -190,40 +218,19 @@ void Stage::clients() {
     }
 }
 
-void Stage::envelope(const Recording::Flight& flight, Envelope look) {
-    const Recording::Message& message = *flight.message;
-    if (!scene_.servers.contains(message.from) || !scene_.servers.contains(message.to)) return;
-    // It is shown for longer than it took, but not on its way to somebody who has had it and is gone.
-    const bool arrived = message.receiving != Recording::kNone && message.received <= picture_.moment;
-    if (arrived && !scene_.servers.at(message.to).isUp()) return;
-    const zk::trace::Event& sending = picture_.recording.events()[message.sending];
-    const QLineF line = routeOf(ring_, message);
-    if (line.length() < 1) return;
-    const QPointF at = placeOf(ring_, flight, picture_.still);
+void Stage::envelope(const Envelope& envelope) {
+    const auto& [flight, look, paper] = envelope;
+    const zk::trace::Event& sending = picture_.recording.events()[flight.message->sending];
     QColor colour = flight.lost ? theme_.crashed : colourOf(matterOf(sending), theme_);
     if (const double fallen = fallenBy(flight); fallen > 0 && !picture_.still)
         colour.setAlphaF(float(1 - fallen * 0.85));
-    if (!flight.lost) { // where it comes from
-        const QPointF aside = asideOf(line);
-        const double way = picture_.still ? 0.5 : flight.way;
-        QColor trail = colour;
-        trail.setAlphaF(0.45F);
-        painter_.setPen(QPen(trail, 2, Qt::SolidLine, Qt::RoundCap));
-        painter_.drawLine(line.pointAt(std::max(0.0, way - 0.16)) + aside, at);
-    }
-    if (look == Envelope::Dot) {
+    if (look == Look::Dot) {
         painter_.setPen(Qt::NoPen);
         painter_.setBrush(colour);
-        painter_.drawEllipse(at, kDot, kDot);
+        painter_.drawEllipse(paper);
         return;
     }
-    const bool whole = look == Envelope::Whole && !flight.lost;
-    const QFont font = sized(picture_.font, whole ? 1 : 0.82, true);
-    const QFontMetricsF metrics(font);
-    const QString text = letterOf(sending).brief;
-    const double height = metrics.height() + 4, flap = whole ? height * 0.85 : 0;
-    const QSizeF size(metrics.horizontalAdvance(text) + flap + 12, height);
-    const QRectF paper(at - QPointF(size.width() / 2, size.height() / 2), size);
+    const double flap = flapOf(look, paper.height());
     painter_.setPen(QPen(colour, 1.5));
     painter_.setBrush(theme_.ground);
     painter_.drawRoundedRect(paper, 4, 4);
@@ -231,20 +238,28 @@ void Stage::envelope(const Recording::Flight& flight, Envelope look) {
     const QPointF fold[] = {corner, corner + QPointF(flap / 2, flap * 0.36), corner + QPointF(flap, 0)};
     painter_.setPen(QPen(colour, 1.25));
     if (flap > 0) painter_.drawPolyline(fold, 3);
-    painter_.setFont(font);
+    painter_.setFont(fontOf(look, picture_));
     painter_.setPen(flight.lost ? colour : theme_.text);
-    painter_.drawText(paper.adjusted(flap + 4, 0, -4, 0), Qt::AlignCenter, text);
+    painter_.drawText(paper.adjusted(flap + 4, 0, -4, 0), Qt::AlignCenter, letterOf(sending).brief);
+}
+
+// Where it comes from.
+void Stage::trail(const Envelope& envelope) {
+    const Recording::Message& message = *envelope.flight.message;
+    const QLineF line = routeOf(ring_, message);
+    const double way = picture_.still ? 0.5 : envelope.flight.way;
+    QColor colour = colourOf(matterOf(picture_.recording.events()[message.sending]), theme_);
+    colour.setAlphaF(0.45F);
+    painter_.setPen(QPen(colour, 2, Qt::SolidLine, Qt::RoundCap));
+    painter_.drawLine(line.pointAt(std::max(0.0, way - 0.16)) + asideOf(line), envelope.paper.center());
 }
 
 void Stage::messages() {
-    auto flights = picture_.recording.underWay(picture_.moment, picture_.shortest);
-    std::ranges::reverse(flights); // who was sent last lies on top
-    const double room = std::numbers::pi * ring_.radius() * ring_.radius();
-    const auto look = flights.size() <= kCrowd                             ? Envelope::Whole
-                      : double(flights.size()) * kPaper <= room * kCovered ? Envelope::Small
-                                                                           : Envelope::Dot;
-    for (const auto& flight : flights)
-        envelope(flight, look);
+    const auto all = envelopesOf(ring_, picture_);
+    for (const Envelope& each : all)
+        if (!each.flight.lost) trail(each);
+    for (const Envelope& each : all)
+        envelope(each);
 }
 
 // How many run, how many are needed, and who has most of the votes.
@@ -253,16 +268,14 @@ void Stage::majority() {
     const std::set<Sid> running = scene_.running();
     if (voters < 2 || ring_.radius() < ring_.disc() * 1.8) return;
     constexpr double kPiece = 17, kRow = 14, kBar = 6;
-    const QPointF centre = ring_.centre();
+    const QPointF centre = ring_.middle();
     const QFont small = sized(picture_.font, 0.9), large = sized(picture_.font, 1.9, true);
     const double line = QFontMetricsF(small).height(), tall = QFontMetricsF(large).height();
     const QString count = Words::tr("%1 / %2").arg(running.size()).arg(voters);
     const auto [leader, votes] = scene_.front();
     const auto shares = scene_.shares(votes);
     const double bars = kRow * double(shares.size());
-    const QString text = !votes.empty()           ? Words::tr("for %2: %1").arg(votes.size()).arg(leader)
-                         : scene_.votesInGroups() ? QString()
-                                                  : Words::tr("%1 needed").arg(scene_.needed());
+    const QString text = Words::front(scene_);
     const double width = std::max({QFontMetricsF(large).horizontalAdvance(count),
                                    QFontMetricsF(small).horizontalAdvance(text), kPiece * voters}) +
                          16;
@@ -303,6 +316,30 @@ QPointF placeOf(const Ring& ring, const Recording::Flight& flight, bool still) {
     const double way = still ? 0.5 : flight.lost ? std::min(flight.way, kLostAt) : flight.way;
     const double fallen = still ? 0 : fallenBy(flight);
     return line.pointAt(way) + asideOf(line) + QPointF(0, fallen * fallen * ring.disc() * 1.2);
+}
+
+std::vector<Envelope> envelopesOf(const Ring& ring, const StagePicture& picture) {
+    const auto& servers = picture.recording.sceneAt(picture.moment).servers;
+    const auto flights = picture.recording.underWay(picture.moment, picture.shortest);
+    const double room = std::numbers::pi * ring.radius() * ring.radius();
+    const Look usual = flights.size() <= kCrowd                             ? Look::Whole
+                       : double(flights.size()) * kPaper <= room * kCovered ? Look::Small
+                                                                            : Look::Dot;
+    std::vector<Envelope> all;
+    for (const Recording::Flight& flight : flights) {
+        const Recording::Message& message = *flight.message;
+        if (!servers.contains(message.from) || !servers.contains(message.to)) continue;
+        // It is shown for longer than it took, but not on its way to somebody who has had it and is gone.
+        const bool arrived = message.receiving != Recording::kNone && message.received <= picture.moment;
+        if ((arrived && !servers.at(message.to).isUp()) || routeOf(ring, message).length() < 1) continue;
+        const Look look = usual == Look::Whole && flight.lost ? Look::Small : usual;
+        QRectF paper({}, sizeOf(look, message, picture));
+        paper.moveCenter(placeOf(ring, flight, picture.still));
+        const bool yields = (picture.rests || picture.still) && look != Look::Dot;
+        all.push_back({flight, look, yields ? besideOthers(paper, all) : paper});
+    }
+    std::ranges::reverse(all);
+    return all;
 }
 
 QPointF clientOf(const Ring& ring, Sid server) {

@@ -8,6 +8,8 @@
 
 #include <QFont>
 
+#include <vector>
+
 class QPainter;
 
 namespace viv {
@@ -22,7 +24,18 @@ struct StagePicture {
     bool hasFocus = false;
     bool still =
         false; // nothing is to move: a message stands between the two for as long as it is on its way
+    bool rests = false; // the time stands: messages that would hide one another make room
 };
+
+// A message as it is drawn: where there are many each is smaller, and where they would hide the stage a dot.
+struct Envelope {
+    enum class Look { Whole, Small, Dot };
+    Recording::Flight flight;
+    Look look = Look::Whole;
+    QRectF paper;
+};
+// Who was sent last comes last, and lies on top.
+std::vector<Envelope> envelopesOf(const Ring& ring, const StagePicture& picture);
 
 Ring ringOf(const ElectionScene& scene, const QRectF& area);
 // Where a message is on its way.

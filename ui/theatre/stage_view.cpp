@@ -3,7 +3,6 @@
 #include "bridge/text.h"
 #include "models/state_look.h"
 #include "theatre/meanings.h"
-#include "theatre/stage_painter.h"
 #include "views/style.h"
 
 #include <QContextMenuEvent>
@@ -20,8 +19,7 @@ namespace viv {
 namespace {
 constexpr Duration kSeenFor = std::chrono::milliseconds(250); // on screen, however quick a message was
 constexpr int kAround = 16;
-constexpr double kBeside = 6;  // of the pointer to a link or to a message, beyond its edge
-constexpr double kLetter = 22; // half of a message's width
+constexpr double kBeside = 6; // of the pointer to a link or to a message, beyond its edge
 } // namespace
 
 StageView::StageView(QWidget* parent) : Picture(parent) {
@@ -138,23 +136,27 @@ QString StageView::time() const {
                                              : tr("live, %1").arg(Words::speed(playback.slowness()));
 }
 
+StagePicture StageView::picture() const {
+    const Playback& playback = staged_->playback();
+    return {.recording = staged_->recording(),
+            .moment = playback.moment(),
+            .shortest = playback.span(kSeenFor),
+            .theme = themeOf(*this),
+            .font = letters(),
+            .fixed = fixedFont(),
+            .chosen = chosen_,
+            .hasFocus = hasFocus(),
+            .still = !moves(*this),
+            .rests = !playback.plays() && !filmed_};
+}
+
 void StageView::paintEvent(QPaintEvent*) {
     const Theme& theme = themeOf(*this);
     QPainter painter(this);
     painter.fillRect(rect(), theme.ground);
     if (!staged_) return;
     painter.scale(zoom(), zoom());
-    const Playback& playback = staged_->playback();
-    paintStage(painter, ring(),
-               {.recording = staged_->recording(),
-                .moment = playback.moment(),
-                .shortest = playback.span(kSeenFor),
-                .theme = theme,
-                .font = letters(),
-                .fixed = fixedFont(),
-                .chosen = chosen_,
-                .hasFocus = hasFocus(),
-                .still = !moves(*this)});
+    paintStage(painter, ring(), picture());
     const QRectF head = area().adjusted(kAround, 10, -kAround, 0);
     QFont bold = scaled(letters(), 0.92);
     painter.setPen(theme.quiet);
@@ -234,7 +236,7 @@ QString StageView::explain(QPointF place) const {
             return Meanings::of(Meanings::OnStage::Session);
     if (const auto sid = at.serverAt(place)) return explainServer(*sid);
     if (const QString message = explainMessage(place); !message.isEmpty()) return message;
-    if (QLineF(at.centre(), place).length() < at.radius() / 3)
+    if (QLineF(at.middle(), place).length() < at.radius() / 3)
         return Meanings::of(Meanings::OnStage::Majority);
     if (const QString link = explainLink(place); !link.isEmpty()) return link;
     if (place.y() > 2 * QFontMetricsF(letters()).height()) return {};
@@ -264,14 +266,11 @@ QString StageView::explainServer(Sid sid) const {
 }
 
 QString StageView::explainMessage(QPointF place) const {
-    const Playback& playback = staged_->playback();
-    const auto& scene = staged_->scene();
-    const Ring at = ring();
-    for (const auto& flight : staged_->recording().underWay(playback.moment(), playback.span(kSeenFor))) {
+    const auto all = envelopesOf(ring(), picture());
+    for (auto each = all.rbegin(); each != all.rend(); ++each) {
+        if (!each->paper.adjusted(-kBeside, -2, kBeside, 2).contains(place)) continue;
+        const Recording::Flight& flight = each->flight;
         const Recording::Message& message = *flight.message;
-        if (!scene.servers.contains(message.from) || !scene.servers.contains(message.to)) continue;
-        const QPointF away = placeOf(at, flight, !moves(*this)) - place;
-        if (std::abs(away.x()) > kLetter || std::abs(away.y()) > kLetter / 2) continue;
         const auto& sending = staged_->recording().events()[message.sending];
         return QStringLiteral("%1\n%2\n\n%3")
             .arg(tr("%1 to %2").arg(message.from).arg(message.to), letterOf(sending).whole,

@@ -4,7 +4,7 @@
 
 #include "models/staged_ensemble.h"
 #include "theatre/picture.h"
-#include "theatre/ring.h"
+#include "theatre/stage_painter.h"
 
 #include <QPointer>
 
@@ -19,6 +19,8 @@ class StageView : public Picture {
     void show(StagedEnsemble* staged);
     std::optional<Sid> chosen() const { return chosen_; }
     void choose(std::optional<Sid> sid);
+    // Its pictures become a film: the time goes on, though nobody plays.
+    void setFilmed() { filmed_ = true; }
     // What the ensemble as a whole is at.
     static QString headline(const ElectionScene& scene);
     QSize sizeHint() const override { return QSize(640, 460) * zoom(); }
@@ -42,6 +44,7 @@ class StageView : public Picture {
     void follow();
     bool isMoving() const;
     Ring ring() const;
+    StagePicture picture() const;
     void chooseNext(int step);
     void cutAcross(const QLineF& line);
     void describe();
@@ -58,6 +61,7 @@ class StageView : public Picture {
     ElectionScene shown_;
     QString time_;
     bool moving_ = false;
+    bool filmed_ = false;
 };
 
 } // namespace viv

@@ -12,6 +12,7 @@
 #include "theatre/stage_view.h"
 #include "theatre/time_bar.h"
 #include "theatre/vote_panel.h"
+#include "theatre/znode_panel.h"
 
 #include <QComboBox>
 #include <QLabel>
@@ -163,6 +164,7 @@ void Theatre::teach(const zk::lesson::Lesson& lesson, const QString& place, std:
 void Theatre::follow(std::unique_ptr<LessonPlay> lesson, const QString& place) {
     lessonPlace_ = place;
     panel_->follow(lesson.get(), place);
+    znodes_->follow(lesson.get());
     lesson_ = std::move(lesson);
     offerServers();
     const auto hush = [this] { votes_->setPredicts(!lesson_ || !lesson_->keepsQuiet()); };

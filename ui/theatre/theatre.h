@@ -33,6 +33,7 @@ class StageActs;
 class StageView;
 class TimeBar;
 class VotePanel;
+class ZnodePanel;
 
 class Theatre : public QWidget {
     Q_OBJECT
@@ -85,6 +86,7 @@ class Theatre : public QWidget {
     RecordMenu* makeRecords(QWidget* head);
     QWidget* makePresenter(QWidget* head);
     QWidget* makeFilters();
+    QWidget* makeSide();
     void list(const Guest& guest);
     void choose(int row);
     void select(int row);
@@ -125,6 +127,7 @@ class Theatre : public QWidget {
     RecordMenu* records_;
     Presenter* presenter_;
     VotePanel* votes_;
+    ZnodePanel* znodes_; // beneath them
     HappenedView* happened_;
     Comparison* comparison_; // beneath it
     TimeBar* time_;

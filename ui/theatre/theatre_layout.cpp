@@ -11,6 +11,7 @@
 #include "theatre/theatre.h"
 #include "theatre/time_bar.h"
 #include "theatre/vote_panel.h"
+#include "theatre/znode_panel.h"
 #include "views/icons.h"
 #include "views/question.h"
 #include "views/quiet_message.h"
@@ -38,12 +39,13 @@ constexpr int kMostServers = 9, kMostObservers = 3, kUsualServers = 5, kWidestNa
 
 Theatre::Theatre(zk::ensemble::Stage& stage, QWidget* parent)
     : QWidget(parent), stage_(stage), panel_(new LessonPanel(*this)), view_(new StageView(this)),
-      votes_(new VotePanel(this)), happened_(new HappenedView(this)), time_(new TimeBar(this)) {
+      votes_(new VotePanel(this)), znodes_(new ZnodePanel(this)), happened_(new HappenedView(this)),
+      time_(new TimeBar(this)) {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
     auto* across = new QSplitter(Qt::Horizontal, this);
     across->addWidget(view_);
-    across->addWidget(votes_);
+    across->addWidget(makeSide());
     across->setStretchFactor(0, 1);
     auto* below = new QWidget(this);
     auto* belowColumn = new QVBoxLayout(below);
@@ -95,13 +97,23 @@ Theatre::Theatre(zk::ensemble::Stage& stage, QWidget* parent)
         action->setShortcut(sequence);
         action->setShortcutContext(Qt::WidgetShortcut);
         connect(action, &QAction::triggered, time_, act);
-        for (QWidget* each : std::initializer_list<QWidget*>{view_, votes_, happened_})
+        for (QWidget* each : std::initializer_list<QWidget*>{view_, votes_, znodes_, happened_})
             each->addAction(action);
     };
     key(Qt::Key_Space, [this] { time_->playOrPause(); });
     key(Qt::Key_PageDown, [this] { step(true); });
     key(Qt::Key_PageUp, [this] { step(false); });
     setLabs({});
+}
+
+QWidget* Theatre::makeSide() {
+    auto* side = new QWidget(this);
+    auto* column = new QVBoxLayout(side);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(votes_, 1);
+    column->addWidget(znodes_);
+    return side;
 }
 
 // What is on the stage, and what can be done there.

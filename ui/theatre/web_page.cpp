@@ -158,15 +158,12 @@ QJsonObject Told::whole(const ElectionScene& scene) {
     }
     for (const auto& [from, to] : scene.cuts)
         cuts.push_back(QJsonArray{qint64(from), qint64(to)});
-    const auto [leader, votes] = scene.front();
     const Words::Told told = Words::of(scene.predict(), scene);
     return {{QStringLiteral("servers"), servers},
             {QStringLiteral("apart"), apart},
             {QStringLiteral("cuts"), cuts},
             {QStringLiteral("running"), Words::tr("%1 / %2").arg(scene.running().size()).arg(scene.voters())},
-            {QStringLiteral("front"),
-             texts_.say(votes.empty() ? Words::tr("%1 needed").arg(scene.needed())
-                                      : Words::tr("for %2: %1").arg(votes.size()).arg(leader))},
+            {QStringLiteral("front"), texts_.say(Words::front(scene))},
             {QStringLiteral("headline"), texts_.say(StageView::headline(scene))},
             {QStringLiteral("title"), texts_.say(told.title)},
             {QStringLiteral("reason"), texts_.say(told.reason)}};

@@ -36,7 +36,12 @@ QString Words::whyChanged(const SceneServer& server) {
     if (server.joined) return tr("%1 leads already").arg(now);
     if (server.vote->round != server.before->round)
         return tr("round %1 has begun: all vote anew").arg(server.vote->round);
-    switch (edgeOf(*server.vote, *server.before)) {
+    const Edge edge = edgeOf(*server.vote, *server.before);
+    if (server.polls) // the older election knows no epochs
+        return (edge == Edge::Id ? tr("%1 beats %2: same zxid, larger id") : tr("%1 beats %2: larger zxid"))
+            .arg(now)
+            .arg(before);
+    switch (edge) {
     case Edge::Epoch: return tr("%1 beats %2: larger epoch").arg(now).arg(before);
     case Edge::Zxid: return tr("%1 beats %2: same epoch, larger zxid").arg(now).arg(before);
     case Edge::Id: return tr("%1 beats %2: same epoch, same zxid, larger id").arg(now).arg(before);
@@ -113,6 +118,13 @@ Words::Told Words::of(const Prediction& prediction, const ElectionScene& scene) 
 QString Words::time(Duration since) {
     const double ms = std::chrono::duration<double, std::milli>(since).count();
     return ms < 10'000 ? tr("%1 ms").arg(ms, 0, 'f', 1) : tr("%1 s").arg(ms / 1000, 0, 'f', 3);
+}
+
+QString Words::front(const ElectionScene& scene) {
+    const auto [leader, votes] = scene.front();
+    if (votes.empty()) return scene.votesInGroups() ? QString() : tr("%1 needed").arg(scene.needed());
+    return votes.size() == 1 ? tr("1 vote for %1").arg(leader)
+                             : tr("%1 votes for %2").arg(votes.size()).arg(leader);
 }
 
 QString Words::speed(double slowness) {

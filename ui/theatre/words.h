@@ -22,6 +22,8 @@ class Words {
         QString title, reason;
     };
     static Told of(const Prediction& prediction, const ElectionScene& scene);
+    // "2 votes for 3", of who has most; "2 needed" where nobody votes.
+    static QString front(const ElectionScene& scene);
     // "1, 2"
     static QString list(const std::set<Sid>& servers);
     // "0.742 s"

@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace viv {
@@ -49,7 +50,7 @@ void Question::ask(const QString& sentence, const QString& yes, std::function<vo
 // A label that wraps gives way where the window is small, and its last line with it.
 void Question::makeRoom() {
     const int width = layout()->contentsRect().width();
-    text_->setMinimumHeight(width > 0 ? text_->heightForWidth(width) : 0); // it has no place yet
+    text_->setMinimumHeight(width > 0 ? std::max(0, text_->heightForWidth(width)) : 0); // it has no place yet
 }
 
 void Question::resizeEvent(QResizeEvent*) {

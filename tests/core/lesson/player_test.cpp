@@ -61,6 +61,39 @@ TEST(Player, ClientsAreToldWhatTheyAskFor) {
     EXPECT_EQ(story.steps[1].said.at(0).text, "create /config old");
 }
 
+TEST(Player, SeesTheZnodesWithTheirOwnersAndWatches) {
+    const Story story = storyOf(
+        kStart +
+        "- {title: L, do: [A: create /locks all, A: create -e /locks/a, B: stat -w /locks/a, "
+        "C: ls -w /locks, C: stat -w /later, C: get -w /never]}\n"
+        "- {title: G, do: [A: quit], until: [B is told NodeDeleted, C is told NodeChildrenChanged]}\n");
+    ASSERT_FALSE(story.problem) << story.problem;
+    const Znode later{"/later", "", false, false, "", {"C"}};
+    const Znodes held{
+        later, {"/locks", "all", true, false, "", {"C"}}, {"/locks/a", "", true, true, "A", {"B"}}};
+    EXPECT_EQ(story.steps[1].znodes.front(), std::pair(story.steps[1].from, Znodes()));
+    EXPECT_EQ(story.steps[1].znodes.back().second, held);
+    EXPECT_EQ(story.steps[2].znodes.front().second, held);
+    EXPECT_EQ(story.steps[2].znodes.back().second, (Znodes{later, {"/locks", "all", true, false, "", {}}}));
+}
+
+TEST(Player, SeesNoZnodeThatIsNotCommitted) {
+    const Story story = storyOf(
+        kStart +
+        "- {title: W, do: [A@3: ls /, split 3, A: create /half], until: 3 is LOOKING, within: 60 s}\n");
+    ASSERT_FALSE(story.problem) << story.problem;
+    EXPECT_EQ(story.steps[1].znodes.size(), 1U);
+    EXPECT_EQ(story.steps[1].znodes.back().second, Znodes());
+}
+
+// The stage shows the same, and a class is asked who will lead with it.
+TEST(Player, ACrashedServerKeepsWhatItHasLoggedAndNotApplied) {
+    const Story story = storyOf(
+        kStart + "- {title: W, do: [A@3: ls /, split 3, A: create /half], until: 3 is ahead of 1 and 2}\n"
+                 "- {title: C, do: crash all, until: [all are CRASHED, 3 is ahead of 1 and 2]}\n");
+    EXPECT_FALSE(story.problem) << story.problem;
+}
+
 TEST(Player, AnEphemeralGoesWithItsSession) {
     const Story story = storyOf(kStart + "- title: L\n"
                                          "  do: [A: create -e /lock, B: stat -w /lock, A: quit]\n"

@@ -9,6 +9,7 @@
 #include "theatre/stage_view.h"
 #include "theatre/theatre.h"
 #include "theatre/vote_panel.h"
+#include "theatre/znode_panel.h"
 #include "views/style.h"
 
 #include <QApplication>
@@ -72,6 +73,25 @@ class LessonTest : public testing::Test {
     StageView* stage;
     VotePanel* votes;
 };
+
+TEST(LessonZnodes, AreThoseOfTheMomentThatIsShown) {
+    const auto read = zk::lesson::read("title: T\nsteps:\n- {title: S, do: start all, until: all serve}\n"
+                                       "- {title: L, do: [A: create -e /lock mine, B: stat -w /lock]}\n",
+                                       {});
+    Staging three(3, 0, StagedEnsemble::Time::Led);
+    LessonPlay play(read.lesson, three.staged, three.opened);
+    QWidget page;
+    ZnodePanel panel(&page);
+    panel.follow(&play);
+    EXPECT_TRUE(panel.isHidden()) << "as in every lesson about votes alone";
+    ASSERT_TRUE(QTest::qWaitFor([&] { return play.goOn(), play.isLast() && play.isOver(); }, kPatienceMs));
+    EXPECT_FALSE(panel.isHidden());
+    EXPECT_EQ(panel.accessibleDescription().toStdString(), "/lock mine ephemeral: A · watch: B");
+    play.goBack();
+    EXPECT_EQ(panel.accessibleDescription().toStdString(), "");
+    panel.follow(nullptr);
+    EXPECT_TRUE(panel.isHidden());
+}
 
 TEST_F(LessonTest, AKeyAnswers) {
     goToQuestionOf(2);

@@ -1,4 +1,6 @@
 // Where servers stand: for any number of them, in any room, they do not touch and nothing is cut off.
+#include "tests/ui/theatre/staging.h"
+
 #include "theatre/ring.h"
 #include "theatre/stage_painter.h"
 
@@ -39,6 +41,33 @@ TEST(Ring, AMessageSetsOutAndArrivesBesideItsServers) {
         const QPointF at = placeOf(ring, {.message = &message, .way = way}, false), halfAnEnvelope(28, 0);
         EXPECT_FALSE(ring.serverAt(at - halfAnEnvelope) || ring.serverAt(at + halfAnEnvelope)) << way;
     }
+}
+
+TEST(Ring, MessagesHideNoneWhileTheTimeStands) {
+    test::Staging three(3);
+    three.start({1, 2, 3});
+    three.go(300);
+    const Ring ring({0, 0, 700, 540}, {1, 2, 3});
+    const auto hidden = [&](bool rests) {
+        int count = 0;
+        for (int ms = 200; ms < 230;
+             ++ms) { // the epoch and the synchronisation, one message behind the other
+            const auto all = envelopesOf(ring, {.recording = three.staged.recording(),
+                                                .moment = Instant(std::chrono::milliseconds(ms)),
+                                                .shortest = std::chrono::milliseconds(8),
+                                                .theme = *themeNamed(QStringLiteral("light")),
+                                                .font = {},
+                                                .fixed = {},
+                                                .chosen = {},
+                                                .rests = rests});
+            for (std::size_t one = 0; one < all.size(); ++one)
+                for (std::size_t other = 0; other < one; ++other)
+                    count += int(all[one].paper.intersects(all[other].paper));
+        }
+        return count;
+    };
+    EXPECT_GT(hidden(false), 0);
+    EXPECT_EQ(hidden(true), 0);
 }
 
 TEST(Ring, TellsWhatLiesUnderThePointer) {

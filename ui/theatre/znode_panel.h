@@ -1,0 +1,38 @@
+// ZnodePanel: the znodes of a lesson at the moment that is shown, with their values, owners and watches. It
+// is there from the lesson's first znode on, and as tall as they have been many, so that nothing jumps.
+#pragma once
+
+#include "models/lesson_play.h"
+#include "theatre/picture.h"
+
+#include <QPointer>
+
+namespace viv {
+
+class ZnodePanel : public Picture {
+    Q_OBJECT
+
+  public:
+    explicit ZnodePanel(QWidget* parent = nullptr);
+    // Null: there is no lesson.
+    void follow(LessonPlay* play);
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
+
+  protected:
+    void paintEvent(QPaintEvent* event) override;
+    QString explain(QPointF place) const override;
+
+  private:
+    void refresh();
+    void row(QPainter& painter, double top, const zk::lesson::Znode& znode) const;
+    std::size_t rowsInSight() const;
+    QString nameOf(const zk::lesson::Znode& znode) const;
+    static QString holdersOf(const zk::lesson::Znode& znode);
+
+    QPointer<LessonPlay> play_;
+    zk::lesson::Znodes shown_;
+    std::size_t most_ = 0; // that there have been at once
+};
+
+} // namespace viv
