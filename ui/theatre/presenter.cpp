@@ -9,7 +9,6 @@
 #include <QPolygonF>
 #include <QScreen>
 #include <QSplitter>
-#include <QTimer>
 
 #include <algorithm>
 #include <vector>
@@ -125,15 +124,6 @@ void Presenter::end() {
     Q_EMIT moved();
 }
 
-// The layout in which the page stands resizes it with its window.
-void Presenter::fill() {
-    const QRect screen = page_.screen()->geometry();
-    if (page_.size() != screen.size())
-        QTimer::singleShot(0, this, [this, screen] {
-            if (isOn()) page_.setGeometry(screen);
-        });
-}
-
 // With Alt or Ctrl they are keys of something else.
 bool Presenter::press(const QKeyEvent& event) {
     if (event.modifiers() & (Qt::AltModifier | Qt::ControlModifier | Qt::MetaModifier)) return false;
@@ -153,10 +143,7 @@ bool Presenter::press(const QKeyEvent& event) {
 // Keys come to the page from whatever part of it does not use them. The window has another use for F5: where
 // the page has the focus, this one goes before.
 bool Presenter::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize) {
-        ink_->resize(page_.size());
-        if (isOn() && !event->spontaneous()) fill();
-    }
+    if (event->type() == QEvent::Resize) ink_->resize(page_.size());
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_F5) {
         event->accept();
         return true;

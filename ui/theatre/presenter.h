@@ -23,6 +23,7 @@ class Presenter : public QObject {
     Q_OBJECT
 
   public:
+    // `page` stands in a box or grid layout: those leave a window alone.
     // `aside`: a part of the page that is not for an audience.
     Presenter(QWidget& page, QWidget& aside);
     // Also while the page becomes a window of its own, or comes back: for a moment it is hidden then.
@@ -41,7 +42,6 @@ class Presenter : public QObject {
   private:
     void enlarge();
     void reduce();
-    void fill();
     bool press(const QKeyEvent& event);
 
     QWidget &page_, &aside_;

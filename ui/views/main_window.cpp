@@ -210,7 +210,7 @@ void MainWindow::makeWork() {
 
 void MainWindow::showPlace() {
     if (workspace_ != nullptr)
-        place_->setCurrentWidget(workspace_);
+        place_->setCurrentWidget(workspace_->parentWidget());
     else
         place_->setCurrentIndex(anyLab_ || session() != nullptr ? 1 : 0);
     addressBar_->setEnabled(session() != nullptr);

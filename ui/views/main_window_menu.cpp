@@ -133,7 +133,12 @@ void MainWindow::addZnodeGroup() {
 
 void MainWindow::addWorkspace(QWidget* page, const QString& title, const QKeySequence& keys) {
     if (workspaces_->actions().isEmpty()) addSwitch(nullptr, tr("Browse"), QKeySequence(tr("Ctrl+1")));
-    place_->addWidget(page);
+    // A page may become a window of its own. A stack would still resize it then, and end its full screen.
+    auto* holder = new QWidget(place_);
+    auto* whole = new QHBoxLayout(holder);
+    whole->setContentsMargins(0, 0, 0, 0);
+    whole->addWidget(page);
+    place_->addWidget(holder);
     addSwitch(page, title, keys);
 }
 

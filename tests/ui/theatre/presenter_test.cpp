@@ -11,7 +11,6 @@
 #include <QLabel>
 #include <QScreen>
 #include <QSignalSpy>
-#include <QStackedWidget>
 #include <QTest>
 #include <QVBoxLayout>
 
@@ -27,13 +26,15 @@ class Presented : public testing::Test {
         auto* column = new QVBoxLayout(page);
         column->addWidget(head);
         column->addWidget(body, 1);
-        window.addWidget(page);
+        auto* whole = new QVBoxLayout(&window);
+        whole->setContentsMargins(0, 0, 0, 0);
+        whole->addWidget(page);
         window.resize(600, 400);
         window.show();
     }
     QImage seen() { return page->grab().toImage(); }
 
-    QStackedWidget window;
+    QWidget window;
     QWidget* page;
     QLabel *head, *body;
     Presenter presenter;
@@ -51,7 +52,7 @@ TEST_F(Presented, FillsTheScreenLargerAndComesBack) {
     QTest::keyClick(page, Qt::Key_Escape);
     EXPECT_FALSE(presenter.isOn());
     EXPECT_FALSE(page->isWindow());
-    EXPECT_TRUE(head->isVisible() && window.currentWidget() == page);
+    EXPECT_TRUE(head->isVisible() && page->parentWidget() == &window);
     EXPECT_NEAR(body->font().pointSizeF(), letters, 0.01);
     qApp->setStyleSheet({});
     EXPECT_TRUE(QTest::qWaitFor([&] { return page->size() == window.size(); }, kPatienceMs));

@@ -118,6 +118,9 @@ TEST_F(Classroom, GoesOnAsItWasWhenItsAudienceHasGone) {
     picture.choose(2);
     QTest::keyClick(&picture, Qt::Key_F5);
     EXPECT_TRUE(theatre->isWindow());
+    console->window().resize(console->window().size() + QSize(10, 10));
+    QCoreApplication::processEvents();
+    EXPECT_TRUE(theatre->isFullScreen()) << "whatever is laid out in the window behind it";
     EXPECT_EQ(picture.chosen(), 2);
     QPushButton button(theatre);
     QSignalSpy pressed(&button, &QPushButton::clicked);
