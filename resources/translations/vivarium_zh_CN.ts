@@ -5474,6 +5474,10 @@
         <translation>这些服务器不透露自己有哪些事务。</translation>
     </message>
     <message>
+        <source>1 vote each</source>
+        <translation>各得 1 票</translation>
+    </message>
+    <message>
         <source>1 vote for %1</source>
         <translation>1 票投给 %1</translation>
     </message>
@@ -11427,6 +11431,10 @@ The rest cannot be read. %1</source>
     <message>
         <source>no vote: an observer</source>
         <translation>观察者，不投票</translation>
+    </message>
+    <message>
+        <source>Each</source>
+        <translation>各得</translation>
     </message>
     <message>
         <source>For %1</source>

@@ -138,7 +138,9 @@ void HappenedView::drawEpochs(QPainter& painter) const {
     const std::size_t first = staged_->recording().countAt(from), last = staged_->recording().countAt(to);
     if (last - first > kManyLines) return;
     painter.setFont(scaled(letters(), 0.86));
-    std::int64_t epoch = 0;
+    std::int64_t epoch = 0; // that has begun: who joins it later begins none
+    for (const auto& [sid, server] : staged_->recording().sceneAt(from).servers)
+        if (server.phase == Phase::Broadcast) epoch = std::max(epoch, server.epoch);
     for (std::size_t each = first; each < last; ++each) {
         const auto* const serving = events[each].as<zk::trace::Serving>();
         if (serving == nullptr || serving->epoch == epoch) continue;

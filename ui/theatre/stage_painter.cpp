@@ -353,8 +353,8 @@ void paintStage(QPainter& painter, const Ring& ring, const StagePicture& picture
     painter.setRenderHint(QPainter::Antialiasing);
     Stage stage(painter, ring, picture);
     stage.links();
-    stage.messages();
     stage.majority();
+    stage.messages(); // over it: on a small stage they pass there, and the votes tell the same
     stage.servers();
     stage.clients();
     painter.restore();

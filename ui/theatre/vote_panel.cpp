@@ -17,6 +17,7 @@ using zk::trace::ServerState;
 
 namespace {
 constexpr double kIndent = 16, kRow = 26, kWhyRow = 18, kSign = 14;
+constexpr double kBeneath = 165; // the rows: for the tally and the prediction
 constexpr double kVoter = 0, kFor = 0.17, kZxid = 0.4, kEpoch = 0.66, kRound = 0.84; // shares of the width
 constexpr std::pair<double, Meanings::OfVotes> kColumns[] = {{kVoter, Meanings::OfVotes::Voter},
                                                              {kFor, Meanings::OfVotes::For},
@@ -147,7 +148,7 @@ double VotePanel::tally(QPainter& painter, double top, const ElectionScene& scen
     bold.setBold(true);
     painter.setFont(bold);
     painter.setPen(theme.text);
-    cell(painter, 0, top, tr("For %1").arg(leader));
+    cell(painter, 0, top, Words::isEven(scene) ? tr("Each") : tr("For %1").arg(leader));
     const double left = kIndent + kFor * room();
     const bool decided =
         scene.servers.contains(leader) && scene.servers.at(leader).state == ServerState::Leading;
@@ -189,15 +190,20 @@ void VotePanel::prediction(QPainter& painter, double top, const ElectionScene& s
         QFontMetricsF(small).boundingRect(QRectF(0, 0, inner, 1000), Qt::TextWordWrap, told.reason);
     const double title = QFontMetricsF(large).height(), caption = QFontMetricsF(small).height();
     const QRectF card(kIndent, top, room(), caption + title + reason.height() + 36);
-    painter.setPen(QPen(theme.line, hairline()));
-    painter.setBrush(theme.raised);
-    painter.drawRoundedRect(card, 6, 6);
-    const QRectF text = card.adjusted(kIndent, 10, -kIndent, 0);
-    painter.setFont(small);
-    painter.setPen(theme.quiet);
-    painter.drawText(text, Qt::AlignLeft | Qt::AlignTop,
-                     prediction.kind == Prediction::Kind::Leads ? tr("Elected") : tr("Predicted"));
-    const double line = text.top() + caption + 6;
+    const bool fits = card.bottom() <= area().height(); // otherwise its title stands alone
+    const QRectF text = fits ? card.adjusted(kIndent, 10, -kIndent, 0) : card;
+    const double line = fits ? text.top() + caption + 6 : top - 8;
+    if (fits) {
+        painter.setPen(QPen(theme.line, hairline()));
+        painter.setBrush(theme.raised);
+        painter.drawRoundedRect(card, 6, 6);
+        painter.setFont(small);
+        painter.setPen(theme.quiet);
+        painter.drawText(text, Qt::AlignLeft | Qt::AlignTop,
+                         prediction.kind == Prediction::Kind::Leads ? tr("Elected") : tr("Predicted"));
+        painter.drawText(QRectF(text.left(), line + title + 6, inner, reason.height() + 4), Qt::TextWordWrap,
+                         told.reason);
+    }
     paintState(painter, QRectF(text.left(), line + title / 2 - 8, 16, 16),
                leads ? ServerState::Leading : ServerState::Looking, prediction.kind == Prediction::Kind::Will,
                theme);
@@ -205,10 +211,6 @@ void VotePanel::prediction(QPainter& painter, double top, const ElectionScene& s
     painter.setPen(theme.text);
     painter.drawText(QRectF(text.left() + 24, line, inner, title), Qt::AlignLeft | Qt::AlignVCenter,
                      told.title);
-    painter.setFont(small);
-    painter.setPen(theme.quiet);
-    painter.drawText(QRectF(text.left(), line + title + 6, inner, reason.height() + 4), Qt::TextWordWrap,
-                     told.reason);
 }
 
 // Returns where it ends.
@@ -241,7 +243,7 @@ void VotePanel::paintEvent(QPaintEvent*) {
     painter.scale(zoom(), zoom());
     const ElectionScene& scene = staged_->scene();
     double top = head(painter);
-    const bool roomy = top + double(scene.servers.size()) * (kRow + kWhyRow) + 200 < area().height();
+    const bool roomy = top + double(scene.servers.size()) * (kRow + kWhyRow) + kBeneath < area().height();
     for (const auto& [sid, server] : scene.servers)
         top = row(painter, top, sid, server, roomy);
     tally_ = top;

@@ -120,9 +120,17 @@ QString Words::time(Duration since) {
     return ms < 10'000 ? tr("%1 ms").arg(ms, 0, 'f', 1) : tr("%1 s").arg(ms / 1000, 0, 'f', 3);
 }
 
+bool Words::isEven(const ElectionScene& scene) {
+    const auto votes = [](const auto& each) {
+        return each.second.vote && !each.second.observer && each.second.isUp();
+    };
+    return scene.front().second.size() == 1 && std::ranges::count_if(scene.servers, votes) > 1;
+}
+
 QString Words::front(const ElectionScene& scene) {
     const auto [leader, votes] = scene.front();
     if (votes.empty()) return scene.votesInGroups() ? QString() : tr("%1 needed").arg(scene.needed());
+    if (isEven(scene)) return tr("1 vote each");
     return votes.size() == 1 ? tr("1 vote for %1").arg(leader)
                              : tr("%1 votes for %2").arg(votes.size()).arg(leader);
 }

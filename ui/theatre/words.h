@@ -24,6 +24,8 @@ class Words {
     static Told of(const Prediction& prediction, const ElectionScene& scene);
     // "2 votes for 3", of who has most; "2 needed" where nobody votes.
     static QString front(const ElectionScene& scene);
+    // Several have a vote, and nobody more than one.
+    static bool isEven(const ElectionScene& scene);
     // "1, 2"
     static QString list(const std::set<Sid>& servers);
     // "0.742 s"

@@ -72,6 +72,14 @@ TEST(Explanations, WhoComesBackToALeaderHasComparedNoVotes) {
     EXPECT_EQ(Words::whyChanged(three.staged.scene().servers.at(3)), QStringLiteral("2 leads already"));
 }
 
+TEST(Explanations, NobodyIsAheadWhileEachVotesForItself) {
+    Staging three(3);
+    three.start({1, 2, 3});
+    three.go(50);
+    EXPECT_EQ(Words::front(three.staged.recording().sceneAt({})).toStdString(), "1 vote each");
+    EXPECT_EQ(Words::front(three.staged.scene()).toStdString(), "3 votes for 3");
+}
+
 QStringList labelsIn(const QWidget& widget) {
     QStringList all;
     for (const QLabel* label : widget.findChildren<QLabel*>())
