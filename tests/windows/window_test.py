@@ -31,6 +31,15 @@ class Window(windows.Test):
         self.assertIn("(Windows GUI)", windows.headers_of(VIVARIUM))
         self.assertIn("(Windows CUI)", windows.headers_of(windows.VIV))
 
+    def test_a_wrong_command_line_is_told_where_nothing_can_be_printed(self):
+        script = self.folder / "shortcut.vbs"  # which starts it as the desktop does
+        script.write_text(f'WScript.Quit CreateObject("WScript.Shell").Run("""{name_of(VIVARIUM)}"" --theme pink", 1, True)')
+        started = subprocess.Popen([windows.WINE, "wscript", name_of(script)])
+        self.addCleanup(started.kill)
+        xdotool("search", "--sync", "--onlyvisible", "--name", "^Vivarium$", "windowfocus", "--sync")
+        xdotool("key", "Return")
+        self.assertEqual(2, started.wait(120))
+
     def test_its_picture_follows_dark_mode_and_scaling(self):
         usual = self.picture("window")
         self.assertGreater(lightness(usual), 200)
