@@ -5,6 +5,7 @@
 #include "net/clock.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::net {
 
@@ -56,6 +57,7 @@ struct ElectionLinks::Peer {
     config::Endpoint where; // port 0: not known
     std::unique_ptr<Connection> connection;
     std::unique_ptr<Dial> dial;
+    bool calledMeanwhile = false; // it waits for our call, which may have set out before it listened
     election::Courier courier;
     Sentence trouble; // why the last attempt to connect failed: told once
 };
@@ -168,6 +170,7 @@ void ElectionLinks::dial(Sid to) {
 void ElectionLinks::dialled(Sid to, Result<std::unique_ptr<Stream>> stream) {
     Peer& peer = peers_.at(to);
     const std::unique_ptr<Dial> finished = std::move(peer.dial);
+    if (std::exchange(peer.calledMeanwhile, false) && !stream) return dial(to);
     if (cuts_.has(to)) stream = cutOffError();
     if (!stream) {
         const Sentence why = stream.error().sentence();
@@ -238,6 +241,7 @@ void ElectionLinks::greeted(Newcomer& newcomer, const election::Handshake& hands
     if (rule == election::Connection::DialBack) {
         forget(newcomer, Sentence());
         replace(peer); // it would not dial if it still had ours
+        peer.calledMeanwhile = peer.dial != nullptr;
         return dial(sid);
     }
     auto stream = std::move(newcomer.stream);

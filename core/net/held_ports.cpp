@@ -6,6 +6,12 @@
 
 namespace zk::net {
 
+namespace {
+// Who finds no room to wait gets no answer at all, and its system tries again only after a second: a server
+// that starts with the others would miss their election.
+constexpr int kEarlyCallers = 128;
+} // namespace
+
 struct HeldPorts::Claim {
     Claim(Loop& loop, std::uint16_t port) : socket(loop.context()) {
         socket.open(boost::asio::ip::udp::v4(), error);
@@ -22,7 +28,7 @@ bool HeldPorts::hold(const std::string& host, std::uint16_t port) {
     if (held_.contains(port)) return false;
     auto claim = claimed_.contains(port) ? claimed_[port] : std::make_shared<Claim>(loop_, port);
     if (claim->error == boost::asio::error::address_in_use || !portIsFree(host, port)) return false;
-    auto listener = Listener::open(loop_, host, port, 1, Core::tr("port"));
+    auto listener = Listener::open(loop_, host, port, kEarlyCallers, Core::tr("port"));
     if (!listener) return false; // somebody was quicker
     held_.emplace(port, std::move(*listener));
     claimed_[port] = std::move(claim);

@@ -2,6 +2,8 @@
 
 #include "net/held_ports.h"
 
+#include <list>
+
 namespace zk::net {
 
 TEST(HeldPorts, ThatOfAServerThatIsDownGoesToNoOtherLab) {
@@ -17,6 +19,25 @@ TEST(HeldPorts, ThatOfAServerThatIsDownGoesToNoOtherLab) {
         EXPECT_FALSE(other.finder()("127.0.0.1", server.client.port));
     }
     EXPECT_TRUE(other.finder()("127.0.0.1", server.client.port));
+}
+
+TEST(HeldPorts, LeaveNoServerThatCallsEarlyWithoutAnAnswer) {
+    constexpr int kCallers = 12;
+    HeldPorts own;
+    std::uint16_t port = freePort();
+    while (!own.finder()("127.0.0.1", port))
+        port = freePort();
+    Loop loop;
+    std::list<Dial> calls;
+    int over = 0, connected = 0;
+    for (int each = 0; each < kCallers; ++each)
+        calls.emplace_back(loop, "127.0.0.1", port, 20s, [&](const Result<std::unique_ptr<Stream>>& stream) {
+            ++over;
+            connected += int(stream.has_value());
+        });
+    while (over < kCallers)
+        loop.turn(now() + 1s);
+    EXPECT_EQ(connected, kCallers);
 }
 
 } // namespace zk::net

@@ -191,20 +191,50 @@ TEST_F(PeerPorts, ManyConnectionsThatSayNothingDoNotKeepOthersOut) {
 }
 
 // It may come back elsewhere; until it calls, nobody looks for it where it was.
-TEST(ElectionPort, AServerThatWasRemovedIsCalledWhereItSaysThatItIs) {
-    const Directory directory;
+// Of three. It calls the others at its start, and then only when a test makes it.
+config::ServerConfig secondServerIn(const Directory& directory) {
     config::ServerConfig config;
     config.self = 2;
     config.dataDir = directory / "data";
     config.client = {"127.0.0.1", 0};
     config.preallocateKilobytes = 64;
-    config.minNotificationInterval = kPatience; // it calls the others only when the test makes it
+    config.minNotificationInterval = kPatience;
     for (const Sid sid : {1, 2, 3})
         config.servers[sid] = {sid,
                                {"127.0.0.1", freePort()},
                                {"127.0.0.1", freePort()},
                                config::Role::Participant,
                                std::nullopt};
+    return config;
+}
+
+TEST(ElectionPort, WhoCallsWhileOurCallIsAboutToFailIsCalledAgain) {
+    const Directory directory;
+    config::ServerConfig config = secondServerIn(directory);
+    config.cnxTimeout = 800ms; // before the system would try again
+    const std::uint16_t first = config.servers.at(1).election.port;
+    Loop loop;
+    auto full = Listener::open(loop, "127.0.0.1", first, 1, Core::tr("port"));
+    std::list<Dial> waiting;
+    for (int each = 0; each < 3; ++each)
+        waiting.emplace_back(loop, "127.0.0.1", first, kPatience, [](const auto&) {});
+    Record record;
+    Host host{2, record};
+    ASSERT_EQ(outcome([&](auto done) { host.start(config, done); }), "");
+    ASSERT_TRUE(record.says<trace::Log>("server 3: cannot connect")) << record.text();
+
+    waiting.clear();
+    full.value().reset();
+    const auto open = Listener::open(loop, "127.0.0.1", first, 0, Core::tr("port"));
+    ASSERT_TRUE(open.has_value()) << open.error().message();
+    Raw one(config.servers.at(2).election.port);
+    one.send(handshake(1));
+    EXPECT_TRUE(record.says<trace::LinkUp>("election link to server 1 is up")) << record.text();
+}
+
+TEST(ElectionPort, AServerThatWasRemovedIsCalledWhereItSaysThatItIs) {
+    const Directory directory;
+    const config::ServerConfig config = secondServerIn(directory);
     const std::uint16_t port = config.servers.at(2).election.port;
     Record record;
     Host host{2, record};
