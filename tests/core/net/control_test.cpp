@@ -142,13 +142,13 @@ TEST(Control, APortServesWhicheverEnsemble) {
     ASSERT_TRUE(hosted.has_value() && attached.has_value());
     const auto server = ControlServer::open(**attached, "token");
     ASSERT_TRUE(server.has_value());
-    const auto far = attach((*server)->port(), "token", kPatience);
-    ASSERT_TRUE(far.has_value()) << far.error().message();
+    const auto afar = attach((*server)->port(), "token", kPatience);
+    ASSERT_TRUE(afar.has_value()) << afar.error().message();
     Watching watching;
-    const auto subscriptions = {(*far)->subscribe(watching), (*far)->listenToTransactions(watching)};
-    ASSERT_EQ(all(**far, Verb::Start), "");
-    ASSERT_TRUE(eventually([&] { return count(**far, ServerState::Standalone) == 1; }));
-    BlockingSession session(clientOf(**far));
+    const auto subscriptions = {(*afar)->subscribe(watching), (*afar)->listenToTransactions(watching)};
+    ASSERT_EQ(all(**afar, Verb::Start), "");
+    ASSERT_TRUE(eventually([&] { return count(**afar, ServerState::Standalone) == 1; }));
+    BlockingSession session(clientOf(**afar));
     EXPECT_TRUE(eventually([&] {
         return create(session, "/a", "", jute::CreateMode::PersistentSequential) &&
                watching.record.has([](const trace::Event& event) { return event.is<trace::Committed>(); });

@@ -45,18 +45,18 @@ TEST(Links, StayCutWhenAServerStartsAnewAlsoFromAnotherProcess) {
     auto lab = openLab(options(directory));
     const auto attached = attachLab(directory / "lab");
     ASSERT_TRUE(attached.has_value()) << attached.error().message();
-    ensemble::Ensemble& far = **attached;
+    ensemble::Ensemble& afar = **attached;
     for (const Sid other : {1, 2}) {
-        ASSERT_EQ(link(far, LinkVerb::Cut, 3, other), "");
-        ASSERT_EQ(link(far, LinkVerb::Cut, other, 3), "");
+        ASSERT_EQ(link(afar, LinkVerb::Cut, 3, other), "");
+        ASSERT_EQ(link(afar, LinkVerb::Cut, other, 3), "");
     }
-    EXPECT_TRUE(eventually([&] { return far.view().cuts.size() == 4; }));
-    EXPECT_NE(link(far, LinkVerb::Cut, 1, 1), "");
-    ASSERT_EQ(all(far, Verb::Start), "");
+    EXPECT_TRUE(eventually([&] { return afar.view().cuts.size() == 4; }));
+    EXPECT_NE(link(afar, LinkVerb::Cut, 1, 1), "");
+    ASSERT_EQ(all(afar, Verb::Start), "");
     ASSERT_TRUE(isUp(*lab->ensemble, 1)) << "two of three find one another";
     EXPECT_FALSE(serves(*lab->ensemble, 3));
-    for (const ensemble::Link cut : far.view().cuts)
-        ASSERT_EQ(link(far, LinkVerb::Heal, cut.from, cut.to), "");
+    for (const ensemble::Link cut : afar.view().cuts)
+        ASSERT_EQ(link(afar, LinkVerb::Heal, cut.from, cut.to), "");
     EXPECT_TRUE(isUp(*lab->ensemble, 2));
 }
 
