@@ -1,5 +1,6 @@
 #include "net/process_status.h"
 
+#include <cstdlib>
 #include <filesystem>
 #include <windows.h>
 
@@ -13,6 +14,13 @@ void fillProcessStatus(admin::NodeStatus& status) {
     size = sizeof text;
     if (GetUserNameA(text, &size)) environment["user.name"] = text;
     environment["os.name"] = "Windows";
+    if (const char* const kind = std::getenv("PROCESSOR_ARCHITECTURE")) environment["os.arch"] = kind;
+    if (const char* const home = std::getenv("USERPROFILE")) environment["user.home"] = home;
+    OSVERSIONINFOA version{}; // the true one, since the programs' manifest names Windows 10
+    version.dwOSVersionInfoSize = sizeof version;
+    if (GetVersionExA(&version))
+        environment["os.version"] =
+            std::to_string(version.dwMajorVersion) + "." + std::to_string(version.dwMinorVersion);
     std::error_code failed;
     environment["user.dir"] = std::filesystem::current_path(failed).string();
     MEMORYSTATUSEX memory{};

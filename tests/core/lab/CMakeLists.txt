@@ -1,4 +1,7 @@
+if(NOT WIN32)
+  set(of_system saved_labs_posix_test.cpp)
+endif()
 zk_test(lab
-  SOURCES layout_test.cpp saved_labs_test.cpp
+  SOURCES layout_test.cpp saved_labs_test.cpp ${of_system}
   DEPENDS net
   EXTERNAL Threads::Threads)

@@ -1,8 +1,8 @@
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-  set(of_system process_memory_linux_test.cpp socket_options_linux_test.cpp)
+  set(of_system port_holder_linux_test.cpp process_memory_linux_test.cpp socket_options_linux_test.cpp)
 endif()
 if(NOT WIN32)
-  list(APPEND of_system host_posix_test.cpp)
+  list(APPEND of_system host_posix_test.cpp lab_posix_test.cpp)
 endif()
 zk_test(net
   SOURCES admin_server_test.cpp certificates.cpp control_events_test.cpp control_test.cpp half_closed_test.cpp host_test.cpp lab_test.cpp links_test.cpp members_test.cpp

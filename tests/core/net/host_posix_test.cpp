@@ -1,5 +1,7 @@
 #include "hosts.h"
 
+#include <ctime>
+
 #include <unistd.h>
 
 namespace zk::net {
@@ -32,6 +34,31 @@ TEST(Host, GoesOnWhenFileHandlesHaveRunOut) {
     early.send("ruok");
     EXPECT_TRUE(late.closed());
     EXPECT_TRUE(early.closed());
+}
+
+// On Windows that clock tells the time of day.
+TEST(Host, SleepsOnceNothingIsUnderWay) {
+    Directory directory;
+    Server server(standalone(directory));
+    ASSERT_EQ(server.start(), "");
+    BlockingSession session(optionsFor({server.port()}));
+    for (int index = 0; index < 50; ++index)
+        ASSERT_TRUE(create(session, "/n" + std::to_string(index), "x").has_value());
+    const std::clock_t before = std::clock();
+    EXPECT_FALSE(session.runUntil([] { return false; }, 400ms));
+    EXPECT_LT(static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC, 0.1)
+        << "seconds of a processor in 0.4";
+}
+
+TEST(Host, TellsHowManyFilesAreOpen) {
+    Directory directory;
+    Server server(standalone(directory));
+    ASSERT_EQ(server.start(), "");
+    std::promise<admin::NodeStatus> told;
+    server.host.status([&](const std::optional<admin::NodeStatus>& status) { told.set_value(*status); });
+    const admin::NodeStatus status = told.get_future().get();
+    EXPECT_GT(status.openFiles, 3);
+    EXPECT_GT(status.maxFiles, status.openFiles);
 }
 
 } // namespace zk::net

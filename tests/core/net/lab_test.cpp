@@ -183,14 +183,6 @@ TEST(Lab, InMemoryItKeepsWhatWasWrittenForAsLongAsItIsOpen) {
     }));
 }
 
-ensemble::LabOptions temporaryLab() {
-    ensemble::LabOptions with;
-    with.data = ensemble::LabOptions::Data::Temporary;
-    with.clientPort = 0;
-    with.servers = 1;
-    return with;
-}
-
 TEST(Lab, ATemporaryOneTakesItsDirectoryWithIt) {
     const ensemble::LabOptions with = temporaryLab();
     std::string directory;
@@ -200,7 +192,6 @@ TEST(Lab, ATemporaryOneTakesItsDirectoryWithIt) {
         EXPECT_EQ(all(*lab->ensemble, Verb::Start), "");
         directory = lab->ensemble->view().directory;
         EXPECT_TRUE(std::filesystem::exists(directory + "/server1/zoo.cfg"));
-        EXPECT_EQ(std::filesystem::status(directory).permissions(), std::filesystem::perms::owner_all);
         auto another = openLab(with); // leaves alone what is in use
         ASSERT_TRUE(another.has_value()) << another.error().message();
         EXPECT_TRUE(std::filesystem::exists(directory));
@@ -241,50 +232,6 @@ TEST(Lab, AKeptOneStaysWhateverItsName) {
     EXPECT_TRUE(std::filesystem::exists(kept / "note"));
     EXPECT_TRUE(std::filesystem::exists(kept / "server1/zoo.cfg"));
     std::filesystem::remove_all(kept);
-}
-
-TEST(Lab, WhatItMakesIsThisUsersAlone) {
-    Directory directory;
-    auto lab = openLab(options(directory));
-    ASSERT_EQ(all(*lab->ensemble, Verb::Start), "");
-    ASSERT_TRUE(isUp(*lab->ensemble, 2));
-    constexpr auto kOthers = std::filesystem::perms::group_all | std::filesystem::perms::others_all;
-    const auto isPrivate = [&](const std::filesystem::path& path) {
-        return (std::filesystem::status(path).permissions() & kOthers) == std::filesystem::perms::none;
-    };
-    EXPECT_TRUE(isPrivate(directory / "lab"));
-    int seen = 0;
-    for (const auto& each : std::filesystem::recursive_directory_iterator(directory / "lab")) {
-        EXPECT_TRUE(isPrivate(each.path())) << each.path();
-        ++seen;
-    }
-    EXPECT_GT(seen, 15);
-}
-
-TEST(Lab, OneThatEverybodyCouldReadIsClosedToOthers) {
-    Directory directory;
-    std::filesystem::create_directories(directory / "lab");
-    std::filesystem::permissions(directory / "lab", std::filesystem::perms(0755));
-    ASSERT_TRUE(openLab(options(directory)).has_value());
-    EXPECT_EQ(std::filesystem::status(directory / "lab").permissions(), std::filesystem::perms(0750));
-}
-
-// Everybody may put such a directory beside the temporary labs.
-TEST(Lab, ALockThatLeadsElsewhereIsNotWrittenThrough) {
-    Directory directory;
-    const auto trap = std::filesystem::temp_directory_path() /
-                      ("vivarium-lab-trap" + std::to_string(std::random_device()()));
-    std::filesystem::create_directories(trap);
-    std::ofstream(directory / "precious") << "keep me";
-    std::ofstream(trap / "ensemble.json") << "{}";
-    std::ofstream(trap / "vivarium.temporary").close();
-    std::filesystem::create_symlink(directory / "precious", trap / "vivarium.lock");
-    const ensemble::LabOptions with = temporaryLab();
-    const auto lab = openLab(with);
-    ASSERT_TRUE(lab.has_value()) << lab.error().message();
-    std::ifstream precious(directory / "precious");
-    EXPECT_EQ(std::string(std::istreambuf_iterator<char>(precious), {}), "keep me");
-    std::filesystem::remove_all(trap);
 }
 
 TEST(Lab, WhatKeepsNothingTakesNoDirectory) {
@@ -399,20 +346,7 @@ TEST(Lab, AFileThatADeadProcessLeftIsReplaced) {
     auto lab = openLab(options(directory));
     ASSERT_TRUE(lab.has_value()) << lab.error().message();
     EXPECT_EQ(lab->attached, nullptr);
-    EXPECT_EQ(std::filesystem::status(directory / "lab/ensemble.json").permissions(),
-              std::filesystem::perms::owner_read | std::filesystem::perms::owner_write);
     EXPECT_TRUE(attachLab(directory / "lab").has_value());
-}
-
-TEST(Lab, WhoOpenedTheFileBeforeTheTokenStoodInItDoesNotReadIt) {
-    Directory directory;
-    std::filesystem::create_directories(directory / "lab");
-    std::ofstream(directory / "lab/ensemble.json.new").close();
-    std::ifstream early(directory / "lab/ensemble.json.new");
-    ASSERT_TRUE(early.is_open());
-    const auto lab = openLab(options(directory));
-    ASSERT_TRUE(lab.has_value()) << lab.error().message();
-    EXPECT_EQ(std::string(std::istreambuf_iterator<char>(early), {}), "");
 }
 
 TEST(Lab, TheControlPortWantsItsToken) {

@@ -21,6 +21,14 @@ inline ensemble::LabOptions options(const Directory& directory, int servers = 3,
     return options;
 }
 
+inline ensemble::LabOptions temporaryLab() {
+    ensemble::LabOptions with;
+    with.data = ensemble::LabOptions::Data::Temporary;
+    with.clientPort = 0;
+    with.servers = 1;
+    return with;
+}
+
 inline std::string all(ensemble::Ensemble& ensemble, Verb verb) {
     return outcome([&](auto done) { ensemble.actOnAll(verb, done); });
 }
