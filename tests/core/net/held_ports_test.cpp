@@ -1,5 +1,6 @@
 #include "fixture.h"
 
+#include "net/clock.h"
 #include "net/held_ports.h"
 
 #include <list>
