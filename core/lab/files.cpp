@@ -108,11 +108,15 @@ Result<Files> filesOf(const std::string& lab) {
     return found;
 }
 
+// A directory with something in it stays. It is asked, since systems do not agree on the error for it.
 Result<void> removeEach(const std::vector<std::string>& paths) {
     for (const std::string& path : paths) {
         std::error_code error;
-        fs::remove(pathOf(path), error);
-        if (error && error != std::errc::directory_not_empty && error != std::errc::file_exists)
+        const fs::path doomed = pathOf(path);
+        if (fs::is_directory(fs::symlink_status(doomed, error)) && !fs::is_empty(doomed, error) && !error)
+            continue;
+        fs::remove(doomed, error);
+        if (error)
             return Error{
                 storage::Errc::Io,
                 Core::tr("%1 cannot be removed: %2. Let this user write in its directory.", path, error)};
