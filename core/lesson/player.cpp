@@ -128,8 +128,12 @@ class Player::Watch : public ensemble::Observer {
         return {said_.begin() + std::ptrdiff_t(stepFrom_), said_.end()};
     }
 
+    auto withHoldings(const auto& use) {
+        const std::lock_guard lock(mutex_);
+        return use(holdings_);
+    }
+
     std::atomic<bool> givenUp = false;
-    Holdings holdings;
 
   private:
     Situation situation() const {
@@ -156,6 +160,7 @@ class Player::Watch : public ensemble::Observer {
     std::condition_variable woken_;
     std::deque<trace::Event> unread_;
     ensemble::ElectionScene scene_; // after all that was read
+    Holdings holdings_;
     std::vector<Said> said_;
     std::size_t stepFrom_ = 0; // of what was said
     Instant latest_{}, since_{};
@@ -183,7 +188,8 @@ void Player::pass() {
     const auto seen = waitFor<std::optional<Znodes>>([&](const auto& done) {
         timeline->runTo(timeline->now() + kMoment, [] {});
         timeline->znodes([done, watch = watch_](const Timeline::Znodes& all) {
-            done(all ? std::optional(watch->holdings.on(*all)) : std::nullopt);
+            if (!all) return done(std::nullopt);
+            done(watch->withHoldings([&](const Holdings& held) { return held.on(*all); }));
         });
     });
     if (seen && *seen != znodes_.back().second) znodes_.emplace_back(now(), *seen);
@@ -231,7 +237,7 @@ ensemble::Dialer::Connection& Player::client(const Act::OfClient& act) {
     connection =
         on_.dialer->dial(std::move(options), [watch = watch_, client = act.client,
                                               last = std::make_shared<Last>()](const client::Status& status) {
-            watch->holdings.name(status.session, client);
+            watch->withHoldings([&](Holdings& held) { held.name(status.session, client); });
             if (status.state == std::exchange(last->state, status.state)) return;
             if (std::exchange(last->met, true))
                 watch->say(client, std::string(shell::zkCliName(status.state)), false);
@@ -252,7 +258,10 @@ Sentence Player::carryOut(const Act::OfClient& act, Played&) {
         const auto& words = act.command.arguments;
         const bool watches = act.command.has("w") || act.command.spec->verb == shell::Verb::AddWatch;
         // It lives as long as the client keeps the watcher.
-        const auto left = watches && !words.empty() ? watch->holdings.leave(act.client, words[0]) : nullptr;
+        const auto left =
+            watches && !words.empty()
+                ? watch->withHoldings([&](Holdings& held) { return held.leave(act.client, words[0]); })
+                : nullptr;
         const auto watched = [watch, name = act.client, left](const client::WatchEvent& event) {
             watch->say(name, std::string(jute::name(event.type)) + " " + event.path, false);
         };

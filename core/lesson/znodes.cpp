@@ -7,19 +7,16 @@
 namespace zk::lesson {
 
 void Holdings::name(SessionId session, const std::string& client) {
-    const std::lock_guard lock(mutex_);
     names_[session] = client;
 }
 
 std::shared_ptr<const void> Holdings::leave(const std::string& client, const std::string& path) {
     auto left = std::make_shared<const Left>(Left{client, path});
-    const std::lock_guard lock(mutex_);
     watches_.push_back(left);
     return left;
 }
 
 Znodes Holdings::on(const std::vector<ensemble::Timeline::Znode>& tree) const {
-    const std::lock_guard lock(mutex_);
     Znodes all;
     for (const auto& [path, value, owner] : tree) {
         const bool named = owner != 0 && names_.contains(owner);

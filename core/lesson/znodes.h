@@ -6,7 +6,6 @@
 
 #include <map>
 #include <memory>
-#include <mutex>
 #include <set>
 #include <string>
 #include <vector>
@@ -23,7 +22,7 @@ struct Znode {
 };
 using Znodes = std::vector<Znode>; // a parent before its children
 
-// Which session is whose, and which watches there are. Any thread.
+// Which session is whose, and which watches there are. One thread at a time.
 class Holdings {
   public:
     void name(SessionId session, const std::string& client);
@@ -35,7 +34,6 @@ class Holdings {
     struct Left {
         std::string client, path;
     };
-    mutable std::mutex mutex_;
     std::map<SessionId, std::string> names_;
     std::vector<std::weak_ptr<const Left>> watches_;
 };

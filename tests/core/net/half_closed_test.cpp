@@ -51,7 +51,8 @@ struct HalfClosingByTls : HalfClosing, TlsSession::Wire {
         if (session.handshake() != TlsSession::Step::Done) return session.fault().english();
         (void)session.write(words, size);
         session.goodbye();
-        socket.shutdown(tcp::socket::shutdown_send);
+        boost::system::error_code gone; // a quick server has answered and closed before the goodbye
+        socket.shutdown(tcp::socket::shutdown_send, gone);
         std::string answer, piece(65536, '\0');
         while (session.read(piece.data(), piece.size(), size) == TlsSession::Step::Done)
             answer += piece.substr(0, size);
