@@ -41,9 +41,6 @@ struct World::ClientPipe {
     std::uint64_t life = 0;
     server::ClientLink link;
     std::string inbox; // reached the server and not taken by it yet
-    // Shared with what is on its way to the client: a server that hangs up has still said what it said
-    // before.
-    std::shared_ptr<ClientEnd> end;
     Instant lastToServer{}, lastToClient{};
     bool reads = true;
     bool gone = false; // the server's side is over

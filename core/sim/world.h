@@ -46,7 +46,7 @@ struct WorldOptions {
     std::function<std::unique_ptr<storage::Disk>(Sid, storage::Disk&)> disk;
 };
 
-// One client's connection as the client sees it. The World calls back until close().
+// One client's connection as the client sees it. Nothing is called behind closeClient(), or behind onClosed.
 struct ClientEnd {
     std::function<void(std::string_view)> onBytes;
     std::function<void()> onClosed;
@@ -169,6 +169,7 @@ class World : public ClientSide, private NetworkEnds {
     void offerClientBytes(ClientId client);
     static void hear(ClientPipe& pipe, server::Node& node);
     void takeWritten(ClientPipe& pipe);
+    void tellClosed(const ClientPipe& pipe);
     void endClient(ClientId client);
     void forgetClients(Sid sid);
 
@@ -187,6 +188,8 @@ class World : public ClientSide, private NetworkEnds {
     Network network_;
     std::vector<std::unique_ptr<Machine>> machines_;
     std::map<ClientId, std::unique_ptr<ClientPipe>> clients_;
+    // May outlive its pipe: a server that hangs up has still said what it said before.
+    std::map<ClientId, ClientEnd> clientEnds_;
     ClientId nextClient_ = 1;
     std::function<void(const trace::Event&)> listener_;
     std::function<void(Sid, Zxid, const std::string&)> appendListener_;

@@ -27,8 +27,8 @@ ClientId World::connectClient(Sid sid, ClientEnd end, std::string address) {
     pipe->sid = sid;
     pipe->link.address = std::move(address);
     pipe->link.port = static_cast<std::uint16_t>(30000 + id % 30000);
-    pipe->end = std::make_shared<ClientEnd>(std::move(end));
     clients_[id] = std::move(pipe);
+    clientEnds_[id] = std::move(end);
     scheduler_.after(options_.clientDelay, [this, id, sid] {
         turn(sid, [this, id](server::Node& node) {
             if (const auto found = clients_.find(id); found != clients_.end())
@@ -89,20 +89,23 @@ server::ClientLink& World::clientLink(ClientId client) {
 }
 
 void World::closeClient(ClientId client) {
-    const auto found = clients_.find(client);
-    if (found == clients_.end()) return;
-    *found->second->end = {};
+    clientEnds_.erase(client);
     endClient(client);
+}
+
+// Behind what its server has said before.
+void World::tellClosed(const ClientPipe& pipe) {
+    scheduler_.at(std::max(pipe.lastToClient, scheduler_.now() + options_.clientDelay), [this, id = pipe.id] {
+        const auto end = clientEnds_.extract(id);
+        if (!end.empty() && end.mapped().onClosed) end.mapped().onClosed();
+    });
 }
 
 void World::endClient(ClientId client) {
     const auto found = clients_.find(client);
     if (found == clients_.end() || found->second->gone) return;
     found->second->gone = true;
-    const Instant reached = std::max(found->second->lastToClient, scheduler_.now() + options_.clientDelay);
-    scheduler_.at(reached, [end = found->second->end] {
-        if (const auto told = end->onClosed) told();
-    });
+    tellClosed(*found->second);
     scheduler_.after(Duration(0), [this, client, sid = found->second->sid] {
         turn(sid, [this, client](server::Node& node) {
             const auto then = clients_.find(client);
@@ -119,10 +122,7 @@ void World::forgetClients(Sid sid) {
     for (const auto& [id, pipe] : clients_)
         if (pipe->sid == sid) dropped.push_back(id);
     for (const ClientId id : dropped) {
-        const ClientPipe& pipe = *clients_[id];
-        scheduler_.at(std::max(pipe.lastToClient, scheduler_.now() + options_.clientDelay), [end = pipe.end] {
-            if (const auto told = end->onClosed) told();
-        });
+        tellClosed(*clients_[id]);
         clients_.erase(id);
     }
 }
@@ -134,8 +134,10 @@ void World::takeWritten(ClientPipe& pipe) {
     if (!link.out.empty()) {
         if (clientTamper_) clientTamper_(Way::ToClient, link.id, link.out);
         pipe.lastToClient = std::max(pipe.lastToClient, scheduler_.now() + options_.clientDelay);
-        scheduler_.at(pipe.lastToClient, [end = pipe.end, bytes = std::exchange(link.out, {})] {
-            if (const auto told = end->onBytes) told(bytes);
+        scheduler_.at(pipe.lastToClient, [this, id = pipe.id, bytes = std::exchange(link.out, {})] {
+            const auto end = clientEnds_.find(id);
+            if (end == clientEnds_.end()) return;
+            if (const auto told = end->second.onBytes) told(bytes); // a copy: it may close its end
         });
     }
     if (link.closing)

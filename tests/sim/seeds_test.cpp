@@ -38,6 +38,11 @@ TEST_P(Seeds, EveryPromiseHolds) {
 
 INSTANTIATE_TEST_SUITE_P(Hundred, Seeds, testing::Range<std::uint64_t>(0, 10));
 
+// Its clients lose their connections to a server that stands still, and then dies.
+TEST(Seed, ThatOnceFailedHolds) {
+    EXPECT_EQ(run({.seed = 96933}).violations, std::vector<std::string>());
+}
+
 TEST(Seed, IsOneStory) {
     const Outcome first = run({.seed = 7}), again = run({.seed = 7}), other = run({.seed = 8});
     EXPECT_EQ(first.traceHash, again.traceHash);

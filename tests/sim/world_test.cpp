@@ -21,6 +21,49 @@ TEST(World, AServerLosesItsPowerWhileItStartsAlsoAfterAFaultOfItsDisk) {
     EXPECT_LT(started, 2 * kTries) << "now and then it has not read its disk yet";
 }
 
+class AClientOfAWorld : public testing::Test {
+  protected:
+    void SetUp() override {
+        world_.start(1);
+        id_ = world_.connectClient(1, {[this](std::string_view) { ++answers_; }, [this] { ++ends_; }});
+        letTimePass();
+    }
+    void letTimePass() { world_.runFor(std::chrono::milliseconds(100)); }
+
+    World world_{{.servers = 0}};
+    ClientId id_ = 0;
+    int answers_ = 0, ends_ = 0;
+};
+
+TEST_F(AClientOfAWorld, HearsOnceThatItsConnectionHasEnded) {
+    world_.pause(1); // so the server does not learn of it before it dies
+    world_.dropClients(1);
+    letTimePass();
+    EXPECT_EQ(ends_, 1);
+    world_.crash(1);
+    letTimePass();
+    EXPECT_EQ(ends_, 1);
+}
+
+TEST_F(AClientOfAWorld, HearsWhatAServerSaidBeforeItDied) {
+    world_.feedClient(id_, "srvr");
+    world_.turn(1, [](server::Node&) {});
+    world_.crash(1);
+    letTimePass();
+    EXPECT_EQ(answers_, 1);
+    EXPECT_EQ(ends_, 1);
+}
+
+TEST_F(AClientOfAWorld, HearsNothingOnceItHasClosed) {
+    world_.feedClient(id_, "srvr");
+    world_.turn(1, [](server::Node&) {});
+    world_.crash(1);
+    world_.closeClient(id_);
+    letTimePass();
+    EXPECT_EQ(answers_, 0);
+    EXPECT_EQ(ends_, 0);
+}
+
 } // namespace
 
 } // namespace zk::sim
