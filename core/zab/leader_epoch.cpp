@@ -66,7 +66,7 @@ Fault Leader::Impl::epochTaken(Link& link, const jute::QuorumPacket& packet) {
     link.last = packet.zxid;
     link.step = Step::EpochTaken;
     if (phase != Phase::AgreeEpoch) {
-        synchronise(link);
+        synchroniseWhoMay();
         return {};
     }
     // -1: it has taken this epoch before, so it may not be counted again.
@@ -99,8 +99,7 @@ void Leader::Impl::checkAgreement() {
     enter(Phase::Synchronise);
     tracer.tell(trace::EpochAgreed{epoch});
     acknowledgedBy.insert(options.self);
-    for (auto& [id, link] : links)
-        if (link.step == Step::EpochTaken) synchronise(link);
+    synchroniseWhoMay();
     checkEstablished();
 }
 
@@ -115,6 +114,7 @@ Fault Leader::Impl::newLeaderAcknowledged(Link& link) {
         bringUpToDate(link);
         commitWhatMay();
     } else {
+        synchroniseWhoMay();
         checkEstablished();
     }
     return {};

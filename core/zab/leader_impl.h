@@ -88,6 +88,7 @@ struct Leader::Impl {
     void bringUpToDate(Link& link);
 
     // leader_sync.cpp
+    void synchroniseWhoMay();
     void synchronise(Link& link);
     void sendDifference(Link& link, Zxid after);
     void sendCommitted(Link& link, const LogEntry& entry);

@@ -27,6 +27,19 @@ bool isOfEpoch(std::int64_t epoch, Zxid committed, Zxid learnersLast) {
 
 } // namespace
 
+// A snapshot for who is ahead of us has the epoch's first number, and a later leader of Apache's takes that
+// for proof of a history that a quorum had: it sends a DIFF (LearnerHandler.queueCommittedProposals). So
+// those who are ahead wait until, with them, a quorum has ours.
+void Leader::Impl::synchroniseWhoMay() {
+    const auto isAhead = [last = history.lastProcessed()](const Link& link) { return link.last > last; };
+    std::set<Sid> withThem = acknowledgedBy;
+    for (const auto& [id, link] : links)
+        if (link.step == Step::EpochTaken && isAhead(link) && !link.observer) withThem.insert(link.sid);
+    const bool allMay = phase == Phase::Established || options.quorum.contains(withThem);
+    for (auto& [id, link] : links)
+        if (link.step == Step::EpochTaken && (allMay || !isAhead(link))) synchronise(link);
+}
+
 void Leader::Impl::synchronise(Link& link) {
     const Zxid last = history.lastProcessed();
     const auto& log = history.committedLog();

@@ -119,6 +119,41 @@ TEST(Decision, NothingFollowsNewLeaderButUpToDate) {
     commitsWhileJoining(run(1, 5), Zxid(), "SNAP");
 }
 
+// Were the leader to fall before, the three others could go on without its last transaction, and a leader of
+// Apache's would leave that to the one who has the snapshot.
+TEST(Decision, WhoIsAheadGetsTheEpochsNumberOnlyOnceItMakesAQuorum) {
+    World world({1, 2, 3, 4, 5});
+    world[5].log = run(1, 3);
+    world[5].currentEpoch = world[5].acceptedEpoch = 1;
+    world.lead(5);
+    Leader& leader = *world[5].leader;
+    std::map<LinkId, std::string> sent;
+    const auto says = [&](Sid sid, jute::PacketType type, Zxid zxid, const std::optional<std::string>& data) {
+        const auto link = static_cast<LinkId>(sid);
+        if (type == jute::PacketType::FollowerInfo) leader.accepted(world.now, link);
+        std::string in;
+        appendPacket(in, type, zxid, data);
+        leader.received(world.now, link, in);
+        for (LeaderReady ready = leader.take(); const auto* sends : {&ready.sendAfterSync, &ready.sendNow})
+            for (const Send& send : *sends)
+                sent[send.link] += send.output.bytes;
+    };
+    for (const Sid sid : {1, 2, 3})
+        says(sid, jute::PacketType::FollowerInfo, Zxid(1, 0),
+             jute::encode(jute::LearnerInfo{sid, jute::kLearnerProtocol, 0}));
+    const std::string firstEpoch("\0\0\0\1", 4);
+    says(1, jute::PacketType::AckEpoch, Zxid(1, 2), firstEpoch);
+    says(2, jute::PacketType::AckEpoch, Zxid(1, 2), firstEpoch);
+    says(3, jute::PacketType::AckEpoch, Zxid(1, 4), firstEpoch);
+    EXPECT_EQ(words(sent[1]), "LEADERINFO DIFF PROPOSAL COMMIT NEWLEADER");
+    EXPECT_EQ(words(sent[3]), "LEADERINFO");
+
+    says(1, jute::PacketType::Ack, Zxid(2, 0), std::nullopt);
+    EXPECT_EQ(words(sent[3]), "LEADERINFO SNAP NEWLEADER");
+    says(3, jute::PacketType::Ack, Zxid(2, 0), std::nullopt);
+    EXPECT_TRUE(leader.isEstablished()) << "without the second, who may have died";
+}
+
 TEST(Decision, WhoHasLoggedWhatWeNeverSawGetsASnapshotThatGoesBeforeIt) {
     std::vector<Zxid> log{Zxid(1, 1), Zxid(1, 2), Zxid(3, 1), Zxid(3, 2)};
     EXPECT_EQ(answer(log, Zxid(1, 4)), "SNAP 0x300000002 NEWLEADER");
