@@ -310,7 +310,8 @@ void SessionMachine::multi(std::vector<Op> ops, Callback<std::vector<OpOutcome>>
     };
     const std::string body = bodyWith(OpCode::Create2);
     enqueue(OpCode::Multi, "", body, std::move(answer));
-    if (!mayNeedOlder()) return;
+    const auto creates = [](const Op& op) { return std::holds_alternative<CreateOp>(op); };
+    if (!mayNeedOlder() || std::none_of(ops.begin(), ops.end(), creates)) return;
     if (const std::string older = bodyWith(OpCode::Create); older != body) offerOlder(OpCode::Multi, older);
 }
 

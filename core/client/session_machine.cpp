@@ -240,8 +240,11 @@ bool SessionMachine::reply(const jute::ReplyHeader& header, std::string_view bod
     const auto code = static_cast<ErrorCode>(header.err);
     if (header.err == 0) {
         hasCreate2_ = hasCreate2_ || !pending.older.empty();
-        pending.done(pending.lacksStat ? std::string(body) + std::string(kStatBytes, '\0') : body);
+        const bool lacksStat = pending.isOlder && pending.op == jute::OpCode::Create2;
+        pending.done(lacksStat ? std::string(body) + std::string(kStatBytes, '\0') : body);
     } else {
+        // What cannot be read in either form says nothing of a server's age.
+        if (pending.isOlder && code == ErrorCode::MarshallingError) lacking_.reset();
         const Sentence why = jute::describe(code);
         pending.done(Error{toErrorCode(code),
                            pending.subject.empty() ? why : Core::tr("%1: %2", pending.subject, why)});

@@ -89,11 +89,11 @@ class SessionMachine final : public SessionClient {
         Answer done;
         std::optional<Error> refusal; // never sent; answered when its turn comes
         std::string older;            // the frame for servers of 3.4, while this one may be of them
-        bool lacksStat = false;       // their answer is shorter
+        bool isOlder = false;         // `frame` is that one now
         Instant sentAt{};
         void useOlder() {
             frame = std::exchange(older, {});
-            lacksStat = op == jute::OpCode::Create2;
+            isOlder = true;
         }
     };
     struct KnownIdentity {

@@ -47,7 +47,7 @@ void SessionMachine::offerOlder(OpCode op, std::string_view body) {
 
 // A write is answered with its own zxid.
 void SessionMachine::completeStat(jute::Stat& stat, jute::CreateMode mode) const {
-    if (lacking_ != kCreate2Release) return;
+    if (stat.czxid != Zxid()) return;
     stat.czxid = stat.mzxid = stat.pzxid = lastZxid_;
     if (jute::isEphemeral(mode)) stat.ephemeralOwner = session_;
 }

@@ -130,6 +130,18 @@ TEST_F(OlderServers, CreateInAMultiToo) {
     EXPECT_EQ(codes, Codes{ErrorCode::MarshallingError}) << "it has no third form";
 }
 
+TEST_F(OlderServers, AreNotThoseThatCanReadAMultiInNeitherForm) {
+    script.use([&](Client& client) { client.multi({CreateOp{"/a", "x", jute::openAcl()}}, noted()); });
+    refuse(0, ErrorCode::MarshallingError);
+    script.refuse(script.requests().at(0).xid, ErrorCode::MarshallingError);
+    script.use([&](Client& client) {
+        create(client);
+        client.whoAmI(noted());
+    });
+    EXPECT_EQ(codes, Codes{ErrorCode::MarshallingError});
+    EXPECT_EQ(ops(), (Ops{OpCode::Create2, OpCode::WhoAmI}));
+}
+
 TEST_F(OlderServers, AreNotThoseThatOnlyHaveNoLifetimes) {
     script.use([&](Client& client) {
         client.createTtl("/a", "x", jute::openAcl(), jute::CreateMode::Ttl, 1s, noted());
