@@ -1,6 +1,6 @@
 """Names with several addresses, as `localhost` and the names of a cluster have them: servers that stand together by such
-names, a client whose first address serves nobody, and a name server that is silent. It plays with an /etc/hosts, a name server
-and a network of its own, where the system allows that."""
+names, a client whose first address serves nobody, a name server that is silent, and a name that comes late. It plays with an
+/etc/hosts, a name server and a network of its own, where the system allows that."""
 import os
 import re
 import select
@@ -56,6 +56,17 @@ class Names(unittest.TestCase):
                 return select.select([silent], [], [], 0)[0]
             self.assertTrue(any(listed_though_it_was_asked() for _ in range(40)))
 
+    def test_a_server_whose_own_name_is_known_only_after_its_start(self):
+        with peers.Ensemble([peers.OURS] * 3, extra="electionPortBindRetry=0\n") as ensemble:
+            late = ensemble.servers[0]
+            late.config.write_text(late.config.read_text().replace("server.1=127.0.0.1", "server.1=late"))
+            for server in ensemble.servers:
+                server.start()
+            peers.wait_for("it to look for its name", lambda: "is not known here yet" in late.log_text(), 60)
+            with open(os.environ["NAMES_HOSTS"], "a", encoding="ascii") as hosts:
+                print("127.0.0.1 late", file=hosts)
+            ensemble.wait_serving(seconds=60)
+
     @staticmethod
     def close_all(listener):
         """As a server does that has no quorum."""
@@ -75,11 +86,11 @@ def inside():
         if subprocess.run([*apart, "true"], check=False).returncode:
             print("this system lets nobody here have an /etc/hosts of his own")
             return SKIPPED
-        return subprocess.run([*apart, sys.executable, *sys.argv], env={**os.environ, "NAMES_INSIDE": "1"},
+        return subprocess.run([*apart, sys.executable, *sys.argv], env={**os.environ, "NAMES_HOSTS": hosts.name},
                               check=False).returncode
 
 
 if __name__ == "__main__":
-    if "NAMES_INSIDE" not in os.environ:
+    if "NAMES_HOSTS" not in os.environ:
         sys.exit(inside())
     unittest.main(verbosity=2)

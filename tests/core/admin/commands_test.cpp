@@ -185,6 +185,23 @@ TEST(Commands, SetTraceMaskAsksForANumber) {
     EXPECT_EQ(traceMaskOf(request), 7);
 }
 
+TEST(Commands, ListClientsWithTlsApart) {
+    NodeStatus status = standalone();
+    status.connections.push_back(status.connections[0]);
+    status.connections[1].address = "127.0.0.1:40000";
+    status.connections[1].secure = true;
+    for (const char* name : {"connections", "stats"}) {
+        const std::string json = answer(get(name), status).json;
+        const std::size_t apart = json.find("secure_connections");
+        ASSERT_NE(apart, std::string::npos) << name;
+        const std::string plain = json.substr(0, apart), secure = json.substr(apart);
+        EXPECT_TRUE(plain.find("58628") != std::string::npos && plain.find("40000") == std::string::npos)
+            << json;
+        EXPECT_TRUE(secure.find("40000") != std::string::npos && secure.find("58628") == std::string::npos)
+            << json;
+    }
+}
+
 TEST(Commands, TextIsEscapedAsJson) {
     NodeStatus status = standalone();
     status.initialConfiguration = "a\"b\\c\td\x01";

@@ -260,6 +260,23 @@ TEST_F(TunnelTest, AForwardOfTheUsersOwnMayBeTaken) {
     EXPECT_TRUE(writes("/through"));
 }
 
+// This one is given the options that came after 8.0 under names that it does not know either.
+TEST_F(TunnelTest, AnOlderSshMakesOne) {
+    ssh.program = files / "older-ssh";
+    std::ofstream(ssh.program) << R"sh(#!/bin/sh
+for word; do
+  shift
+  set -- "$@" "$(printf %s "$word" | sed -E 's/ForkAfterAuthentication|SessionType|StdinNull/Later&/g')"
+done
+exec ssh "$@"
+)sh";
+    std::filesystem::permissions(ssh.program, std::filesystem::perms::owner_all);
+    dialer = net::makeDialer(makeTunnels(ssh));
+    dial(options());
+    ASSERT_TRUE(connects()) << last().lastError;
+    EXPECT_TRUE(writes("/through"));
+}
+
 TEST_F(TunnelTest, OneOfSeveralServersIsEnough) {
     dial(options({1, host.view().clientPort}));
     ASSERT_TRUE(connects()) << last().lastError;
