@@ -92,7 +92,7 @@ void LessonPlay::follow() {
         step_ = std::size_t(std::min(other, played_.end() - 1) - played_.begin());
     }
     if (isOver()) done_ = std::max(done_, step_ + 1);
-    const Shown shown{step_, said().size(), isOver(), znodes()};
+    const Shown shown{step_, said().size(), isOver(), &znodes()};
     if (shown != std::exchange(shownLast_, shown)) Q_EMIT changed();
 }
 
@@ -120,8 +120,9 @@ std::vector<Said> LessonPlay::said() const {
     return all;
 }
 
-zk::lesson::Znodes LessonPlay::znodes() const {
-    if (isLeft() || played_.empty()) return {};
+const zk::lesson::Znodes& LessonPlay::znodes() const {
+    static const zk::lesson::Znodes none;
+    if (isLeft() || played_.empty()) return none;
     const auto& all = played_[std::min(step_, played_.size() - 1)].znodes;
     const auto next = std::ranges::upper_bound(all, staged_.playback().moment(), {},
                                                [](const auto& each) { return each.first; });

@@ -43,7 +43,7 @@ class LessonPlay : public QObject {
     // By and to clients in this step, up to the moment that is shown.
     std::vector<zk::lesson::Said> said() const;
     // At the moment that is shown; none once the lesson is left.
-    zk::lesson::Znodes znodes() const;
+    const zk::lesson::Znodes& znodes() const;
 
     // To the end of the step, then to the next one. A question is answered first.
     void goOn();
@@ -88,7 +88,7 @@ class LessonPlay : public QObject {
     struct Shown {          // when changed() was told last
         std::size_t step = 0, said = 0;
         bool over = false;
-        zk::lesson::Znodes znodes;
+        const zk::lesson::Znodes* znodes = nullptr; // only compared
         bool operator==(const Shown&) const = default;
     } shownLast_;
 };
