@@ -119,6 +119,9 @@ function(zk_module name)
   list(TRANSFORM edges REPLACE "^zk::" "")
   list(JOIN edges " " edges)
   set_property(GLOBAL APPEND PROPERTY zk_modules "${name}:${edges}")
+  # Newer CMakes would join it with the first sources, and so others with one another than where the tests have run.
+  set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/zk_${name}_autogen/mocs_compilation.cpp
+    PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   if(name STREQUAL "base")
     target_precompile_headers(zk_base PRIVATE <algorithm> <chrono> <cstdint> <deque> <functional> <map> <memory>
       <optional> <string> <string_view> <unordered_map> <utility> <variant> <vector>)
