@@ -8,10 +8,6 @@ using trace::ServerState;
 
 namespace {
 
-// Sets of summaries, and whether they print quantiles; a set prints what keys it has.
-constexpr std::pair<std::string_view, bool> kSets[] = {{"read_per_namespace", false},
-                                                       {"write_per_namespace", false}};
-
 bool inEnsemble(const NodeStatus& status) {
     return status.state == ServerState::Leading || status.state == ServerState::Following ||
            status.state == ServerState::Observing;
@@ -134,7 +130,7 @@ std::vector<MonitorValue> monitorSummaries(const NodeStatus& status) {
         addSummary(values, std::string(row.name), at == status.summaries.end() ? Distribution() : at->second,
                    row.advanced);
     }
-    for (const auto& [set, advanced] : kSets) {
+    for (const auto& [set, advanced] : kSummarySets) {
         const auto at = status.summarySets.find(std::string(set));
         if (at == status.summarySets.end()) continue;
         for (const auto& [key, figures] : at->second)

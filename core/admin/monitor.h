@@ -4,9 +4,14 @@
 
 #include "admin/status.h"
 
+#include <utility>
 #include <variant>
 
 namespace zk::admin {
+
+// The sets of summaries, and whether they are advanced ones; a set prints what keys it has.
+inline constexpr std::pair<std::string_view, bool> kSummarySets[] = {
+    {"ack_latency", true}, {"read_per_namespace", false}, {"write_per_namespace", false}};
 
 struct MonitorValue {
     std::string name; // without "zk_"

@@ -67,10 +67,13 @@ std::string prometheusText(const NodeStatus& status) {
         addSummary(text, name, "", at == status.summaries.end() ? Distribution() : at->second,
                    row.advanced ? std::size(kQuantiles) : kBasicQuantiles);
     }
-    for (const auto& [set, members] : status.summarySets) {
-        describe(text, set, "summary");
-        for (const auto& [key, figures] : members)
-            addSummary(text, set, "key=\"" + escaped(key) + "\",", figures, kBasicQuantiles);
+    for (const auto& [name, advanced] : kSummarySets) {
+        const auto set = status.summarySets.find(std::string(name));
+        if (set == status.summarySets.end()) continue;
+        describe(text, set->first, "summary");
+        for (const auto& [key, figures] : set->second)
+            addSummary(text, set->first, "key=\"" + escaped(key) + "\",", figures,
+                       advanced ? std::size(kQuantiles) : kBasicQuantiles);
     }
     return text;
 }

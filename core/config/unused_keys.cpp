@@ -124,7 +124,7 @@ std::vector<Key> unusedQuorumKeys() {
         {"leaderConnectDelayDuringRetryMs", "100", kWarned,
          Core::tr("a learner waits longer after each failure")},
         {"leader.ackLoggingFrequency", "1000", kWarned,
-         Core::tr("acknowledgements are not logged one by one")},
+         Core::tr("N_ack_latency always samples one transaction in a thousand")},
         {"learner.asyncSending", "false", kWarnedIfTrue, kNoAsync},
         {"learner.closeSocketAsync", "false", kWarnedIfTrue, kNoAsync},
         {"leader.closeSocketAsync", "false", kWarnedIfTrue, kNoAsync},

@@ -105,6 +105,10 @@ void Measures::proposalReceived(std::string_view txn) {
     sinceWall(Summary::ProposalLatency, timeOf(txn));
 }
 
+void Measures::acknowledged(Sid voter, Duration took) {
+    acks_[std::to_string(voter)].add(std::chrono::duration_cast<std::chrono::milliseconds>(took).count());
+}
+
 void Measures::applied(const jute::Txn& txn, bool leads, bool follows) {
     sinceWall(Summary::PropagationLatency, txn.header.timeMs);
     if (leads) sinceWall(Summary::QuorumAckLatency, txn.header.timeMs);
@@ -157,6 +161,7 @@ void Measures::reset() {
     all_.reset();
     reads_.clear();
     writes_.clear();
+    acks_.clear();
     appends_ = proposalsReceived_ = readAtOnce_ = 0;
 }
 

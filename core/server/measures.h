@@ -56,6 +56,7 @@ class Measures {
     Instant firstQueued() const { return queued_.empty() ? now_ : queued_.front().since; }
     void batchStored(); // and durable
     void proposalReceived(std::string_view txn);
+    void acknowledged(Sid voter, Duration took); // a leader's proposal
     void applied(const jute::Txn& txn, bool leads, bool follows);
     void digest(Zxid zxid, std::uint64_t digest);
     // Watches that one event has fired.
@@ -67,6 +68,7 @@ class Measures {
     using ByName = std::map<std::string, admin::Distribution, std::less<>>;
     const ByName& reads() const { return reads_; }
     const ByName& writes() const { return writes_; }
+    const ByName& acks() const { return acks_; }
     const std::deque<std::pair<Zxid, std::uint64_t>>& digests() const { return digests_; }
     std::int64_t appends() const { return appends_; }
     std::int64_t proposalsReceived() const { return proposalsReceived_; }
@@ -85,6 +87,7 @@ class Measures {
 
     admin::Summaries all_;
     ByName reads_, writes_; // by the first name of the path
+    ByName acks_;           // by the voter's id
     std::deque<std::pair<Zxid, std::uint64_t>> digests_;
     std::deque<Queued> queued_, atDisk_;
     std::int64_t appends_ = 0, proposalsReceived_ = 0, waiting_ = 0;

@@ -50,6 +50,7 @@ void Node::Impl::describeCounters(admin::NodeStatus& status) const {
     status.summaries = measures.summaries();
     status.summarySets["read_per_namespace"].insert(measures.reads().begin(), measures.reads().end());
     status.summarySets["write_per_namespace"].insert(measures.writes().begin(), measures.writes().end());
+    status.summarySets["ack_latency"].insert(measures.acks().begin(), measures.acks().end());
     status.digests.assign(measures.digests().begin(), measures.digests().end());
 }
 

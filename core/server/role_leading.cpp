@@ -50,6 +50,8 @@ bool Role::pumpLeader() {
         common_.measures[sync.snapshot ? Summary::InflightSnapCount : Summary::InflightDiffCount].add(
             static_cast<std::int64_t>(sync.underWay));
     }
+    for (const zab::TimedAck& ack : ready.timedAcks)
+        common_.measures.acknowledged(ack.voter, ack.took);
     for (const zab::MissedAsk& wanted : ready.missed)
         readMissed(wanted);
     if (ready.established) {

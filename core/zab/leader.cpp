@@ -220,6 +220,7 @@ void Leader::synced(Instant now, Zxid upTo) {
     impl_->durable = std::max(impl_->durable, upTo);
     if (impl_->phase != Phase::Established) return;
     impl_->tracer.tell(trace::Acknowledged{impl_->options.self, upTo});
+    impl_->timeAck(impl_->options.self, impl_->ownTimed, upTo);
     impl_->commitWhatMay();
 }
 

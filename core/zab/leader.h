@@ -68,6 +68,14 @@ struct MissedAsk {
     Zxid after;
 };
 
+// From a proposal to one voter's word that it has logged it, also behind the commit. Of one proposal in so
+// many, as Apache's leader has it.
+struct TimedAck {
+    static constexpr std::int64_t kOneIn = 1000;
+    Sid voter = 0;
+    Duration took{};
+};
+
 struct LeaderReady {
     std::vector<Persist> persist;
     std::vector<Send> sendNow, sendAfterSync;
@@ -78,6 +86,7 @@ struct LeaderReady {
     std::vector<DueSync> localSyncs;         // of syncLocal()
     std::vector<LinkId> close;
     std::vector<SyncBegun> syncsBegun;
+    std::vector<TimedAck> timedAcks;
     std::vector<MissedAsk> missed;           // answer each with missed()
     std::optional<std::int64_t> agreedEpoch; // set once: a quorum has taken this epoch
     bool established = false;                // set once: serve clients from now on

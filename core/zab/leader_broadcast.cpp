@@ -14,11 +14,14 @@ void Leader::Impl::propose(Zxid zxid, TxnBytes txn) {
     outstanding.push_back({zxid, txn});
     ready.persist.push_back(Append{{zxid, txn}});
     tracer.tell(trace::Proposed{zxid});
+    const bool isTimed = zxid.value % TimedAck::kOneIn == 0;
+    if (isTimed && !ownTimed) ownTimed = Timed{zxid, now};
     std::string packet;
     appendPacket(packet, PacketType::Proposal, zxid, *txn);
     for (auto& [id, link] : links) {
         if (link.observer || link.step < Step::Synchronising) continue;
         sendPacket(link, PacketType::Proposal, zxid, packet);
+        if (isTimed && !link.timed) link.timed = Timed{zxid, now};
         if (link.unacknowledged != Zxid()) continue;
         link.unacknowledged = zxid;
         link.unacknowledgedSince = now;
@@ -32,6 +35,7 @@ Fault Leader::Impl::acknowledged(Link& link, Zxid zxid) {
         return Core::tr("it acknowledged %1, which was never proposed; the last one is %2", hex(zxid),
                         hex(lastProposed));
     link.acknowledged = zxid;
+    timeAck(link.sid, link.timed, zxid);
     if (zxid >= link.unacknowledged) {
         link.unacknowledged = zxid < lastProposed ? zxid.next() : Zxid();
         link.unacknowledgedSince = now;
@@ -40,6 +44,12 @@ Fault Leader::Impl::acknowledged(Link& link, Zxid zxid) {
     tracer.tell(trace::Acknowledged{link.sid, zxid});
     commitWhatMay();
     return {};
+}
+
+void Leader::Impl::timeAck(Sid voter, std::optional<Timed>& awaited, Zxid upTo) {
+    if (!awaited || upTo < awaited->zxid) return;
+    ready.timedAcks.push_back({voter, now - awaited->since});
+    awaited.reset();
 }
 
 void Leader::Impl::commitWhatMay() {

@@ -28,6 +28,12 @@ enum class Step {
     Synced
 };
 
+// A proposal whose acknowledgement is timed.
+struct Timed {
+    Zxid zxid;
+    Instant since{};
+};
+
 struct Link {
     LinkId id = 0;
     std::string in;                           // received and not yet a whole packet
@@ -46,6 +52,7 @@ struct Link {
     Zxid acknowledged;
     Zxid unacknowledged; // a proposal whose ACK is awaited; 0: none
     Instant unacknowledgedSince{};
+    std::optional<Timed> timed;
     Instant deadline{};                                              // silent until then: dropped
     std::int64_t packetsReceived = 0, packetsSent = 0, requests = 0; // beyond the handshake
     Zxid lastSent{-1};
@@ -103,6 +110,7 @@ struct Leader::Impl {
     // leader_broadcast.cpp
     void propose(Zxid zxid, TxnBytes txn);
     Fault acknowledged(Link& link, Zxid zxid);
+    void timeAck(Sid voter, std::optional<Timed>& awaited, Zxid upTo);
     void commitWhatMay();
     void commitHead();
     void answerSyncs();
@@ -125,6 +133,7 @@ struct Leader::Impl {
     std::map<LinkId, Link> links;
 
     Zxid lastProposed, lastCommitted, durable;
+    std::optional<Timed> ownTimed;
     std::deque<LogEntry> outstanding; // proposed, not committed
     std::deque<LogEntry> handedOver;  // committed, and perhaps not yet applied by the server
     struct WaitingSync {

@@ -1471,8 +1471,8 @@
         <translation>learner 每次失败后等待更久</translation>
     </message>
     <message>
-        <source>acknowledgements are not logged one by one</source>
-        <translation>不会逐条记录确认</translation>
+        <source>N_ack_latency always samples one transaction in a thousand</source>
+        <translation>N_ack_latency 总是从每一千个事务中抽样一个</translation>
     </message>
     <message>
         <source>there is no Netty</source>

@@ -268,6 +268,24 @@ TEST(Admin, AnEnsembleMeasuresItsElectionAndItsQuorum) {
     EXPECT_EQ(figure(world, "request_commit_queued", follows), 2);
 }
 
+TEST(Admin, ALeaderTimesEachVotersAcknowledgementOfOneProposalInAThousand) {
+    World world{3};
+    const Sid leads = world.awaitLeader();
+    for (const Sid sid : {1, 2, 3})
+        ASSERT_TRUE(world.awaitServing(sid));
+    TestClient client{world, leads};
+    ASSERT_TRUE(client.connect());
+    client.create("/a");
+    EXPECT_EQ(figure(world, "cnt_1_ack_latency", leads), -1);
+    for (int write = 2; write < 1000; ++write)
+        client.send(OpCode::SetData, jute::SetDataRequest{"/a", "x", -1});
+    world.settle();
+    for (const std::string voter : {"1", "2", "3"}) {
+        EXPECT_EQ(figure(world, "cnt_" + voter + "_ack_latency", leads), 1) << voter;
+        EXPECT_GE(figure(world, "p99_" + voter + "_ack_latency", leads), 0) << voter;
+    }
+}
+
 TEST(Admin, ALeaderCountsWhatItsObserversSayAndHear) {
     World world{3, [](config::ServerConfig& config) { config.servers[3].role = config::Role::Observer; }};
     const Sid leads = world.awaitLeader();
