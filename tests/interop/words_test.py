@@ -23,6 +23,7 @@ OURS = os.environ.get("INTEROP_SERVERS", "vivarium")
 # Where an answer may differ from Apache's: (word or command, key) -> why. Keys are regular expressions.
 EXCEPTIONS = {
     ("mntr", r"\d+_learner_handler_qp_.*"): "a packet for a learner waits in no queue",
+    ("mntr", r"\d+_ack_latency"): "whether one of these few writes is timed hangs on the epoch",
     ("mntr", r"zookeeper_(read|write)_per_namespace"): "Apache writes /zookeeper/config itself, where its 3.8 does",
     ("envi", r"java\..*"): "a JVM's own",
 }
@@ -31,7 +32,7 @@ if peers.APACHE < (3, 9):
 
 
 def excepted(word, key):
-    key = re.sub(r"^(zk_)?(avg|min|max|cnt|sum|p50|p95|p99|p999)_(?=.*(_qp_|per_namespace))", "", key)
+    key = re.sub(r"^(zk_)?(avg|min|max|cnt|sum|p50|p95|p99|p999)_(?=.*(_qp_|\d_ack_latency|per_namespace))", "", key)
     return any(name == word and re.fullmatch(pattern, re.sub("^zk_", "", key)) for name, pattern in EXCEPTIONS)
 
 

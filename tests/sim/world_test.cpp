@@ -21,6 +21,12 @@ TEST(World, AServerLosesItsPowerWhileItStartsAlsoAfterAFaultOfItsDisk) {
     EXPECT_LT(started, 2 * kTries) << "now and then it has not read its disk yet";
 }
 
+WorldOptions alone() {
+    WorldOptions options;
+    options.servers = 0;
+    return options;
+}
+
 class AClientOfAWorld : public testing::Test {
   protected:
     void SetUp() override {
@@ -30,7 +36,7 @@ class AClientOfAWorld : public testing::Test {
     }
     void letTimePass() { world_.runFor(std::chrono::milliseconds(100)); }
 
-    World world_{{.servers = 0}};
+    World world_{alone()};
     ClientId id_ = 0;
     int answers_ = 0, ends_ = 0;
 };
