@@ -46,6 +46,15 @@ endforeach()
 file(WRITE ${root}/bin/qt.conf "[Paths]\nPrefix = ../lib/vivarium\nPlugins = plugins\nTranslations = translations\n")
 # In this form, the older of two, the place holds for what the libraries and plugins need in their turn.
 execute_process(COMMAND ${PATCHELF} --force-rpath --set-rpath "$ORIGIN/../lib/vivarium" ${programs} COMMAND_ERROR_IS_FATAL ANY)
+# But not for one that names a place of its own, as Debian 13's libproxy does.
+file(GLOB_RECURSE loaded ${carried}/*.so*)
+foreach(library IN LISTS loaded)
+  execute_process(COMMAND ${PATCHELF} --print-rpath ${library} OUTPUT_VARIABLE own OUTPUT_STRIP_TRAILING_WHITESPACE
+    COMMAND_ERROR_IS_FATAL ANY)
+  if(own)
+    execute_process(COMMAND ${PATCHELF} --remove-rpath ${library} COMMAND_ERROR_IS_FATAL ANY)
+  endif()
+endforeach()
 
 get_property(files GLOBAL PROPERTY carried)
 execute_process(COMMAND dpkg-query --search ${files} OUTPUT_VARIABLE owners COMMAND_ERROR_IS_FATAL ANY)
@@ -59,5 +68,6 @@ endforeach()
 file(COPY /usr/share/common-licenses DESTINATION ${notices})
 execute_process(COMMAND dpkg-query --show "--showformat=\${Package} \${Version}: source \${source:Package} \${source:Version}\n" ${owners}
   OUTPUT_VARIABLE versions COMMAND_ERROR_IS_FATAL ANY)
-file(WRITE ${notices}/README "The files in lib/vivarium are those of these packages of Debian or Ubuntu, unchanged. Beside this stand their licences.
+file(WRITE ${notices}/README "The files in lib/vivarium are those of these packages of Debian or Ubuntu, unchanged but for where they look
+for other libraries. Beside this stand their licences.
 Debian keeps every source at https://snapshot.debian.org, Ubuntu at https://launchpad.net/ubuntu.\n\n${versions}")
