@@ -48,21 +48,24 @@ class Writer {
         return Error{created.error().code, why.empty() ? created.error().sentence() : why};
     }
 
-    Outage writeFor(Duration time) {
+    // `answered`, where it is given, is told when each write succeeded.
+    Outage writeFor(Duration time, std::vector<Instant>* answered = nullptr) {
         Outage outage;
         const Instant end = net::now() + time;
         Instant last = net::now();
-        const auto lasted = [&](Instant until, std::optional<Instant> ended) {
-            if (until - last > outage.longest) outage.longest = until - last, outage.ended = ended;
+        const auto lasted = [&](Instant until) {
+            outage.longest = std::max(outage.longest, until - last);
             last = until;
         };
         while (net::now() < end) {
             const std::optional<bool> done = write(end - net::now());
             if (!done) break;
             ++(*done ? outage.writes : outage.failed);
-            if (const Instant at = net::now(); *done) lasted(at, at);
+            if (!*done) continue;
+            lasted(net::now());
+            if (answered != nullptr) answered->push_back(last);
         }
-        lasted(std::max(end, last), {});
+        lasted(std::max(end, last));
         return outage;
     }
 
@@ -108,7 +111,7 @@ struct Listener : ensemble::Observer {
 
 // The servers tell it by the clock that this process has, too.
 std::vector<OutageStep> stepsOf(std::vector<trace::Event> events, Instant killed,
-                                std::optional<Instant> written) {
+                                const std::vector<Instant>& answered) {
     std::stable_sort(events.begin(), events.end(),
                      [](const trace::Event& one, const trace::Event& other) { return one.at < other.at; });
     std::erase_if(events, [killed](const trace::Event& event) { return event.at < killed; });
@@ -131,7 +134,10 @@ std::vector<OutageStep> stepsOf(std::vector<trace::Event> events, Instant killed
           [](const trace::Event& event) { return event.is<trace::Serving>(); });
     first("connectedMs", "the client is connected",
           [](const trace::Event& event) { return event.is<trace::ClientConnected>(); });
-    if (written) steps.push_back({"writtenMs", "its next write is answered", *written - killed});
+    if (steps.empty() || steps.back().name != "connectedMs") return steps;
+    const auto written = std::upper_bound(answered.begin(), answered.end(), killed + steps.back().after);
+    if (written != answered.end())
+        steps.push_back({"writtenMs", "its next write is answered", *written - killed});
     return steps;
 }
 
@@ -158,8 +164,9 @@ Result<DissectedOutage> dissectOutage(const std::string& path, Duration time) {
     for (const ensemble::ServerView& server : servers.view().servers)
         if (server.state == trace::ServerState::Leading)
             servers.act(ensemble::Verb::Crash, server.sid, [](const Sentence&) {});
-    const Outage outage = writer.writeFor(time);
-    return DissectedOutage{outage, stepsOf(listener.events.take().values, killed, outage.ended)};
+    std::vector<Instant> answered;
+    const Outage outage = writer.writeFor(time, &answered);
+    return DissectedOutage{outage, stepsOf(listener.events.take().values, killed, answered)};
 }
 
 } // namespace zk::viv

@@ -12,9 +12,8 @@ namespace zk::viv {
 
 struct Outage {
     Duration longest{0};
-    std::optional<Instant> ended; // it, by the next write that succeeded
-    std::uint64_t writes = 0;     // that succeeded
-    std::uint64_t failed = 0;     // nobody knows, or refused
+    std::uint64_t writes = 0; // that succeeded
+    std::uint64_t failed = 0; // nobody knows, or refused
 };
 
 // Keeps a znode of its own at `path` while it runs. Errors: no server takes the first write within ten

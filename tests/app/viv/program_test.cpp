@@ -210,6 +210,8 @@ TEST_F(Program, AnOutageIsTakenApartOnServersOfItsOwn) {
         EXPECT_GE(told.at(step).to_number<double>(), last) << ran.out;
         last = told.at(step).to_number<double>();
     }
+    EXPECT_LE(last - told.at("connectedMs").to_number<double>(), told.at("longestMs").to_number<double>())
+        << "the next write, and not the one behind a longer wait that came later: " << ran.out;
 }
 
 TEST_F(Program, BenchWithoutAServerSaysWhichOne) {
