@@ -6,6 +6,7 @@
 One server is filled, a million znodes below each parent; writes a snapshot while a session writes one value after the other;
 is killed and started; and is emptied. Then a follower of three servers misses 100,000 transactions and comes back.
 Ten million znodes need 3 GB of memory and some 11 GB of disk for a few minutes. Prints Markdown.
+The writer's wait stands beside that of a bare program which writes and syncs as much, for as long, with no server.
 With a --dir in memory, such as /dev/shm, the waits are the server's own, without the disk's.
 """
 import argparse
@@ -16,6 +17,7 @@ import re
 import shutil
 import statistics
 import subprocess
+import tempfile
 import time
 
 from compare import ONE, Team, peers, run_json
@@ -60,6 +62,30 @@ def longest_wait_over_a_snapshot(team, files):
     return longest
 
 
+def longest_wait_of_the_disk(folder, megabytes, seconds):
+    """Milliseconds. Small records and, between the first of them, pieces of a megabyte: each is written and synced."""
+    os.sync()
+    piece, longest, end = os.urandom(2**20), 0, time.monotonic() + seconds
+    with tempfile.TemporaryFile(dir=folder) as log, tempfile.TemporaryFile(dir=folder) as snapshot:
+        while time.monotonic() < end:
+            for file, data in ((log, piece[:200]), (snapshot, piece))[:2 if megabytes > 0 else 1]:
+                begin = time.monotonic()
+                os.write(file.fileno(), data)
+                os.fdatasync(file.fileno())
+                longest = max(longest, time.monotonic() - begin)
+            megabytes -= 1
+    return longest * 1000
+
+
+def waits(team, files):
+    begin = time.monotonic()
+    ours = longest_wait_over_a_snapshot(team, files)
+    seconds = time.monotonic() - begin
+    megabytes = 2 * max(snapshot.stat().st_size for snapshot in files.glob("snapshot.*")) / 2**20
+    return {"a writer's longest wait while snapshots are written": f"{ours:,.0f} ms",
+            "the same of a bare program": f"{longest_wait_of_the_disk(team.servers[0].folder, megabytes, seconds):,.0f} ms"}
+
+
 def alone(team, millions):
     server = team.servers[0]
     files = server.folder / "data/version-2"
@@ -69,7 +95,7 @@ def alone(team, millions):
         keep_newest_snapshot(files)
     figures = {"memory": f"{server.resident():,.0f} MB",
                "logs on the disk": f"{sum(log.stat().st_blocks for log in files.glob('log.*')) / 2048:,.0f} MB",
-               "a writer's longest wait while a snapshot is written": f"{longest_wait_over_a_snapshot(team, files):,.0f} ms"}
+               **waits(team, files)}
     server.kill()
     figures["ready again after kill -9"] = f"{team.start():.1f} s"
     peak = re.search(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{server.process.pid}/status").read_text())[1]
