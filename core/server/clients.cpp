@@ -281,6 +281,7 @@ void Clients::connect(Connection& connection, std::string_view payload) {
         return refuse(connection,
                       Core::tr("it has seen %1 and this server is only at %2: it must try another server",
                                hex(request->lastZxidSeen), hex(last)));
+    connection.seen = request->lastZxidSeen;
     connection.saysReadOnly = request->readOnly.has_value();
     const auto least = static_cast<std::int32_t>(common_.config.minTimeout().count());
     const auto most = static_cast<std::int32_t>(common_.config.maxTimeout().count());

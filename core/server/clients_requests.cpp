@@ -197,7 +197,7 @@ void Clients::answerUnknown(Connection& connection, std::string& out, std::int32
 void Clients::answerRead(Connection& connection, std::string& out, std::int32_t xid, OpCode op,
                          std::string_view body, Instant since) {
     const Way way = wayOf(op);
-    const Zxid zxid = history_.tree().lastZxid();
+    const Zxid zxid = std::max(history_.tree().lastZxid(), connection.seen);
     dirty(connection.link);
     answered(connection, op, xid, zxid, since);
     common_.measures.readAnswered(since);
@@ -229,7 +229,7 @@ void Clients::answerRead(Connection& connection, std::string& out, std::int32_t 
 
 // The answer of a request that changes nothing, in its turn.
 void Clients::answerEmpty(Connection& connection, std::int32_t xid, OpCode op, ErrorCode err) {
-    const Zxid zxid = history_.tree().lastZxid();
+    const Zxid zxid = std::max(history_.tree().lastZxid(), connection.seen);
     std::string bytes;
     Reply reply(bytes, xid, zxid, err);
     countResponse(reply.finish());
@@ -318,8 +318,8 @@ void Clients::drain(Connection& connection) {
 }
 
 void Clients::synced(const Origin& origin) {
-    answer(origin, [this](std::string& out, const Pending& pending) {
-        const Zxid zxid = history_.tree().lastZxid();
+    answer(origin, [&](std::string& out, const Pending& pending) {
+        const Zxid zxid = std::max(history_.tree().lastZxid(), find(origin.connection)->seen);
         Reply reply(out, pending.xid, zxid);
         jute::Reader in(pending.bytes);
         const auto path = in.buffer();

@@ -100,6 +100,9 @@ struct Connection {
     bool closesWhenAnswered = false;       // its session is closed
     std::optional<Instant> throttledSince; // its next request has waited for room in the pipeline since then
     bool saysReadOnly = false;             // the ConnectRequest carried the flag, so the answer must
+    // By its ConnectRequest. That may be an epoch's first number, which stands for the same tree as our last
+    // transaction does: no answer tells less.
+    Zxid seen;
     std::vector<jute::Id> identities;
     std::deque<Pending> pending;
     std::unique_ptr<Listing> listing;

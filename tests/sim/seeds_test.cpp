@@ -43,6 +43,11 @@ TEST(Seed, ThatOnceFailedHolds) {
     EXPECT_EQ(run({.seed = 96933}).violations, std::vector<std::string>());
 }
 
+// A client has read at an epoch's first number, and moves to a server that has no write of that epoch yet.
+TEST(Seed, WhoseAnswersOnceWentBackHolds) {
+    EXPECT_EQ(run({.seed = 96451}).violations, std::vector<std::string>());
+}
+
 TEST(Seed, IsOneStory) {
     const Outcome first = run({.seed = 7}), again = run({.seed = 7}), other = run({.seed = 8});
     EXPECT_EQ(first.traceHash, again.traceHash);
