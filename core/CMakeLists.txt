@@ -1,7 +1,7 @@
 # The modules of the core, bottom layer first; each folder declares itself with zk_module().
 set(modules base jute trace config tree storage election zab admin client server ensemble)
 if(NOT VIV_DECODERS_ONLY)
-  list(APPEND modules lab net vivarium)
+  list(APPEND modules lab net host control local vivarium)
   if(NOT VIV_LIBRARY_ONLY)
       list(APPEND modules acts shell recording lesson examine launch load)
   endif()

@@ -3,7 +3,7 @@
 #include "bench_report.h"
 #include "commands.h"
 
-#include "net/process_memory.h"
+#include "host/process_memory.h"
 
 #include <boost/json/serialize.hpp>
 #include <fmt/format.h>
@@ -34,7 +34,7 @@ int runBenchNodes(const BenchNodes& bench) {
     if (!result) return fail(result.error().message());
     std::optional<double> memory;
     if (bench.pid != 0) {
-        memory = net::residentMegabytes(bench.pid);
+        memory = host::residentMegabytes(bench.pid);
         if (!memory)
             return fail("This system does not tell the memory of process " + std::to_string(bench.pid));
     }

@@ -2,10 +2,10 @@
 
 #include "ensemble/mailbox.h"
 #include "launch/process_server.h"
-#include "net/ask_and_wait.h"
+#include "local/ask_and_wait.h"
 #include "net/clock.h"
 #include "net/dialer.h"
-#include "net/lab.h"
+#include "local/lab.h"
 
 #include <algorithm>
 #include <random>
@@ -147,11 +147,11 @@ Result<DissectedOutage> dissectOutage(const std::string& path, Duration time) {
     ensemble::LabOptions options;
     options.data = ensemble::LabOptions::Data::Temporary;
     options.clientPort = options.quorumPort = options.electionPort = 0;
-    const auto lab = net::openLab(options, {}, launch::inProcesses());
+    const auto lab = local::openLab(options, {}, launch::inProcesses());
     if (!lab) return lab.error();
     ensemble::Ensemble& servers = *lab->ensemble;
     const Sentence problem =
-        net::askAndWait([&](auto done) { servers.actOnAll(ensemble::Verb::Start, std::move(done)); });
+        local::askAndWait([&](auto done) { servers.actOnAll(ensemble::Verb::Start, std::move(done)); });
     const auto connect = client::parseConnectString(servers.view().connectString);
     if (!problem.empty()) return Error{make_error_code(boost::system::errc::io_error), problem};
     if (!connect) return connect.error();

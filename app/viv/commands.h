@@ -2,7 +2,7 @@
 // then runs.
 #pragma once
 
-#include "net/ask_and_wait.h"
+#include "local/ask_and_wait.h"
 
 #include <CLI/CLI.hpp>
 
@@ -24,7 +24,7 @@ inline int fail(const std::string& sentence) {
 // As net's, with the outcome in words for the terminal.
 template <class Request>
 std::string askAndWait(const Request& request) {
-    return net::askAndWait(request).english();
+    return local::askAndWait(request).english();
 }
 
 void addServerCommand(CLI::App& program, Action& chosen);

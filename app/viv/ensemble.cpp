@@ -11,8 +11,8 @@
 
 #include "lab/saved_labs.h"
 #include "launch/process_server.h"
-#include "net/lab.h"
-#include "net/quit.h"
+#include "local/lab.h"
+#include "host/quit.h"
 #include "net/sockets.h"
 
 #include <boost/json/serialize.hpp>
@@ -66,18 +66,18 @@ bool runs(const ensemble::ServerView& server) {
     return ensemble::isRunning(server.state);
 }
 
-net::MakeMember makerOf(const EnsembleArguments& arguments) {
-    return arguments.processes ? launch::inProcesses() : net::MakeMember();
+local::MakeMember makerOf(const EnsembleArguments& arguments) {
+    return arguments.processes ? launch::inProcesses() : local::MakeMember();
 }
 
 // With --json: one line that says where it is, then nothing, for programs that start it and wait for the
 // line.
 int upInForeground(const EnsembleArguments& arguments) {
-    net::Quit quit;
-    const net::EndSignals signals([&quit](int) { quit.request(); });
+    host::Quit quit;
+    const host::EndSignals signals([&quit](int) { quit.request(); });
     EnsembleWatch watch([](const trace::Event& event) { std::cout << eventLine(event) << std::flush; });
     bool failed = false;
-    const auto hosted = net::hostLab(
+    const auto hosted = local::hostLab(
         arguments.lab, quit,
         [&](ensemble::Ensemble& ensemble, const Sentence& problem) -> ensemble::Subscription {
             const ensemble::EnsembleView view = ensemble.view();
@@ -105,12 +105,12 @@ int upInForeground(const EnsembleArguments& arguments) {
 
 int hostDetached(const EnsembleArguments& arguments, const Report& report) {
     keepFilesPrivate();
-    net::Quit quit;
-    const net::EndSignals signals([&quit](int) { quit.request(); });
+    host::Quit quit;
+    const host::EndSignals signals([&quit](int) { quit.request(); });
     std::unique_ptr<ServerLog> log;
     std::unique_ptr<EnsembleWatch> watch;
     bool failed = false;
-    const auto hosted = net::hostLab(
+    const auto hosted = local::hostLab(
         arguments.lab, quit,
         [&](ensemble::Ensemble& ensemble, const Sentence& hindered) -> ensemble::Subscription {
             std::string problem = hindered.english();
@@ -140,7 +140,7 @@ int hostDetached(const EnsembleArguments& arguments, const Report& report) {
 }
 
 int printStatus(const EnsembleArguments& arguments) {
-    const auto attached = net::attachLab(arguments.lab.directory);
+    const auto attached = local::attachLab(arguments.lab.directory);
     if (!attached) return fail(attached.error().message());
     const ensemble::EnsembleView view = (*attached)->view();
     std::cerr << shapeProblem(arguments, view);
@@ -153,7 +153,7 @@ int printStatus(const EnsembleArguments& arguments) {
 
 // Waits until every server that runs serves clients; after five seconds the status tells who does not.
 void waitUntilServing(const EnsembleArguments& arguments) {
-    const auto attached = net::attachLab(arguments.lab.directory);
+    const auto attached = local::attachLab(arguments.lab.directory);
     if (!attached) return;
     const auto until = std::chrono::steady_clock::now() + kServingPatience;
     const auto waits = [](const ensemble::ServerView& server) { return runs(server) && !server.serving; };
@@ -190,13 +190,13 @@ int up(EnsembleArguments arguments) {
 
 int down(const EnsembleArguments& arguments) {
     {
-        const auto attached = net::attachLab(arguments.lab.directory);
+        const auto attached = local::attachLab(arguments.lab.directory);
         if (!attached) return fail(attached.error().message());
         const std::string problem = askAndWait([&](const auto& done) { (*attached)->shutDown(done); });
         if (!problem.empty()) return fail(problem);
     }
     const auto until = std::chrono::steady_clock::now() + kDownPatience;
-    while (net::attachLab(arguments.lab.directory)) {
+    while (local::attachLab(arguments.lab.directory)) {
         if (std::chrono::steady_clock::now() > until)
             return fail("The process that hosts the ensemble is still there.");
         std::this_thread::sleep_for(kDownPoll);
@@ -210,7 +210,7 @@ using Request = std::function<void(ensemble::Ensemble&, Done)>;
 
 // Asks a lab that somebody hosts.
 int act(const EnsembleArguments& arguments, const Request& ask) {
-    const auto attached = net::attachLab(arguments.lab.directory);
+    const auto attached = local::attachLab(arguments.lab.directory);
     if (!attached) return fail(attached.error().message());
     const std::string problem = askAndWait([&](const auto& done) { ask(**attached, done); });
     return problem.empty() ? 0 : fail(problem);
@@ -220,7 +220,7 @@ int act(const EnsembleArguments& arguments, const Request& ask) {
 int reshape(const EnsembleArguments& arguments, const Request& ask) {
     ensemble::LabOptions lab = arguments.lab;
     lab.mustExist = true;
-    const auto opened = net::openLab(lab);
+    const auto opened = local::openLab(lab);
     if (!opened) return fail(opened.error().message());
     const std::string problem = askAndWait([&](const auto& done) { ask(*opened->ensemble, done); });
     if (!problem.empty()) return fail(problem);

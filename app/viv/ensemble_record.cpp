@@ -3,8 +3,8 @@
 #include "commands.h"
 
 #include "ensemble/mailbox.h"
-#include "net/lab.h"
-#include "net/quit.h"
+#include "local/lab.h"
+#include "host/quit.h"
 #include "recording/file.h"
 
 #include <algorithm>
@@ -47,11 +47,11 @@ void noteLinks(Recorded& recorded, ensemble::Links& known, const ensemble::Links
 } // namespace
 
 int recordLab(const std::string& directory, const std::string& file, int seconds) {
-    const auto attached = net::attachLab(directory);
+    const auto attached = local::attachLab(directory);
     if (!attached) return fail(attached.error().message());
     ensemble::Ensemble& lab = **attached;
-    net::Quit quit;
-    const net::EndSignals signals([&quit](int) { quit.request(); });
+    host::Quit quit;
+    const host::EndSignals signals([&quit](int) { quit.request(); });
     Recorder listener;
     auto listening = lab.subscribe(listener); // first, so that nothing is missed after the view
     Recorded recorded;

@@ -4,7 +4,7 @@
 #include "lesson/player.h"
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
-#include "net/lab.h"
+#include "local/lab.h"
 #include "sim/sim_ensemble.h"
 
 #include <boost/json/array.hpp>
@@ -53,7 +53,7 @@ int checkLessons(const LessonArguments& arguments) {
 Result<ensemble::Stage::Opened> open(const lesson::Lesson& lesson, std::uint64_t seed, bool live) {
     auto options = lesson.simulation();
     options.seed = seed;
-    return live ? net::openReal(options) : sim::openSimulation(options);
+    return live ? local::openReal(options) : sim::openSimulation(options);
 }
 
 std::string clock(const lesson::Played& step, Instant begin) {

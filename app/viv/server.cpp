@@ -9,9 +9,9 @@
 #include "service.h"
 
 #include "examine/ask.h"
-#include "net/host.h"
-#include "net/quit.h"
-#include "net/running_servers.h"
+#include "host/host.h"
+#include "host/quit.h"
+#include "host/running_servers.h"
 #include "storage/disk.h"
 
 #include <csignal>
@@ -61,7 +61,7 @@ std::optional<long> runningServer(const config::ServerConfig& config) {
 std::string whoRuns(const config::ServerConfig& config, long process) {
     const std::string number = std::to_string(process);
     std::error_code unknown;
-    for (const net::RunningServer& server : net::runningServers())
+    for (const host::RunningServer& server : host::runningServers())
         if (std::filesystem::equivalent(pathOf(server.dataDir), pathOf(config.dataDir), unknown) &&
             !std::filesystem::equivalent(pathOf(server.configFile), pathOf(config.file), unknown))
             return config.dataDir + " is in use by process " + number + ", which runs on " +
@@ -71,7 +71,7 @@ std::string whoRuns(const config::ServerConfig& config, long process) {
 
 // A machine of a cluster may learn its own name some seconds after its servers start: it is looked up again,
 // as often as electionPortBindRetry says. False: the server is to end meanwhile.
-bool awaitOwnName(const config::ServerConfig& config, ServerLog& log, net::Quit& quit) {
+bool awaitOwnName(const config::ServerConfig& config, ServerLog& log, host::Quit& quit) {
     if (config.standalone() || config.quorumListenOnAllIPs) return true;
     const std::string& host = config.servers.at(*config.self).election.host;
     const int tries = config.electionPortBindRetry;
@@ -89,8 +89,8 @@ bool awaitOwnName(const config::ServerConfig& config, ServerLog& log, net::Quit&
 int serve(const config::Parsed& parsed, ServerLog& log, const Report& report) {
     for (const Sentence& warning : parsed.warnings)
         log.say(trace::Severity::Warning, warning.english());
-    net::Quit quit;
-    const net::EndSignals signals([&](int number) {
+    host::Quit quit;
+    const host::EndSignals signals([&](int number) {
         log.say(trace::Severity::Info, number == SIGINT ? "Interrupted: stopping" : "Asked to end: stopping");
         quit.request();
     });
@@ -98,7 +98,7 @@ int serve(const config::Parsed& parsed, ServerLog& log, const Report& report) {
         report("it was asked to end before its name was known");
         return 0;
     }
-    net::Host host(parsed.config.self.value_or(0), log, [&] {
+    host::Host host(parsed.config.self.value_or(0), log, [&] {
         if (host.view().state == trace::ServerState::Crashed) quit.request();
     });
     if (const std::string problem = askAndWait([&](const auto& done) { host.start(parsed.config, done); });
@@ -111,7 +111,7 @@ int serve(const config::Parsed& parsed, ServerLog& log, const Report& report) {
     report({});
     quit.wait();
     int status = 0;
-    if (const net::HostView view = host.view(); view.state == trace::ServerState::Crashed) {
+    if (const host::HostView view = host.view(); view.state == trace::ServerState::Crashed) {
         log.say(trace::Severity::Error, "The server has crashed: " + view.problem.english());
         status = 1;
     }
@@ -182,7 +182,7 @@ int stopServer(const ServerArguments& arguments) {
         std::cout << "No server to stop: " << file << " names no running server.\n";
         return 0;
     }
-    if (!net::askToEnd(*process))
+    if (!host::askToEnd(*process))
         return fail("Process " + std::to_string(*process) + " may not be stopped by you.");
     const auto until = std::chrono::steady_clock::now() + kStopPatience;
     while (isRunning(*process) && std::filesystem::exists(pathOf(file))) {

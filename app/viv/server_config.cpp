@@ -1,7 +1,7 @@
 #include "server_config.h"
 #include "base/path.h"
 
-#include "net/config_file.h"
+#include "host/config_file.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -69,7 +69,7 @@ Result<config::Parsed> readConfig(const ServerArguments& arguments) {
         file = *found;
         std::cerr << "Using config: " << file << "\n";
     }
-    return net::loadConfig(file, definitionsOf(arguments));
+    return host::loadConfig(file, definitionsOf(arguments));
 }
 
 int noConfig(const Error& error) {

@@ -2,8 +2,8 @@
 
 #include "admin/status.h"
 #include "examine/ask.h"
-#include "net/config_file.h"
-#include "net/running_servers.h"
+#include "host/config_file.h"
+#include "host/running_servers.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -82,10 +82,10 @@ std::string whyLooking(const config::ServerConfig& config) {
     return text + (missing.empty() ? "" : missing + ".");
 }
 
-std::string stateOf(const net::RunningServer& server) {
+std::string stateOf(const host::RunningServer& server) {
     Door door{nearby(server.client), std::nullopt};
     if (server.client.port == 0) {
-        const auto parsed = net::loadConfig(server.configFile);
+        const auto parsed = host::loadConfig(server.configFile);
         if (!parsed || !server.secureClient) return "running";
         door = doorOf(parsed->config);
         door.address.port = server.secureClient->port;
@@ -94,7 +94,7 @@ std::string stateOf(const net::RunningServer& server) {
     return answer.mode.empty() ? "running" : answer.mode;
 }
 
-std::uint16_t portOf(const net::RunningServer& server) {
+std::uint16_t portOf(const host::RunningServer& server) {
     return server.client.port != 0 || !server.secureClient ? server.client.port : server.secureClient->port;
 }
 
@@ -117,7 +117,7 @@ int printStatus(const ServerArguments& arguments) {
 int printServers(const ServerArguments& arguments) {
     boost::json::array all;
     std::string text;
-    for (const net::RunningServer& server : net::runningServers()) {
+    for (const host::RunningServer& server : host::runningServers()) {
         const std::string state = stateOf(server);
         const std::string sid = server.sid ? std::to_string(*server.sid) : "-";
         text += fmt::format("{:>7}  {:>6}  {:>5}  {:<10}  {}  {}\n", server.process, sid, portOf(server),

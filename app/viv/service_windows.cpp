@@ -1,7 +1,7 @@
 #include "service.h"
 
 #include "base/path.h"
-#include "net/quit.h"
+#include "host/quit.h"
 #include "storage/disk.h"
 
 #include "system_windows.h"
@@ -132,7 +132,7 @@ struct Running {
     static void WINAPI control(DWORD asked) {
         if (asked != SERVICE_CONTROL_STOP && asked != SERVICE_CONTROL_SHUTDOWN) return;
         tell(SERVICE_STOP_PENDING);
-        net::askToEnd(ownProcess());
+        host::askToEnd(ownProcess());
     }
     static void WINAPI run(DWORD, char** names) {
         handle = RegisterServiceCtrlHandlerA(names[0], control);

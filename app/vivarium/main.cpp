@@ -9,8 +9,8 @@
 #include "launch/tunnel.h"
 #include "models/theme.h"
 #include "net/dialer.h"
-#include "net/lab.h"
-#include "net/quit.h"
+#include "local/lab.h"
+#include "host/quit.h"
 #include "sim/sim_ensemble.h"
 #include "views/icons.h"
 #include "views/main_window.h"
@@ -185,11 +185,11 @@ int main(int argc, char** argv) {
         zk::launch::makeTunnels({"ssh", QApplication::applicationFilePath().toStdString(), {}});
     const auto dialer = zk::net::makeDialer(tunnels);
     const auto examiner = zk::examine::makeExaminer(tunnels);
-    const auto stage = zk::net::makeStage(zk::sim::openSimulation);
+    const auto stage = zk::local::makeStage(zk::sim::openSimulation);
     viv::SystemKeychain keychain;
     viv::Console console(*stage, *dialer, choices, {&keychain, examiner.get()});
     // Ctrl-C and SIGTERM close the window as its cross does: the lab is stopped cleanly.
-    const zk::net::EndSignals signals(
+    const zk::host::EndSignals signals(
         [&console](int) { QMetaObject::invokeMethod(&console, &viv::Console::close, Qt::QueuedConnection); });
     int code = kFine;
     QObject::connect(&console, &viv::Console::finished, &application, [&code] { QApplication::exit(code); });

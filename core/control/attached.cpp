@@ -1,4 +1,4 @@
-#include "net/attached.h"
+#include "control/attached.h"
 
 #include "ensemble/observers.h"
 #include "net/clock.h"
@@ -8,7 +8,7 @@
 #include <map>
 #include <mutex>
 
-namespace zk::net {
+namespace zk::control {
 
 namespace {
 
@@ -23,7 +23,7 @@ Sentence gone() {
 constexpr Duration kRelinkPause = std::chrono::milliseconds(200);
 constexpr int kRelinkRefusals = 10; // in a row, by who takes the connection: it is another process by now
 
-class Attached : public AttachedEnsemble, private StreamUser {
+class Attached : public AttachedEnsemble, private net::StreamUser {
   public:
     Attached() = default;
     ~Attached() override {
@@ -136,8 +136,8 @@ class Attached : public AttachedEnsemble, private StreamUser {
     }
 
     void link() {
-        dial_ = std::make_unique<Dial>(thread_.loop(), "127.0.0.1", port_, patience_,
-                                       [this](Result<std::unique_ptr<Stream>> stream) {
+        dial_ = std::make_unique<net::Dial>(thread_.loop(), "127.0.0.1", port_, patience_,
+                                       [this](Result<std::unique_ptr<net::Stream>> stream) {
                                            if (!stream) return notLinked(stream.error());
                                            stream_ = std::move(*stream);
                                            in_.clear();
@@ -156,7 +156,7 @@ class Attached : public AttachedEnsemble, private StreamUser {
     }
 
     void linkAgain() {
-        again_.at(now() + kRelinkPause, [this] { link(); });
+        again_.at(net::now() + kRelinkPause, [this] { link(); });
     }
 
     // The host has sent its view, so it takes requests.
@@ -260,8 +260,8 @@ class Attached : public AttachedEnsemble, private StreamUser {
     ensemble::EnsembleView view_;
     ensemble::Observers observers_;
     // The thread's own:
-    std::unique_ptr<Dial> dial_;
-    std::unique_ptr<Stream> stream_;
+    std::unique_ptr<net::Dial> dial_;
+    std::unique_ptr<net::Stream> stream_;
     std::string in_, out_;
     std::int64_t lastId_ = 0;
     std::map<std::int64_t, Answered> waiting_;
@@ -273,8 +273,8 @@ class Attached : public AttachedEnsemble, private StreamUser {
     bool linked_ = false, gone_ = false;
     bool transactions_ = false; // are asked for
     int refusals_ = 0;
-    LoopThread thread_;
-    Timer again_{thread_.loop()};
+    net::LoopThread thread_;
+    net::Timer again_{thread_.loop()};
 };
 
 } // namespace
@@ -293,4 +293,4 @@ Result<std::shared_ptr<AttachedEnsemble>> attach(std::uint16_t controlPort, cons
     return std::shared_ptr<AttachedEnsemble>(attached);
 }
 
-} // namespace zk::net
+} // namespace zk::control

@@ -1,9 +1,9 @@
 // AttachedEnsemble: a local ensemble that another process hosts, worked with through its control port.
 #pragma once
 
-#include "net/control_records.h"
+#include "control/control_records.h"
 
-namespace zk::net {
+namespace zk::control {
 
 class AttachedEnsemble : public ensemble::Ensemble {
   public:
@@ -16,4 +16,4 @@ class AttachedEnsemble : public ensemble::Ensemble {
 Result<std::shared_ptr<AttachedEnsemble>> attach(std::uint16_t controlPort, const std::string& token,
                                                  Duration patience);
 
-} // namespace zk::net
+} // namespace zk::control

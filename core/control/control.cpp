@@ -1,11 +1,11 @@
-#include "net/control.h"
+#include "control/control.h"
 
 #include "net/clock.h"
 
 #include <algorithm>
 #include <future>
 
-namespace zk::net {
+namespace zk::control {
 
 namespace {
 
@@ -31,8 +31,8 @@ bool same(std::string_view a, std::string_view b) {
 
 } // namespace
 
-struct ControlServer::Connection : StreamUser {
-    Connection(ControlServer& of, std::uint64_t number, std::unique_ptr<Stream> open)
+struct ControlServer::Connection : net::StreamUser {
+    Connection(ControlServer& of, std::uint64_t number, std::unique_ptr<net::Stream> open)
         : owner(of), id(number), stream(std::move(open)), deadline(of.thread_->loop()) {}
 
     void received(std::string_view bytes) override {
@@ -81,8 +81,8 @@ struct ControlServer::Connection : StreamUser {
 
     ControlServer& owner;
     const std::uint64_t id;
-    std::unique_ptr<Stream> stream;
-    Timer deadline; // to say hello
+    std::unique_ptr<net::Stream> stream;
+    net::Timer deadline; // to say hello
     std::string in, out;
     bool greeted = false, transactions = false;
     bool behind = false; // something was left out
@@ -92,12 +92,12 @@ Result<std::unique_ptr<ControlServer>> ControlServer::open(ensemble::Ensemble& e
     std::unique_ptr<ControlServer> server(new ControlServer(ensemble, std::move(token)));
     std::promise<Result<void>> opened;
     server->thread_->post([&] {
-        auto listener = Listener::open(server->thread_->loop(), "127.0.0.1", 0, 0, Core::tr("control port"));
+        auto listener = net::Listener::open(server->thread_->loop(), "127.0.0.1", 0, 0, Core::tr("control port"));
         if (!listener) return opened.set_value(listener.error());
         server->listener_ = std::move(*listener);
         server->port_ = server->listener_->port();
         server->listener_->accept(
-            [self = server.get()](std::unique_ptr<Stream> stream) { self->accepted(std::move(stream)); },
+            [self = server.get()](std::unique_ptr<net::Stream> stream) { self->accepted(std::move(stream)); },
             [](const Sentence&) {});
         server->watchView();
         opened.set_value({});
@@ -130,7 +130,7 @@ void ControlServer::onShutDown(std::function<void()> shutDown) {
 void ControlServer::onLeft(std::function<void()> left) {
     thread_->post([this, left = std::move(left)] {
         left_ = left;
-        firstTimer_.at(now() + kFirstPatience, [this] { tellLeft(); });
+        firstTimer_.at(net::now() + kFirstPatience, [this] { tellLeft(); });
     });
 }
 
@@ -149,12 +149,12 @@ void ControlServer::changed() {
     thread_->post([this] { tellView(); });
 }
 
-void ControlServer::accepted(std::unique_ptr<Stream> stream) {
+void ControlServer::accepted(std::unique_ptr<net::Stream> stream) {
     if (connections_.size() >= kConnectionLimit) return;
     const std::uint64_t id = ++lastId_;
     Connection& connection =
         *connections_.emplace(id, std::make_unique<Connection>(*this, id, std::move(stream))).first->second;
-    connection.deadline.at(now() + kHelloPatience, [this, id] { remove(id); });
+    connection.deadline.at(net::now() + kHelloPatience, [this, id] { remove(id); });
     connection.stream->start(connection, connection.out);
 }
 
@@ -257,7 +257,7 @@ void ControlServer::watchView() {
     tellView();
     ration_ = kTransactionsTold;
     followTransactions();
-    viewTimer_.at(now() + kViewEvery, [this] { watchView(); });
+    viewTimer_.at(net::now() + kViewEvery, [this] { watchView(); });
 }
 
 // While somebody wants to know of them, and until the ration is used up: servers need not tell more.
@@ -276,4 +276,4 @@ void ControlServer::say(Connection& connection, const ControlMessage& message) {
     connection.stream->flush();
 }
 
-} // namespace zk::net
+} // namespace zk::control

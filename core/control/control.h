@@ -3,13 +3,13 @@
 #pragma once
 
 #include "ensemble/mailbox.h"
-#include "net/control_records.h"
+#include "control/control_records.h"
 #include "net/loop_thread.h"
 
 #include <atomic>
 #include <map>
 
-namespace zk::net {
+namespace zk::control {
 
 class ControlServer : private ensemble::Observer {
   public:
@@ -31,7 +31,7 @@ class ControlServer : private ensemble::Observer {
     void changed() override;
 
     // --- The control port's thread ---
-    void accepted(std::unique_ptr<Stream> stream);
+    void accepted(std::unique_ptr<net::Stream> stream);
     void carryOut(std::uint64_t connection, const ControlRequest& request);
     void answer(std::uint64_t connection, std::int64_t id, const Sentence& problem, std::string body);
     std::vector<Connection*> followers();
@@ -47,7 +47,7 @@ class ControlServer : private ensemble::Observer {
     const std::string token_;
     ensemble::Mailbox<trace::Event> events_;
     std::atomic<int> ration_ = 0; // of events of transactions, until the view is looked at again
-    std::unique_ptr<Listener> listener_;
+    std::unique_ptr<net::Listener> listener_;
     std::uint16_t port_ = 0;
     std::uint64_t lastId_ = 0;
     std::map<std::uint64_t, std::unique_ptr<Connection>> connections_;
@@ -55,9 +55,9 @@ class ControlServer : private ensemble::Observer {
     std::function<void()> shutDown_, left_;
     // Shared with the outcomes that are on their way: where those come after our end they find a loop that
     // does nothing.
-    std::shared_ptr<LoopThread> thread_ = std::make_shared<LoopThread>();
-    Timer viewTimer_, firstTimer_; // the latter for the first one who is to come
+    std::shared_ptr<net::LoopThread> thread_ = std::make_shared<net::LoopThread>();
+    net::Timer viewTimer_, firstTimer_; // the latter for the first one who is to come
     ensemble::Subscription watching_, transactions_;
 };
 
-} // namespace zk::net
+} // namespace zk::control

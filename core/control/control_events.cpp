@@ -4,9 +4,9 @@
 //
 // A kind that the first programs do not know travels as one of theirs that does no harm there: Started as a
 // line of the log; a packet as an Acknowledged, of which they show nothing, with its own kind in `state`.
-#include "net/control_records.h"
+#include "control/control_records.h"
 
-namespace zk::net {
+namespace zk::control {
 
 namespace {
 
@@ -201,4 +201,4 @@ Result<trace::Event> decodeEvent(std::string_view bytes) {
     return trace::Event{Instant(Duration(record.atNs)), {record.wallMs}, record.server, std::move(*what)};
 }
 
-} // namespace zk::net
+} // namespace zk::control

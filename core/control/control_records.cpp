@@ -1,10 +1,10 @@
-#include "net/control_records.h"
+#include "control/control_records.h"
 
 #include <algorithm>
 #include <bit>
 #include <iterator>
 
-namespace zk::net {
+namespace zk::control {
 
 namespace {
 
@@ -301,4 +301,4 @@ Result<std::optional<std::string_view>> takeFrame(std::string_view stream, std::
     return payload;
 }
 
-} // namespace zk::net
+} // namespace zk::control

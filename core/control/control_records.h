@@ -5,7 +5,7 @@
 
 #include "ensemble/ensemble.h"
 
-namespace zk::net {
+namespace zk::control {
 
 inline constexpr std::int32_t kControlVersion = 1;
 inline constexpr std::size_t kControlFrameLimit = 4 * 1024 * 1024;
@@ -67,4 +67,4 @@ void appendFrame(std::string& out, const Record& record) {
 // Errors: Errc::Malformed for a length that no frame has.
 Result<std::optional<std::string_view>> takeFrame(std::string_view stream, std::size_t& at);
 
-} // namespace zk::net
+} // namespace zk::control

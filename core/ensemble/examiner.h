@@ -1,5 +1,5 @@
 // Examiner: goes the way to an ensemble step by step and says of each what it gave, how long it took and,
-// where it fails, what to do. The port that the window's diagnosis rests on; net implements it.
+// where it fails, what to do. The port that the window's diagnosis rests on; core/examine implements it.
 #pragma once
 
 #include "base/certificate.h"

@@ -1,9 +1,9 @@
-#include "net/admin_server.h"
+#include "host/admin_server.h"
 
 #include "admin/commands.h"
 #include "admin/prometheus.h"
 
-namespace zk::net {
+namespace zk::host {
 
 namespace {
 
@@ -11,16 +11,16 @@ constexpr Duration kMetricsIdle = std::chrono::seconds(30);
 constexpr std::size_t kPiece = 256 * 1024;
 constexpr const char* kAllowed = "GET, HEAD, POST, TRACE, OPTIONS";
 
-HttpResponse plain(int status, std::string text) {
-    HttpResponse response;
+net::HttpResponse plain(int status, std::string text) {
+    net::HttpResponse response;
     response.status = status;
     response.contentType = "text/plain;charset=utf-8";
     response.body = std::move(text);
     return response;
 }
 
-HttpResponse json(admin::CommandResponse answer) {
-    HttpResponse response;
+net::HttpResponse json(admin::CommandResponse answer) {
+    net::HttpResponse response;
     response.status = answer.status;
     response.contentType = "application/json";
     response.body = std::move(answer.json);
@@ -28,10 +28,10 @@ HttpResponse json(admin::CommandResponse answer) {
 }
 
 // What every method but GET, HEAD and, where it is a command's, POST gets; null for those.
-std::optional<HttpResponse> refusedMethod(const std::string& method) {
+std::optional<net::HttpResponse> refusedMethod(const std::string& method) {
     if (method == "GET" || method == "HEAD" || method == "POST") return {};
     if (method == "OPTIONS") {
-        HttpResponse response;
+        net::HttpResponse response;
         response.headers.emplace_back("Allow", kAllowed);
         return response;
     }
@@ -40,7 +40,7 @@ std::optional<HttpResponse> refusedMethod(const std::string& method) {
 
 } // namespace
 
-AdminServer::AdminServer(Turn& turn, Loop& loop, const config::ServerConfig& config, storage::Disk& disk,
+AdminServer::AdminServer(Turn& turn, net::Loop& loop, const config::ServerConfig& config, storage::Disk& disk,
                          storage::Compression compression)
     : turn_(turn), config_(config), disk_(disk), compression_(compression) {
     const auto& admin = config.admin;
@@ -52,25 +52,25 @@ AdminServer::AdminServer(Turn& turn, Loop& loop, const config::ServerConfig& con
                         &AdminServer::metrics);
 }
 
-std::unique_ptr<HttpServer>
-AdminServer::open(Loop& loop, const config::Endpoint& at, Duration idleTimeout, const Sentence& purpose,
-                  void (AdminServer::*handle)(const HttpRequest&, const HttpServer::Answer&)) {
-    auto listener = Listener::open(loop, at.host, at.port, 0, purpose);
+std::unique_ptr<net::HttpServer>
+AdminServer::open(net::Loop& loop, const config::Endpoint& at, Duration idleTimeout, const Sentence& purpose,
+                  void (AdminServer::*handle)(const net::HttpRequest&, const net::HttpServer::Answer&)) {
+    auto listener = net::Listener::open(loop, at.host, at.port, 0, purpose);
     if (!listener) {
         turn_.log(trace::Severity::Warning, Core::tr("%1 The server runs without it.", listener.error()));
         return nullptr;
     }
     turn_.log(trace::Severity::Info, Core::tr("The %1 is %2", purpose, (*listener)->port()));
-    return std::make_unique<HttpServer>(
+    return std::make_unique<net::HttpServer>(
         loop, std::move(*listener), idleTimeout,
-        [this, handle](const HttpRequest& request, const HttpServer::Answer& answer) {
+        [this, handle](const net::HttpRequest& request, const net::HttpServer::Answer& answer) {
             if (auto refused = refusedMethod(request.method)) return answer(std::move(*refused));
             (this->*handle)(request, answer);
         },
         [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); });
 }
 
-void AdminServer::command(const HttpRequest& request, const HttpServer::Answer& answer) {
+void AdminServer::command(const net::HttpRequest& request, const net::HttpServer::Answer& answer) {
     const std::string& url = config_.admin.commandUrl;
     if (request.path != url && !request.path.starts_with(url + "/"))
         return answer(plain(404, "Nothing is here. The commands are at " + url + "\n"));
@@ -81,7 +81,7 @@ void AdminServer::command(const HttpRequest& request, const HttpServer::Answer& 
     if (post != (row != nullptr && row->post) && (post || row != nullptr))
         return answer(plain(405, "HTTP method " + request.method + " is not supported by this command\n"));
     if (name.empty()) {
-        HttpResponse page = plain(200, admin::indexPage(url));
+        net::HttpResponse page = plain(200, admin::indexPage(url));
         page.contentType = "text/html;charset=utf-8";
         return answer(std::move(page));
     }
@@ -92,7 +92,7 @@ void AdminServer::command(const HttpRequest& request, const HttpServer::Answer& 
     answer(json(std::move(done.response)));
 }
 
-void AdminServer::snapshot(const admin::CommandRequest& request, const HttpServer::Answer& answer) {
+void AdminServer::snapshot(const admin::CommandRequest& request, const net::HttpServer::Answer& answer) {
     const auto wish = request.arguments.find("streaming");
     const bool streaming = wish == request.arguments.end() || wish->second == "true";
     turn_.node().takeSnapshot(
@@ -103,12 +103,12 @@ void AdminServer::snapshot(const admin::CommandRequest& request, const HttpServe
 }
 
 // A snapshot that is durable, as its file's bytes or as a word that it is there.
-HttpResponse AdminServer::snapshotFile(Zxid zxid, bool streaming) {
+net::HttpResponse AdminServer::snapshotFile(Zxid zxid, bool streaming) {
     const std::string path = config_.dataDir + "/version-2/" + storage::snapshotName(zxid, compression_);
     auto opened = disk_.openToRead(path);
     const auto size = opened ? (*opened)->size() : Result<std::uint64_t>(opened.error());
     if (!size || *size == 0) return json(admin::plain("snapshot", 500));
-    HttpResponse response = json(admin::plain("snapshot", 200));
+    net::HttpResponse response = json(admin::plain("snapshot", 200));
     response.headers = {{"last_zxid", hex(zxid)}, {"snapshot_size", std::to_string(*size)}};
     if (!streaming) return response;
     response.contentType = "application/octet-stream";
@@ -127,13 +127,13 @@ HttpResponse AdminServer::snapshotFile(Zxid zxid, bool streaming) {
     return response;
 }
 
-void AdminServer::metrics(const HttpRequest& request, const HttpServer::Answer& answer) {
+void AdminServer::metrics(const net::HttpRequest& request, const net::HttpServer::Answer& answer) {
     if (request.path != "/metrics")
         return answer(plain(404, "Nothing is here. The metrics are at /metrics\n"));
     if (request.method == "POST") return answer(plain(405, "HTTP method POST is not supported here\n"));
-    HttpResponse response = plain(200, admin::prometheusText(turn_.node().status()));
+    net::HttpResponse response = plain(200, admin::prometheusText(turn_.node().status()));
     response.contentType = "text/plain; version=0.0.4; charset=utf-8";
     answer(std::move(response));
 }
 
-} // namespace zk::net
+} // namespace zk::host

@@ -4,36 +4,36 @@
 #pragma once
 
 #include "net/http_server.h"
-#include "net/turn.h"
+#include "host/turn.h"
 #include "storage/compression.h"
 #include "storage/disk.h"
 
-namespace zk::net {
+namespace zk::host {
 
 class AdminServer {
   public:
     // What cannot be opened is warned of, as Apache does, and the server runs without. `disk` outlives this.
-    AdminServer(Turn& turn, Loop& loop, const config::ServerConfig& config, storage::Disk& disk,
+    AdminServer(Turn& turn, net::Loop& loop, const config::ServerConfig& config, storage::Disk& disk,
                 storage::Compression compression);
     // As bound; 0: not open.
     std::uint16_t commandPort() const { return commands_ ? commands_->port() : std::uint16_t{0}; }
     std::uint16_t metricsPort() const { return metrics_ ? metrics_->port() : std::uint16_t{0}; }
 
   private:
-    std::unique_ptr<HttpServer>
-    open(Loop& loop, const config::Endpoint& at, Duration idleTimeout, const Sentence& purpose,
-         void (AdminServer::*handle)(const HttpRequest&, const HttpServer::Answer&));
-    void command(const HttpRequest& request, const HttpServer::Answer& answer);
-    void metrics(const HttpRequest& request, const HttpServer::Answer& answer);
-    void snapshot(const admin::CommandRequest& request, const HttpServer::Answer& answer);
-    HttpResponse snapshotFile(Zxid zxid, bool streaming);
+    std::unique_ptr<net::HttpServer>
+    open(net::Loop& loop, const config::Endpoint& at, Duration idleTimeout, const Sentence& purpose,
+         void (AdminServer::*handle)(const net::HttpRequest&, const net::HttpServer::Answer&));
+    void command(const net::HttpRequest& request, const net::HttpServer::Answer& answer);
+    void metrics(const net::HttpRequest& request, const net::HttpServer::Answer& answer);
+    void snapshot(const admin::CommandRequest& request, const net::HttpServer::Answer& answer);
+    net::HttpResponse snapshotFile(Zxid zxid, bool streaming);
 
     Turn& turn_;
     const config::ServerConfig& config_;
     storage::Disk& disk_;
     const storage::Compression compression_; // of the snapshots that are written
-    std::unique_ptr<HttpServer> commands_, metrics_;
+    std::unique_ptr<net::HttpServer> commands_, metrics_;
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true); // for a snapshot that is being taken
 };
 
-} // namespace zk::net
+} // namespace zk::host

@@ -1,6 +1,6 @@
-#include "net/client_links.h"
+#include "host/client_links.h"
 
-namespace zk::net {
+namespace zk::host {
 
 namespace {
 
@@ -9,15 +9,15 @@ constexpr std::size_t kUnreadLimit = 64 * 1024 * 1024;
 
 } // namespace
 
-struct ClientLinks::Connection : server::ClientLink, StreamUser {
-    Connection(ClientLinks& of, std::unique_ptr<Stream> open) : owner(of), stream(std::move(open)) {
+struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
+    Connection(ClientLinks& of, std::unique_ptr<net::Stream> open) : owner(of), stream(std::move(open)) {
         address = stream->address();
         port = stream->port();
     }
 
     void received(std::string_view bytes) override {
         if (closing) return;
-        next.came(now());
+        next.came(net::now());
         if (in.empty()) {
             const std::size_t taken = owner.turn_.node().received(*this, bytes);
             in.assign(bytes.substr(taken));
@@ -41,7 +41,7 @@ struct ClientLinks::Connection : server::ClientLink, StreamUser {
         if (!paused && !outputPaused && in.size() > owner.frameLimit_ + sizeof(std::int32_t)) {
             owner.turn_.log(trace::Severity::Warning,
                             Core::tr("client %1 sent a frame of more than %2 bytes; closed",
-                                     hostAndPort(address, port), owner.frameLimit_));
+                                     net::hostAndPort(address, port), owner.frameLimit_));
             owner.remove(*this);
         } else if (paused || outputPaused) {
             stream->pause();
@@ -65,21 +65,21 @@ struct ClientLinks::Connection : server::ClientLink, StreamUser {
         owner.turn_.again(); // what it said may have made new duties
     }
 
-    void secured(const TlsPeer& peer) override {
+    void secured(const net::TlsPeer& peer) override {
         owner.turn_.node().secured(*this, peer.hasCertificate ? &peer.subject : nullptr);
     }
 
     void lost(const Sentence& why) override {
         if (greeting && !closing)
             owner.turn_.log(trace::Severity::Warning, Core::tr("client %1 gets no TLS connection: %2",
-                                                               hostAndPort(address, port), why));
+                                                               net::hostAndPort(address, port), why));
         owner.remove(*this);
     }
 
     ClientLinks& owner;
-    std::unique_ptr<Stream> stream;
+    std::unique_ptr<net::Stream> stream;
     std::string in;              // the start of a frame, or frames that wait for the node
-    Promptness next{kNextAwake}; // of a request behind our answer
+    net::Promptness next{net::kNextAwake}; // of a request behind our answer
     bool outputPaused = false;   // not read from, because it does not read
     bool gone = false;
 };
@@ -94,12 +94,12 @@ void ClientLinks::open() {
     if (doors_.secure) open(*doors_.secure, true);
 }
 
-void ClientLinks::open(Listener& door, bool secure) {
-    door.accept([this, secure](std::unique_ptr<Stream> stream) { accepted(std::move(stream), secure); },
+void ClientLinks::open(net::Listener& door, bool secure) {
+    door.accept([this, secure](std::unique_ptr<net::Stream> stream) { accepted(std::move(stream), secure); },
                 [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); });
 }
 
-std::shared_ptr<const TlsContext> ClientLinks::tlsContext() {
+std::shared_ptr<const net::TlsContext> ClientLinks::tlsContext() {
     Sentence trouble, news;
     auto context = doors_.tls->context(trouble, news);
     if (!trouble.empty()) turn_.log(trace::Severity::Warning, std::move(trouble));
@@ -107,7 +107,7 @@ std::shared_ptr<const TlsContext> ClientLinks::tlsContext() {
     return context;
 }
 
-void ClientLinks::accepted(std::unique_ptr<Stream> stream, bool secure) {
+void ClientLinks::accepted(std::unique_ptr<net::Stream> stream, bool secure) {
     if (keepAlive_) stream->keepAlive();
     auto connection = std::make_unique<Connection>(*this, std::move(stream));
     connection->id = ++lastId_;
@@ -147,10 +147,10 @@ void ClientLinks::written(Connection& connection) {
         connection.stream->closeWhenWritten(kClosePatience);
     } else if (connection.out.size() > kUnreadLimit) {
         turn_.log(trace::Severity::Warning, Core::tr("client %1 does not read its answers; closed",
-                                                     hostAndPort(connection.address, connection.port)));
+                                                     net::hostAndPort(connection.address, connection.port)));
         remove(connection);
     } else {
-        connection.next.await(now());
+        connection.next.await(net::now());
         awakeUntil_ = std::max(awakeUntil_, connection.next.awakeUntil());
     }
 }
@@ -172,4 +172,4 @@ void ClientLinks::dropAll() {
     }
 }
 
-} // namespace zk::net
+} // namespace zk::host

@@ -4,19 +4,19 @@
 #pragma once
 
 #include "net/tls.h"
-#include "net/turn.h"
+#include "host/turn.h"
 #include "net/wait_awake.h"
 
 #include <unordered_map>
 
-namespace zk::net {
+namespace zk::host {
 
 class ClientLinks {
   public:
     struct Doors {
-        std::unique_ptr<Listener> plain, secure; // either may be null
+        std::unique_ptr<net::Listener> plain, secure; // either may be null
         bool unified = false;                    // TLS may be spoken at the plain one too
-        std::unique_ptr<TlsSource> tls;          // where TLS is spoken
+        std::unique_ptr<net::TlsSource> tls;          // where TLS is spoken
     };
     // `frameLimit`: the largest frame that the node takes; a connection that owes more than that is closed.
     ClientLinks(Turn& turn, Doors doors, std::size_t frameLimit);
@@ -35,9 +35,9 @@ class ClientLinks {
 
   private:
     struct Connection;
-    void open(Listener& door, bool secure);
-    void accepted(std::unique_ptr<Stream> stream, bool secure);
-    std::shared_ptr<const TlsContext> tlsContext();
+    void open(net::Listener& door, bool secure);
+    void accepted(std::unique_ptr<net::Stream> stream, bool secure);
+    std::shared_ptr<const net::TlsContext> tlsContext();
     void written(Connection& connection);
     void remove(Connection& connection);
     void dropAll();
@@ -52,4 +52,4 @@ class ClientLinks {
     std::vector<std::unique_ptr<Connection>> gone_; // until the end of the turn: the node may still name them
 };
 
-} // namespace zk::net
+} // namespace zk::host

@@ -1,6 +1,6 @@
-#include "net/config_file.h"
+#include "host/config_file.h"
 
-namespace zk::net {
+namespace zk::host {
 
 Result<config::Parsed> loadConfig(storage::Disk& disk, const std::string& file,
                                   const std::vector<std::string>& definitions) {
@@ -27,4 +27,4 @@ Result<config::Parsed> loadConfig(const std::string& file, const std::vector<std
     return loadConfig(*disk, file, definitions);
 }
 
-} // namespace zk::net
+} // namespace zk::host

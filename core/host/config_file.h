@@ -4,7 +4,7 @@
 #include "config/config.h"
 #include "storage/disk.h"
 
-namespace zk::net {
+namespace zk::host {
 
 // The zoo.cfg, with the files that it points to: dynamicConfigFile and myid. Errors: config's own; Unreadable
 // where there is no such file. `definitions`: of the command line, as config::parse() takes them.
@@ -13,4 +13,4 @@ Result<config::Parsed> loadConfig(storage::Disk& disk, const std::string& file,
 // From the disk of this system.
 Result<config::Parsed> loadConfig(const std::string& file, const std::vector<std::string>& definitions = {});
 
-} // namespace zk::net
+} // namespace zk::host

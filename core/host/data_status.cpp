@@ -1,11 +1,11 @@
-#include "net/data_status.h"
+#include "host/data_status.h"
 
 #include "base/path.h"
 #include "storage/txn_log.h"
 
 #include <filesystem>
 
-namespace zk::net {
+namespace zk::host {
 
 namespace fs = std::filesystem;
 
@@ -44,4 +44,4 @@ void fillDataStatus(admin::NodeStatus& status, const std::string& dataDir, const
                             : sizeOf(logDir, [](const fs::directory_entry&) {});
 }
 
-} // namespace zk::net
+} // namespace zk::host

@@ -3,10 +3,10 @@
 
 #include "admin/status.h"
 
-namespace zk::net {
+namespace zk::host {
 
 // Fills dataDirSize, logDirSize and lastSnapshot from version-2 of both directories (`logDir` empty: the
 // same). What is not on the disk of this system, as with a lab in memory, stays as it is.
 void fillDataStatus(admin::NodeStatus& status, const std::string& dataDir, const std::string& logDir);
 
-} // namespace zk::net
+} // namespace zk::host

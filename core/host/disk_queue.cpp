@@ -1,12 +1,12 @@
-#include "net/disk_queue.h"
+#include "host/disk_queue.h"
 
 #include "net/clock.h"
-#include "net/process_memory.h"
+#include "host/process_memory.h"
 
 #include <algorithm>
 #include <iterator>
 
-namespace zk::net {
+namespace zk::host {
 
 namespace {
 
@@ -74,7 +74,7 @@ void DiskQueue::run() {
     for (;;) {
         changed_.wait(lock, [this] { return ending_ || !waiting_.empty(); });
         if (ending_) return;
-        next_.came(now());
+        next_.came(net::now());
         std::vector<Batch> taken = gather();
         busy_ = true;
         lock.unlock();
@@ -104,10 +104,10 @@ void DiskQueue::run() {
         lock.unlock();
         finished_();
         if (frees) giveBackFreedMemory();
-        next_.await(now());
+        next_.await(net::now());
         awake_.wait(next_.awakeUntil(), [this] { return more_.load(); });
         lock.lock();
     }
 }
 
-} // namespace zk::net
+} // namespace zk::host

@@ -14,7 +14,7 @@
 #include <thread>
 #include <vector>
 
-namespace zk::net {
+namespace zk::host {
 
 class DiskQueue {
   public:
@@ -53,9 +53,9 @@ class DiskQueue {
     std::vector<Done> done_;
     bool busy_ = false, ending_ = false;
     std::atomic<bool> more_ = false; // there is something to do
-    WaitAwake awake_;                // the disk thread's, as is the next
-    Promptness next_{kNextAwake};    // of a batch behind the last
+    net::WaitAwake awake_;                // the disk thread's, as is the next
+    net::Promptness next_{net::kNextAwake};    // of a batch behind the last
     std::thread thread_;             // last: it uses all of the above
 };
 
-} // namespace zk::net
+} // namespace zk::host

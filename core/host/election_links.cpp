@@ -1,4 +1,4 @@
-#include "net/election_links.h"
+#include "host/election_links.h"
 
 #include "election/connection.h"
 #include "election/courier.h"
@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace zk::net {
+namespace zk::host {
 
 namespace {
 
@@ -16,7 +16,7 @@ constexpr std::size_t kPeerLimit = 255;    // servers that we keep a queue for
 
 std::string greeting(const config::ServerConfig& config) {
     const config::Server& self = config.servers.at(*config.self);
-    return encode(election::Handshake{self.sid, {hostAndPort(self.election.host, self.election.port)}});
+    return encode(election::Handshake{self.sid, {net::hostAndPort(self.election.host, self.election.port)}});
 }
 
 // "host:port" or "[v6]:port", as a handshake says it. Null for what cannot be dialled.
@@ -37,8 +37,8 @@ std::optional<config::Endpoint> endpoint(std::string_view text) {
 
 } // namespace
 
-struct ElectionLinks::Connection : StreamUser {
-    Connection(ElectionLinks& of, Peer& to, std::unique_ptr<Stream> open, bool byUs)
+struct ElectionLinks::Connection : net::StreamUser {
+    Connection(ElectionLinks& of, Peer& to, std::unique_ptr<net::Stream> open, bool byUs)
         : owner(of), peer(to), stream(std::move(open)), dialled(byUs) {}
     void received(std::string_view bytes) override { owner.received(peer, bytes); }
     void drained() override { owner.pump(peer); }
@@ -46,7 +46,7 @@ struct ElectionLinks::Connection : StreamUser {
 
     ElectionLinks& owner;
     Peer& peer;
-    std::unique_ptr<Stream> stream;
+    std::unique_ptr<net::Stream> stream;
     const bool dialled; // by us
     std::string in, out;
 };
@@ -56,7 +56,7 @@ struct ElectionLinks::Peer {
     bool isMember = false;
     config::Endpoint where; // port 0: not known
     std::unique_ptr<Connection> connection;
-    std::unique_ptr<Dial> dial;
+    std::unique_ptr<net::Dial> dial;
     bool calledMeanwhile = false; // it waits for our call, which may have set out before it listened
     election::Courier courier;
     Sentence trouble; // why the last attempt to connect failed: told once
@@ -64,8 +64,8 @@ struct ElectionLinks::Peer {
 
 // A connection that was accepted and has not yet said who it is; or one that we opened and only say goodbye
 // on.
-struct ElectionLinks::Newcomer : StreamUser {
-    Newcomer(ElectionLinks& of, std::unique_ptr<Stream> open)
+struct ElectionLinks::Newcomer : net::StreamUser {
+    Newcomer(ElectionLinks& of, std::unique_ptr<net::Stream> open)
         : owner(of), stream(std::move(open)), deadline(of.loop_) {}
 
     void received(std::string_view bytes) override {
@@ -79,14 +79,14 @@ struct ElectionLinks::Newcomer : StreamUser {
     void lost(const Sentence& why) override { owner.forget(*this, leaving || in.empty() ? Sentence() : why); }
 
     ElectionLinks& owner;
-    std::unique_ptr<Stream> stream;
-    Timer deadline;
+    std::unique_ptr<net::Stream> stream;
+    net::Timer deadline;
     std::string in, out;
     bool leaving = false;
 };
 
-ElectionLinks::ElectionLinks(Turn& turn, Loop& loop, const config::ServerConfig& config,
-                             std::unique_ptr<Listener> listener)
+ElectionLinks::ElectionLinks(Turn& turn, net::Loop& loop, const config::ServerConfig& config,
+                             std::unique_ptr<net::Listener> listener)
     : turn_(turn), connectPatience_(config.cnxTimeout), keepAlive_(config.tcpKeepAlive), loop_(loop),
       self_(*config.self), handshakePatience_(config.tickTime * config.syncLimit),
       greeting_(greeting(config)), listener_(std::move(listener)) {
@@ -112,7 +112,7 @@ void ElectionLinks::setMembers(const std::map<Sid, config::Server>& members) {
 }
 
 void ElectionLinks::open() {
-    listener_->accept([this](std::unique_ptr<Stream> stream) { accepted(std::move(stream)); },
+    listener_->accept([this](std::unique_ptr<net::Stream> stream) { accepted(std::move(stream)); },
                       [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); });
 }
 
@@ -162,14 +162,14 @@ void ElectionLinks::pump(Peer& peer) {
 void ElectionLinks::dial(Sid to) {
     Peer& peer = peers_.at(to);
     if (peer.connection || peer.dial || peer.where.port == 0) return;
-    peer.dial = std::make_unique<Dial>(
+    peer.dial = std::make_unique<net::Dial>(
         loop_, peer.where.host, peer.where.port, connectPatience_,
-        [this, to](Result<std::unique_ptr<Stream>> stream) { dialled(to, std::move(stream)); });
+        [this, to](Result<std::unique_ptr<net::Stream>> stream) { dialled(to, std::move(stream)); });
 }
 
-void ElectionLinks::dialled(Sid to, Result<std::unique_ptr<Stream>> stream) {
+void ElectionLinks::dialled(Sid to, Result<std::unique_ptr<net::Stream>> stream) {
     Peer& peer = peers_.at(to);
-    const std::unique_ptr<Dial> finished = std::move(peer.dial);
+    const std::unique_ptr<net::Dial> finished = std::move(peer.dial);
     if (std::exchange(peer.calledMeanwhile, false) && !stream) return dial(to);
     if (cuts_.has(to)) stream = cutOffError();
     if (!stream) {
@@ -192,16 +192,16 @@ void ElectionLinks::dialled(Sid to, Result<std::unique_ptr<Stream>> stream) {
     leaving.stream->closeWhenWritten(kClosePatience);
 }
 
-void ElectionLinks::accepted(std::unique_ptr<Stream> stream) {
+void ElectionLinks::accepted(std::unique_ptr<net::Stream> stream) {
     if (newcomers_.size() >= kNewcomerLimit) {
         turn_.log(trace::Severity::Warning,
                   Core::tr("election port: too many connections that do not say who they are; closed %1",
-                           hostAndPort(stream->address(), stream->port())));
+                           net::hostAndPort(stream->address(), stream->port())));
         return;
     }
     if (keepAlive_) stream->keepAlive();
     Newcomer& newcomer = **newcomers_.insert(std::make_unique<Newcomer>(*this, std::move(stream))).first;
-    newcomer.deadline.at(now() + handshakePatience_, [this, &newcomer] {
+    newcomer.deadline.at(net::now() + handshakePatience_, [this, &newcomer] {
         forget(newcomer, Core::tr("it did not say who it is in time"));
     });
     newcomer.stream->start(newcomer, newcomer.out);
@@ -214,7 +214,7 @@ void ElectionLinks::forget(Newcomer& newcomer, const Sentence& why) {
     if (!why.empty())
         turn_.log(trace::Severity::Warning,
                   Core::tr("election port: closed %1: %2",
-                           hostAndPort(newcomer.stream->address(), newcomer.stream->port()), why));
+                           net::hostAndPort(newcomer.stream->address(), newcomer.stream->port()), why));
     newcomer.deadline.cancel();
     newcomer.stream->close();
     gone_.push_back(std::move(newcomers_.extract(found).value()));
@@ -254,7 +254,7 @@ void ElectionLinks::greeted(Newcomer& newcomer, const election::Handshake& hands
     adopt(sid, std::move(stream), false, more);
 }
 
-void ElectionLinks::adopt(Sid sid, std::unique_ptr<Stream> stream, bool dialledByUs, std::string_view rest) {
+void ElectionLinks::adopt(Sid sid, std::unique_ptr<net::Stream> stream, bool dialledByUs, std::string_view rest) {
     Peer& peer = peers_.at(sid);
     replace(peer);
     peer.dial.reset();
@@ -313,4 +313,4 @@ void ElectionLinks::received(Peer& peer, std::string_view bytes) {
     connection->in.erase(0, taken);
 }
 
-} // namespace zk::net
+} // namespace zk::host

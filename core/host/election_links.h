@@ -4,17 +4,17 @@
 // starts with the last message where none waits.
 #pragma once
 
-#include "net/turn.h"
+#include "host/turn.h"
 
 #include <map>
 #include <set>
 
-namespace zk::net {
+namespace zk::host {
 
 class ElectionLinks {
   public:
-    ElectionLinks(Turn& turn, Loop& loop, const config::ServerConfig& config,
-                  std::unique_ptr<Listener> listener);
+    ElectionLinks(Turn& turn, net::Loop& loop, const config::ServerConfig& config,
+                  std::unique_ptr<net::Listener> listener);
     ~ElectionLinks();
 
     void open();
@@ -31,10 +31,10 @@ class ElectionLinks {
     void setMembers(const std::map<Sid, config::Server>& members);
     void send(Sid to, std::string payload);
     void dial(Sid to);
-    void dialled(Sid to, Result<std::unique_ptr<Stream>> stream);
-    void accepted(std::unique_ptr<Stream> stream);
+    void dialled(Sid to, Result<std::unique_ptr<net::Stream>> stream);
+    void accepted(std::unique_ptr<net::Stream> stream);
     void greeted(Newcomer& newcomer, const election::Handshake& handshake, std::string_view rest);
-    void adopt(Sid sid, std::unique_ptr<Stream> stream, bool dialledByUs, std::string_view rest);
+    void adopt(Sid sid, std::unique_ptr<net::Stream> stream, bool dialledByUs, std::string_view rest);
     void forget(Newcomer& newcomer, const Sentence& why);
     void drop(Peer& peer);
     void down(Peer& peer, const Sentence& why);
@@ -46,16 +46,16 @@ class ElectionLinks {
     CutPeers cuts_;
     Duration connectPatience_; // cnxTimeout
     bool keepAlive_;           // tcpKeepAlive
-    Loop& loop_;
+    net::Loop& loop_;
     const Sid self_;
     const Duration handshakePatience_;
     const std::string greeting_;
-    std::unique_ptr<Listener> listener_;
+    std::unique_ptr<net::Listener> listener_;
     Sid lastAnonymous_ = 0;
     std::map<Sid, Peer> peers_;
     std::set<std::unique_ptr<Newcomer>> newcomers_;
-    std::vector<std::unique_ptr<StreamUser>>
+    std::vector<std::unique_ptr<net::StreamUser>>
         gone_; // until the end of the turn: their calls may still be under way
 };
 
-} // namespace zk::net
+} // namespace zk::host

@@ -1,15 +1,15 @@
 #include "net/loop_thread.h"
-#include "net/quit.h"
+#include "host/quit.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/signal_set.hpp>
 
 #include <csignal>
 
-namespace zk::net {
+namespace zk::host {
 
 struct EndSignals::Impl {
-    LoopThread thread;
+    net::LoopThread thread;
     boost::asio::signal_set signals{thread.loop().context(), SIGINT, SIGTERM};
 };
 
@@ -29,4 +29,4 @@ bool askToEnd(long process) {
     return ::kill(static_cast<pid_t>(process), SIGTERM) == 0;
 }
 
-} // namespace zk::net
+} // namespace zk::host

@@ -2,7 +2,7 @@
 // session and that of the system. After the last three the process is ended as soon as its handler returns:
 // the handler stays until the program has ended in order, for which the system gives it some seconds.
 // Other processes ask for it by an event that is named for this one, which only its own user may set.
-#include "net/quit.h"
+#include "host/quit.h"
 
 #include <csignal>
 #include <mutex>
@@ -11,7 +11,7 @@
 
 #include <windows.h>
 
-namespace zk::net {
+namespace zk::host {
 
 namespace {
 
@@ -71,4 +71,4 @@ bool askToEnd(long process) {
     return asked;
 }
 
-} // namespace zk::net
+} // namespace zk::host

@@ -1,10 +1,10 @@
-#include "net/gated_disk.h"
+#include "host/gated_disk.h"
 
 #include "net/clock.h"
 
 #include <utility>
 
-namespace zk::net {
+namespace zk::host {
 
 namespace {
 
@@ -34,9 +34,9 @@ class GatedFile : public storage::File {
     Result<void> sync() override {
         if (*shut_) return refused();
         if (log_.empty()) return file_->sync();
-        const Instant begun = now();
+        const Instant begun = net::now();
         auto done = file_->sync();
-        remember(now() - begun);
+        remember(net::now() - begun);
         return done;
     }
     Result<void> truncate(std::uint64_t size) override {
@@ -159,4 +159,4 @@ Result<std::uint64_t> GatedDisk::freeBytes(const std::string& path) {
     return disk_->freeBytes(path);
 }
 
-} // namespace zk::net
+} // namespace zk::host

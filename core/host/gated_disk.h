@@ -10,7 +10,7 @@
 #include <memory>
 #include <mutex>
 
-namespace zk::net {
+namespace zk::host {
 
 class GatedDisk : public storage::Disk {
   public:
@@ -58,4 +58,4 @@ class GatedDisk : public storage::Disk {
     std::unique_ptr<storage::Disk> disk_;
 };
 
-} // namespace zk::net
+} // namespace zk::host

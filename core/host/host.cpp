@@ -1,8 +1,8 @@
-#include "net/host.h"
+#include "host/host.h"
 
 #include "base/assert.h"
 #include "net/clock.h"
-#include "net/run.h"
+#include "host/run.h"
 
 #include <condition_variable>
 #include <deque>
@@ -10,7 +10,7 @@
 #include <mutex>
 #include <thread>
 
-namespace zk::net {
+namespace zk::host {
 
 using trace::ServerState;
 
@@ -98,13 +98,13 @@ struct Host::Impl {
     }
 
     void say(ServerState state, Sentence why) {
-        tracer.setTime(now(), wallNow());
+        tracer.setTime(net::now(), net::wallNow());
         tracer.tell(trace::StateChanged{state, view.zxid, view.epoch, std::move(why)});
     }
 
     void start(const std::function<Result<config::Parsed>()>& config, const Done& done) {
         if (run) return done(Core::tr("Server %1 runs already.", sid));
-        tracer.setTime(now(), wallNow());
+        tracer.setTime(net::now(), net::wallNow());
         auto parsed = config();
         if (!parsed) return fail(parsed.error().sentence(), done);
         for (Sentence& warning : parsed->warnings)
@@ -203,7 +203,7 @@ struct Host::Impl {
     trace::Tracer tracer;
     const std::function<void()> changed;
     const std::function<std::unique_ptr<storage::Disk>()> disk;
-    Loop loop;
+    net::Loop loop;
 
     std::mutex mutex; // of the commands
     std::condition_variable commanded;
@@ -290,4 +290,4 @@ HostView Host::view() const {
     return impl_->view;
 }
 
-} // namespace zk::net
+} // namespace zk::host

@@ -7,7 +7,7 @@
 #pragma once
 
 #include "config/config.h"
-#include "net/turn.h"
+#include "host/turn.h"
 #include "server/at_rest.h"
 #include "server/node.h"
 #include "storage/disk.h"
@@ -18,7 +18,7 @@
 #include <optional>
 #include <string>
 
-namespace zk::net {
+namespace zk::host {
 
 // What everybody may know of a server at any time.
 struct HostView {
@@ -68,4 +68,4 @@ class Host {
     std::unique_ptr<Impl> impl_;
 };
 
-} // namespace zk::net
+} // namespace zk::host

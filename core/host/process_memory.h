@@ -3,7 +3,7 @@
 
 #include <optional>
 
-namespace zk::net {
+namespace zk::host {
 
 // Megabytes (2^20 bytes) that the process has resident; null where there is no such process, or the system
 // does not tell.
@@ -13,4 +13,4 @@ std::optional<double> residentMegabytes(int pid);
 // ask for memory wait meanwhile: some milliseconds for a hundred megabytes.
 void giveBackFreedMemory();
 
-} // namespace zk::net
+} // namespace zk::host

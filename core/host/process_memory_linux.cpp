@@ -1,11 +1,11 @@
-#include "net/process_memory.h"
+#include "host/process_memory.h"
 
 #include <fstream>
 #include <string>
 
 #include <malloc.h>
 
-namespace zk::net {
+namespace zk::host {
 
 std::optional<double> residentMegabytes(int pid) {
     std::ifstream status("/proc/" + std::to_string(pid) + "/status");
@@ -22,4 +22,4 @@ void giveBackFreedMemory() {
 #endif
 }
 
-} // namespace zk::net
+} // namespace zk::host

@@ -1,6 +1,6 @@
-#include "net/process_memory.h"
+#include "host/process_memory.h"
 
-namespace zk::net {
+namespace zk::host {
 
 std::optional<double> residentMegabytes(int) {
     return std::nullopt;
@@ -8,4 +8,4 @@ std::optional<double> residentMegabytes(int) {
 
 void giveBackFreedMemory() {}
 
-} // namespace zk::net
+} // namespace zk::host

@@ -4,11 +4,11 @@
 
 #include "admin/status.h"
 
-namespace zk::net {
+namespace zk::host {
 
 // Fills environment (host.name, os.*, user.*; memory as "83MB"), openFiles and maxFiles. What the system does
 // not tell stays as it is. The java.* lines of an Apache server are a JVM's own, and have no counterpart
 // here.
 void fillProcessStatus(admin::NodeStatus& status);
 
-} // namespace zk::net
+} // namespace zk::host

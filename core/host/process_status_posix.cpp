@@ -1,4 +1,4 @@
-#include "net/process_status.h"
+#include "host/process_status.h"
 
 #include <filesystem>
 #include <pwd.h>
@@ -6,7 +6,7 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-namespace zk::net {
+namespace zk::host {
 
 namespace {
 
@@ -52,4 +52,4 @@ void fillProcessStatus(admin::NodeStatus& status) {
     status.openFiles = openFiles();
 }
 
-} // namespace zk::net
+} // namespace zk::host

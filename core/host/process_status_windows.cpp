@@ -1,10 +1,10 @@
-#include "net/process_status.h"
+#include "host/process_status.h"
 
 #include <cstdlib>
 #include <filesystem>
 #include <windows.h>
 
-namespace zk::net {
+namespace zk::host {
 
 void fillProcessStatus(admin::NodeStatus& status) {
     auto& environment = status.environment;
@@ -33,4 +33,4 @@ void fillProcessStatus(admin::NodeStatus& status) {
     }
 }
 
-} // namespace zk::net
+} // namespace zk::host

@@ -1,9 +1,9 @@
-#include "net/quit.h"
+#include "host/quit.h"
 
 #include <condition_variable>
 #include <mutex>
 
-namespace zk::net {
+namespace zk::host {
 
 struct Quit::Impl {
     std::mutex mutex;
@@ -32,4 +32,4 @@ bool Quit::wait(std::chrono::milliseconds most) {
     return impl_->changed.wait_for(lock, most, [this] { return impl_->requested; });
 }
 
-} // namespace zk::net
+} // namespace zk::host

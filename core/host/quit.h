@@ -6,7 +6,7 @@
 #include <functional>
 #include <memory>
 
-namespace zk::net {
+namespace zk::host {
 
 // Where a program waits until it is to end.
 class Quit {
@@ -39,4 +39,4 @@ class EndSignals {
 // Gives SIGTERM to the EndSignals of a process, which may be this one. False where it cannot be asked.
 bool askToEnd(long process);
 
-} // namespace zk::net
+} // namespace zk::host

@@ -1,8 +1,8 @@
-#include "net/quorum_links.h"
+#include "host/quorum_links.h"
 
 #include <set>
 
-namespace zk::net {
+namespace zk::host {
 
 namespace {
 
@@ -12,8 +12,8 @@ constexpr std::size_t kPeerOutputLimit = 512 * 1024 * 1024; // bytes for one lin
 
 } // namespace
 
-struct QuorumLinks::Link : StreamUser {
-    Link(QuorumLinks& of, server::LinkId number, std::unique_ptr<Stream> open, std::optional<Sid> to)
+struct QuorumLinks::Link : net::StreamUser {
+    Link(QuorumLinks& of, server::LinkId number, std::unique_ptr<net::Stream> open, std::optional<Sid> to)
         : owner(of), id(number), stream(std::move(open)), dialled(to) {}
 
     void received(std::string_view bytes) override { owner.turn_.node().quorumReceived(id, bytes); }
@@ -40,14 +40,14 @@ struct QuorumLinks::Link : StreamUser {
 
     QuorumLinks& owner;
     const server::LinkId id;
-    std::unique_ptr<Stream> stream;
+    std::unique_ptr<net::Stream> stream;
     const std::optional<Sid> dialled; // whom; null: it came in
     std::string out, held;            // the latter until the link is mended
     bool hungUp = false;              // by the node, which does not know it any more
 };
 
-QuorumLinks::QuorumLinks(Turn& turn, Loop& loop, const config::ServerConfig& config,
-                         std::unique_ptr<Listener> listener)
+QuorumLinks::QuorumLinks(Turn& turn, net::Loop& loop, const config::ServerConfig& config,
+                         std::unique_ptr<net::Listener> listener)
     : turn_(turn), loop_(loop), listener_(std::move(listener)) {
     setMembers(config.servers);
 }
@@ -63,26 +63,26 @@ void QuorumLinks::setMembers(const std::map<Sid, config::Server>& members) {
 void QuorumLinks::open() {
     if (!listener_) return;
     listener_->accept(
-        [this](std::unique_ptr<Stream> stream) {
+        [this](std::unique_ptr<net::Stream> stream) {
             if (links_.size() >= kLinkLimit) {
                 turn_.log(trace::Severity::Warning, Core::tr("quorum port: too many connections; closed %1",
-                                                             hostAndPort(stream->address(), stream->port())));
+                                                             net::hostAndPort(stream->address(), stream->port())));
                 return;
             }
             const server::LinkId id = lastIncoming_++;
-            std::string address = hostAndPort(stream->address(), stream->port());
+            std::string address = net::hostAndPort(stream->address(), stream->port());
             add(id, std::move(stream));
             turn_.node().quorumAccepted(id, std::move(address));
         },
         [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); });
 }
 
-void QuorumLinks::open(std::unique_ptr<Listener> listener) {
+void QuorumLinks::open(std::unique_ptr<net::Listener> listener) {
     listener_ = std::move(listener);
     open();
 }
 
-void QuorumLinks::add(server::LinkId id, std::unique_ptr<Stream> stream, std::optional<Sid> dialled) {
+void QuorumLinks::add(server::LinkId id, std::unique_ptr<net::Stream> stream, std::optional<Sid> dialled) {
     Link& link =
         *links_.emplace(id, std::make_unique<Link>(*this, id, std::move(stream), dialled)).first->second;
     link.stream->start(link, link.out);
@@ -103,9 +103,9 @@ void QuorumLinks::dial(const server::DialQuorum& wanted) {
         turn_.node().quorumClosed(wanted.link, Core::tr("server %1 is not in the configuration", wanted.to));
         return turn_.again();
     }
-    dials_[wanted.link] = std::make_unique<Dial>(
+    dials_[wanted.link] = std::make_unique<net::Dial>(
         loop_, peer->second.host, peer->second.port, kConnectPatience,
-        [this, id = wanted.link, to = wanted.to](Result<std::unique_ptr<Stream>> stream) {
+        [this, id = wanted.link, to = wanted.to](Result<std::unique_ptr<net::Stream>> stream) {
             finishedDials_.push_back(std::move(dials_.extract(id).mapped()));
             if (cuts_.has(to)) stream = cutOffError();
             if (!stream) return turn_.node().quorumClosed(id, stream.error().sentence());
@@ -158,4 +158,4 @@ void QuorumLinks::lose(server::LinkId id, const Sentence& why) {
     turn_.again(); // at whose end it is freed
 }
 
-} // namespace zk::net
+} // namespace zk::host

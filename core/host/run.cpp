@@ -1,13 +1,13 @@
-#include "net/run.h"
+#include "host/run.h"
 
 #include "net/clock.h"
-#include "net/data_status.h"
-#include "net/process_status.h"
+#include "host/data_status.h"
+#include "host/process_status.h"
 #include "server/recovery.h"
 
 #include <random>
 
-namespace zk::net {
+namespace zk::host {
 
 namespace {
 
@@ -48,7 +48,7 @@ storage::StoreOptions storeOptions(const config::ServerConfig& config) {
     return options;
 }
 
-Run::Run(Loop& loop, config::ServerConfig config, std::unique_ptr<storage::Disk> disk, trace::Sink& sink)
+Run::Run(net::Loop& loop, config::ServerConfig config, std::unique_ptr<storage::Disk> disk, trace::Sink& sink)
     : loop_(loop), config_(std::move(config)), tracer_(config_.self.value_or(1), sink), sink_(sink),
       disk_(std::move(disk), config_.fsyncWarning), timer_(loop) {}
 
@@ -57,17 +57,17 @@ Run::~Run() {
     queue_.reset(); // waits for the batch that is under way
 }
 
-Result<std::unique_ptr<Run>> Run::start(Loop& loop, config::ServerConfig config,
+Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig config,
                                         std::unique_ptr<storage::Disk> disk, trace::Sink& sink) {
     std::unique_ptr<Run> run(new Run(loop, std::move(config), std::move(disk), sink));
-    run->tracer_.setTime(now(), wallNow());
+    run->tracer_.setTime(net::now(), net::wallNow());
     auto store = storage::Store::open(run->disk_, storeOptions(run->config_));
     if (!store) return storeProblem(store.error());
     run->store_ = std::move(*store);
     if (const auto bound = run->bind(); !bound) return bound.error();
     if (const auto recovered = run->recover(); !recovered) return recovered.error();
     run->inTurn_ = true;
-    run->node_->start(now(), wallNow());
+    run->node_->start(net::now(), net::wallNow());
     run->clients_->open();
     if (run->elections_) run->elections_->open();
     if (run->quorums_) run->quorums_->open();
@@ -87,15 +87,15 @@ Sentence Run::ofThisServer(const Sentence& port) const {
 Result<void> Run::bindClients() {
     ClientLinks::Doors doors;
     const auto open = [&](const config::Endpoint& where, const Sentence& port,
-                          std::unique_ptr<Listener>& to) -> Result<void> {
-        auto listener = Listener::open(loop_, where.host, where.port, config_.clientPortListenBacklog,
+                          std::unique_ptr<net::Listener>& to) -> Result<void> {
+        auto listener = net::Listener::open(loop_, where.host, where.port, config_.clientPortListenBacklog,
                                        ofThisServer(port));
         if (!listener) return listener.error();
         to = std::move(*listener);
         return {};
     };
     if (config_.secureClient || config_.portUnification) {
-        auto tls = TlsSource::open(config_.tls, TlsContext::Side::Server);
+        auto tls = net::TlsSource::open(config_.tls, net::TlsContext::Side::Server);
         if (!tls) return tls.error();
         doors.tls = std::move(*tls);
     }
@@ -111,8 +111,8 @@ Result<void> Run::bindClients() {
 }
 
 // A port of this server's own line.
-Result<std::unique_ptr<Listener>> Run::bindOwn(const config::Endpoint& at, const Sentence& port) {
-    auto listener = Listener::open(loop_, config_.quorumListenOnAllIPs ? std::string() : at.host, at.port, 0,
+Result<std::unique_ptr<net::Listener>> Run::bindOwn(const config::Endpoint& at, const Sentence& port) {
+    auto listener = net::Listener::open(loop_, config_.quorumListenOnAllIPs ? std::string() : at.host, at.port, 0,
                                    ofThisServer(port));
     if (listener || listener.error().code != boost::system::errc::address_not_available) return listener;
     return Error{listener.error().code,
@@ -169,7 +169,7 @@ bool Run::collect() {
     if (!finished.empty())
         for (Sentence& warning : disk_.takeSlowSyncs())
             log(trace::Severity::Warning, std::move(warning));
-    if (!finished.empty()) sync_.came(now());
+    if (!finished.empty()) sync_.came(net::now());
     for (DiskQueue::Done& done : finished) {
         if (!done.performed.result) fault_ = done.performed.result.error().sentence();
         for (std::size_t index = 0; index + 1 < done.batches.size(); ++index)
@@ -182,8 +182,8 @@ bool Run::collect() {
 server::Node& Run::node() {
     if (!inTurn_) {
         inTurn_ = true;
-        const Instant instant = now();
-        const WallTime wall = wallNow();
+        const Instant instant = net::now();
+        const WallTime wall = net::wallNow();
         tracer_.setTime(instant, wall);
         node_->tick(instant, wall);
     }
@@ -196,7 +196,7 @@ void Run::finishTurn() {
     server::Ready ready = node_->take();
     if (!ready.store.empty()) {
         queue_->submit(ready.storeBatch, std::move(ready.store));
-        sync_.await(now());
+        sync_.await(net::now());
     }
     if (ready.members) listenAsVoter(*ready.members);
     if (elections_) elections_->finish(ready);
@@ -241,12 +241,12 @@ void Run::kill() {
 }
 
 void Run::log(trace::Severity severity, Sentence text) {
-    tracer_.setTime(now(), wallNow());
+    tracer_.setTime(net::now(), net::wallNow());
     tracer_.log(severity, std::move(text));
 }
 
 void Run::tell(trace::What what) {
-    tracer_.setTime(now(), wallNow());
+    tracer_.setTime(net::now(), net::wallNow());
     tracer_.tell(std::move(what));
 }
 
@@ -254,4 +254,4 @@ void Run::again() {
     anotherTurn_ = true;
 }
 
-} // namespace zk::net
+} // namespace zk::host

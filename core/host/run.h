@@ -2,15 +2,15 @@
 // links, and what happens at the end of each turn.
 #pragma once
 
-#include "net/admin_server.h"
-#include "net/client_links.h"
-#include "net/disk_queue.h"
-#include "net/election_links.h"
-#include "net/gated_disk.h"
-#include "net/quorum_links.h"
-#include "net/running_servers.h"
+#include "host/admin_server.h"
+#include "host/client_links.h"
+#include "host/disk_queue.h"
+#include "host/election_links.h"
+#include "host/gated_disk.h"
+#include "host/quorum_links.h"
+#include "host/running_servers.h"
 
-namespace zk::net {
+namespace zk::host {
 
 // As the configuration has them.
 storage::StoreOptions storeOptions(const config::ServerConfig& config);
@@ -18,7 +18,7 @@ storage::StoreOptions storeOptions(const config::ServerConfig& config);
 class Run : public Turn {
   public:
     // Locks and recovers the data directory, binds the ports, starts the node.
-    static Result<std::unique_ptr<Run>> start(Loop& loop, config::ServerConfig config,
+    static Result<std::unique_ptr<Run>> start(net::Loop& loop, config::ServerConfig config,
                                               std::unique_ptr<storage::Disk> disk, trace::Sink& sink);
     ~Run() override;
 
@@ -45,11 +45,11 @@ class Run : public Turn {
     void again() override;
 
   private:
-    Run(Loop& loop, config::ServerConfig config, std::unique_ptr<storage::Disk> disk, trace::Sink& sink);
+    Run(net::Loop& loop, config::ServerConfig config, std::unique_ptr<storage::Disk> disk, trace::Sink& sink);
     Result<void> bind();
     Sentence ofThisServer(const Sentence& port) const;
     Result<void> bindClients();
-    Result<std::unique_ptr<Listener>> bindOwn(const config::Endpoint& at, const Sentence& purpose);
+    Result<std::unique_ptr<net::Listener>> bindOwn(const config::Endpoint& at, const Sentence& purpose);
     // An observer that has got a vote may have to lead.
     void listenAsVoter(const std::map<Sid, config::Server>& members);
     Result<void> recover();
@@ -57,7 +57,7 @@ class Run : public Turn {
     bool collect();
     void wake(Instant at);
 
-    Loop& loop_;
+    net::Loop& loop_;
     const config::ServerConfig config_;
     trace::Tracer tracer_;
     trace::Sink& sink_;
@@ -71,11 +71,11 @@ class Run : public Turn {
     std::unique_ptr<AdminServer> admin_;
     std::unique_ptr<RunningSign> sign_;                          // null: its data is in memory
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true); // for what was posted to the loop
-    Timer timer_;
+    net::Timer timer_;
     Instant wakeAt_ = kNever;
     bool inTurn_ = false, anotherTurn_ = false;
-    Promptness sync_{kSyncAwake}; // of the disk's answer to a batch
+    net::Promptness sync_{net::kSyncAwake}; // of the disk's answer to a batch
     Sentence fault_;
 };
 
-} // namespace zk::net
+} // namespace zk::host

@@ -1,4 +1,4 @@
-#include "net/running_servers.h"
+#include "host/running_servers.h"
 
 #include "base/path.h"
 #include "lab/user_folder.h"
@@ -11,7 +11,7 @@
 #include <filesystem>
 #include <fstream>
 
-namespace zk::net {
+namespace zk::host {
 
 namespace fs = std::filesystem;
 using boost::property_tree::ptree;
@@ -100,4 +100,4 @@ RunningSign::~RunningSign() {
     fs::remove(pathOf(file_), gone);
 }
 
-} // namespace zk::net
+} // namespace zk::host

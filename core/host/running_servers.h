@@ -7,7 +7,7 @@
 
 #include "config/config.h"
 
-namespace zk::net {
+namespace zk::host {
 
 struct RunningServer {
     long process = 0;
@@ -33,4 +33,4 @@ class RunningSign {
     std::string file_;
 };
 
-} // namespace zk::net
+} // namespace zk::host

@@ -6,7 +6,7 @@
 
 #include <set>
 
-namespace zk::net {
+namespace zk::host {
 
 // The servers to which this one's links are cut, each way. The links do not break; what they carry waits. Of
 // two servers the one that opened a connection holds what is to wait on it, since it alone knows from the
@@ -36,4 +36,4 @@ class Turn {
 // How long a connection that we close may take to accept what we still have for it.
 inline constexpr Duration kClosePatience = std::chrono::seconds(5);
 
-} // namespace zk::net
+} // namespace zk::host

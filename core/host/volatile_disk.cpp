@@ -1,4 +1,4 @@
-#include "net/volatile_disk.h"
+#include "host/volatile_disk.h"
 
 #include "base/path.h"
 
@@ -8,7 +8,7 @@
 #include <mutex>
 #include <set>
 
-namespace zk::net {
+namespace zk::host {
 
 namespace {
 
@@ -155,4 +155,4 @@ Result<std::uint64_t> VolatileDisk::freeBytes(const std::string&) {
     return kFreeBytes;
 }
 
-} // namespace zk::net
+} // namespace zk::host

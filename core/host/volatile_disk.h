@@ -7,7 +7,7 @@
 
 #include "storage/disk.h"
 
-namespace zk::net {
+namespace zk::host {
 
 class VolatileDisk : public storage::Disk {
   public:
@@ -37,4 +37,4 @@ class VolatileDisk : public storage::Disk {
     std::shared_ptr<Files> files_;
 };
 
-} // namespace zk::net
+} // namespace zk::host

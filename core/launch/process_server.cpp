@@ -2,7 +2,7 @@
 
 #include "launch/serve_for_parent.h"
 #include "launch/unseen.h"
-#include "net/attached.h"
+#include "control/attached.h"
 #include "net/clock.h"
 
 #include <boost/asio/io_context.hpp>
@@ -34,11 +34,11 @@ constexpr std::size_t kFirstLineMax = 4096;
 
 struct ProcessServer::Process {
     boost::process::child child; // killed where it runs when this ends
-    std::shared_ptr<net::AttachedEnsemble> server;
+    std::shared_ptr<control::AttachedEnsemble> server;
     ensemble::Subscription watching, transactions; // the latter while somebody listens to them
 };
 
-ProcessServer::ProcessServer(std::string program, lab::Server server, net::HeldPorts& ports,
+ProcessServer::ProcessServer(std::string program, lab::Server server, local::HeldPorts& ports,
                              ensemble::Observers& observers, std::function<void()> changed)
     : LabMember(std::move(server), ports, observers), program_(std::move(program)),
       changed_(std::move(changed)),
@@ -169,7 +169,7 @@ Sentence ProcessServer::launch() {
     context.run_for(kAnswerPatience);
     const auto pass = readPass(line);
     if (!pass) return Core::tr("The process of server %1 does not serve: %2", sid(), pass.error());
-    auto attached = net::attach(pass->port, pass->token, kAnswerPatience);
+    auto attached = control::attach(pass->port, pass->token, kAnswerPatience);
     if (!attached) return Core::tr("The process of server %1 does not serve: %2", sid(), attached.error());
     started->server = std::move(*attached);
     started->watching = started->server->subscribe(*this);
@@ -245,9 +245,9 @@ trace::Tracer ProcessServer::voice() {
     return tracer;
 }
 
-net::MakeMember inProcesses(std::string program) {
+local::MakeMember inProcesses(std::string program) {
     if (program.empty()) program = boost::dll::program_location().string();
-    return [program = std::move(program)](lab::Server server, net::HeldPorts& ports,
+    return [program = std::move(program)](lab::Server server, local::HeldPorts& ports,
                                           ensemble::Observers& observers, std::function<void()> changed) {
         return std::make_shared<ProcessServer>(program, std::move(server), ports, observers,
                                                std::move(changed));

@@ -7,7 +7,7 @@
 // Always true: the process ends with the one that has started it, however that ends.
 #pragma once
 
-#include "net/lab_member.h"
+#include "local/lab_member.h"
 #include "net/loop_thread.h"
 #include "trace/trace.h"
 
@@ -18,10 +18,10 @@
 
 namespace zk::launch {
 
-class ProcessServer : public net::LabMember, private ensemble::Observer, private trace::Sink {
+class ProcessServer : public local::LabMember, private ensemble::Observer, private trace::Sink {
   public:
-    // `program`: one whose main() calls serveForParent(). The rest as net::MakeMember says.
-    ProcessServer(std::string program, lab::Server server, net::HeldPorts& ports,
+    // `program`: one whose main() calls serveForParent(). The rest as local::MakeMember says.
+    ProcessServer(std::string program, lab::Server server, local::HeldPorts& ports,
                   ensemble::Observers& observers, std::function<void()> changed);
     ~ProcessServer() override;
 
@@ -73,6 +73,6 @@ class ProcessServer : public net::LabMember, private ensemble::Observer, private
 };
 
 // Gives each member of a lab a process of that program; empty: of this one.
-net::MakeMember inProcesses(std::string program = {});
+local::MakeMember inProcesses(std::string program = {});
 
 } // namespace zk::launch

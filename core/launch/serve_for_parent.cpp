@@ -2,10 +2,10 @@
 
 #include "base/path.h"
 #include "lab/pass.h"
-#include "net/config_file.h"
-#include "net/control.h"
-#include "net/hosted_server.h"
-#include "net/quit.h"
+#include "host/config_file.h"
+#include "control/control.h"
+#include "local/hosted_server.h"
+#include "host/quit.h"
 
 #include <csignal>
 #include <filesystem>
@@ -24,7 +24,7 @@ constexpr std::string_view kServes = "serves";
 class OnlyServer : public ensemble::Group {
   public:
     explicit OnlyServer(const lab::Server& server) : Group({}, server.directory), sid_(server.sid()) {
-        setMembers({std::make_shared<net::HostedServer>(server, ports_, std::nullopt, observers_,
+        setMembers({std::make_shared<local::HostedServer>(server, ports_, std::nullopt, observers_,
                                                         [this] { observers_.changed(); })});
     }
     ~OnlyServer() override {
@@ -54,7 +54,7 @@ class OnlyServer : public ensemble::Group {
     }
 
     const Sid sid_;
-    net::HeldPorts ports_; // none: the parent has held them until now
+    local::HeldPorts ports_; // none: the parent has held them until now
     ensemble::Links cuts_; // of the control port's thread
     net::LoopThread thread_;
 };
@@ -70,12 +70,12 @@ std::optional<int> serveForParent(int argc, char** argv) {
     if (argc != 3 || std::string_view(argv[1]) != kServeForParent) return std::nullopt;
     std::signal(SIGINT, SIG_IGN); // Ctrl-C reaches all processes of a terminal, and is the parent's affair
     const std::string file = argv[2];
-    const auto parsed = net::loadConfig(file);
+    const auto parsed = host::loadConfig(file);
     if (!parsed) return complain(parsed.error());
-    net::Quit quit;
+    host::Quit quit;
     OnlyServer server({pathOf(file).parent_path().generic_string(), file, parsed->config});
     const std::string token = lab::newToken();
-    const auto control = net::ControlServer::open(server, token);
+    const auto control = control::ControlServer::open(server, token);
     if (!control) return complain(control.error());
     (*control)->onLeft([&quit] { quit.request(); });
     std::cout << kServes << ' ' << (*control)->port() << ' ' << token << std::endl;

@@ -7,7 +7,7 @@
 #include <future>
 #include <memory>
 
-namespace zk::net {
+namespace zk::local {
 
 // Calls `request` with a function that is told the outcome, and waits for that. Empty: it was done.
 template <class Request>
@@ -17,4 +17,4 @@ Sentence askAndWait(const Request& request) {
     return told->get_future().get();
 }
 
-} // namespace zk::net
+} // namespace zk::local

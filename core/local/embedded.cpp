@@ -1,5 +1,5 @@
 // Configurations are written first, so that whoever starts a server meanwhile gives it the new one.
-#include "net/embedded.h"
+#include "local/embedded.h"
 
 #include "base/path.h"
 #include "lab/files.h"
@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-namespace zk::net {
+namespace zk::local {
 
 using ensemble::Verb;
 
@@ -26,9 +26,9 @@ std::set<Sid> sidsOf(const std::vector<lab::Server>& servers) {
 // Why nobody can listen there; empty where a server could.
 Sentence portProblem(const lab::Server& server) {
     const config::Endpoint& client = server.config.client;
-    Loop loop;
+    net::Loop loop;
     const auto opened =
-        Listener::open(loop, client.host, client.port, 1, Core::tr("client port of server %1", server.sid()));
+        net::Listener::open(loop, client.host, client.port, 1, Core::tr("client port of server %1", server.sid()));
     return opened ? Sentence() : opened.error().sentence();
 }
 
@@ -36,7 +36,7 @@ Sentence portProblem(const lab::Server& server) {
 
 EmbeddedEnsemble::EmbeddedEnsemble(std::string directory, const Servers& servers,
                                    std::unique_ptr<HeldPorts> ports, MakeMember makeMember,
-                                   std::optional<VolatileDisk> memory)
+                                   std::optional<host::VolatileDisk> memory)
     : Group(pathOf(directory).filename().string(), memory ? std::string() : directory),
       directory_(std::move(directory)), ports_(std::move(ports)), memory_(std::move(memory)),
       disk_(openDisk(memory_)), makeMember_(std::move(makeMember)) {
@@ -118,7 +118,7 @@ void EmbeddedEnsemble::take(const Servers& servers) {
 Sentence EmbeddedEnsemble::add(bool observer) {
     const auto before = lab::readLayout(*disk_, directory_);
     if (!before) return before.error().sentence();
-    const auto after = lab::withAnother(directory_, *before, observer, portIsFree);
+    const auto after = lab::withAnother(directory_, *before, observer, net::portIsFree);
     if (!after) return after.error().sentence();
     if (Sentence problem = hindrance(*before, *after); !problem.empty()) return problem;
     const bool runs = !rollout_.running().empty();
@@ -166,7 +166,7 @@ Sentence EmbeddedEnsemble::remove(Sid sid) {
 
 Result<void> EmbeddedEnsemble::removeFiles(const lab::Server& server) const {
     if (!memory_) return lab::removeServerFiles(server.directory);
-    VolatileDisk(*memory_).removeBelow(server.directory);
+    host::VolatileDisk(*memory_).removeBelow(server.directory);
     return {};
 }
 
@@ -195,4 +195,4 @@ Sentence EmbeddedEnsemble::move(std::uint16_t first) {
     return rollout_.renew(moved, lab::quorumOf(*after), lab::quorumOf(*after), crossing);
 }
 
-} // namespace zk::net
+} // namespace zk::local

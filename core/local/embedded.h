@@ -2,13 +2,13 @@
 // how it grows, shrinks and moves to other ports while it serves on.
 #pragma once
 
-#include "net/hosted_server.h"
+#include "local/hosted_server.h"
 #include "net/loop_thread.h"
-#include "net/rollout.h"
+#include "local/rollout.h"
 
 #include <optional>
 
-namespace zk::net {
+namespace zk::local {
 
 class EmbeddedEnsemble : public ensemble::Group {
   public:
@@ -16,7 +16,7 @@ class EmbeddedEnsemble : public ensemble::Group {
     // process. `memory`: their files are there, and the view names no directories.
     EmbeddedEnsemble(std::string directory, const std::vector<lab::Server>& servers,
                      std::unique_ptr<HeldPorts> ports, MakeMember makeMember = {},
-                     std::optional<VolatileDisk> memory = {});
+                     std::optional<host::VolatileDisk> memory = {});
     // Stops the servers that run.
     ~EmbeddedEnsemble() override;
 
@@ -40,12 +40,12 @@ class EmbeddedEnsemble : public ensemble::Group {
 
     const std::string directory_;
     const std::unique_ptr<HeldPorts> ports_;
-    const std::optional<VolatileDisk> memory_;
+    const std::optional<host::VolatileDisk> memory_;
     const std::unique_ptr<storage::Disk> disk_;
     const MakeMember makeMember_;
     Rollout rollout_{*this};
-    LoopThread changes_; // of members and ports, one after another
-    LoopThread worker_;  // for answers that come from no server
+    net::LoopThread changes_; // of members and ports, one after another
+    net::LoopThread worker_;  // for answers that come from no server
 };
 
-} // namespace zk::net
+} // namespace zk::local

@@ -1,10 +1,10 @@
-#include "net/held_ports.h"
+#include "local/held_ports.h"
 
 #include "net/stream_impl.h"
 
 #include <boost/asio/ip/udp.hpp>
 
-namespace zk::net {
+namespace zk::local {
 
 namespace {
 // Who finds no room to wait gets no answer at all, and its system tries again only after a second: a server
@@ -13,10 +13,10 @@ constexpr int kEarlyCallers = 128;
 } // namespace
 
 struct HeldPorts::Claim {
-    Claim(Loop& loop, std::uint16_t port) : socket(loop.context()) {
+    Claim(net::Loop& loop, std::uint16_t port) : socket(loop.context()) {
         socket.open(boost::asio::ip::udp::v4(), error);
         if (error) return;
-        keepFromChildren(boost::asio::ip::tcp::socket::native_handle_type(socket.native_handle()));
+        net::keepFromChildren(boost::asio::ip::tcp::socket::native_handle_type(socket.native_handle()));
         socket.bind({boost::asio::ip::address_v4::loopback(), port}, error);
     }
     boost::asio::ip::udp::socket socket;
@@ -27,8 +27,8 @@ bool HeldPorts::hold(const std::string& host, std::uint16_t port) {
     const std::lock_guard lock(mutex_);
     if (held_.contains(port)) return false;
     auto claim = claimed_.contains(port) ? claimed_[port] : std::make_shared<Claim>(loop_, port);
-    if (claim->error == boost::asio::error::address_in_use || !portIsFree(host, port)) return false;
-    auto listener = Listener::open(loop_, host, port, kEarlyCallers, Core::tr("port"));
+    if (claim->error == boost::asio::error::address_in_use || !net::portIsFree(host, port)) return false;
+    auto listener = net::Listener::open(loop_, host, port, kEarlyCallers, Core::tr("port"));
     if (!listener) return false; // somebody was quicker
     held_.emplace(port, std::move(*listener));
     claimed_[port] = std::move(claim);
@@ -44,4 +44,4 @@ void HeldPorts::release(const config::ServerConfig& server) {
     held_.erase(own.election.port);
 }
 
-} // namespace zk::net
+} // namespace zk::local

@@ -12,7 +12,7 @@
 #include <map>
 #include <mutex>
 
-namespace zk::net {
+namespace zk::local {
 
 class HeldPorts {
   public:
@@ -28,9 +28,9 @@ class HeldPorts {
 
     struct Claim;
     std::mutex mutex_;
-    Loop loop_; // which nobody runs: there is nothing to say to who connects before the server
-    std::map<std::uint16_t, std::unique_ptr<Listener>> held_;
+    net::Loop loop_; // which nobody runs: there is nothing to say to who connects before the server
+    std::map<std::uint16_t, std::unique_ptr<net::Listener>> held_;
     std::map<std::uint16_t, std::shared_ptr<Claim>> claimed_;
 };
 
-} // namespace zk::net
+} // namespace zk::local

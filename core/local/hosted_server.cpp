@@ -1,14 +1,14 @@
-#include "net/hosted_server.h"
+#include "local/hosted_server.h"
 
-#include "net/config_file.h"
+#include "host/config_file.h"
 
-namespace zk::net {
+namespace zk::local {
 
-std::unique_ptr<storage::Disk> openDisk(const std::optional<VolatileDisk>& memory) {
-    return memory ? std::make_unique<VolatileDisk>(*memory) : storage::privateDisk();
+std::unique_ptr<storage::Disk> openDisk(const std::optional<host::VolatileDisk>& memory) {
+    return memory ? std::make_unique<host::VolatileDisk>(*memory) : storage::privateDisk();
 }
 
-HostedServer::HostedServer(lab::Server server, HeldPorts& ports, std::optional<VolatileDisk> memory,
+HostedServer::HostedServer(lab::Server server, HeldPorts& ports, std::optional<host::VolatileDisk> memory,
                            ensemble::Observers& observers, std::function<void()> changed,
                            config::ElectionWay election)
     : LabMember(std::move(server), ports, observers), memory_(std::move(memory)), election_(election),
@@ -16,7 +16,7 @@ HostedServer::HostedServer(lab::Server server, HeldPorts& ports, std::optional<V
 
 void HostedServer::start(Done done) {
     const auto load = [this, file = configured().configFile] {
-        auto parsed = loadConfig(*openDisk(memory_), file);
+        auto parsed = host::loadConfig(*openDisk(memory_), file);
         if (!parsed) return parsed;
         parsed->config.keepsHistory = !memory_;
         parsed->config.electionWay = election_;
@@ -31,7 +31,7 @@ void HostedServer::workAtRest(server::AtRest what, Done done) {
 }
 
 void HostedServer::cut(const ensemble::Links& links, Done done) {
-    CutPeers peers;
+    host::CutPeers peers;
     for (const auto [from, to] : links) {
         if (to == sid()) peers.unheard.insert(from);
         if (from == sid()) peers.deaf.insert(to);
@@ -40,7 +40,7 @@ void HostedServer::cut(const ensemble::Links& links, Done done) {
 }
 
 ensemble::ServerView HostedServer::view() const {
-    const HostView host = host_.view();
+    const host::HostView host = host_.view();
     ensemble::ServerView view = lab::viewOf(configured());
     view.state = host.state;
     view.serving = host.serving;
@@ -52,4 +52,4 @@ ensemble::ServerView HostedServer::view() const {
     return view;
 }
 
-} // namespace zk::net
+} // namespace zk::local

@@ -1,16 +1,16 @@
 // HostedServer: a member of a lab whose server runs in this process, on a Host of its own.
 #pragma once
 
-#include "net/host.h"
-#include "net/lab_member.h"
-#include "net/volatile_disk.h"
+#include "host/host.h"
+#include "local/lab_member.h"
+#include "host/volatile_disk.h"
 
-namespace zk::net {
+namespace zk::local {
 
 class HostedServer : public LabMember, private trace::Sink {
   public:
     // As MakeMember says. `memory`: its files are there, and the view names no directory.
-    HostedServer(lab::Server server, HeldPorts& ports, std::optional<VolatileDisk> memory,
+    HostedServer(lab::Server server, HeldPorts& ports, std::optional<host::VolatileDisk> memory,
                  ensemble::Observers& observers, std::function<void()> changed,
                  config::ElectionWay election = config::ElectionWay::Prompt);
 
@@ -30,12 +30,12 @@ class HostedServer : public LabMember, private trace::Sink {
     void event(const trace::Event& event) override { observers_.event(event); }
     bool wantsTransactions() const override { return observers_.wantTransactions(); }
 
-    const std::optional<VolatileDisk> memory_;
+    const std::optional<host::VolatileDisk> memory_;
     const config::ElectionWay election_;
-    Host host_; // last: its thread uses all of the above
+    host::Host host_; // last: its thread uses all of the above
 };
 
 // This system's disk, or the one in memory.
-std::unique_ptr<storage::Disk> openDisk(const std::optional<VolatileDisk>& memory);
+std::unique_ptr<storage::Disk> openDisk(const std::optional<host::VolatileDisk>& memory);
 
-} // namespace zk::net
+} // namespace zk::local

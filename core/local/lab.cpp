@@ -1,4 +1,4 @@
-#include "net/lab.h"
+#include "local/lab.h"
 
 #include "base/path.h"
 #include "lab/files.h"
@@ -6,19 +6,19 @@
 #include "lab/pass.h"
 #include "lab/saved_labs.h"
 #include "lab/temporary.h"
-#include "net/ask_and_wait.h"
+#include "local/ask_and_wait.h"
 #include "net/clock.h"
-#include "net/control.h"
+#include "control/control.h"
 #include "net/dialer.h"
-#include "net/embedded.h"
-#include "net/quit.h"
+#include "local/embedded.h"
+#include "host/quit.h"
 
 #include <boost/process/environment.hpp>
 
 #include <filesystem>
 #include <thread>
 
-namespace zk::net {
+namespace zk::local {
 
 namespace {
 
@@ -36,7 +36,7 @@ struct Hosted {
     bool temporary = false;
     std::unique_ptr<storage::DirectoryLock> lock;
     std::unique_ptr<EmbeddedEnsemble> ensemble;
-    std::unique_ptr<ControlServer> control;
+    std::unique_ptr<control::ControlServer> control;
 
     ~Hosted() {
         control.reset();
@@ -46,11 +46,11 @@ struct Hosted {
     }
 };
 
-Result<std::shared_ptr<AttachedEnsemble>> attachTo(storage::Disk& disk, const std::string& directory) {
+Result<std::shared_ptr<control::AttachedEnsemble>> attachTo(storage::Disk& disk, const std::string& directory) {
     const auto pass = lab::readPass(disk, directory);
     Sentence why = Core::tr("there is no ensemble.json");
     if (pass) {
-        auto attached = attach(pass->port, pass->token, kAttachPatience);
+        auto attached = control::attach(pass->port, pass->token, kAttachPatience);
         if (attached) return attached;
         why = attached.error().sentence();
     }
@@ -63,9 +63,9 @@ Result<std::shared_ptr<AttachedEnsemble>> attachTo(storage::Disk& disk, const st
 // Tries `open` as long as another process may be on its way up, or down.
 template <class Open>
 auto soon(Open open) {
-    const Instant until = now() + kAttachPatience;
+    const Instant until = net::now() + kAttachPatience;
     auto opened = open();
-    while (!opened && opened.error().code == storage::Errc::Locked && now() < until) {
+    while (!opened && opened.error().code == storage::Errc::Locked && net::now() < until) {
         std::this_thread::sleep_for(kAttachPause);
         opened = open();
     }
@@ -89,7 +89,7 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
     hosted->ensemble =
         std::make_unique<EmbeddedEnsemble>(directory, std::move(*servers), std::move(ports), makeMember);
     lab::Pass pass{boost::this_process::get_id(), 0, lab::newToken()};
-    auto control = ControlServer::open(*hosted->ensemble, pass.token);
+    auto control = control::ControlServer::open(*hosted->ensemble, pass.token);
     if (!control) return control.error();
     hosted->control = std::move(*control);
     if (onShutDown) hosted->control->onShutDown(std::move(onShutDown));
@@ -102,7 +102,7 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
 Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::SavedLabs& others,
                                config::ElectionWay election = config::ElectionWay::Prompt) {
     const std::string directory = "/memory";
-    VolatileDisk disk;
+    host::VolatileDisk disk;
     auto ports = std::make_unique<HeldPorts>();
     auto servers = lab::openLayout(disk, directory, others.withPorts(options, directory), ports->finder());
     if (!servers) return servers.error();
@@ -161,7 +161,7 @@ class LocalStage : public ensemble::Stage {
     }
     void keepLabsIn(std::string directory) override {
         thread_.post([this, directory = std::move(directory)] {
-            labs_ = std::make_unique<lab::SavedLabs>(portIsFree, directory);
+            labs_ = std::make_unique<lab::SavedLabs>(net::portIsFree, directory);
         });
     }
     void listLabs(std::function<void(Result<std::vector<ensemble::SavedLab>>)> done) override {
@@ -199,10 +199,10 @@ class LocalStage : public ensemble::Stage {
     }
 
     const Simulate simulate_;
-    const std::shared_ptr<ensemble::Dialer> dialer_ = makeDialer();
+    const std::shared_ptr<ensemble::Dialer> dialer_ = net::makeDialer();
     std::unique_ptr<const lab::SavedLabs> labs_ =
-        std::make_unique<lab::SavedLabs>(portIsFree); // the thread's own
-    LoopThread thread_;
+        std::make_unique<lab::SavedLabs>(net::portIsFree); // the thread's own
+    net::LoopThread thread_;
 };
 
 } // namespace
@@ -213,7 +213,7 @@ std::unique_ptr<ensemble::Stage> makeStage(Simulate simulate) {
 
 Result<OpenedLab> openLab(const ensemble::LabOptions& options, std::function<void()> onShutDown,
                           const MakeMember& makeMember) {
-    return openAmong(lab::SavedLabs(portIsFree), options, std::move(onShutDown), makeMember);
+    return openAmong(lab::SavedLabs(net::portIsFree), options, std::move(onShutDown), makeMember);
 }
 
 Result<ensemble::Stage::Opened> openReal(const ensemble::SimulationOptions& like) {
@@ -224,17 +224,17 @@ Result<ensemble::Stage::Opened> openReal(const ensemble::SimulationOptions& like
     options.tickTimeMs = like.tickTimeMs;
     options.clientPort = 0;
     auto opened =
-        hostInMemory(options, lab::SavedLabs(portIsFree),
+        hostInMemory(options, lab::SavedLabs(net::portIsFree),
                      like.olderElection ? config::ElectionWay::Polled : config::ElectionWay::Patient);
     if (!opened) return opened.error();
-    return ensemble::Stage::Opened{std::move(opened->ensemble), false, makeDialer()};
+    return ensemble::Stage::Opened{std::move(opened->ensemble), false, net::makeDialer()};
 }
 
-Result<std::shared_ptr<AttachedEnsemble>> attachLab(const std::string& wanted) {
+Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& wanted) {
     const auto disk = storage::privateDisk();
-    const auto directory = lab::SavedLabs(portIsFree).placeOf(wanted);
+    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(wanted);
     if (!directory) return directory.error();
-    return soon([&]() -> Result<std::shared_ptr<AttachedEnsemble>> {
+    return soon([&]() -> Result<std::shared_ptr<control::AttachedEnsemble>> {
         const auto there = disk->exists(lab::passFile(*directory));
         bool isHosted = there && *there;
         if (isHosted) { // by a process that lives?
@@ -250,7 +250,7 @@ Result<std::shared_ptr<AttachedEnsemble>> attachLab(const std::string& wanted) {
 }
 
 Result<void>
-hostLab(const ensemble::LabOptions& options, Quit& quit,
+hostLab(const ensemble::LabOptions& options, host::Quit& quit,
         const std::function<ensemble::Subscription(ensemble::Ensemble&, const Sentence& problem)>& up,
         const MakeMember& makeMember) {
     auto opened = openLab(options, [&quit] { quit.request(); }, makeMember);
@@ -267,4 +267,4 @@ hostLab(const ensemble::LabOptions& options, Quit& quit,
     return {};
 }
 
-} // namespace zk::net
+} // namespace zk::local

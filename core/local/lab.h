@@ -7,12 +7,14 @@
 #pragma once
 
 #include "ensemble/ensemble.h"
-#include "net/attached.h"
-#include "net/lab_member.h"
+#include "control/attached.h"
+#include "local/lab_member.h"
 
-namespace zk::net {
-
+namespace zk::host {
 class Quit;
+}
+
+namespace zk::local {
 
 // Opens a simulated ensemble. The simulator is none of this module's affair: app/ joins it in.
 using Simulate = std::function<Result<ensemble::Stage::Opened>(const ensemble::SimulationOptions& options)>;
@@ -22,7 +24,7 @@ std::unique_ptr<ensemble::Stage> makeStage(Simulate simulate = {});
 
 struct OpenedLab {
     std::shared_ptr<ensemble::Ensemble> ensemble;
-    std::shared_ptr<AttachedEnsemble> attached; // the same, where another process hosts it; otherwise null
+    std::shared_ptr<control::AttachedEnsemble> attached; // the same, where another process hosts it; otherwise null
 };
 // The same at once, on the caller's thread; may take some seconds where the process that hosts it does not
 // answer. `onShutDown`: somebody asks, through the control port, that this process ends. Without it such a
@@ -35,15 +37,15 @@ Result<OpenedLab> openLab(const ensemble::LabOptions& options, std::function<voi
 Result<ensemble::Stage::Opened> openReal(const ensemble::SimulationOptions& like);
 
 // Only attaches. Errors: nobody hosts it now.
-Result<std::shared_ptr<AttachedEnsemble>> attachLab(const std::string& directory);
+Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& directory);
 
 // Hosts a lab, its servers started, until somebody requests the end, here or through the control port; then
 // stops it cleanly. `up` is told the ensemble and what could not be started, or an empty string; the
 // subscription that it returns, if any, ends before the servers are stopped. `makeMember` as above. Errors:
 // it cannot be opened, or another process hosts it.
 Result<void>
-hostLab(const ensemble::LabOptions& options, Quit& quit,
+hostLab(const ensemble::LabOptions& options, host::Quit& quit,
         const std::function<ensemble::Subscription(ensemble::Ensemble&, const Sentence& problem)>& up,
         const MakeMember& makeMember = {});
 
-} // namespace zk::net
+} // namespace zk::local

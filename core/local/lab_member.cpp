@@ -1,15 +1,15 @@
-#include "net/lab_member.h"
+#include "local/lab_member.h"
 
 #include "net/clock.h"
-#include "net/config_file.h"
-#include "net/run.h"
+#include "host/config_file.h"
+#include "host/run.h"
 
-namespace zk::net {
+namespace zk::local {
 
 Result<server::DataEnd> LabMember::workOnData(storage::Disk& disk, server::AtRest what) const {
-    const auto parsed = loadConfig(disk, configured().configFile);
+    const auto parsed = host::loadConfig(disk, configured().configFile);
     if (!parsed) return parsed.error();
-    return server::workAtRest(disk, storeOptions(parsed->config), parsed->config, what, wallNow());
+    return server::workAtRest(disk, host::storeOptions(parsed->config), parsed->config, what, net::wallNow());
 }
 
-} // namespace zk::net
+} // namespace zk::local

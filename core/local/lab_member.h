@@ -1,14 +1,14 @@
 // LabMember: a member of a lab, whose ports may change; and what makes the members, so that a lab's servers
-// run in this process (net/hosted_server.h) or each in one of its own (launch/process_server.h).
+// run in this process (local/hosted_server.h) or each in one of its own (launch/process_server.h).
 #pragma once
 
 #include "ensemble/group.h"
 #include "lab/layout.h"
-#include "net/held_ports.h"
+#include "local/held_ports.h"
 
 #include <mutex>
 
-namespace zk::net {
+namespace zk::local {
 
 class LabMember : public ensemble::Member {
   public:
@@ -42,4 +42,4 @@ class LabMember : public ensemble::Member {
 using MakeMember = std::function<std::shared_ptr<LabMember>(
     lab::Server server, HeldPorts& ports, ensemble::Observers& observers, std::function<void()> changed)>;
 
-} // namespace zk::net
+} // namespace zk::local

@@ -1,11 +1,11 @@
-#include "net/rollout.h"
+#include "local/rollout.h"
 
 #include "ensemble/group.h"
-#include "net/ask_and_wait.h"
+#include "local/ask_and_wait.h"
 
 #include <algorithm>
 
-namespace zk::net {
+namespace zk::local {
 
 using ensemble::ServerView;
 using ensemble::Verb;
@@ -120,4 +120,4 @@ Sentence Rollout::awaitServing(const std::set<Sid>& servers) {
                     *late.begin());
 }
 
-} // namespace zk::net
+} // namespace zk::local

@@ -14,7 +14,7 @@
 #include <mutex>
 #include <set>
 
-namespace zk::net {
+namespace zk::local {
 
 class Rollout {
   public:
@@ -44,4 +44,4 @@ class Rollout {
     bool closed_ = false;
 };
 
-} // namespace zk::net
+} // namespace zk::local

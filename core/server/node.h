@@ -1,7 +1,7 @@
 // Node: a whole ZooKeeper server as one single-threaded machine: sessions, request pipeline, data tree,
 // election and Zab.
 //
-// It has no sockets, threads, clocks or disks. A driver (net::Host in real time, sim::World in virtual time)
+// It has no sockets, threads, clocks or disks. A driver (host::Host in real time, sim::World in virtual time)
 // owns it, feeds it what happened, and does what take() returns:
 //
 //     node.start(now, wall);

@@ -1,6 +1,6 @@
 // World: N whole servers, their disks and the network between them, in virtual time from one seed.
 //
-// The World drives server::Node exactly as net::Host does, but every wait is an event of the Scheduler and
+// The World drives server::Node exactly as host::Host does, but every wait is an event of the Scheduler and
 // every disk a MemoryDisk that forgets what was not synced when its server crashes. The same options and seed
 // give the same run, event for event. One thread owns a World. The tests of single servers and the fuzz
 // targets stand on it too, without delays.

@@ -1,7 +1,7 @@
 # The core as a library for C++ programs. Its public headers are those in include/vivarium, and no others.
 zk_module(vivarium
   SOURCES client.cpp ensemble.cpp
-  DEPENDS net
+  DEPENDS local
   EXTERNAL Threads::Threads)
 target_include_directories(zk_vivarium PUBLIC include)
 

@@ -1,7 +1,7 @@
 #include <vivarium/ensemble.h>
 
-#include "net/ask_and_wait.h"
-#include "net/lab.h"
+#include "local/ask_and_wait.h"
+#include "local/lab.h"
 
 #include <condition_variable>
 #include <mutex>
@@ -66,7 +66,7 @@ struct Ensemble::Impl : zk::ensemble::Observer {
         for (int tries = 1;; ++tries) {
             open(options);
             const zk::Sentence problem =
-                zk::net::askAndWait([this](const auto& done) { lab->actOnAll(Verb::Start, done); });
+                zk::local::askAndWait([this](const auto& done) { lab->actOnAll(Verb::Start, done); });
             if (problem.empty()) return;
             if (options.clientPort != 0 || tries == kTries)
                 throw Error(ErrorCode::SystemError, problem.english());
@@ -80,7 +80,7 @@ struct Ensemble::Impl : zk::ensemble::Observer {
         wanted.observers = options.observers;
         wanted.tickTimeMs = static_cast<int>(options.tickTime.count());
         wanted.clientPort = options.clientPort;
-        auto opened = zk::net::openLab(wanted);
+        auto opened = zk::local::openLab(wanted);
         if (!opened) throw Error(ErrorCode::BadArguments, opened.error().message());
         lab = std::move(opened->ensemble);
         watching = lab->subscribe(*this);
@@ -96,7 +96,7 @@ struct Ensemble::Impl : zk::ensemble::Observer {
 
     void act(Verb verb, int server) {
         const zk::Sentence problem =
-            zk::net::askAndWait([&](const auto& done) { lab->act(verb, server, done); });
+            zk::local::askAndWait([&](const auto& done) { lab->act(verb, server, done); });
         if (problem.empty()) return;
         throw Error(ErrorCode::SystemError, std::string(zk::ensemble::name(verb)) + " server " +
                                                 std::to_string(server) + ": " + problem.english());

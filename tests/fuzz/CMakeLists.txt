@@ -2,8 +2,8 @@
 # which replays the corpora; the test asan.decoders runs the sanitizers' build of it.
 set(sources targets.cpp record_targets.cpp election_targets.cpp storage_targets.cpp tree_targets.cpp text_targets.cpp
     session_targets.cpp control_targets.cpp zab_targets.cpp node_targets.cpp
-    # The decoders of net: without Asio, which they do not need.
-    ${PROJECT_SOURCE_DIR}/core/net/control_records.cpp ${PROJECT_SOURCE_DIR}/core/net/control_events.cpp)
+    # The decoders of the control port: without Asio, which they do not need.
+    ${PROJECT_SOURCE_DIR}/core/control/control_records.cpp ${PROJECT_SOURCE_DIR}/core/control/control_events.cpp)
 set(modules sim ensemble server zab election storage tree config admin client trace jute base)
 
 if(VIV_FUZZ)

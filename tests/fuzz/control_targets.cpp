@@ -2,7 +2,7 @@
 #include "input.h"
 #include "targets.h"
 
-#include "net/control_records.h"
+#include "control/control_records.h"
 
 namespace zk::fuzz {
 
@@ -18,34 +18,34 @@ void controlRecord(std::string_view bytes) {
 }
 
 void view(std::string_view bytes) {
-    const auto decoded = net::decodeView(bytes);
+    const auto decoded = control::decodeView(bytes);
     if (!decoded) return;
-    const std::string text = net::encodeView(*decoded);
-    const auto again = net::decodeView(text);
-    require(again.has_value() && net::encodeView(*again) == text);
+    const std::string text = control::encodeView(*decoded);
+    const auto again = control::decodeView(text);
+    require(again.has_value() && control::encodeView(*again) == text);
 }
 
 void status(std::string_view bytes) {
-    const auto decoded = net::decodeStatus(bytes);
+    const auto decoded = control::decodeStatus(bytes);
     if (!decoded) return;
-    const std::string text = net::encodeStatus(*decoded);
-    const auto again = net::decodeStatus(text);
-    require(again.has_value() && net::encodeStatus(*again) == text);
+    const std::string text = control::encodeStatus(*decoded);
+    const auto again = control::decodeStatus(text);
+    require(again.has_value() && control::encodeStatus(*again) == text);
 }
 
 void event(std::string_view bytes) {
-    const auto decoded = net::decodeEvent(bytes);
+    const auto decoded = control::decodeEvent(bytes);
     if (!decoded) return;
     (void)trace::sentence(*decoded);
-    const std::string text = net::encodeEvent(*decoded);
-    const auto again = net::decodeEvent(text);
-    require(again.has_value() && net::encodeEvent(*again) == text);
+    const std::string text = control::encodeEvent(*decoded);
+    const auto again = control::decodeEvent(text);
+    require(again.has_value() && control::encodeEvent(*again) == text);
 }
 
 // A payload, and a body that one may carry.
 void payload(std::string_view bytes) {
-    controlRecord<net::ControlHello>(bytes);
-    controlRecord<net::ControlRequest>(bytes);
+    controlRecord<control::ControlHello>(bytes);
+    controlRecord<control::ControlRequest>(bytes);
     event(bytes);
     view(bytes);
     status(bytes);
@@ -58,11 +58,11 @@ void control(std::string_view bytes) {
     payload(bytes);
     for (std::size_t at = 0; at < bytes.size();) {
         const std::size_t before = at;
-        const auto frame = net::takeFrame(bytes, at);
+        const auto frame = control::takeFrame(bytes, at);
         if (!frame || !*frame) return;
         require(at > before && at <= bytes.size());
-        controlRecord<net::ControlMessage>(**frame);
-        if (const auto message = jute::decode<net::ControlMessage>(**frame)) payload(message->body);
+        controlRecord<control::ControlMessage>(**frame);
+        if (const auto message = jute::decode<control::ControlMessage>(**frame)) payload(message->body);
     }
 }
 

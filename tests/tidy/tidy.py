@@ -15,10 +15,11 @@ SOURCES = {".h", ".cpp"}
 
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore", "latch",
                   "barrier", "stop_token"}
-THREAD_PLACES = ("core/net/", "core/launch/", "core/sim/job_runner", "core/sim/worker.h", "core/sim/sim_ensemble",
+THREAD_PLACES = ("core/net/", "core/host/", "core/control/", "core/local/", "core/launch/",
+                 "core/sim/job_runner", "core/sim/worker.h", "core/sim/sim_ensemble",
                  "core/ensemble/mailbox.h", "core/ensemble/observers", "core/ensemble/group", "core/lesson/player",
                  "core/vivarium/", "core/examine/", "ui/bridge/", "app/", "tests/")
-ASIO_PLACES = ("core/net/", "core/launch/", "app/", "tests/")
+ASIO_PLACES = ("core/net/", "core/host/end_signals", "core/local/held_ports", "core/launch/", "app/", "tests/")
 MACHINES = ("core/base/", "core/jute/", "core/trace/", "core/config/", "core/tree/", "core/storage/", "core/election/",
             "core/zab/", "core/admin/", "core/server/", "core/client/", "core/shell/", "core/sim/")
 PLATFORM_HEADER = re.compile(r"^(windows\.h|winsock2?\.h|ws2tcpip\.h|io\.h|unistd\.h|fcntl\.h|dirent\.h|poll\.h|pwd\.h|"

@@ -1,13 +1,13 @@
 // Events on the control port, as the first programs that had one write them (tests/vectors/control): a window
 // and a lab's host may be of different versions.
-#include "net/control_records.h"
+#include "control/control_records.h"
 
 #include <gtest/gtest.h>
 
 #include <fstream>
 #include <set>
 
-namespace zk::net {
+namespace zk::control {
 namespace {
 
 TEST(ControlEvents, AreThoseOfOlderPrograms) {
@@ -68,4 +68,4 @@ TEST(ControlEvents, OfNewerProgramsAreNoEvents) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::control

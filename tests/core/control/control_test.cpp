@@ -1,12 +1,14 @@
 // The link between a lab and a console in another process: it is lost, or falls behind, while the lab runs
 // on.
-#include "labs.h"
+#include "tests/core/local/labs.h"
 
 #include "lab/pass.h"
-#include "net/control.h"
+#include "control/control.h"
 #include "net/loop_thread.h"
 
-namespace zk::net {
+namespace zk::control {
+
+using namespace local;
 namespace {
 
 // Speaks as a host does to whoever attaches, and hangs up or ends when it is told to.
@@ -157,4 +159,4 @@ TEST(Control, APortServesWhicheverEnsemble) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::control

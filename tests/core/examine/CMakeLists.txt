@@ -1,4 +1,4 @@
 zk_test(examine
   SOURCES examination_test.cpp watched_test.cpp ../net/certificates.cpp
-  DEPENDS examine
+  DEPENDS examine local
   EXTERNAL Threads::Threads)

@@ -2,13 +2,14 @@
 #include "examine/examination.h"
 #include "net/loop_thread.h"
 #include "tests/core/net/certificates.h"
-#include "tests/core/net/fixture.h"
+#include "tests/core/host/fixture.h"
 
 #include <fstream>
 
 namespace zk::examine {
 namespace {
 
+using namespace host;
 using namespace net;
 
 using ensemble::Finding;

@@ -1,10 +1,11 @@
 // An ensemble of which nothing is known but what its servers answer.
 #include "examine/watched.h"
-#include "tests/core/net/labs.h"
+#include "tests/core/local/labs.h"
 
 namespace zk::examine {
 namespace {
 
+using namespace local;
 using namespace net;
 
 ensemble::ServerView viewOfAnswer(const std::string& answer) {

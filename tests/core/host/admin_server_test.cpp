@@ -4,7 +4,7 @@
 #include "net/http_server.h"
 #include "tree/acl.h"
 
-namespace zk::net {
+namespace zk::host {
 namespace {
 
 class AdminServerTest : public testing::Test {
@@ -230,4 +230,4 @@ TEST_F(AdminServerTest, SrstForgetsHowLongTheDiskTook) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::host

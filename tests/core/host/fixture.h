@@ -3,7 +3,7 @@
 #pragma once
 
 #include "net/dialer.h"
-#include "net/host.h"
+#include "host/host.h"
 #include "net/sockets.h"
 
 #include <gtest/gtest.h>
@@ -18,7 +18,9 @@
 #include <random>
 #include <thread>
 
-namespace zk::net {
+namespace zk::host {
+
+using namespace net;
 
 using namespace std::chrono_literals;
 
@@ -198,4 +200,4 @@ inline Result<client::Data> get(BlockingSession& session, const std::string& pat
         kPatience);
 }
 
-} // namespace zk::net
+} // namespace zk::host

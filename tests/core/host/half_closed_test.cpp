@@ -1,6 +1,6 @@
 // Clients that close their half of the connection right behind what they say, as `nc -N`, socat, probes and
 // `zkServer.sh status` do: they get the whole answer. Plain sockets, so that the end comes with the words.
-#include "certificates.h"
+#include "tests/core/net/certificates.h"
 #include "fixture.h"
 
 #include "tree/acl.h"
@@ -12,7 +12,7 @@
 
 #include <fstream>
 
-namespace zk::net {
+namespace zk::host {
 namespace {
 
 using boost::asio::ip::tcp;
@@ -167,4 +167,4 @@ TEST_F(HalfClosed, WhoHasNothingToGetIsClosed) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::host

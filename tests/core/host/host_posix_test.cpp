@@ -4,7 +4,7 @@
 
 #include <unistd.h>
 
-namespace zk::net {
+namespace zk::host {
 
 TEST(Host, GoesOnWhenFileHandlesHaveRunOut) {
     Directory directory;
@@ -61,4 +61,4 @@ TEST(Host, TellsHowManyFilesAreOpen) {
     EXPECT_GT(status.maxFiles, status.openFiles);
 }
 
-} // namespace zk::net
+} // namespace zk::host

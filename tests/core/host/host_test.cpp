@@ -7,7 +7,7 @@
 #include <ctime>
 #include <fstream>
 
-namespace zk::net {
+namespace zk::host {
 namespace {
 
 using trace::ServerState;
@@ -394,4 +394,4 @@ TEST(Host, EnviTellsTheMachineAndTheUser) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::host

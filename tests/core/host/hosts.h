@@ -3,7 +3,7 @@
 
 #include "fixture.h"
 
-namespace zk::net {
+namespace zk::host {
 
 inline config::ServerConfig standalone(const Directory& directory) {
     config::ServerConfig config;
@@ -32,4 +32,4 @@ struct Server {
     Host host{1, record};
 };
 
-} // namespace zk::net
+} // namespace zk::host

@@ -1,4 +1,4 @@
-#include "net/process_memory.h"
+#include "host/process_memory.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 
 #include <unistd.h>
 
-namespace zk::net {
+namespace zk::host {
 namespace {
 
 TEST(ProcessMemory, WhatWasFreedInTheMidstOfTheHeapGoesBack) {
@@ -25,4 +25,4 @@ TEST(ProcessMemory, WhatWasFreedInTheMidstOfTheHeapGoesBack) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::host

@@ -2,7 +2,7 @@
 // there is one.
 #include "fixture.h"
 
-namespace zk::net {
+namespace zk::host {
 namespace {
 
 TEST(ReadOnly, TheClientGoesOnToAServerThatTakesWrites) {
@@ -59,4 +59,4 @@ TEST(ReadOnly, TheClientGoesOnToAServerThatTakesWrites) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::host

@@ -1,8 +1,8 @@
 #include "fixture.h"
 
-#include "net/volatile_disk.h"
+#include "host/volatile_disk.h"
 
-namespace zk::net {
+namespace zk::host {
 namespace {
 
 TEST(VolatileDisk, ACopyIsAnotherDoorToTheSameFiles) {
@@ -71,4 +71,4 @@ TEST(VolatileDisk, AServerOnItKeepsTheNewestSnapshotOnly) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::host

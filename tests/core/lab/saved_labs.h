@@ -2,14 +2,16 @@
 #pragma once
 
 #include "lab/saved_labs.h"
-#include "net/lab.h"
-#include "tests/core/net/fixture.h"
+#include "local/lab.h"
+#include "tests/core/host/fixture.h"
 
 #include <fstream>
 
 namespace zk::lab {
 
 namespace fs = std::filesystem;
+using namespace host;
+using namespace local;
 using namespace net;
 using ensemble::Verb;
 

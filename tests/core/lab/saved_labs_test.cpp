@@ -1,7 +1,7 @@
 // Labs by name: what is listed is what is there, and nothing goes that a lab did not make.
 #include "saved_labs.h"
 
-#include "net/gated_disk.h"
+#include "host/gated_disk.h"
 
 namespace zk::lab {
 namespace {

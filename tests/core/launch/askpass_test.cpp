@@ -3,7 +3,7 @@
 
 #include "launch/tunnel.h"
 #include "net/loop_thread.h"
-#include "tests/core/net/fixture.h"
+#include "tests/core/host/fixture.h"
 
 #include <sstream>
 
@@ -31,7 +31,7 @@ class Askpass : public ::testing::Test {
         thread.finish();
     }
     std::string ask(const std::string& bytes) {
-        net::Raw raw(port);
+        host::Raw raw(port);
         raw.send(bytes);
         return raw.readAll();
     }
@@ -71,10 +71,10 @@ TEST_F(Askpass, APromptHasALargestSize) {
 }
 
 TEST_F(Askpass, NoMoreThanTheLimitAreHeardAtATime) {
-    std::vector<std::unique_ptr<net::Raw>> waiting;
+    std::vector<std::unique_ptr<host::Raw>> waiting;
     for (std::size_t each = 0; each < kVisitorsMax; ++each)
-        waiting.push_back(std::make_unique<net::Raw>(port));
-    net::Raw oneMore(port);
+        waiting.push_back(std::make_unique<host::Raw>(port));
+    host::Raw oneMore(port);
     EXPECT_TRUE(oneMore.closed());
     waiting.front()->send(token + "\n1\nx");
     EXPECT_EQ(waiting.front()->readAll(), "+yes") << "the others are";

@@ -1,5 +1,5 @@
 // Labs whose servers are processes of the real viv.
-#include "tests/core/net/labs.h"
+#include "tests/core/local/labs.h"
 
 #include "launch/process_server.h"
 #include "storage/disk.h"
@@ -17,16 +17,16 @@ namespace zk::launch {
 namespace {
 
 using ensemble::LinkVerb;
-using net::all;
-using net::eventually;
-using net::one;
-using net::ServerState;
-using net::Verb;
+using local::all;
+using host::eventually;
+using local::one;
+using local::ServerState;
+using local::Verb;
 
 class ProcessLab : public testing::Test {
   protected:
     void start(int servers) {
-        auto opened = net::openLab(net::options(directory, servers), {}, inProcesses(VIV_PROGRAM));
+        auto opened = local::openLab(local::options(directory, servers), {}, inProcesses(VIV_PROGRAM));
         ASSERT_TRUE(opened.has_value()) << opened.error().message();
         lab = std::move(opened->ensemble);
         watched = lab->subscribe(watching);
@@ -39,17 +39,17 @@ class ProcessLab : public testing::Test {
     }
     ServerState state() const { return lab->view().servers.front().state; }
     std::string read(const std::string& path, Sid from = -1) {
-        net::BlockingSession session(net::clientOf(*lab, from));
-        const auto data = net::get(session, path);
+        net::BlockingSession session(local::clientOf(*lab, from));
+        const auto data = host::get(session, path);
         return data ? std::string(data->bytes.value_or("")) : data.error().message();
     }
     bool write(const std::string& path, const std::string& data) {
-        net::BlockingSession session(net::clientOf(*lab));
-        return net::createSoon(session, path, data);
+        net::BlockingSession session(local::clientOf(*lab));
+        return local::createSoon(session, path, data);
     }
 
-    net::Directory directory;
-    net::Watching watching;
+    host::Directory directory;
+    local::Watching watching;
     std::shared_ptr<ensemble::Ensemble> lab;
     ensemble::Subscription watched;
 };
@@ -94,12 +94,12 @@ TEST_F(ProcessLab, PausesResumesAndStopsInOrder) {
 
 TEST_F(ProcessLab, TellsOfTransactionsWheneverSomebodyBeginsToListen) {
     start(1);
-    net::BlockingSession session(net::clientOf(*lab));
+    net::BlockingSession session(local::clientOf(*lab));
     for (int round = 0; round < 2; ++round) {
-        net::Watching listener;
+        local::Watching listener;
         const auto listening = lab->listenToTransactions(listener);
         EXPECT_TRUE(eventually([&] {
-            return net::create(session, "/a", "", jute::CreateMode::PersistentSequential) &&
+            return host::create(session, "/a", "", jute::CreateMode::PersistentSequential) &&
                    listener.record.has(
                        [](const trace::Event& event) { return event.is<trace::Committed>(); });
         }));
@@ -122,7 +122,7 @@ TEST_F(ProcessLab, AProcessThatEndsWithoutAWordIsSeenWhileOthersStart) {
     std::ofstream(program) << "#!/bin/sh\ncase \"$2\" in */server1/*) exit;; esac\n"
                            << "until [ -e '" << end << "' ]; do sleep 0.01; done\n";
     std::filesystem::permissions(program, std::filesystem::perms::owner_all);
-    auto opened = net::openLab(net::options(directory), {}, inProcesses(program));
+    auto opened = local::openLab(local::options(directory), {}, inProcesses(program));
     ASSERT_TRUE(opened.has_value()) << opened.error().message();
     std::vector<std::future<std::string>> outcomes;
     for (const Sid sid : {1, 2, 3}) {
@@ -131,7 +131,7 @@ TEST_F(ProcessLab, AProcessThatEndsWithoutAWordIsSeenWhileOthersStart) {
         opened->ensemble->act(Verb::Start, sid,
                               [told](const Sentence& problem) { told->set_value(problem.english()); });
     }
-    EXPECT_TRUE(outcomes.front().wait_for(net::kPatience / 2) == std::future_status::ready);
+    EXPECT_TRUE(outcomes.front().wait_for(host::kPatience / 2) == std::future_status::ready);
     std::ofstream(end).close();
     for (auto& outcome : outcomes)
         EXPECT_NE(outcome.get().find("it says nothing"), std::string::npos);
@@ -139,29 +139,29 @@ TEST_F(ProcessLab, AProcessThatEndsWithoutAWordIsSeenWhileOthersStart) {
 
 TEST_F(ProcessLab, AnotherLeadsWhereTheLeaderIsKilledOrCutOff) {
     start(3);
-    ASSERT_TRUE(net::isUp(*lab, 2));
+    ASSERT_TRUE(local::isUp(*lab, 2));
     ASSERT_TRUE(write("/kept", "value"));
-    const Sid first = net::leader(*lab);
+    const Sid first = local::leader(*lab);
     ASSERT_EQ(one(*lab, Verb::Crash, first), "");
-    ASSERT_TRUE(net::isUp(*lab, 1));
+    ASSERT_TRUE(local::isUp(*lab, 1));
     ASSERT_TRUE(write("/later", "too"));
     ASSERT_EQ(one(*lab, Verb::Start, first), "");
-    ASSERT_TRUE(net::isUp(*lab, 2));
+    ASSERT_TRUE(local::isUp(*lab, 2));
     EXPECT_EQ(read("/kept", first), "value");
     EXPECT_EQ(read("/later", first), "too");
 
-    const Sid second = net::leader(*lab);
+    const Sid second = local::leader(*lab);
     const auto changeAll = [&](LinkVerb verb) {
         for (Sid other = 1; other <= 3; ++other) {
             if (other == second) continue;
-            EXPECT_EQ(net::link(*lab, verb, second, other), "");
-            EXPECT_EQ(net::link(*lab, verb, other, second), "");
+            EXPECT_EQ(local::link(*lab, verb, second, other), "");
+            EXPECT_EQ(local::link(*lab, verb, other, second), "");
         }
     };
     changeAll(LinkVerb::Cut);
-    EXPECT_TRUE(eventually([&] { return net::leader(*lab) > 0 && net::leader(*lab) != second; }));
+    EXPECT_TRUE(eventually([&] { return local::leader(*lab) > 0 && local::leader(*lab) != second; }));
     changeAll(LinkVerb::Heal);
-    EXPECT_TRUE(net::isUp(*lab, 2));
+    EXPECT_TRUE(local::isUp(*lab, 2));
 }
 
 TEST_F(ProcessLab, RunsInTheBackgroundUntilItIsToldToEnd) {

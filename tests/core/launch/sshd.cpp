@@ -1,5 +1,5 @@
 #include "sshd.h"
-#include "tests/core/net/fixture.h"
+#include "tests/core/host/fixture.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -103,7 +103,7 @@ void Sshd::know(const std::string& publicKeyFile) const {
 std::string Sshd::start(const std::string& moreConfiguration) {
     namespace asio = boost::asio;
     asio::io_context context;
-    if (port_ == 0) port_ = net::freePort();
+    if (port_ == 0) port_ = host::freePort();
     std::ofstream(folder_ + "/sshd_config")
         << "ListenAddress 127.0.0.1\nPort " << port_ << "\nHostKey " << folder_ << "/host_key\nPidFile none\n"
         << "AuthorizedKeysFile " << folder_ << "/authorized_keys\nStrictModes no\nUsePAM no\n"

@@ -1,6 +1,6 @@
 // Tunnels through the system's ssh to a real sshd on loopback, with a real server at the other end.
 #include "sshd.h"
-#include "tests/core/net/fixture.h"
+#include "tests/core/host/fixture.h"
 
 #include "examine/examination.h"
 #include "launch/tunnel.h"
@@ -14,7 +14,7 @@ namespace {
 
 using namespace std::chrono_literals;
 using client::SessionState;
-using net::kPatience;
+using host::kPatience;
 
 std::string self() {
     return std::filesystem::read_symlink("/proc/self/exe").string();
@@ -31,11 +31,11 @@ class TunnelTest : public ::testing::Test {
         server.tickTime = 500ms;
         server.maxSessionTimeout = 60s;
         server.client = {"127.0.0.1", 0};
-        ASSERT_EQ(net::outcome([&](auto done) { host.start(server, done); }), "");
+        ASSERT_EQ(host::outcome([&](auto done) { host.start(server, done); }), "");
         sshd.know(sshd.hostKey());
     }
     client::Options options(std::vector<std::uint16_t> ports = {}) {
-        client::Options made = net::optionsFor(ports.empty() ? std::vector{host.view().clientPort} : ports);
+        client::Options made = host::optionsFor(ports.empty() ? std::vector{host.view().clientPort} : ports);
         made.tunnel.emplace();
         made.tunnel->host = "127.0.0.1";
         made.tunnel->port = sshd.port();
@@ -67,11 +67,11 @@ class TunnelTest : public ::testing::Test {
         return status;
     }
     bool connects() {
-        return net::eventually([this] { return last().state == SessionState::Connected; }, kPatience);
+        return host::eventually([this] { return last().state == SessionState::Connected; }, kPatience);
     }
     // Until an attempt has failed with these words.
     void expectTrouble(const std::string& words) {
-        EXPECT_TRUE(net::eventually(
+        EXPECT_TRUE(host::eventually(
             [&] { return last().lastError.english().find(words) != std::string::npos; }, kPatience))
             << last().lastError;
         EXPECT_NE(last().state, SessionState::Connected);
@@ -91,11 +91,11 @@ class TunnelTest : public ::testing::Test {
     }
     Ssh ssh{"ssh", self(), {"-F", "none"}};
 
-    net::Directory files;
+    host::Directory files;
     Sshd sshd{files / "ssh"};
     config::ServerConfig server;
-    net::Record record;
-    net::Host host{1, record};
+    host::Record record;
+    host::Host host{1, record};
     std::mutex mutex;
     client::Status status;
     std::vector<TunnelQuestion> questions;
@@ -108,8 +108,8 @@ TEST_F(TunnelTest, ASessionRunsThroughIt) {
     ASSERT_TRUE(connects()) << last().lastError;
     EXPECT_EQ(last().server->port, host.view().clientPort) << "the member is shown, not the tunnel's end";
     EXPECT_TRUE(writes("/through"));
-    net::BlockingSession second(net::optionsFor({host.view().clientPort}));
-    EXPECT_TRUE(net::get(second, "/through"));
+    net::BlockingSession second(host::optionsFor({host.view().clientPort}));
+    EXPECT_TRUE(host::get(second, "/through"));
 }
 
 // A place for temporary files that no other test has.
@@ -124,7 +124,7 @@ class OwnTemporaryFiles {
 
   private:
     const std::string before_ = std::getenv("TMPDIR") == nullptr ? "" : std::getenv("TMPDIR");
-    const net::Directory own_;
+    const host::Directory own_;
 };
 
 // Through a port everybody on this machine would reach the servers behind it.
@@ -165,7 +165,7 @@ TEST_F(TunnelTest, AnUnknownKeyThatIsRefusedIsNotAskedAboutAgain) {
     asks.tunnel->ask = answering(std::nullopt);
     dial(asks);
     expectTrouble("is not known, and nobody has accepted it");
-    EXPECT_TRUE(net::eventually([this] { return last().failedAttempts >= 3; }));
+    EXPECT_TRUE(host::eventually([this] { return last().failedAttempts >= 3; }));
     EXPECT_EQ(asked(), 1u);
     EXPECT_EQ(known(), "");
 }
@@ -212,7 +212,7 @@ TEST_F(TunnelTest, APassphraseIsAskedForAndAWrongOneIsSaid) {
     dial(wrong);
     expectTrouble("does not let");
     const std::size_t all = asked();
-    EXPECT_TRUE(net::eventually([this] { return last().failedAttempts >= 4; }));
+    EXPECT_TRUE(host::eventually([this] { return last().failedAttempts >= 4; }));
     EXPECT_EQ(asked(), all) << "it does not ask for ever";
 }
 

@@ -1,5 +1,5 @@
 if(TARGET zk_lesson)
   zk_test(lesson
     SOURCES help_test.cpp lessons_test.cpp phrase_test.cpp player_test.cpp reader_test.cpp schema_test.cpp
-    DEPENDS lesson net sim)
+    DEPENDS lesson local sim)
 endif()

@@ -3,7 +3,7 @@
 #include "lesson/player.h"
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
-#include "net/lab.h"
+#include "local/lab.h"
 #include "sim/sim_ensemble.h"
 
 #include <gtest/gtest.h>
@@ -77,7 +77,7 @@ TEST_P(LiveLessons, AreTrueOfRealServers) {
         void changed() override {}
         std::atomic<bool> asked = false;
     } questions;
-    const auto on = net::openReal(lesson.simulation());
+    const auto on = local::openReal(lesson.simulation());
     ASSERT_TRUE(on) << on.error().message();
     const auto listening = on->ensemble->subscribe(questions);
     EXPECT_EQ(play(lesson, *on).problem, "");

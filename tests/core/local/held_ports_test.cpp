@@ -1,11 +1,13 @@
-#include "fixture.h"
+#include "tests/core/host/fixture.h"
 
 #include "net/clock.h"
-#include "net/held_ports.h"
+#include "local/held_ports.h"
 
 #include <list>
 
-namespace zk::net {
+namespace zk::local {
+
+using namespace host;
 
 TEST(HeldPorts, ThatOfAServerThatIsDownGoesToNoOtherLab) {
     HeldPorts other;
@@ -41,4 +43,4 @@ TEST(HeldPorts, LeaveNoServerThatCallsEarlyWithoutAnAnswer) {
     EXPECT_EQ(connected, kCallers);
 }
 
-} // namespace zk::net
+} // namespace zk::local

@@ -4,7 +4,7 @@
 #include <fstream>
 #include <random>
 
-namespace zk::net {
+namespace zk::local {
 namespace {
 
 TEST(Lab, WhatItMakesIsThisUsersAlone) {
@@ -80,4 +80,4 @@ TEST(Lab, ItsTokenIsNotAsOpenAsTheFileThatWasThere) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::local

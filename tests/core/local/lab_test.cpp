@@ -1,12 +1,12 @@
 #include "labs.h"
 
-#include "net/config_file.h"
-#include "net/quit.h"
+#include "host/config_file.h"
+#include "host/quit.h"
 
 #include <fstream>
 #include <random>
 
-namespace zk::net {
+namespace zk::local {
 namespace {
 
 TEST(Lab, ThreeServersElectALeaderAndReplicate) {
@@ -433,4 +433,4 @@ TEST(Dialer, WorksOnItsOwnThreadAndClosesItsSessions) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::local

@@ -1,11 +1,13 @@
 // What the tests of labs share: a small one, requests that wait for their outcome, and a look at who serves.
 #pragma once
 
-#include "fixture.h"
+#include "tests/core/host/fixture.h"
 
-#include "net/lab.h"
+#include "local/lab.h"
 
-namespace zk::net {
+namespace zk::local {
+
+using namespace host;
 
 using ensemble::LinkVerb;
 using ensemble::Verb;
@@ -87,4 +89,4 @@ class Watching : public ensemble::Observer {
     std::atomic<int> changes = 0;
 };
 
-} // namespace zk::net
+} // namespace zk::local

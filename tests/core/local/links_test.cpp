@@ -2,9 +2,11 @@
 #include "labs.h"
 
 #include "lab/pass.h"
-#include "net/control_records.h"
+#include "control/control_records.h"
 
-namespace zk::net {
+namespace zk::local {
+
+using namespace control;
 namespace {
 
 bool serves(const ensemble::Ensemble& ensemble, Sid sid) {
@@ -92,4 +94,4 @@ TEST(Links, AreNoneToOlderPrograms) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::local

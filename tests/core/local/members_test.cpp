@@ -3,7 +3,7 @@
 
 #include <fstream>
 
-namespace zk::net {
+namespace zk::local {
 namespace {
 
 std::string add(ensemble::Ensemble& ensemble, bool observer = false) {
@@ -250,4 +250,4 @@ TEST_F(Members, ALabWhosePortsAreTakenMovesToOthers) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::local

@@ -1,11 +1,13 @@
-#include "fixture.h"
+#include "tests/core/host/fixture.h"
 
 #include "jute/quorum_records.h"
-#include "net/lab.h"
+#include "local/lab.h"
 
 #include <list>
 
-namespace zk::net {
+namespace zk::local {
+
+using namespace host;
 namespace {
 
 using ensemble::Verb;
@@ -264,4 +266,4 @@ TEST(ElectionPort, AServerThatWasRemovedIsCalledWhereItSaysThatItIs) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::local

@@ -1,8 +1,8 @@
 // Keys of a zoo.cfg that only the system sees: what this process's own sockets are set to. Linux: its /proc
 // names them.
-#include "fixture.h"
+#include "tests/core/host/fixture.h"
 
-#include "net/lab.h"
+#include "local/lab.h"
 
 #include <algorithm>
 #include <arpa/inet.h>
@@ -12,7 +12,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-namespace zk::net {
+namespace zk::local {
+
+using namespace host;
 namespace {
 
 struct Socket {
@@ -230,4 +232,4 @@ TEST(SocketOptions, QuorumListenOnAllIPsListensOnEveryAddress) {
 }
 
 } // namespace
-} // namespace zk::net
+} // namespace zk::local

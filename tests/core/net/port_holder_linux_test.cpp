@@ -1,7 +1,9 @@
 // Who has a port. Wine does not tell, and macOS is not asked.
-#include "hosts.h"
+#include "tests/core/host/hosts.h"
 
 namespace zk::net {
+
+using namespace host;
 
 TEST(PortHolder, IsNamedByAServerThatCannotHaveThePort) {
     Directory directory, other;

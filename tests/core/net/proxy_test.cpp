@@ -1,5 +1,5 @@
 // Which hosts are called through a proxy, and what is said to one.
-#include "fixture.h"
+#include "tests/core/host/fixture.h"
 
 #include "net/clock.h"
 #include "net/proxy.h"
@@ -7,6 +7,8 @@
 #include <deque>
 
 namespace zk::net {
+
+using namespace host;
 namespace {
 
 using namespace std::string_literals;

@@ -1,12 +1,14 @@
 // TLS between our client and our server, over real sockets: who gets in, who does not, and what both are
 // told.
 #include "certificates.h"
-#include "fixture.h"
+#include "tests/core/host/fixture.h"
 
 #include <algorithm>
 #include <fstream>
 
 namespace zk::net {
+
+using namespace host;
 namespace {
 
 using Protocols = std::vector<std::string>;

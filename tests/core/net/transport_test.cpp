@@ -1,9 +1,11 @@
 // A session on real sockets that is given up before a server has answered it.
-#include "fixture.h"
+#include "tests/core/host/fixture.h"
 
 #include "net/transport.h"
 
 namespace zk::net {
+
+using namespace host;
 
 namespace {
 

@@ -3,15 +3,15 @@ if(TARGET vivarium_console)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Test)
   zk_program(tree_bench
     SOURCES tree_bench.cpp
-    DEPENDS net views charts
+    DEPENDS local views charts
     EXTERNAL vivarium_console Qt6::Widgets)
   zk_program(idle_bench
     SOURCES idle_bench.cpp
-    DEPENDS net views charts
+    DEPENDS local views charts
     EXTERNAL vivarium_console Qt6::Widgets)
   zk_program(value_bench
     SOURCES value_bench.cpp
-    DEPENDS net views charts
+    DEPENDS local views charts
     EXTERNAL vivarium_console Qt6::Widgets Qt6::Test)
   zk_program(recording_bench
     SOURCES recording_bench.cpp
@@ -19,7 +19,7 @@ if(TARGET vivarium_console)
     EXTERNAL Qt6::Widgets)
   zk_program(election_bench
     SOURCES election_bench.cpp
-    DEPENDS net models
+    DEPENDS local models
     EXTERNAL Qt6::Widgets)
   foreach(program tree_bench idle_bench value_bench recording_bench election_bench)
     target_include_directories(${program} PRIVATE ${PROJECT_SOURCE_DIR})

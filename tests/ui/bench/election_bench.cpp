@@ -8,7 +8,7 @@
 #include "ensemble/mailbox.h"
 #include "models/staged_ensemble.h"
 #include "net/clock.h"
-#include "net/lab.h"
+#include "local/lab.h"
 #include "tests/ui/bench/program.h"
 
 #include <QEventLoop>
@@ -41,7 +41,7 @@ class Lab {
         zk::ensemble::LabOptions options;
         options.data = zk::ensemble::LabOptions::Data::Memory;
         options.clientPort = 0;
-        auto opened = zk::net::openLab(options);
+        auto opened = zk::local::openLab(options);
         if (!opened) qFatal("%s", opened.error().message().c_str());
         live_ = std::make_unique<LiveEnsemble>(opened->ensemble, false);
         listening_ = opened->ensemble->subscribe(ear_);

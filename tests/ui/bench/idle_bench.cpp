@@ -8,8 +8,8 @@
 #include "vivarium/console.h"
 
 #include "net/dialer.h"
-#include "net/lab.h"
-#include "net/process_memory.h"
+#include "local/lab.h"
+#include "host/process_memory.h"
 #include "tests/ui/bench/program.h"
 
 #include <QElapsedTimer>
@@ -45,7 +45,7 @@ struct Window {
     }
 
     std::unique_ptr<zk::ensemble::Dialer> dialer = zk::net::makeDialer();
-    std::unique_ptr<zk::ensemble::Stage> stage = zk::net::makeStage();
+    std::unique_ptr<zk::ensemble::Stage> stage = zk::local::makeStage();
     Console console;
 };
 
@@ -112,7 +112,7 @@ std::vector<Figure> run(int seconds) {
     letPass(seconds * 1000);
     figures.push_back({"idle: of one core", (processorMs() - before) / (seconds * 10), 1, "%"});
     figures.push_back({"idle: memory",
-                       zk::net::residentMegabytes(int(QCoreApplication::applicationPid())).value_or(0), 150,
+                       zk::host::residentMegabytes(int(QCoreApplication::applicationPid())).value_or(0), 150,
                        "MB"});
     return figures;
 }

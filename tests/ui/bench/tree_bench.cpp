@@ -8,8 +8,8 @@
 #include "vivarium/console.h"
 
 #include "net/dialer.h"
-#include "net/lab.h"
-#include "net/process_memory.h"
+#include "local/lab.h"
+#include "host/process_memory.h"
 #include "tests/ui/bench/program.h"
 #include "tests/ui/heartbeat.h"
 #include "tests/ui/storm.h"
@@ -135,7 +135,7 @@ class Bench {
     }
 
     double residentBytes() {
-        return zk::net::residentMegabytes(int(QCoreApplication::applicationPid())).value_or(0) * 1024 * 1024;
+        return zk::host::residentMegabytes(int(QCoreApplication::applicationPid())).value_or(0) * 1024 * 1024;
     }
 
     void open() {
@@ -244,7 +244,7 @@ class Bench {
     const int nodes_;
     QTemporaryDir folder_;
     std::unique_ptr<zk::ensemble::Dialer> dialer_ = zk::net::makeDialer();
-    std::unique_ptr<zk::ensemble::Stage> stage_ = zk::net::makeStage();
+    std::unique_ptr<zk::ensemble::Stage> stage_ = zk::local::makeStage();
     std::unique_ptr<Console> console_;
     Heartbeat heart_;
     std::vector<Figure> figures_;

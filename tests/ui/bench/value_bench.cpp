@@ -9,8 +9,8 @@
 #include "vivarium/console.h"
 
 #include "net/dialer.h"
-#include "net/host.h"
-#include "net/lab.h"
+#include "host/host.h"
+#include "local/lab.h"
 #include "storage/memory_disk.h"
 #include "tests/ui/bench/program.h"
 #include "tests/ui/heartbeat.h"
@@ -211,11 +211,11 @@ class Bench {
 
     QTemporaryDir folder_;
     Quiet quiet_;
-    zk::net::Host host_{1, quiet_};
+    zk::host::Host host_{1, quiet_};
     zk::client::Options options_;
     std::string value_;
     std::unique_ptr<zk::ensemble::Dialer> dialer_ = zk::net::makeDialer();
-    std::unique_ptr<zk::ensemble::Stage> stage_ = zk::net::makeStage();
+    std::unique_ptr<zk::ensemble::Stage> stage_ = zk::local::makeStage();
     std::unique_ptr<Console> console_;
     Heartbeat heart_;
     std::vector<Figure> figures_;

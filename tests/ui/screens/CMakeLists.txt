@@ -2,7 +2,7 @@ if(TARGET vivarium_console)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Charts Svg Test)
   zk_test(screens
     SOURCES inspection.cpp lessons_test.cpp pictures_test.cpp screens.cpp screens_of_dialogs.cpp tour.cpp walk_test.cpp ../main.cpp
-    DEPENDS examine sim charts theatre
+    DEPENDS examine local sim charts theatre
     EXTERNAL vivarium_console Qt6::Test)
   # Pictures of every screen in every theme, with a page that shows them side by side.
   add_custom_target(pictures

@@ -11,7 +11,7 @@
 
 #include "examine/examination.h"
 #include "net/dialer.h"
-#include "net/lab.h"
+#include "local/lab.h"
 #include "sim/sim_ensemble.h"
 #include "tests/ui/fake_keychain.h"
 #include "views/browser.h"
@@ -104,7 +104,7 @@ class Tour {
     QTemporaryDir folder_;
     FakeKeychain keychain_;
     std::unique_ptr<zk::ensemble::Dialer> dialer_ = zk::net::makeDialer();
-    std::unique_ptr<zk::ensemble::Stage> stage_ = zk::net::makeStage(zk::sim::openSimulation);
+    std::unique_ptr<zk::ensemble::Stage> stage_ = zk::local::makeStage(zk::sim::openSimulation);
 };
 
 struct Screen {

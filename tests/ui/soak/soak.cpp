@@ -10,7 +10,7 @@
 #include "tests/ui/screens/tour.h"
 
 #include "models/journal.h"
-#include "net/process_memory.h"
+#include "host/process_memory.h"
 #include "views/code_editor.h"
 #include "views/dock.h"
 #include "views/value_editor.h"
@@ -38,7 +38,7 @@ double resident() {
 #ifdef __GLIBC__
     malloc_trim(0);
 #endif
-    return zk::net::residentMegabytes(int(QCoreApplication::applicationPid())).value_or(0);
+    return zk::host::residentMegabytes(int(QCoreApplication::applicationPid())).value_or(0);
 }
 
 void fillMemory(Tour& tour) {

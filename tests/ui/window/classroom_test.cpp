@@ -2,7 +2,7 @@
 // them.
 #include "tests/ui/window/lab_window.h"
 
-#include "net/ask_and_wait.h"
+#include "local/ask_and_wait.h"
 #include "theatre/record_menu.h"
 #include "theatre/stage_view.h"
 #include "theatre/theatre.h"
@@ -146,9 +146,9 @@ TEST_F(Classroom, ShowsOfSomebodyElsesEnsembleWhatItsServersAnswer) {
     theirs.servers = 3;
     theirs.clientPort = 0;
     theirs.tickTimeMs = 500;
-    const auto others = zk::net::openLab(theirs);
+    const auto others = zk::local::openLab(theirs);
     ASSERT_TRUE(others) << others.error().message();
-    zk::net::askAndWait(
+    zk::local::askAndWait(
         [&](const auto& done) { others->ensemble->actOnAll(StagedEnsemble::Verb::Start, done); });
     zk::client::Options options;
     options.connect = *zk::client::parseConnectString(others->ensemble->view().connectString);

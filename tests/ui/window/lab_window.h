@@ -13,7 +13,7 @@
 #include "examine/examination.h"
 #include "models/connections.h"
 #include "net/dialer.h"
-#include "net/lab.h"
+#include "local/lab.h"
 #include "views/browser.h"
 #include "views/connection_tabs.h"
 #include "views/node_page.h"
@@ -97,7 +97,7 @@ class LabWindow : public testing::Test {
     zk::ensemble::LabOptions ours; // that is started
     std::unique_ptr<zk::ensemble::Dialer> dialer = zk::net::makeDialer();
     std::unique_ptr<zk::ensemble::Examiner> examiner = zk::examine::makeExaminer();
-    std::unique_ptr<zk::ensemble::Stage> stage = zk::net::makeStage();
+    std::unique_ptr<zk::ensemble::Stage> stage = zk::local::makeStage();
     std::unique_ptr<zk::net::BlockingSession> second;
     std::unique_ptr<Console> console;
 };

@@ -192,7 +192,7 @@ TEST_F(Labs, GoOnWithoutTheWindowAndAreFoundByTheNext) {
     shown<LeaveDialog>();
     press("runOn");
     ASSERT_TRUE(wait([this] { return !console->window().isVisible(); }));
-    EXPECT_TRUE(zk::net::attachLab(at.directory));
+    EXPECT_TRUE(zk::local::attachLab(at.directory));
 
     openWindow();
     ASSERT_TRUE(isOpen("a"));
@@ -339,7 +339,7 @@ TEST_F(Labs, WhatAnotherProcessHasOpenIsOnlyLookedAt) {
     const zk::lab::SavedLabs labs(zk::net::portIsFree, home);
     ASSERT_TRUE(labs.create(with));
     with.directory = *labs.directoryOf("theirs");
-    const auto theirs = zk::net::openLab(with); // through another door of this process
+    const auto theirs = zk::local::openLab(with); // through another door of this process
     ASSERT_TRUE(theirs);
     select("theirs");
     for (const char* name : {"cloneLab", "renameLab", "wipeLab", "deleteLab"})

@@ -4,7 +4,7 @@
 #include "vivarium/console.h"
 
 #include "net/dialer.h"
-#include "net/lab.h"
+#include "local/lab.h"
 #include "tests/ui/heartbeat.h"
 #include "views/node_page.h"
 #include "views/node_tree.h"
@@ -106,7 +106,7 @@ class Live : public testing::Test {
     double slowestMs = 0; // from a state change's stamp to the window; told until the console has gone
     QTemporaryDir folder;
     std::unique_ptr<zk::ensemble::Dialer> dialer = zk::net::makeDialer();
-    std::unique_ptr<zk::ensemble::Stage> stage = zk::net::makeStage();
+    std::unique_ptr<zk::ensemble::Stage> stage = zk::local::makeStage();
     std::unique_ptr<Console> console;
 };
 

@@ -2,7 +2,7 @@
 // SSH tunnel.
 #include "tests/core/launch/sshd.h"
 #include "tests/core/net/certificates.h"
-#include "tests/core/net/fixture.h"
+#include "tests/core/host/fixture.h"
 #include "tests/ui/patience.h"
 #include "tests/ui/window/lab_window.h"
 
@@ -42,7 +42,7 @@ class RealConnection : public LabWindow {
     }
     // The server, then the window with an empty dialog.
     void start(zk::net::Tunnels tunnels = {}) {
-        ASSERT_EQ(zk::net::outcome([&](auto done) { host.start(server, done); }), "");
+        ASSERT_EQ(zk::host::outcome([&](auto done) { host.start(server, done); }), "");
         dialer = zk::net::makeDialer(tunnels);
         examiner = zk::examine::makeExaminer(tunnels);
         Console::Choices choices;
@@ -90,14 +90,14 @@ class RealConnection : public LabWindow {
     }
 
     zk::config::ServerConfig server;
-    zk::net::Record record;
-    zk::net::Host host{1, record};
+    zk::host::Record record;
+    zk::host::Host host{1, record};
     std::unique_ptr<zk::ensemble::Examiner> examiner;
 };
 
 TEST_F(RealConnection, TwoIdentitiesOpenWhatEachOfThemMay) {
     start();
-    const auto options = zk::net::optionsFor({host.view().clientPort});
+    const auto options = zk::host::optionsFor({host.view().clientPort});
     zk::net::BlockingSession stranger(options);
     for (const std::string user : {"jo", "ann"}) {
         const zk::jute::Acl only{zk::jute::kPermAll,
@@ -107,7 +107,7 @@ TEST_F(RealConnection, TwoIdentitiesOpenWhatEachOfThemMay) {
                 client.create("/" + user, "for " + user, {only}, zk::jute::CreateMode::Persistent, done);
             },
             std::chrono::seconds(20)));
-        ASSERT_FALSE(zk::net::get(stranger, "/" + user)) << "nobody else may read it";
+        ASSERT_FALSE(zk::host::get(stranger, "/" + user)) << "nobody else may read it";
     }
     typeHost(host.view().clientPort);
     for (const std::string number : {"1", "2"}) {
