@@ -18,7 +18,7 @@ if(WIN32) # the programs themselves are tried there by Linux's clients, in windo
   set(patterns core/*/CMakeLists.txt sim/CMakeLists.txt windows/CMakeLists.txt)
 endif()
 if(VIV_GUI AND NOT WIN32)
-  list(APPEND patterns ui/CMakeLists.txt ui/*/CMakeLists.txt)
+  list(APPEND patterns ui/CMakeLists.txt)
 endif()
 file(GLOB children RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${patterns})
 foreach(child IN LISTS children)

@@ -1,11 +1,70 @@
-# The window: bridge, models, charts, views, theatre. Qt stays in here and in app/vivarium.
+# The console's Qt code, grouped by feature. A file's folder decides its layer:
+#   bridge/           library zk_bridge: connects core's threads to Qt
+#   FEATURE/models/   library zk_models: state and logic, without widgets
+#   FEATURE/views/    library zk_views: widgets
+# Headers are included by their full path, as "ui/tree/models/tree_model.h".
 find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Charts Network Svg Test)
+find_package(Qt6Keychain REQUIRED)
+find_package(GIF 5)
+find_path(YAML_INCLUDE yaml.h REQUIRED)
+find_library(YAML_LIBRARY yaml REQUIRED)
+find_path(QSCINTILLA_INCLUDE Qsci/qsciscintilla.h PATH_SUFFIXES qt6 REQUIRED)
+find_library(QSCINTILLA_LIBRARY NAMES qscintilla2_qt6 qscintilla2 REQUIRED)
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTORCC ON)
 
-foreach(module bridge models charts views theatre)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${module}/CMakeLists.txt)
-    add_subdirectory(${module})
-    target_compile_definitions(zk_${module} PUBLIC QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII)
+# Sets `result` to the sources of one layer, without those for other systems.
+function(layer_sources result pattern)
+  file(GLOB sources CONFIGURE_DEPENDS ${pattern})
+  if(WIN32)
+    list(FILTER sources EXCLUDE REGEX "_other\\.cpp$")
+  else()
+    list(FILTER sources EXCLUDE REGEX "_windows\\.cpp$")
   endif()
+  set(${result} ${sources} PARENT_SCOPE)
+endfunction()
+layer_sources(bridge bridge/*.cpp)
+layer_sources(models */models/*.cpp)
+layer_sources(views */views/*.cpp)
+
+# The manual: every page of resources/help, and in the folders there those in other languages.
+set(manual ${PROJECT_SOURCE_DIR}/resources/help)
+file(GLOB_RECURSE pages CONFIGURE_DEPENDS RELATIVE ${manual} ${manual}/*.md)
+set(help "<RCC>\n  <qresource prefix=\"/help\">\n")
+foreach(page IN LISTS pages)
+  string(APPEND help "    <file alias=\"${page}\">${manual}/${page}</file>\n")
+endforeach()
+file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/help.qrc CONTENT "${help}  </qresource>\n</RCC>\n" @ONLY)
+
+zk_module(bridge
+  SOURCES ${bridge}
+  DEPENDS formats ensemble
+  EXTERNAL Qt6::Core Qt6::Network Qt6Keychain::Qt6Keychain)
+target_compile_definitions(zk_bridge PUBLIC QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII)
+
+zk_module(models
+  SOURCES ${models}
+  DEPENDS bridge recording lesson
+  EXTERNAL Qt6::Gui)
+target_include_directories(zk_models PRIVATE ${YAML_INCLUDE})
+target_link_libraries(zk_models PRIVATE ${YAML_LIBRARY})
+
+zk_module(views
+  SOURCES ${views} ${PROJECT_SOURCE_DIR}/resources/vivarium.qrc ${CMAKE_CURRENT_BINARY_DIR}/help.qrc
+  DEPENDS models
+  EXTERNAL Qt6::Widgets Qt6::Svg Qt6::Charts)
+target_precompile_headers(zk_views PRIVATE <QtWidgets> <functional> <memory> <string> <vector>)
+target_include_directories(zk_views PRIVATE ${QSCINTILLA_INCLUDE})
+target_link_libraries(zk_views PRIVATE ${QSCINTILLA_LIBRARY})
+if(GIF_FOUND)
+  target_link_libraries(zk_views PRIVATE GIF::GIF)
+  target_compile_definitions(zk_views PRIVATE VIV_GIF)
+endif()
+
+# Every header of Qt Widgets includes qtwidgetsglobal.h. The lower layers find this one first, so they cannot use a widget.
+set(no_widgets ${CMAKE_CURRENT_BINARY_DIR}/no-widgets)
+file(CONFIGURE OUTPUT ${no_widgets}/QtWidgets/qtwidgetsglobal.h
+  CONTENT "#error \"Models must not depend on widgets. Move this code to the feature's views folder.\"\n")
+foreach(layer bridge models)
+  target_include_directories(zk_${layer} BEFORE PRIVATE ${no_widgets})
 endforeach()

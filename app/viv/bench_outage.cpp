@@ -3,9 +3,9 @@
 #include "ensemble/mailbox.h"
 #include "launch/process_server.h"
 #include "local/ask_and_wait.h"
+#include "local/lab.h"
 #include "net/clock.h"
 #include "net/dialer.h"
-#include "local/lab.h"
 
 #include <algorithm>
 #include <random>

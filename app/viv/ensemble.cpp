@@ -9,10 +9,10 @@
 #include "ensemble_watch.h"
 #include "server_log.h"
 
+#include "host/quit.h"
 #include "lab/saved_labs.h"
 #include "launch/process_server.h"
 #include "local/lab.h"
-#include "host/quit.h"
 #include "net/sockets.h"
 
 #include <boost/json/serialize.hpp>

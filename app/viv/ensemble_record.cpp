@@ -3,8 +3,8 @@
 #include "commands.h"
 
 #include "ensemble/mailbox.h"
-#include "local/lab.h"
 #include "host/quit.h"
+#include "local/lab.h"
 #include "recording/file.h"
 
 #include <algorithm>

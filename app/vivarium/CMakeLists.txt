@@ -27,6 +27,6 @@ add_custom_target(translations COMMAND ${collect_texts} ${catalogue} WORKING_DIR
 add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_anew.cpp home.cpp lab_desk.cpp language.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)
-target_link_libraries(vivarium_console PUBLIC zk_options zk::charts zk::theatre)
+target_link_libraries(vivarium_console PUBLIC zk_options zk::views)
 
-zk_program(vivarium SOURCES main.cpp DEPENDS examine launch sim charts theatre EXTERNAL vivarium_console)
+zk_program(vivarium SOURCES main.cpp DEPENDS examine launch sim EXTERNAL vivarium_console)

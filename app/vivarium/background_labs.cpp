@@ -1,8 +1,8 @@
 #include "vivarium/background_labs.h"
 
-#include "bridge/text.h"
-#include "models/open_lab.h"
-#include "views/leave_dialog.h"
+#include "ui/bridge/text.h"
+#include "ui/labs/models/open_lab.h"
+#include "ui/labs/views/leave_dialog.h"
 
 #include <QPointer>
 #include <QProcess>

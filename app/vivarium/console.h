@@ -8,14 +8,14 @@
 
 #include <QObject>
 
-#include "bridge/session.h"
-#include "models/connections.h"
-#include "models/open_lab.h"
-#include "models/settings.h"
-#include "models/view_choices.h"
-#include "theatre/theatre.h"
-#include "views/connector.h"
-#include "views/main_window.h"
+#include "ui/bridge/session.h"
+#include "ui/classroom/views/theatre.h"
+#include "ui/common/models/settings.h"
+#include "ui/connections/models/connections.h"
+#include "ui/connections/views/connector.h"
+#include "ui/labs/models/open_lab.h"
+#include "ui/value/models/view_choices.h"
+#include "ui/window/views/main_window.h"
 #include "vivarium/language.h"
 
 #include <memory>

@@ -3,12 +3,12 @@
 // who is on the classroom's stage.
 #include "vivarium/console.h"
 
-#include "theatre/theatre.h"
-#include "views/browser.h"
-#include "views/connection_tabs.h"
-#include "views/node_page.h"
-#include "views/node_tree.h"
-#include "views/settings_dialog.h"
+#include "ui/classroom/views/theatre.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/window/views/settings_dialog.h"
+#include "ui/znode/views/node_page.h"
 
 #include <QTabWidget>
 

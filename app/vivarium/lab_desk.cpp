@@ -1,15 +1,15 @@
 #include "vivarium/lab_desk.h"
 
-#include "bridge/guarded.h"
-#include "bridge/text.h"
-#include "models/sample_znodes.h"
-#include "views/connection_tabs.h"
-#include "views/ensemble_panel.h"
-#include "views/lab_dialog.h"
-#include "views/lab_menu.h"
-#include "views/lab_removal_dialog.h"
-#include "views/labs_dialog.h"
-#include "views/notice_bar.h"
+#include "ui/bridge/guarded.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/labs/models/sample_znodes.h"
+#include "ui/labs/views/ensemble_panel.h"
+#include "ui/labs/views/lab_dialog.h"
+#include "ui/labs/views/lab_menu.h"
+#include "ui/labs/views/lab_removal_dialog.h"
+#include "ui/labs/views/labs_dialog.h"
 
 #include <QDateTime>
 

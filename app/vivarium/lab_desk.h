@@ -5,7 +5,7 @@
 
 #include "vivarium/console.h"
 
-#include "models/labs_model.h"
+#include "ui/labs/models/labs_model.h"
 
 #include <QObject>
 #include <QPointer>

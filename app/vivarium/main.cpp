@@ -3,17 +3,17 @@
 #include "vivarium/console.h"
 #include "vivarium/home.h"
 
-#include "bridge/system_keychain.h"
 #include "examine/examination.h"
+#include "host/quit.h"
 #include "launch/askpass.h"
 #include "launch/tunnel.h"
-#include "models/theme.h"
-#include "net/dialer.h"
 #include "local/lab.h"
-#include "host/quit.h"
+#include "net/dialer.h"
 #include "sim/sim_ensemble.h"
-#include "views/icons.h"
-#include "views/main_window.h"
+#include "ui/bridge/system_keychain.h"
+#include "ui/common/models/theme.h"
+#include "ui/common/views/icons.h"
+#include "ui/window/views/main_window.h"
 
 #include <QApplication>
 #include <QCommandLineParser>

@@ -137,15 +137,15 @@ class Attached : public AttachedEnsemble, private net::StreamUser {
 
     void link() {
         dial_ = std::make_unique<net::Dial>(thread_.loop(), "127.0.0.1", port_, patience_,
-                                       [this](Result<std::unique_ptr<net::Stream>> stream) {
-                                           if (!stream) return notLinked(stream.error());
-                                           stream_ = std::move(*stream);
-                                           in_.clear();
-                                           out_.clear();
-                                           stream_->start(*this, out_);
-                                           appendFrame(out_, ControlHello{kControlVersion, token_});
-                                           stream_->flush();
-                                       });
+                                            [this](Result<std::unique_ptr<net::Stream>> stream) {
+                                                if (!stream) return notLinked(stream.error());
+                                                stream_ = std::move(*stream);
+                                                in_.clear();
+                                                out_.clear();
+                                                stream_->start(*this, out_);
+                                                appendFrame(out_, ControlHello{kControlVersion, token_});
+                                                stream_->flush();
+                                            });
     }
 
     // A host that is busy takes its time; one that has ended listens no more.

@@ -92,7 +92,8 @@ Result<std::unique_ptr<ControlServer>> ControlServer::open(ensemble::Ensemble& e
     std::unique_ptr<ControlServer> server(new ControlServer(ensemble, std::move(token)));
     std::promise<Result<void>> opened;
     server->thread_->post([&] {
-        auto listener = net::Listener::open(server->thread_->loop(), "127.0.0.1", 0, 0, Core::tr("control port"));
+        auto listener =
+            net::Listener::open(server->thread_->loop(), "127.0.0.1", 0, 0, Core::tr("control port"));
         if (!listener) return opened.set_value(listener.error());
         server->listener_ = std::move(*listener);
         server->port_ = server->listener_->port();

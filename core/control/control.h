@@ -2,8 +2,8 @@
 // its view and its trace, so that `viv ensemble status` and other windows attach to it.
 #pragma once
 
-#include "ensemble/mailbox.h"
 #include "control/control_records.h"
+#include "ensemble/mailbox.h"
 #include "net/loop_thread.h"
 
 #include <atomic>

@@ -1,30 +1,28 @@
 // What the two forms of a branch's file have in common, for who reads them: see branch_file.h.
 #pragma once
 
-#include "bridge/acts.h"
-
-#include <QString>
+#include "acts/branch.h"
 
 #include <optional>
 #include <string_view>
 
-namespace viv {
+namespace zk::formats {
 
 inline constexpr std::string_view kLinesBegin = "vivarium-branch ", kJsonVersion = "vivariumBranch";
 
 struct EntriesRead {
-    Images entries;
+    acts::Images entries;
     std::vector<int> lines; // in which each of them begins; of JSON none
-    QString problem;        // with its place
+    Sentence problem;       // with its place
 };
 EntriesRead entriesOfLines(std::string_view text);
 EntriesRead entriesOfJson(std::string_view text);
 
 // "digest:alice:hash:cdrwa": an id may hold colons.
-std::optional<zk::jute::Acl> aclFrom(std::string_view word);
+std::optional<jute::Acl> aclFrom(std::string_view word);
 // False: no lifetime that a server takes.
-bool setTtl(Image& image, std::int64_t ms);
+bool setTtl(acts::Image& image, std::int64_t ms);
 // Empty: this program reads it.
-QString branchFileVersionProblem(qint64 version);
+Sentence branchFileVersionProblem(std::int64_t version);
 
-} // namespace viv
+} // namespace zk::formats

@@ -1,32 +1,27 @@
-// A branch as a file, in two forms of one version: lines, which a diff compares znode by znode and value line
-// by value line, and JSON. Either holds any bytes. The manual's page "Move and copy" has the grammar.
+// The export format of a subtree. Version 1 has two forms: text lines, which suit diff tools, and JSON. Both
+// can hold any bytes. The manual's page "Move and copy" has the grammar. The functions keep no state and may
+// be called on any thread.
 #pragma once
 
-#include "bridge/branch.h"
-
-#include <QString>
+#include "acts/branch.h"
 
 #include <string>
 #include <string_view>
 
-namespace viv {
+namespace zk::formats {
 
 inline constexpr int kBranchFileVersion = 1;
 
-std::string branchAsLines(const Images& znodes);
-std::string branchAsJson(const Images& znodes);
+// Returns the contents of an export file with these znodes, in the text form or as JSON.
+std::string branchAsLines(const acts::Images& znodes);
+std::string branchAsJson(const acts::Images& znodes);
 
-// Of either form. `problem`: what is wrong, and in which line; empty: nothing is.
+// The result of reading an export file.
 struct BranchFile {
-    Branch branch;
-    QString problem;
+    acts::Branch branch;
+    Sentence problem; // Says what is wrong and where. If it is set, the subtree is empty.
 };
+// Parses the contents of an export file in either form.
 BranchFile readBranchFile(std::string_view text);
 
-// On the disk, beside the GUI thread, on which `done` is called while the receiver lives. Names that end in
-// .json get that form. A problem that is not empty is a sentence.
-void saveBranch(const QString& file, Images znodes, QObject* receiver,
-                std::function<void(const QString& problem)> done);
-void openBranch(const QString& file, QObject* receiver, std::function<void(const BranchFile& file)> done);
-
-} // namespace viv
+} // namespace zk::formats

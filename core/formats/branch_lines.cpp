@@ -1,26 +1,21 @@
 // A branch's file as lines: a znode's path begins a line, and what belongs to it follows, indented.
-#include "bridge/branch_entry.h"
-#include "bridge/text.h"
+#include "formats/branch_entry.h"
 #include "shell/text.h"
 
-#include <QCoreApplication>
-
 #include <charconv>
+#include <utility>
 
-namespace viv {
+namespace zk::formats {
 namespace {
 
 struct LineReader {
-    Q_DECLARE_TR_FUNCTIONS(BranchFile)
-
-  public:
     EntriesRead read;
     int line = 0;
     std::string base64;  // of the last znode, so far
     bool isOpen = false; // the last znode has no ACL line yet
 
-    void fail(const QString& why) {
-        if (read.problem.isEmpty()) read.problem = tr("Line %1: %2").arg(line).arg(why);
+    void fail(const Sentence& why) {
+        if (read.problem.empty()) read.problem = Core::tr("Line %1: %2", line, why);
     }
     static std::int64_t number(std::string_view text) {
         std::int64_t value = -1;
@@ -36,23 +31,24 @@ struct LineReader {
         const std::size_t first = text.find_first_not_of(" \t");
         if (first == std::string_view::npos || text[first] == '#') return;
         if (first == 0 || read.entries.empty())
-            return fail(tr("a path is expected here, which begins with a slash."));
+            return fail(Core::tr("expected a path that starts with a slash."));
         detail(text.substr(first));
     }
     void begin(std::string_view text) {
         if (!text.starts_with(kLinesBegin))
-            return fail(tr("this is not a branch that Vivarium has exported: it begins with \u201c%1\u201d.")
-                            .arg(fromUtf8(kLinesBegin) + QLatin1Char('1')));
+            return fail(
+                Core::tr("this file is not a subtree exported by Vivarium. The first line must be \"%1%2\".",
+                         kLinesBegin, kBranchFileVersion));
         read.problem = branchFileVersionProblem(number(text.substr(kLinesBegin.size())));
     }
     void add(std::string_view path) {
         finish();
-        read.entries.push_back({std::string(path), {}, zk::jute::openAcl(), {}});
+        read.entries.push_back({std::string(path), {}, jute::openAcl(), {}});
         read.lines.push_back(line);
         isOpen = true;
     }
     void detail(std::string_view text) {
-        Image& one = read.entries.back();
+        acts::Image& one = read.entries.back();
         const std::size_t space = std::min(text.find(' '), text.size());
         const std::string_view word = text.substr(0, space),
                                rest = text.substr(std::min(space + 1, text.size()));
@@ -63,25 +59,24 @@ struct LineReader {
         else if (word == "acl")
             addAcl(one, rest);
         else if (word == "container")
-            one.stat.ephemeralOwner = zk::tree::kContainerOwner;
+            one.stat.ephemeralOwner = tree::kContainerOwner;
         else if (word != "ttl")
-            fail(tr("\u201c%1\u201d is not known. There are |, base64, acl, container and ttl.")
-                     .arg(fromUtf8(word)));
+            fail(Core::tr("unknown keyword \"%1\". Use |, base64, acl, container or ttl.", word));
         else if (!setTtl(one, number(rest)))
-            fail(tr("\u201c%1\u201d is no time to live in milliseconds.").arg(fromUtf8(rest)));
+            fail(Core::tr("\"%1\" is not a valid time to live in milliseconds.", rest));
     }
-    void addAcl(Image& one, std::string_view text) {
+    void addAcl(acts::Image& one, std::string_view text) {
         const auto entry = aclFrom(text);
         if (!entry)
-            return fail(tr("\u201c%1\u201d does not have the form scheme:id:cdrwa.").arg(fromUtf8(text)));
+            return fail(Core::tr("\"%1\" is not a valid ACL entry. Use the form scheme:id:cdrwa.", text));
         if (std::exchange(isOpen, false)) one.acl.clear();
         one.acl.push_back(*entry);
     }
     // Of the last znode.
     void finish() {
         if (base64.empty()) return;
-        const auto bytes = zk::shell::fromBase64(base64);
-        if (!bytes) return fail(tr("the value above is not base64."));
+        const auto bytes = shell::fromBase64(base64);
+        if (!bytes) return fail(Core::tr("the value above is not valid Base64."));
         read.entries.back().bytes = *bytes;
         base64.clear();
     }
@@ -91,7 +86,7 @@ struct LineReader {
 
 EntriesRead entriesOfLines(std::string_view text) {
     LineReader reader;
-    for (std::size_t at = 0; at < text.size() && reader.read.problem.isEmpty();) {
+    for (std::size_t at = 0; at < text.size() && reader.read.problem.empty();) {
         const std::size_t end = std::min(text.find('\n', at), text.size());
         reader.take(text.substr(at, end - at));
         at = end + 1;
@@ -100,4 +95,4 @@ EntriesRead entriesOfLines(std::string_view text) {
     return std::move(reader.read);
 }
 
-} // namespace viv
+} // namespace zk::formats

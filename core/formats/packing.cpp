@@ -1,34 +1,29 @@
-#include "models/packing.h"
+#include "formats/packing.h"
 
 #include "base/assert.h"
-#include "models/text_encoding.h"
-
-#include <QCoreApplication>
-#include <QLocale>
+#include "base/bytes.h"
+#include "shell/text.h"
 
 #include <zlib.h>
 #ifdef VIV_SNAPPY
 #include <snappy.h>
 #endif
 
-namespace viv {
+namespace zk::formats {
 namespace {
 
 constexpr int kZlibWindow = 15, kGzipWindow = 15 + 16;
 constexpr std::string_view kStreamHeader{"\x82SNAPPY\0\0\0\0\1\0\0\0\1", 16};
 constexpr std::size_t kStreamMagic = 8;
 
-struct PackingText {
-    Q_DECLARE_TR_FUNCTIONS(Packing)
-};
-QString tooLarge(std::size_t atMost) {
-    return PackingText::tr("Unpacked, it is larger than %1.")
-        .arg(QLocale().formattedDataSize(qint64(atMost), 0));
+Sentence tooLarge(std::size_t atMost) {
+    return Core::tr("The decompressed value is larger than the limit of %1 bytes.", atMost);
 }
 
-BytesOrWhy inflated(std::string_view bytes, int window, std::size_t atMost) {
+Result<std::string> inflated(std::string_view bytes, int window, std::size_t atMost) {
     z_stream stream{};
-    if (inflateInit2(&stream, window) != Z_OK) return {{}, PackingText::tr("zlib cannot be started.")};
+    if (inflateInit2(&stream, window) != Z_OK)
+        return Error{Errc::Malformed, Core::tr("zlib could not be initialised.")};
     stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
     stream.avail_in = static_cast<uInt>(bytes.size());
     std::string out, piece(64 * 1024, '\0');
@@ -41,11 +36,12 @@ BytesOrWhy inflated(std::string_view bytes, int window, std::size_t atMost) {
     }
     const bool trailing = stream.avail_in > 0;
     inflateEnd(&stream);
-    if (out.size() > atMost) return {{}, tooLarge(atMost)};
+    if (out.size() > atMost) return Error{Errc::Malformed, tooLarge(atMost)};
     if (state != Z_STREAM_END)
-        return {{}, PackingText::tr("The compressed data is damaged, or not complete.")};
-    if (trailing) return {{}, PackingText::tr("There are more bytes behind the compressed stream.")};
-    return {std::move(out), {}};
+        return Error{Errc::Malformed, Core::tr("The compressed data is damaged or incomplete.")};
+    if (trailing)
+        return Error{Errc::Malformed, Core::tr("There are extra bytes after the compressed stream.")};
+    return out;
 }
 
 std::string deflated(std::string_view bytes, int window) {
@@ -64,35 +60,36 @@ std::string deflated(std::string_view bytes, int window) {
 }
 
 #ifdef VIV_SNAPPY
-BytesOrWhy unsnapped(std::string_view bytes, std::size_t atMost) {
+Result<std::string> unsnapped(std::string_view bytes, std::size_t atMost) {
     std::size_t length = 0;
     if (!snappy::GetUncompressedLength(bytes.data(), bytes.size(), &length))
-        return {{}, PackingText::tr("This is not a snappy block.")};
-    if (length > atMost) return {{}, tooLarge(atMost)};
+        return Error{Errc::Malformed, Core::tr("The data is not a Snappy block.")};
+    if (length > atMost) return Error{Errc::Malformed, tooLarge(atMost)};
     std::string out;
     if (!snappy::IsValidCompressedBuffer(bytes.data(), bytes.size()) ||
         !snappy::Uncompress(bytes.data(), bytes.size(), &out))
-        return {{}, PackingText::tr("This is not a snappy block, or it is damaged.")};
-    return {std::move(out), {}};
+        return Error{Errc::Malformed, Core::tr("The data is not a Snappy block, or it is damaged.")};
+    return out;
 }
 
-BytesOrWhy unsnappedStream(std::string_view bytes, std::size_t atMost) {
+Result<std::string> unsnappedStream(std::string_view bytes, std::size_t atMost) {
     if (bytes.size() < kStreamHeader.size() || !bytes.starts_with(kStreamHeader.substr(0, kStreamMagic)))
-        return {{}, PackingText::tr("This is not a snappy stream.")};
+        return Error{Errc::Malformed, Core::tr("The data is not a Snappy stream.")};
     bytes.remove_prefix(kStreamHeader.size());
     std::string out;
     while (!bytes.empty()) {
-        if (bytes.size() < 4) return {{}, PackingText::tr("It ends within the length of a block.")};
-        const auto length = zk::loadBigEndian<std::int32_t>(bytes.data());
+        if (bytes.size() < 4)
+            return Error{Errc::Malformed, Core::tr("The compressed data is damaged or incomplete.")};
+        const auto length = loadBigEndian<std::int32_t>(bytes.data());
         bytes.remove_prefix(4);
         if (length <= 0 || std::size_t(length) > bytes.size())
-            return {{}, PackingText::tr("It ends within a block.")};
-        BytesOrWhy block = unsnapped(bytes.substr(0, std::size_t(length)), atMost - out.size());
+            return Error{Errc::Malformed, Core::tr("The compressed data is damaged or incomplete.")};
+        Result<std::string> block = unsnapped(bytes.substr(0, std::size_t(length)), atMost - out.size());
         if (!block) return block;
-        out += *block.bytes;
+        out += *block;
         bytes.remove_prefix(std::size_t(length));
     }
-    return {std::move(out), {}};
+    return out;
 }
 
 std::string snapped(std::string_view bytes) {
@@ -107,7 +104,7 @@ std::string snappedStream(std::string_view bytes) {
     for (; !bytes.empty(); bytes.remove_prefix(std::min(kBlock, bytes.size()))) {
         const std::string block = snapped(bytes.substr(0, kBlock));
         char length[4];
-        zk::storeBigEndian(length, std::int32_t(block.size()));
+        storeBigEndian(length, std::int32_t(block.size()));
         out.append(length, sizeof length);
         out += block;
     }
@@ -117,13 +114,13 @@ std::string snappedStream(std::string_view bytes) {
 
 } // namespace
 
-QString nameOf(Packing packing) {
+Sentence nameOf(Packing packing) {
     switch (packing) {
-    case Packing::None: return PackingText::tr("not compressed");
-    case Packing::Gzip: return PackingText::tr("gzip");
-    case Packing::Zlib: return PackingText::tr("zlib");
-    case Packing::Snappy: return PackingText::tr("snappy");
-    case Packing::SnappyStream: return PackingText::tr("snappy stream");
+    case Packing::None: return Core::tr("not compressed");
+    case Packing::Gzip: return Core::tr("gzip");
+    case Packing::Zlib: return Core::tr("zlib");
+    case Packing::Snappy: return Core::tr("snappy");
+    case Packing::SnappyStream: return Core::tr("snappy stream");
     }
     return {};
 }
@@ -139,31 +136,31 @@ std::vector<Packing> packings() {
 Packing packingOf(std::string_view bytes) {
     if (bytes.starts_with("\x1f\x8b") && unpacked(bytes, Packing::Gzip)) return Packing::Gzip;
     // Two bytes of a zlib stream's head are a multiple of 31; its end carries a checksum.
-    if (bytes.size() > 6 && (bytes[0] & 0x0f) == 8 &&
-        zk::loadBigEndian<std::uint16_t>(bytes.data()) % 31 == 0 && unpacked(bytes, Packing::Zlib))
+    if (bytes.size() > 6 && (bytes[0] & 0x0f) == 8 && loadBigEndian<std::uint16_t>(bytes.data()) % 31 == 0 &&
+        unpacked(bytes, Packing::Zlib))
         return Packing::Zlib;
 #ifdef VIV_SNAPPY
     if (bytes.starts_with(kStreamHeader.substr(0, kStreamMagic)) && unpacked(bytes, Packing::SnappyStream))
         return Packing::SnappyStream;
     // A raw block has no mark: it is one where what comes out of it is text and the bytes themselves are not.
-    if (bytes.size() > 2 && !isPlainText(bytes)) {
-        const BytesOrWhy block = unpacked(bytes, Packing::Snappy);
-        if (block && block.bytes->size() > 2 && isPlainText(*block.bytes)) return Packing::Snappy;
+    if (bytes.size() > 2 && !shell::isPlainText(bytes)) {
+        const Result<std::string> block = unpacked(bytes, Packing::Snappy);
+        if (block && block->size() > 2 && shell::isPlainText(*block)) return Packing::Snappy;
     }
 #endif
     return Packing::None;
 }
 
-BytesOrWhy unpacked(std::string_view bytes, Packing packing, std::size_t atMost) {
+Result<std::string> unpacked(std::string_view bytes, Packing packing, std::size_t atMost) {
     switch (packing) {
-    case Packing::None: return {std::string(bytes), {}};
+    case Packing::None: return std::string(bytes);
     case Packing::Gzip: return inflated(bytes, kGzipWindow, atMost);
     case Packing::Zlib: return inflated(bytes, kZlibWindow, atMost);
 #ifdef VIV_SNAPPY
     case Packing::Snappy: return unsnapped(bytes, atMost);
     case Packing::SnappyStream: return unsnappedStream(bytes, atMost);
 #else
-    default: return {{}, PackingText::tr("This build has no snappy.")};
+    default: return Error{Errc::Malformed, Core::tr("This build does not support Snappy.")};
 #endif
     }
     return {};
@@ -184,4 +181,4 @@ std::string packed(std::string_view bytes, Packing packing) {
     return std::string(bytes);
 }
 
-} // namespace viv
+} // namespace zk::formats

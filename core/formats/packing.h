@@ -5,36 +5,29 @@
 // same, not always the same stream: who has edited nothing keeps the bytes that were read.
 #pragma once
 
-#include "base/bytes.h"
-
-#include <QString>
+#include "base/result.h"
 
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace viv {
+namespace zk::formats {
 
 // SnappyStream is the framing of Java's SnappyOutputStream; Snappy is one raw block.
 enum class Packing { None, Gzip, Zlib, Snappy, SnappyStream };
 
 inline constexpr std::size_t kUnpackedAtMost = 64 * 1024 * 1024;
 
-// Either the bytes or why there are none.
-struct BytesOrWhy {
-    zk::Buffer bytes;
-    QString why;
-    explicit operator bool() const { return bytes.has_value(); }
-};
-
 // "gzip"; "not compressed" for None.
-QString nameOf(Packing packing);
+Sentence nameOf(Packing packing);
 // Those that this build can do, None first.
 std::vector<Packing> packings();
 // What the bytes are packed with, by their first bytes and by trying: None where that is not certain.
 Packing packingOf(std::string_view bytes);
 
-BytesOrWhy unpacked(std::string_view bytes, Packing packing, std::size_t atMost = kUnpackedAtMost);
+// Returns the decompressed bytes. Fails with Errc::Malformed if they are damaged or larger than `atMost`
+// bytes.
+Result<std::string> unpacked(std::string_view bytes, Packing packing, std::size_t atMost = kUnpackedAtMost);
 std::string packed(std::string_view bytes, Packing packing);
 
-} // namespace viv
+} // namespace zk::formats

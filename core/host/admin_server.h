@@ -3,8 +3,8 @@
 // transport HttpServer's.
 #pragma once
 
-#include "net/http_server.h"
 #include "host/turn.h"
+#include "net/http_server.h"
 #include "storage/compression.h"
 #include "storage/disk.h"
 

@@ -3,8 +3,8 @@
 // idle connection costs no buffer and no work.
 #pragma once
 
-#include "net/tls.h"
 #include "host/turn.h"
+#include "net/tls.h"
 #include "net/wait_awake.h"
 
 #include <unordered_map>
@@ -16,7 +16,7 @@ class ClientLinks {
     struct Doors {
         std::unique_ptr<net::Listener> plain, secure; // either may be null
         bool unified = false;                    // TLS may be spoken at the plain one too
-        std::unique_ptr<net::TlsSource> tls;          // where TLS is spoken
+        std::unique_ptr<net::TlsSource> tls;     // where TLS is spoken
     };
     // `frameLimit`: the largest frame that the node takes; a connection that owes more than that is closed.
     ClientLinks(Turn& turn, Doors doors, std::size_t frameLimit);

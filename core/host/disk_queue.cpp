@@ -1,7 +1,7 @@
 #include "host/disk_queue.h"
 
-#include "net/clock.h"
 #include "host/process_memory.h"
+#include "net/clock.h"
 
 #include <algorithm>
 #include <iterator>

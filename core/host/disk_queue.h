@@ -53,8 +53,8 @@ class DiskQueue {
     std::vector<Done> done_;
     bool busy_ = false, ending_ = false;
     std::atomic<bool> more_ = false; // there is something to do
-    net::WaitAwake awake_;                // the disk thread's, as is the next
-    net::Promptness next_{net::kNextAwake};    // of a batch behind the last
+    net::WaitAwake awake_;           // the disk thread's, as is the next
+    net::Promptness next_{net::kNextAwake}; // of a batch behind the last
     std::thread thread_;             // last: it uses all of the above
 };
 

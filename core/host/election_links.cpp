@@ -254,7 +254,8 @@ void ElectionLinks::greeted(Newcomer& newcomer, const election::Handshake& hands
     adopt(sid, std::move(stream), false, more);
 }
 
-void ElectionLinks::adopt(Sid sid, std::unique_ptr<net::Stream> stream, bool dialledByUs, std::string_view rest) {
+void ElectionLinks::adopt(Sid sid, std::unique_ptr<net::Stream> stream, bool dialledByUs,
+                          std::string_view rest) {
     Peer& peer = peers_.at(sid);
     replace(peer);
     peer.dial.reset();

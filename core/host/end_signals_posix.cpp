@@ -1,5 +1,5 @@
-#include "net/loop_thread.h"
 #include "host/quit.h"
+#include "net/loop_thread.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/signal_set.hpp>

@@ -1,8 +1,8 @@
 #include "host/host.h"
 
 #include "base/assert.h"
-#include "net/clock.h"
 #include "host/run.h"
+#include "net/clock.h"
 
 #include <condition_variable>
 #include <deque>

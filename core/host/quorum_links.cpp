@@ -65,8 +65,9 @@ void QuorumLinks::open() {
     listener_->accept(
         [this](std::unique_ptr<net::Stream> stream) {
             if (links_.size() >= kLinkLimit) {
-                turn_.log(trace::Severity::Warning, Core::tr("quorum port: too many connections; closed %1",
-                                                             net::hostAndPort(stream->address(), stream->port())));
+                turn_.log(trace::Severity::Warning,
+                          Core::tr("quorum port: too many connections; closed %1",
+                                   net::hostAndPort(stream->address(), stream->port())));
                 return;
             }
             const server::LinkId id = lastIncoming_++;

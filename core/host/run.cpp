@@ -1,8 +1,8 @@
 #include "host/run.h"
 
-#include "net/clock.h"
 #include "host/data_status.h"
 #include "host/process_status.h"
+#include "net/clock.h"
 #include "server/recovery.h"
 
 #include <random>
@@ -89,7 +89,7 @@ Result<void> Run::bindClients() {
     const auto open = [&](const config::Endpoint& where, const Sentence& port,
                           std::unique_ptr<net::Listener>& to) -> Result<void> {
         auto listener = net::Listener::open(loop_, where.host, where.port, config_.clientPortListenBacklog,
-                                       ofThisServer(port));
+                                            ofThisServer(port));
         if (!listener) return listener.error();
         to = std::move(*listener);
         return {};
@@ -112,8 +112,8 @@ Result<void> Run::bindClients() {
 
 // A port of this server's own line.
 Result<std::unique_ptr<net::Listener>> Run::bindOwn(const config::Endpoint& at, const Sentence& port) {
-    auto listener = net::Listener::open(loop_, config_.quorumListenOnAllIPs ? std::string() : at.host, at.port, 0,
-                                   ofThisServer(port));
+    auto listener = net::Listener::open(loop_, config_.quorumListenOnAllIPs ? std::string() : at.host,
+                                        at.port, 0, ofThisServer(port));
     if (listener || listener.error().code != boost::system::errc::address_not_available) return listener;
     return Error{listener.error().code,
                  Core::tr("Server %1 is %2, which is not this machine. Is the number in %3/myid right?",

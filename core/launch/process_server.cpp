@@ -1,8 +1,8 @@
 #include "launch/process_server.h"
 
+#include "control/attached.h"
 #include "launch/serve_for_parent.h"
 #include "launch/unseen.h"
-#include "control/attached.h"
 #include "net/clock.h"
 
 #include <boost/asio/io_context.hpp>

@@ -1,11 +1,11 @@
 #include "launch/serve_for_parent.h"
 
 #include "base/path.h"
-#include "lab/pass.h"
-#include "host/config_file.h"
 #include "control/control.h"
-#include "local/hosted_server.h"
+#include "host/config_file.h"
 #include "host/quit.h"
+#include "lab/pass.h"
+#include "local/hosted_server.h"
 
 #include <csignal>
 #include <filesystem>
@@ -25,7 +25,7 @@ class OnlyServer : public ensemble::Group {
   public:
     explicit OnlyServer(const lab::Server& server) : Group({}, server.directory), sid_(server.sid()) {
         setMembers({std::make_shared<local::HostedServer>(server, ports_, std::nullopt, observers_,
-                                                        [this] { observers_.changed(); })});
+                                                          [this] { observers_.changed(); })});
     }
     ~OnlyServer() override {
         thread_.finish();

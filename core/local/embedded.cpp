@@ -27,8 +27,8 @@ std::set<Sid> sidsOf(const std::vector<lab::Server>& servers) {
 Sentence portProblem(const lab::Server& server) {
     const config::Endpoint& client = server.config.client;
     net::Loop loop;
-    const auto opened =
-        net::Listener::open(loop, client.host, client.port, 1, Core::tr("client port of server %1", server.sid()));
+    const auto opened = net::Listener::open(loop, client.host, client.port, 1,
+                                            Core::tr("client port of server %1", server.sid()));
     return opened ? Sentence() : opened.error().sentence();
 }
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "local/hosted_server.h"
-#include "net/loop_thread.h"
 #include "local/rollout.h"
+#include "net/loop_thread.h"
 
 #include <optional>
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "host/host.h"
-#include "local/lab_member.h"
 #include "host/volatile_disk.h"
+#include "local/lab_member.h"
 
 namespace zk::local {
 

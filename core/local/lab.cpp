@@ -1,17 +1,17 @@
 #include "local/lab.h"
 
 #include "base/path.h"
+#include "control/control.h"
+#include "host/quit.h"
 #include "lab/files.h"
 #include "lab/layout.h"
 #include "lab/pass.h"
 #include "lab/saved_labs.h"
 #include "lab/temporary.h"
 #include "local/ask_and_wait.h"
-#include "net/clock.h"
-#include "control/control.h"
-#include "net/dialer.h"
 #include "local/embedded.h"
-#include "host/quit.h"
+#include "net/clock.h"
+#include "net/dialer.h"
 
 #include <boost/process/environment.hpp>
 
@@ -46,7 +46,8 @@ struct Hosted {
     }
 };
 
-Result<std::shared_ptr<control::AttachedEnsemble>> attachTo(storage::Disk& disk, const std::string& directory) {
+Result<std::shared_ptr<control::AttachedEnsemble>> attachTo(storage::Disk& disk,
+                                                            const std::string& directory) {
     const auto pass = lab::readPass(disk, directory);
     Sentence why = Core::tr("there is no ensemble.json");
     if (pass) {

@@ -6,8 +6,8 @@
 // behind is replaced.
 #pragma once
 
-#include "ensemble/ensemble.h"
 #include "control/attached.h"
+#include "ensemble/ensemble.h"
 #include "local/lab_member.h"
 
 namespace zk::host {
@@ -24,7 +24,8 @@ std::unique_ptr<ensemble::Stage> makeStage(Simulate simulate = {});
 
 struct OpenedLab {
     std::shared_ptr<ensemble::Ensemble> ensemble;
-    std::shared_ptr<control::AttachedEnsemble> attached; // the same, where another process hosts it; otherwise null
+    std::shared_ptr<control::AttachedEnsemble>
+        attached; // the same, where another process hosts it; otherwise null
 };
 // The same at once, on the caller's thread; may take some seconds where the process that hosts it does not
 // answer. `onShutDown`: somebody asks, through the control port, that this process ends. Without it such a

@@ -1,8 +1,8 @@
 #include "local/lab_member.h"
 
-#include "net/clock.h"
 #include "host/config_file.h"
 #include "host/run.h"
+#include "net/clock.h"
 
 namespace zk::local {
 

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdint>
 
 namespace zk::shell {
@@ -25,6 +26,13 @@ bool isText(std::string_view bytes) {
         at += more + 1;
     }
     return true;
+}
+
+bool isPlainText(std::string_view bytes) {
+    const auto isControl = [](unsigned char byte) {
+        return (byte < 0x20 && byte != '\t' && byte != '\n' && byte != '\r') || byte == 0x7f;
+    };
+    return std::none_of(bytes.begin(), bytes.end(), isControl) && isText(bytes);
 }
 
 namespace {

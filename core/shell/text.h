@@ -9,6 +9,8 @@ namespace zk::shell {
 
 // Valid UTF-8: no overlong forms, no surrogates, nothing above U+10FFFF.
 bool isText(std::string_view bytes);
+// Returns true for valid UTF-8 without control characters other than tab, line feed and carriage return.
+bool isPlainText(std::string_view bytes);
 std::string base64(std::string_view bytes);
 // Nothing where the text is not base64.
 std::optional<std::string> fromBase64(std::string_view text);

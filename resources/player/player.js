@@ -1,7 +1,7 @@
 // Plays a recording of an election in a browser. It knows no rule of ZooKeeper's: the program that made the page
 // tells what each moment shows, and this draws it. Nothing is asked of any other place.
 //
-// The recording is JSON in the page (ui/theatre/web_page.cpp): `moments`, each with what has changed since the one
+// The recording is JSON in the page (ui/classroom/views/web_page.cpp): `moments`, each with what has changed since the one
 // before; `messages`, with when they were sent and received; `steps`, the times that one goes to by keys; `axis`, where
 // a time stands in the diagram; and `said`, every text in each language, which elsewhere is a number. Times are
 // milliseconds.

@@ -4242,6 +4242,138 @@
         <source>cannot connect to %1 through the system&apos;s proxy %2: %3. To connect directly, add the host to the proxy&apos;s exceptions</source>
         <translation>无法通过系统代理 %2 连接到 %1：%3。如需直接连接，请把该主机加入代理的例外列表</translation>
     </message>
+    <message>
+        <source>%1 could not be read: %2.</source>
+        <translation>无法读取 %1：%2。</translation>
+    </message>
+    <message>
+        <source>%1 was not imported. %2</source>
+        <translation>未导入 %1。%2</translation>
+    </message>
+    <message>
+        <source>The file has format version %1, but this program supports version %2. Open it with a newer version of Vivarium.</source>
+        <translation>该文件的格式版本是 %1，而本程序支持的是版本 %2。请用更新版本的 Vivarium 打开。</translation>
+    </message>
+    <message>
+        <source>this path is reserved for the servers.</source>
+        <translation>此路径保留给服务器使用。</translation>
+    </message>
+    <message>
+        <source>this path appears twice.</source>
+        <translation>此路径重复出现。</translation>
+    </message>
+    <message>
+        <source>Znode %1, &quot;%2&quot;: %3</source>
+        <translation>节点 %1，“%2”：%3</translation>
+    </message>
+    <message>
+        <source>Line %1, &quot;%2&quot;: %3</source>
+        <translation>第 %1 行，“%2”：%3</translation>
+    </message>
+    <message>
+        <source>There is no znode in this file.</source>
+        <translation>此文件中没有节点。</translation>
+    </message>
+    <message>
+        <source>&quot;acl&quot; must be a list with at least one entry.</source>
+        <translation>“acl”必须是至少包含一个条目的列表。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid ACL entry. Use the form scheme:id:cdrwa.</source>
+        <translation>“%1”不是有效的 ACL 条目。请使用 scheme:id:cdrwa 的形式。</translation>
+    </message>
+    <message>
+        <source>&quot;path&quot; is missing.</source>
+        <translation>缺少“path”。</translation>
+    </message>
+    <message>
+        <source>the value is not valid Base64.</source>
+        <translation>值不是有效的 Base64。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid time to live in milliseconds.</source>
+        <translation>“%1”不是有效的存活时间（毫秒）。</translation>
+    </message>
+    <message>
+        <source>Line %1: invalid JSON (%2).</source>
+        <translation>第 %1 行：JSON 无效（%2）。</translation>
+    </message>
+    <message>
+        <source>This file is not a subtree exported by Vivarium: it needs a number &quot;%1&quot; and a list &quot;znodes&quot;.</source>
+        <translation>此文件不是 Vivarium 导出的子树：它必须包含数字“%1”和列表“znodes”。</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>expected a path that starts with a slash.</source>
+        <translation>这里应为以斜杠开头的路径。</translation>
+    </message>
+    <message>
+        <source>this file is not a subtree exported by Vivarium. The first line must be &quot;%1%2&quot;.</source>
+        <translation>此文件不是 Vivarium 导出的子树。第一行必须是“%1%2”。</translation>
+    </message>
+    <message>
+        <source>unknown keyword &quot;%1&quot;. Use |, base64, acl, container or ttl.</source>
+        <translation>未知的关键字“%1”。请使用 |、base64、acl、container 或 ttl。</translation>
+    </message>
+    <message>
+        <source>the value above is not valid Base64.</source>
+        <translation>上面的值不是有效的 Base64。</translation>
+    </message>
+    <message>
+        <source>The decompressed value is larger than the limit of %1 bytes.</source>
+        <translation>解压后的值超过了 %1 字节的上限。</translation>
+    </message>
+    <message>
+        <source>zlib could not be initialised.</source>
+        <translation>无法初始化 zlib。</translation>
+    </message>
+    <message>
+        <source>The compressed data is damaged or incomplete.</source>
+        <translation>压缩数据已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>There are extra bytes after the compressed stream.</source>
+        <translation>压缩流之后还有多余的字节。</translation>
+    </message>
+    <message>
+        <source>The data is not a Snappy block.</source>
+        <translation>数据不是 Snappy 块。</translation>
+    </message>
+    <message>
+        <source>The data is not a Snappy block, or it is damaged.</source>
+        <translation>数据不是 Snappy 块，或者已损坏。</translation>
+    </message>
+    <message>
+        <source>The data is not a Snappy stream.</source>
+        <translation>数据不是 Snappy 流。</translation>
+    </message>
+    <message>
+        <source>This build does not support Snappy.</source>
+        <translation>此版本不支持 Snappy。</translation>
+    </message>
+    <message>
+        <source>not compressed</source>
+        <translation>未压缩</translation>
+    </message>
+    <message>
+        <source>gzip</source>
+        <translation>gzip</translation>
+    </message>
+    <message>
+        <source>zlib</source>
+        <translation>zlib</translation>
+    </message>
+    <message>
+        <source>snappy</source>
+        <translation>snappy</translation>
+    </message>
+    <message>
+        <source>snappy stream</source>
+        <translation>snappy 流</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>

@@ -1,4 +1,4 @@
-"""The console against a server of Apache's: the tests of the window on a real server (tests/ui/window/lab_window.h) run
+"""The console against a server of Apache's: the tests of the window on a real server (tests/ui/support/lab_window.h) run
 once more, connected to that one, a process for each suite.
 
 Every test of the program runs here, new ones too, except those that are listed with the reason why they cannot.

@@ -85,6 +85,12 @@ def place(path, places):
     return any(path.startswith(start) for start in places)
 
 
+def module_of(path):
+    """Returns the module that a file of core/ or ui/ belongs to, or None. The layers of ui/ span all features."""
+    match = re.match(r"ui/\w+/(models|views)/|(?:core|ui)/(\w+)/", path)
+    return match and (match.group(1) or match.group(2))
+
+
 class Tree:
     def __init__(self, root, modules):
         self.root = pathlib.Path(root)
@@ -155,18 +161,15 @@ class Tree:
             self.say(path, line, f"Asio stands only in net and launch: {name}")
         if path.startswith("core/") and re.match(r"(Q[A-Z]|Qt[A-Z])", name):
             self.say(path, line, f"no Qt in the core: {name}")
-        if path.startswith("ui/") and "QtConcurrent" in name and not path.startswith("ui/models/"):
-            self.say(path, line, "QtConcurrent stands only in ui/models")
+        if path.startswith("ui/") and "QtConcurrent" in name and module_of(path) != "models":
+            self.say(path, line, "only models may use QtConcurrent")
         if PLATFORM_HEADER.match(name) and not PLATFORM_FILE.search(path) and not path.startswith("tests/"):
             self.say(path, line, f"a platform's header outside a file named for the platform: {name}")
         if own:
             self.check_edge(path, line, name)
 
     def check_edge(self, path, line, name):
-        parts = path.split("/")
-        if parts[0] not in ("core", "ui") or len(parts) < 3:
-            return
-        module, target = parts[1], name.split("/")[0]
+        module, target = module_of(path), module_of(name) or name.split("/")[0]
         if module not in self.below:
             return  # this build leaves it out
         if target in self.below and target != module and target not in self.below[module]:

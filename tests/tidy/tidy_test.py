@@ -24,7 +24,8 @@ class Planted(unittest.TestCase):
             file = pathlib.Path(folder) / path
             file.parent.mkdir(parents=True)
             file.write_text(text)
-            return tidy.Tree(folder, ["base:", "tree:base", "zab:base", "net:zab tree"]).check()
+            return tidy.Tree(folder,
+                             ["base:", "tree:base", "zab:base", "net:zab tree", "models:tree", "views:models"]).check()
 
     def assertFinds(self, path, text, words):
         found = self.findings(path, text)
@@ -40,6 +41,11 @@ class Planted(unittest.TestCase):
 
     def test_a_module_that_this_build_leaves_out_has_no_edges(self):
         self.assertClean("ui/bridge/a.h", HEAD + '#include "tree/path.h"\n')
+
+    def test_a_model_does_not_include_a_view_of_any_feature(self):
+        for feature in ("tree", "labs"):
+            self.assertFinds("ui/tree/models/a.h", HEAD + f'#include "ui/{feature}/views/b.h"\n', "does not depend on views")
+        self.assertClean("ui/tree/views/a.h", HEAD + '#include "ui/labs/models/b.h"\n#include "tree/path.h"\n')
 
     def test_asio(self):
         self.assertFinds("core/tree/a.cpp", "#include <boost/asio/io_context.hpp>\n", "only in net")

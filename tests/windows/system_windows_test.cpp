@@ -1,8 +1,8 @@
 // What the console uses of Windows: its Credential Manager and its ssh. Wine has no ssh, so a copy of this
 // program stands in for it: that asks for a password as ssh does, and says what ssh says.
-#include "bridge/system_keychain.h"
 #include "launch/tunnel.h"
 #include "net/clock.h"
+#include "ui/bridge/system_keychain.h"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 // GUI thread, while the receiver lives; whether that still counts is for it to say. GUI thread only.
 #pragma once
 
-#include "bridge/guarded.h"
+#include "ui/bridge/guarded.h"
 
 #include <QThreadPool>
 

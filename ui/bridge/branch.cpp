@@ -1,6 +1,6 @@
-#include "bridge/branch.h"
+#include "ui/bridge/branch.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <QLocale>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "acts/branch.h"
-#include "bridge/subtree.h"
+#include "ui/bridge/subtree.h"
 
 namespace viv {
 

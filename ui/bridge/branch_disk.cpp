@@ -1,13 +1,15 @@
 // Branches' files on the disk: read and written on threads of the pool, since they may be large.
-#include "bridge/branch_file.h"
-#include "bridge/guarded.h"
-#include "bridge/written_file.h"
+#include "ui/bridge/branch_disk.h"
 
-#include <QCoreApplication>
+#include "ui/bridge/guarded.h"
+#include "ui/bridge/written_file.h"
+
 #include <QFile>
 #include <QThreadPool>
 
 namespace viv {
+
+using namespace zk::formats;
 
 void saveBranch(const QString& file, Images znodes, QObject* receiver,
                 std::function<void(const QString& problem)> done) {
@@ -22,15 +24,13 @@ void saveBranch(const QString& file, Images znodes, QObject* receiver,
 void openBranch(const QString& file, QObject* receiver, std::function<void(const BranchFile& file)> done) {
     QThreadPool::globalInstance()->start([file, back = guarded(receiver, std::move(done))] {
         QFile from(file);
+        const std::string name = file.toStdString();
         if (!from.open(QIODevice::ReadOnly))
-            return back(BranchFile{{},
-                                   QCoreApplication::translate("BranchFile", "%1 could not be read: %2.")
-                                       .arg(file, from.errorString())});
+            return back(BranchFile{
+                {}, zk::Core::tr("%1 could not be read: %2.", name, from.errorString().toStdString())});
         const QByteArray text = from.readAll();
         BranchFile read = readBranchFile({text.data(), std::size_t(text.size())});
-        if (!read.problem.isEmpty())
-            read.problem =
-                QCoreApplication::translate("BranchFile", "%1 was not imported. %2").arg(file, read.problem);
+        if (read.problem) read.problem = zk::Core::tr("%1 was not imported. %2", name, read.problem);
         back(std::move(read));
     });
 }

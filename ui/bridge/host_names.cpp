@@ -1,4 +1,4 @@
-#include "bridge/host_names.h"
+#include "ui/bridge/host_names.h"
 
 #include <QHostAddress>
 #include <QHostInfo>

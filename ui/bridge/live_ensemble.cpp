@@ -1,7 +1,7 @@
-#include "bridge/live_ensemble.h"
+#include "ui/bridge/live_ensemble.h"
 
-#include "bridge/guarded.h"
-#include "bridge/text.h"
+#include "ui/bridge/guarded.h"
+#include "ui/bridge/text.h"
 
 #include <QThreadPool>
 

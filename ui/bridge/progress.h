@@ -5,7 +5,7 @@
 #include <QPointer>
 #include <QTimer>
 
-#include "bridge/session.h"
+#include "ui/bridge/session.h"
 
 namespace viv {
 

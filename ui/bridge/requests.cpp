@@ -1,7 +1,7 @@
-#include "bridge/requests.h"
+#include "ui/bridge/requests.h"
 
-#include "bridge/text.h"
 #include "tree/path.h"
+#include "ui/bridge/text.h"
 
 #include <QCoreApplication>
 

@@ -2,9 +2,9 @@
 // the receiver lives. The client library refuses every write of a locked session, these too.
 #pragma once
 
-#include "bridge/acts.h"
-#include "bridge/session.h"
 #include "client/create.h"
+#include "ui/bridge/acts.h"
+#include "ui/bridge/session.h"
 
 namespace viv {
 

@@ -1,7 +1,7 @@
-#include "bridge/search.h"
+#include "ui/bridge/search.h"
 
-#include "bridge/progress.h"
-#include "bridge/text.h"
+#include "ui/bridge/progress.h"
+#include "ui/bridge/text.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -5,7 +5,7 @@
 #include <QObject>
 
 #include "acts/search.h"
-#include "bridge/session.h"
+#include "ui/bridge/session.h"
 
 #include <atomic>
 

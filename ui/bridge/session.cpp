@@ -1,4 +1,4 @@
-#include "bridge/session.h"
+#include "ui/bridge/session.h"
 
 #include "tree/quota.h"
 

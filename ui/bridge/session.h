@@ -7,8 +7,8 @@
 #include <QObject>
 #include <QTimer>
 
-#include "bridge/guarded.h"
 #include "ensemble/ensemble.h"
+#include "ui/bridge/guarded.h"
 
 #include <functional>
 #include <memory>

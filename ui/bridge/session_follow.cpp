@@ -1,7 +1,7 @@
 // Following znodes: persistent watches, or one-shot watches that are left anew ten times a second at most.
 // What fires is gathered on the dialer's thread as a set of paths, so a storm of events is one call on the
 // GUI thread.
-#include "bridge/session.h"
+#include "ui/bridge/session.h"
 
 #include <algorithm>
 #include <map>

@@ -1,9 +1,9 @@
-#include "bridge/shell_script.h"
+#include "ui/bridge/shell_script.h"
 
-#include "bridge/text.h"
 #include "shell/print.h"
 #include "shell/text.h"
 #include "shell/words.h"
+#include "ui/bridge/text.h"
 
 #include <QCoreApplication>
 

@@ -4,7 +4,7 @@
 // shell does not know, so that nobody overlooks it.
 #pragma once
 
-#include "bridge/acts.h"
+#include "ui/bridge/acts.h"
 
 #include <QString>
 

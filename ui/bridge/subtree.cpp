@@ -1,7 +1,7 @@
-#include "bridge/subtree.h"
+#include "ui/bridge/subtree.h"
 
-#include "bridge/progress.h"
-#include "bridge/text.h"
+#include "ui/bridge/progress.h"
+#include "ui/bridge/text.h"
 
 namespace viv {
 

@@ -5,8 +5,8 @@
 #include <QObject>
 #include <QPointer>
 
-#include "bridge/acts.h"
-#include "bridge/session.h"
+#include "ui/bridge/acts.h"
+#include "ui/bridge/session.h"
 
 #include <atomic>
 

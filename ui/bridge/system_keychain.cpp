@@ -1,6 +1,6 @@
-#include "bridge/system_keychain.h"
+#include "ui/bridge/system_keychain.h"
 
-#include "bridge/guarded.h"
+#include "ui/bridge/guarded.h"
 
 #include <QTimer>
 

@@ -5,7 +5,7 @@
 // may take long. What is not answered in time counts as unavailable. It never falls back to a file.
 #pragma once
 
-#include "bridge/keychain.h"
+#include "ui/bridge/keychain.h"
 
 #include <QThread>
 

@@ -1,4 +1,4 @@
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

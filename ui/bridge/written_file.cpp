@@ -1,4 +1,4 @@
-#include "bridge/written_file.h"
+#include "ui/bridge/written_file.h"
 
 #include <QCoreApplication>
 #include <QSaveFile>

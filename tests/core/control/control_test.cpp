@@ -2,8 +2,8 @@
 // on.
 #include "tests/core/local/labs.h"
 
-#include "lab/pass.h"
 #include "control/control.h"
+#include "lab/pass.h"
 #include "net/loop_thread.h"
 
 namespace zk::control {

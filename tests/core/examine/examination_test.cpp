@@ -1,8 +1,8 @@
 // The examination on real sockets: each failure is planted, and its step must name it and say what to do.
 #include "examine/examination.h"
 #include "net/loop_thread.h"
-#include "tests/core/net/certificates.h"
 #include "tests/core/host/fixture.h"
+#include "tests/core/net/certificates.h"
 
 #include <fstream>
 

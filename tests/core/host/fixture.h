@@ -2,8 +2,8 @@
 // told.
 #pragma once
 
-#include "net/dialer.h"
 #include "host/host.h"
+#include "net/dialer.h"
 #include "net/sockets.h"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 // Clients that close their half of the connection right behind what they say, as `nc -N`, socat, probes and
 // `zkServer.sh status` do: they get the whole answer. Plain sockets, so that the end comes with the words.
-#include "tests/core/net/certificates.h"
 #include "fixture.h"
+#include "tests/core/net/certificates.h"
 
 #include "tree/acl.h"
 

@@ -17,8 +17,8 @@ namespace zk::launch {
 namespace {
 
 using ensemble::LinkVerb;
-using local::all;
 using host::eventually;
+using local::all;
 using local::one;
 using local::ServerState;
 using local::Verb;

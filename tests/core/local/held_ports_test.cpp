@@ -1,7 +1,7 @@
 #include "tests/core/host/fixture.h"
 
-#include "net/clock.h"
 #include "local/held_ports.h"
+#include "net/clock.h"
 
 #include <list>
 

@@ -1,8 +1,8 @@
 // Links between the servers of a lab that are cut and mended, each way, here and through the control port.
 #include "labs.h"
 
-#include "lab/pass.h"
 #include "control/control_records.h"
+#include "lab/pass.h"
 
 namespace zk::local {
 

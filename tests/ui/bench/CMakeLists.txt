@@ -3,19 +3,19 @@ if(TARGET vivarium_console)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Test)
   zk_program(tree_bench
     SOURCES tree_bench.cpp
-    DEPENDS local views charts
+    DEPENDS local views
     EXTERNAL vivarium_console Qt6::Widgets)
   zk_program(idle_bench
     SOURCES idle_bench.cpp
-    DEPENDS local views charts
+    DEPENDS local views
     EXTERNAL vivarium_console Qt6::Widgets)
   zk_program(value_bench
     SOURCES value_bench.cpp
-    DEPENDS local views charts
+    DEPENDS local views
     EXTERNAL vivarium_console Qt6::Widgets Qt6::Test)
   zk_program(recording_bench
     SOURCES recording_bench.cpp
-    DEPENDS theatre sim
+    DEPENDS views sim
     EXTERNAL Qt6::Widgets)
   zk_program(election_bench
     SOURCES election_bench.cpp

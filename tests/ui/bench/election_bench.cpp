@@ -6,10 +6,10 @@
 //
 // Prints a table in Markdown, or JSON; the exit status is 1 where a figure is over its limit.
 #include "ensemble/mailbox.h"
-#include "models/staged_ensemble.h"
-#include "net/clock.h"
 #include "local/lab.h"
+#include "net/clock.h"
 #include "tests/ui/bench/program.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
 #include <QEventLoop>
 

@@ -7,9 +7,9 @@
 // in Markdown, or JSON; the exit status is 1 where a figure is over its limit.
 #include "vivarium/console.h"
 
-#include "net/dialer.h"
-#include "local/lab.h"
 #include "host/process_memory.h"
+#include "local/lab.h"
+#include "net/dialer.h"
 #include "tests/ui/bench/program.h"
 
 #include <QElapsedTimer>

@@ -6,12 +6,12 @@
 //   QT_QPA_PLATFORM=offscreen build/release/bin/recording_bench [--seconds 60] [--json]
 //
 // Prints a table in Markdown, or JSON; the exit status is 1 where a figure is over its limit.
-#include "models/staged_ensemble.h"
 #include "sim/script.h"
 #include "sim/sim_ensemble.h"
 #include "tests/ui/bench/program.h"
-#include "tests/ui/many_votes.h"
-#include "theatre/happened_view.h"
+#include "tests/ui/support/many_votes.h"
+#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/views/happened_view.h"
 
 #include <QElapsedTimer>
 #include <QMouseEvent>

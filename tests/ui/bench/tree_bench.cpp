@@ -7,13 +7,13 @@
 // Prints a table in Markdown, or JSON; the exit status is 1 where a figure is over its limit.
 #include "vivarium/console.h"
 
-#include "net/dialer.h"
-#include "local/lab.h"
 #include "host/process_memory.h"
+#include "local/lab.h"
+#include "net/dialer.h"
 #include "tests/ui/bench/program.h"
-#include "tests/ui/heartbeat.h"
-#include "tests/ui/storm.h"
-#include "views/node_tree.h"
+#include "tests/ui/support/heartbeat.h"
+#include "tests/ui/support/storm.h"
+#include "ui/tree/views/node_tree.h"
 
 #include <QLineEdit>
 #include <QScrollBar>

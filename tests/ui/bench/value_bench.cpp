@@ -8,14 +8,14 @@
 // is 1 where a figure is over its limit.
 #include "vivarium/console.h"
 
-#include "net/dialer.h"
 #include "host/host.h"
 #include "local/lab.h"
+#include "net/dialer.h"
 #include "storage/memory_disk.h"
 #include "tests/ui/bench/program.h"
-#include "tests/ui/heartbeat.h"
-#include "views/node_page.h"
-#include "views/node_tree.h"
+#include "tests/ui/support/heartbeat.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/znode/views/node_page.h"
 
 #include <QLineEdit>
 #include <QPushButton>

@@ -1,8 +1,8 @@
 // AppZnodes: a session with a ZooKeeper in memory that holds /app, /app/a, /app/a/x and /app/b.
 #pragma once
 
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // Branches on a ZooKeeper in memory: read, planned, written, undone and taken away.
-#include "bridge/branch.h"
 #include "tests/ui/bridge/app_znodes.h"
+#include "ui/bridge/branch.h"
 
 namespace viv::test {
 namespace {

@@ -1,6 +1,6 @@
-#include "bridge/subtree.h"
-#include "bridge/text.h"
 #include "tests/ui/bridge/app_znodes.h"
+#include "ui/bridge/subtree.h"
+#include "ui/bridge/text.h"
 
 #include <algorithm>
 

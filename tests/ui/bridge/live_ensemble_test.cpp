@@ -1,6 +1,6 @@
-#include "bridge/live_ensemble.h"
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "ui/bridge/live_ensemble.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>

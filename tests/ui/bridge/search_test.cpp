@@ -1,6 +1,6 @@
-#include "bridge/search.h"
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "ui/bridge/search.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "bridge/shell_script.h"
+#include "ui/bridge/shell_script.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
-#include "bridge/subtree.h"
-#include "bridge/text.h"
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "ui/bridge/subtree.h"
+#include "ui/bridge/text.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 // The real keychain library on a machine without a keychain service: it says so, soon, and the GUI thread
 // goes on meanwhile.
-#include "bridge/system_keychain.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/patience.h"
+#include "ui/bridge/system_keychain.h"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 if(TARGET vivarium_console)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Charts Svg Test)
   zk_test(screens
-    SOURCES inspection.cpp lessons_test.cpp pictures_test.cpp screens.cpp screens_of_dialogs.cpp tour.cpp walk_test.cpp ../main.cpp
-    DEPENDS examine local sim charts theatre
-    EXTERNAL vivarium_console Qt6::Test)
+    SOURCES inspection.cpp lessons_test.cpp pictures_test.cpp screens.cpp screens_of_dialogs.cpp tour.cpp walk_test.cpp
+    DEPENDS examine local sim
+    EXTERNAL vivarium_console ui_test_support)
   # Pictures of every screen in every theme, with a page that shows them side by side.
   add_custom_target(pictures
     COMMAND ${CMAKE_COMMAND} -E make_directory ${CMAKE_BINARY_DIR}/pictures

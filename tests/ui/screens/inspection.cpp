@@ -1,8 +1,8 @@
 #include "tests/ui/screens/inspection.h"
 
-#include "models/stat_model.h"
-#include "models/state_look.h"
-#include "models/text_encoding.h"
+#include "ui/common/models/state_look.h"
+#include "ui/value/models/text_encoding.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

@@ -4,8 +4,8 @@
 #include "tests/ui/screens/tour.h"
 
 #include "lesson/shipped.h"
-#include "theatre/lesson_menu.h"
-#include "theatre/theatre.h"
+#include "ui/classroom/views/lesson_menu.h"
+#include "ui/classroom/views/theatre.h"
 
 #include <QDir>
 #include <QPointer>

@@ -5,7 +5,7 @@
 #include "tests/ui/screens/inspection.h"
 #include "tests/ui/screens/tour.h"
 
-#include "models/theme.h"
+#include "ui/common/models/theme.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,6 +1,6 @@
 #include "tests/ui/screens/tour.h"
 
-#include "views/dock.h"
+#include "ui/window/views/dock.h"
 
 #include <QApplication>
 #include <QContextMenuEvent>

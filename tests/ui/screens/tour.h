@@ -6,18 +6,18 @@
 // itself.
 #pragma once
 
-#include "tests/ui/patience.h"
+#include "tests/ui/support/patience.h"
 #include "vivarium/console.h"
 
 #include "examine/examination.h"
-#include "net/dialer.h"
 #include "local/lab.h"
+#include "net/dialer.h"
 #include "sim/sim_ensemble.h"
-#include "tests/ui/fake_keychain.h"
-#include "views/browser.h"
-#include "views/connection_tabs.h"
-#include "views/node_page.h"
-#include "views/node_tree.h"
+#include "tests/ui/support/fake_keychain.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/znode/views/node_page.h"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 #include "tests/ui/screens/tour.h"
 
 #include <QApplication>
-#include <QDir>
+#include <QDirIterator>
 #include <QLocale>
 #include <QRegularExpression>
 #include <QXmlStreamReader>
@@ -42,8 +42,11 @@ TEST_F(Walk, FindsNamesKeysAndTranslationsEverywhere) {
     if (HasFatalFailure()) return;
 
     // What is a dialog is called one: the file tells that there is something to open.
-    const QDir views(QStringLiteral(VIV_TESTS_DIR "/../ui/views"));
-    const QStringList headers = views.entryList({QStringLiteral("*_dialog.h")});
+    QStringList headers;
+    QDirIterator files(QStringLiteral(VIV_TESTS_DIR "/../ui"), {QStringLiteral("*_dialog.h")}, QDir::Files,
+                       QDirIterator::Subdirectories);
+    while (files.hasNext())
+        headers += files.nextFileInfo().fileName();
     EXPECT_FALSE(headers.isEmpty());
     for (const QString& header : headers) {
         QString name = QStringLiteral("viv::");

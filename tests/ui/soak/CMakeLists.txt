@@ -3,7 +3,7 @@ if(TARGET vivarium_console)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Test)
   zk_program(soak
     SOURCES soak.cpp ../screens/screens.cpp ../screens/screens_of_dialogs.cpp ../screens/tour.cpp
-    DEPENDS examine local sim charts theatre
+    DEPENDS examine local sim
     EXTERNAL vivarium_console GTest::gtest Qt6::Widgets Qt6::Test)
   target_include_directories(soak PRIVATE ${PROJECT_SOURCE_DIR})
 endif()

@@ -9,11 +9,11 @@
 // knows.
 #include "tests/ui/screens/tour.h"
 
-#include "models/journal.h"
 #include "host/process_memory.h"
-#include "views/code_editor.h"
-#include "views/dock.h"
-#include "views/value_editor.h"
+#include "ui/changes/models/journal.h"
+#include "ui/value/views/code_editor.h"
+#include "ui/value/views/value_editor.h"
+#include "ui/window/views/dock.h"
 
 #include <QApplication>
 #include <QCommandLineParser>

@@ -1,7 +1,7 @@
 // A keychain in memory, which may be away.
 #pragma once
 
-#include "bridge/keychain.h"
+#include "ui/bridge/keychain.h"
 
 #include <QMap>
 #include <QPointer>

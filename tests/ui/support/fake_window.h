@@ -2,16 +2,16 @@
 // window does, and not of how a server answers.
 #pragma once
 
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
-#include "tests/ui/shown_child.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "tests/ui/support/shown_child.h"
 #include "vivarium/console.h"
 
-#include "bridge/text.h"
-#include "models/connections.h"
-#include "views/node_page.h"
-#include "views/node_tree.h"
-#include "views/value_editor.h"
+#include "ui/bridge/text.h"
+#include "ui/connections/models/connections.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/value/views/value_editor.h"
+#include "ui/znode/views/node_page.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // The fake ZooKeeper: its znodes, the clients that work on them, and their dialer.
-#include "tests/ui/fakes.h"
+#include "tests/ui/support/fakes.h"
 
 #include "tree/path.h"
 

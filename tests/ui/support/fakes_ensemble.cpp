@@ -1,5 +1,5 @@
 // The fake ensemble, whose servers change state when they are told to, and the stage that opens it.
-#include "tests/ui/fakes.h"
+#include "tests/ui/support/fakes.h"
 
 #include <algorithm>
 #include <chrono>

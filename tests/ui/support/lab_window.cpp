@@ -1,7 +1,7 @@
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
-#include "tests/ui/shown_child.h"
-#include "views/notice_bar.h"
+#include "tests/ui/support/shown_child.h"
+#include "ui/common/views/notice_bar.h"
 
 #include "tree/path.h"
 

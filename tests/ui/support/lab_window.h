@@ -7,18 +7,18 @@
 // that wants to run there asks connectString() for the server, and not the console's lab.
 #pragma once
 
-#include "tests/ui/patience.h"
+#include "tests/ui/support/patience.h"
 #include "vivarium/console.h"
 
 #include "examine/examination.h"
-#include "models/connections.h"
-#include "net/dialer.h"
 #include "local/lab.h"
-#include "views/browser.h"
-#include "views/connection_tabs.h"
-#include "views/node_page.h"
-#include "views/node_tree.h"
-#include "views/notice_bar.h"
+#include "net/dialer.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/models/connections.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/znode/views/node_page.h"
 
 #include <gtest/gtest.h>
 

@@ -3,8 +3,8 @@
 // handled, and nothing piles up behind a slow machine.
 #pragma once
 
-#include "bridge/session.h"
 #include "net/dialer.h"
+#include "ui/bridge/session.h"
 
 #include <chrono>
 #include <condition_variable>

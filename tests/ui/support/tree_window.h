@@ -2,7 +2,7 @@
 // what the tree shows of them. Its server keeps everything in memory.
 #pragma once
 
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
 #include <QLineEdit>
 #include <QPushButton>

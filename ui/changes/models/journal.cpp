@@ -1,10 +1,10 @@
 // What the journal keeps, and how it is shown. How a change is undone stands in journal_undo.cpp.
-#include "models/journal.h"
+#include "ui/changes/models/journal.h"
 
-#include "bridge/text.h"
-#include "models/acl_model.h"
-#include "models/stat_model.h"
-#include "models/text_encoding.h"
+#include "ui/bridge/text.h"
+#include "ui/value/models/text_encoding.h"
+#include "ui/znode/models/acl_model.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QDateTime>
 

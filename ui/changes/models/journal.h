@@ -8,8 +8,8 @@
 
 #include <QAbstractTableModel>
 
-#include "bridge/requests.h"
-#include "bridge/subtree.h"
+#include "ui/bridge/requests.h"
+#include "ui/bridge/subtree.h"
 
 #include <deque>
 #include <unordered_map>

@@ -1,7 +1,7 @@
 // How the journal undoes a change, and what that means to the changes before it.
-#include "models/journal.h"
+#include "ui/changes/models/journal.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
-#include "models/pending_changes.h"
+#include "ui/changes/models/pending_changes.h"
 
-#include "bridge/requests.h"
-#include "bridge/text.h"
-#include "models/stat_model.h"
+#include "ui/bridge/requests.h"
+#include "ui/bridge/text.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <algorithm>
 

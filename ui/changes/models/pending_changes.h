@@ -6,7 +6,7 @@
 // ACLs cannot be among them: the protocol's multi has no such operation. Bounded. GUI thread only.
 #pragma once
 
-#include "models/journal.h"
+#include "ui/changes/models/journal.h"
 
 #include <map>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "models/recording_client.h"
+#include "ui/changes/models/recording_client.h"
 
 #include "tree/path.h"
 

@@ -6,8 +6,8 @@
 // Lives on the dialer's thread. What belongs to the servers (/zookeeper) is not noted.
 #pragma once
 
-#include "models/journal.h"
-#include "models/seen.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/models/seen.h"
 
 namespace viv {
 

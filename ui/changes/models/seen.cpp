@@ -1,4 +1,4 @@
-#include "models/seen.h"
+#include "ui/changes/models/seen.h"
 
 namespace viv {
 

@@ -3,7 +3,7 @@
 // GUI thread only.
 #pragma once
 
-#include "bridge/session.h"
+#include "ui/bridge/session.h"
 
 #include <deque>
 #include <string>

@@ -1,9 +1,9 @@
-#include "views/acl_below_dialog.h"
+#include "ui/changes/views/acl_below_dialog.h"
 
-#include "bridge/shell_script.h"
-#include "bridge/text.h"
-#include "models/acl_model.h"
-#include "models/journal.h"
+#include "ui/bridge/shell_script.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
+#include "ui/znode/models/acl_model.h"
 
 namespace viv {
 namespace {

@@ -2,7 +2,7 @@
 // journal, to be given back.
 #pragma once
 
-#include "views/preview_dialog.h"
+#include "ui/changes/views/preview_dialog.h"
 
 namespace viv {
 

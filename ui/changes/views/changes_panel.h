@@ -6,7 +6,7 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "bridge/session.h"
+#include "ui/bridge/session.h"
 
 class QIdentityProxyModel;
 class QPushButton;

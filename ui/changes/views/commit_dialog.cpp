@@ -1,7 +1,7 @@
-#include "views/commit_dialog.h"
+#include "ui/changes/views/commit_dialog.h"
 
-#include "bridge/shell_script.h"
-#include "bridge/text.h"
+#include "ui/bridge/shell_script.h"
+#include "ui/bridge/text.h"
 
 namespace viv {
 namespace {

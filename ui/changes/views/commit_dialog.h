@@ -2,8 +2,8 @@
 // has asked commits them once it is accepted.
 #pragma once
 
-#include "models/pending_changes.h"
-#include "views/preview_dialog.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/changes/views/preview_dialog.h"
 
 namespace viv {
 

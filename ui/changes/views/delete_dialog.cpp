@@ -1,8 +1,8 @@
-#include "views/delete_dialog.h"
+#include "ui/changes/views/delete_dialog.h"
 
-#include "bridge/shell_script.h"
-#include "bridge/text.h"
-#include "models/journal.h"
+#include "ui/bridge/shell_script.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // What goes is kept, where it fits and where it is wanted, and stands in the journal to be put back.
 #pragma once
 
-#include "views/preview_dialog.h"
+#include "ui/changes/views/preview_dialog.h"
 
 namespace viv {
 

@@ -1,11 +1,11 @@
-#include "views/preview_dialog.h"
+#include "ui/changes/views/preview_dialog.h"
 
-#include "bridge/text.h"
-#include "models/stat_model.h"
-#include "views/icons.h"
-#include "views/moving_bar.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/moving_bar.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QCheckBox>
 #include <QClipboard>

@@ -6,7 +6,7 @@
 
 #include <QDialog>
 
-#include "bridge/subtree.h"
+#include "ui/bridge/subtree.h"
 
 class QCheckBox;
 class QHBoxLayout;

@@ -1,6 +1,6 @@
-#include "views/undo_dialog.h"
+#include "ui/changes/views/undo_dialog.h"
 
-#include "bridge/shell_script.h"
+#include "ui/bridge/shell_script.h"
 
 #include <algorithm>
 

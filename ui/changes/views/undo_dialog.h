@@ -3,8 +3,8 @@
 // since, stays as it is, and is said.
 #pragma once
 
-#include "models/journal.h"
-#include "views/preview_dialog.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/views/preview_dialog.h"
 
 namespace viv {
 

@@ -1,10 +1,10 @@
-#include "views/write_dialog.h"
+#include "ui/changes/views/write_dialog.h"
 
-#include "bridge/shell_script.h"
-#include "bridge/text.h"
-#include "models/acl_model.h"
-#include "models/journal.h"
-#include "views/diff_dialog.h"
+#include "ui/bridge/shell_script.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
+#include "ui/value/views/diff_dialog.h"
+#include "ui/znode/models/acl_model.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 // stands there already and how it differs. Then it writes that, and the journal has what undoing it takes.
 #pragma once
 
-#include "bridge/branch.h"
-#include "views/preview_dialog.h"
+#include "ui/bridge/branch.h"
+#include "ui/changes/views/preview_dialog.h"
 
 namespace viv {
 

@@ -1,4 +1,4 @@
-#include "models/causes.h"
+#include "ui/classroom/models/causes.h"
 
 #include "zab/packet.h"
 

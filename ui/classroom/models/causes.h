@@ -5,7 +5,7 @@
 // A message is its place in Recording::messages().
 #pragma once
 
-#include "models/recording.h"
+#include "ui/classroom/models/recording.h"
 
 #include <optional>
 #include <vector>

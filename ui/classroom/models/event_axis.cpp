@@ -1,4 +1,4 @@
-#include "models/event_axis.h"
+#include "ui/classroom/models/event_axis.h"
 
 #include <algorithm>
 #include <cmath>

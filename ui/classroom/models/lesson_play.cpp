@@ -1,6 +1,6 @@
-#include "models/lesson_play.h"
+#include "ui/classroom/models/lesson_play.h"
 
-#include "bridge/guarded.h"
+#include "ui/bridge/guarded.h"
 
 #include <QPointer>
 #include <QThreadPool>

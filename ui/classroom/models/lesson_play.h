@@ -7,7 +7,7 @@
 #pragma once
 
 #include "lesson/player.h"
-#include "models/staged_ensemble.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
 #include <map>
 #include <memory>

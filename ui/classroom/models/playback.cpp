@@ -1,4 +1,4 @@
-#include "models/playback.h"
+#include "ui/classroom/models/playback.h"
 
 #include <QScopedValueRollback>
 

@@ -5,7 +5,7 @@
 // as it takes to see what happens. A simulated one has no more time than it was given: needed() asks for it.
 #pragma once
 
-#include "models/recording.h"
+#include "ui/classroom/models/recording.h"
 
 #include <QElapsedTimer>
 #include <QTimer>

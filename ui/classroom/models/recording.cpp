@@ -1,4 +1,4 @@
-#include "models/recording.h"
+#include "ui/classroom/models/recording.h"
 
 #include <algorithm>
 #include <iterator>

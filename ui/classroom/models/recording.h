@@ -9,8 +9,8 @@
 
 #include "ensemble/election_scene.h"
 #include "ensemble/ensemble.h"
-#include "models/event_axis.h"
 #include "recording/recorded.h"
+#include "ui/classroom/models/event_axis.h"
 
 #include <cstdint>
 #include <unordered_map>

@@ -1,6 +1,6 @@
-#include "models/staged_ensemble.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <chrono>
 #include <utility>

@@ -6,9 +6,9 @@
 // happened. GUI thread.
 #pragma once
 
-#include "bridge/live_ensemble.h"
-#include "bridge/session.h"
-#include "models/playback.h"
+#include "ui/bridge/live_ensemble.h"
+#include "ui/bridge/session.h"
+#include "ui/classroom/models/playback.h"
 
 #include <QPointer>
 #include <QTimer>

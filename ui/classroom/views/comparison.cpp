@@ -1,7 +1,7 @@
-#include "theatre/comparison.h"
+#include "ui/classroom/views/comparison.h"
 
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -2,7 +2,7 @@
 // moment from their first LOOKING. Whoever moves in one of them moves in both.
 #pragma once
 
-#include "theatre/happened_view.h"
+#include "ui/classroom/views/happened_view.h"
 
 #include <QWidget>
 

@@ -1,10 +1,10 @@
-#include "theatre/exhibit.h"
+#include "ui/classroom/views/exhibit.h"
 
-#include "bridge/text.h"
-#include "bridge/written_file.h"
-#include "theatre/stage_view.h"
-#include "theatre/vote_panel.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/bridge/written_file.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/vote_panel.h"
+#include "ui/common/views/style.h"
 
 #include <QBuffer>
 #include <QGridLayout>

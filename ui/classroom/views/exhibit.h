@@ -2,7 +2,7 @@
 // screen: for pictures and films. What is chosen on the stage is not marked there.
 #pragma once
 
-#include "models/staged_ensemble.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
 #include <QImage>
 #include <QWidget>

@@ -1,8 +1,8 @@
-#include "theatre/film.h"
+#include "ui/classroom/views/film.h"
 
-#include "bridge/written_file.h"
-#include "theatre/stage_view.h"
-#include "views/style.h"
+#include "ui/bridge/written_file.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/common/views/style.h"
 
 #include <algorithm>
 

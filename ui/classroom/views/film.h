@@ -2,8 +2,8 @@
 // speed. It is made in between what else the window does, one picture after another. GUI thread.
 #pragma once
 
-#include "theatre/exhibit.h"
-#include "theatre/gif_writer.h"
+#include "ui/classroom/views/exhibit.h"
+#include "ui/classroom/views/gif_writer.h"
 
 #include <QTimer>
 

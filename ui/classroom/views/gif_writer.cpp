@@ -1,4 +1,4 @@
-#include "theatre/gif_writer.h"
+#include "ui/classroom/views/gif_writer.h"
 
 #ifdef VIV_GIF
 #include <gif_lib.h>

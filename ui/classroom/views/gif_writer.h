@@ -4,7 +4,7 @@
 // Where this was built without giflib, isBuilt() is false and nothing is written.
 #pragma once
 
-#include "models/theme.h"
+#include "ui/common/models/theme.h"
 
 #include <QByteArray>
 #include <QHash>

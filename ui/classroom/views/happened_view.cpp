@@ -1,7 +1,7 @@
-#include "theatre/happened_view.h"
+#include "ui/classroom/views/happened_view.h"
 
-#include "theatre/letter_dialog.h"
-#include "theatre/meanings.h"
+#include "ui/classroom/views/letter_dialog.h"
+#include "ui/classroom/views/meanings.h"
 
 #include <QAction>
 #include <QKeyEvent>

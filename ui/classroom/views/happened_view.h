@@ -4,9 +4,9 @@
 // in sight is looked at, however long the recording is.
 #pragma once
 
-#include "models/staged_ensemble.h"
-#include "theatre/picture.h"
-#include "theatre/words.h"
+#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/views/picture.h"
+#include "ui/classroom/views/words.h"
 
 #include <QPixmap>
 #include <QPointer>

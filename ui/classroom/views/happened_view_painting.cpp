@@ -1,10 +1,10 @@
 // What HappenedView paints.
-#include "theatre/happened_view.h"
+#include "ui/classroom/views/happened_view.h"
 
-#include "bridge/text.h"
-#include "models/causes.h"
-#include "models/state_look.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/models/causes.h"
+#include "ui/common/models/state_look.h"
+#include "ui/common/views/style.h"
 
 #include <QPainter>
 

@@ -1,9 +1,9 @@
-#include "theatre/lesson_menu.h"
+#include "ui/classroom/views/lesson_menu.h"
 
-#include "bridge/text.h"
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
-#include "theatre/lesson_text.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/lesson_text.h"
 
 #include <QFileDialog>
 #include <QFileInfo>

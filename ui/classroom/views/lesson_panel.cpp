@@ -1,9 +1,9 @@
-#include "theatre/lesson_panel.h"
+#include "ui/classroom/views/lesson_panel.h"
 
-#include "bridge/text.h"
-#include "theatre/lesson_question.h"
-#include "theatre/lesson_text.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/lesson_question.h"
+#include "ui/classroom/views/lesson_text.h"
+#include "ui/common/views/style.h"
 
 #include <QAction>
 #include <QActionGroup>

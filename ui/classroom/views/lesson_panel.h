@@ -2,7 +2,7 @@
 // clients were told, its question, and the way on.
 #pragma once
 
-#include "models/lesson_play.h"
+#include "ui/classroom/models/lesson_play.h"
 
 #include <QFrame>
 #include <QPointer>

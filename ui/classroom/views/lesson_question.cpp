@@ -1,10 +1,10 @@
-#include "theatre/lesson_question.h"
+#include "ui/classroom/views/lesson_question.h"
 
-#include "bridge/text.h"
-#include "theatre/lesson_text.h"
-#include "views/icons.h"
-#include "views/plain_text.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/lesson_text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/plain_text.h"
+#include "ui/common/views/style.h"
 
 #include <QEvent>
 #include <QGridLayout>

@@ -2,7 +2,7 @@
 // hands for each answer first. Then it says what is right, and why.
 #pragma once
 
-#include "models/lesson_play.h"
+#include "ui/classroom/models/lesson_play.h"
 
 #include <QFrame>
 #include <QPointer>

@@ -1,6 +1,6 @@
-#include "theatre/lesson_text.h"
+#include "ui/classroom/views/lesson_text.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <QCoreApplication>
 #include <QStringList>

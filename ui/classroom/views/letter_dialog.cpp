@@ -1,11 +1,11 @@
-#include "theatre/letter_dialog.h"
+#include "ui/classroom/views/letter_dialog.h"
 
-#include "bridge/text.h"
 #include "election/election.h"
 #include "jute/archive.h"
-#include "models/causes.h"
-#include "theatre/meanings.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/models/causes.h"
+#include "ui/classroom/views/meanings.h"
+#include "ui/common/views/style.h"
 
 #include <QGridLayout>
 #include <QHBoxLayout>

@@ -2,7 +2,7 @@
 // wire, what differs from the one before, and which message it answers.
 #pragma once
 
-#include "models/staged_ensemble.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
 #include <QDialog>
 #include <QPointer>

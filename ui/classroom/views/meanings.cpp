@@ -1,4 +1,4 @@
-#include "theatre/meanings.h"
+#include "ui/classroom/views/meanings.h"
 
 namespace viv {
 

@@ -2,7 +2,7 @@
 // it.
 #pragma once
 
-#include "theatre/words.h"
+#include "ui/classroom/views/words.h"
 
 #include <QCoreApplication>
 

@@ -1,9 +1,9 @@
-#include "theatre/note_line.h"
+#include "ui/classroom/views/note_line.h"
 
-#include "bridge/text.h"
-#include "theatre/words.h"
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/words.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

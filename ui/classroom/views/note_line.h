@@ -3,7 +3,7 @@
 // line is away.
 #pragma once
 
-#include "models/staged_ensemble.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
 #include <QPointer>
 #include <QWidget>

@@ -1,7 +1,7 @@
-#include "theatre/picture.h"
+#include "ui/classroom/views/picture.h"
 
-#include "views/plain_text.h"
-#include "views/style.h"
+#include "ui/common/views/plain_text.h"
+#include "ui/common/views/style.h"
 
 #include <QApplication>
 #include <QHelpEvent>

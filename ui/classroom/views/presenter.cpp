@@ -1,6 +1,6 @@
-#include "theatre/presenter.h"
+#include "ui/classroom/views/presenter.h"
 
-#include "views/style.h"
+#include "ui/common/views/style.h"
 
 #include <QAbstractButton>
 #include <QKeyEvent>

@@ -1,13 +1,13 @@
-#include "theatre/record_menu.h"
+#include "ui/classroom/views/record_menu.h"
 
-#include "bridge/guarded.h"
-#include "bridge/text.h"
-#include "bridge/written_file.h"
 #include "recording/file.h"
-#include "theatre/exhibit.h"
-#include "theatre/film.h"
-#include "theatre/web_page.h"
-#include "views/icons.h"
+#include "ui/bridge/guarded.h"
+#include "ui/bridge/text.h"
+#include "ui/bridge/written_file.h"
+#include "ui/classroom/views/exhibit.h"
+#include "ui/classroom/views/film.h"
+#include "ui/classroom/views/web_page.h"
+#include "ui/common/views/icons.h"
 
 #include <QFileDialog>
 #include <QFileInfo>

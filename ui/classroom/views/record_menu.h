@@ -2,7 +2,7 @@
 // people without Vivarium.
 #pragma once
 
-#include "models/staged_ensemble.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
 #include <QPointer>
 #include <QToolButton>

@@ -1,4 +1,4 @@
-#include "theatre/ring.h"
+#include "ui/classroom/views/ring.h"
 
 #include <algorithm>
 #include <cmath>

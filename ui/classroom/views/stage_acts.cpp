@@ -1,9 +1,9 @@
-#include "theatre/stage_acts.h"
+#include "ui/classroom/views/stage_acts.h"
 
-#include "bridge/text.h"
-#include "theatre/stage_view.h"
-#include "views/icons.h"
-#include "views/question.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/question.h"
 
 #include <QAction>
 #include <QHBoxLayout>

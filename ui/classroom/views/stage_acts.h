@@ -2,7 +2,7 @@
 // same actions as buttons, in the menu, and by their keys anywhere on the page.
 #pragma once
 
-#include "models/staged_ensemble.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
 #include <QPointer>
 #include <QWidget>

@@ -1,9 +1,9 @@
-#include "theatre/stage_painter.h"
+#include "ui/classroom/views/stage_painter.h"
 
-#include "bridge/text.h"
-#include "models/state_look.h"
-#include "theatre/tally.h"
-#include "theatre/words.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/tally.h"
+#include "ui/classroom/views/words.h"
+#include "ui/common/models/state_look.h"
 
 #include <QPainter>
 #include <QPainterPath>

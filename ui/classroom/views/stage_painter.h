@@ -2,9 +2,9 @@
 // messages between them, and in the middle the majority. On a widget or into a picture.
 #pragma once
 
-#include "models/recording.h"
-#include "models/theme.h"
-#include "theatre/ring.h"
+#include "ui/classroom/models/recording.h"
+#include "ui/classroom/views/ring.h"
+#include "ui/common/models/theme.h"
 
 #include <QFont>
 

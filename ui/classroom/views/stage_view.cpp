@@ -1,9 +1,9 @@
-#include "theatre/stage_view.h"
+#include "ui/classroom/views/stage_view.h"
 
-#include "bridge/text.h"
-#include "models/state_look.h"
-#include "theatre/meanings.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/meanings.h"
+#include "ui/common/models/state_look.h"
+#include "ui/common/views/style.h"
 
 #include <QContextMenuEvent>
 #include <QKeyEvent>

@@ -2,9 +2,9 @@
 // across links cuts them or joins them again, and the menu has everything that can be done with the server.
 #pragma once
 
-#include "models/staged_ensemble.h"
-#include "theatre/picture.h"
-#include "theatre/stage_painter.h"
+#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/views/picture.h"
+#include "ui/classroom/views/stage_painter.h"
 
 #include <QPointer>
 

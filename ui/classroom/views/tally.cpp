@@ -1,4 +1,4 @@
-#include "theatre/tally.h"
+#include "ui/classroom/views/tally.h"
 
 #include <QPainter>
 

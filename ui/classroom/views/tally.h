@@ -2,8 +2,8 @@
 // voted first, and a mark where enough is reached.
 #pragma once
 
-#include "models/recording.h"
-#include "models/theme.h"
+#include "ui/classroom/models/recording.h"
+#include "ui/common/models/theme.h"
 
 class QPainter;
 

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "ensemble/examiner.h"
-#include "models/lesson_play.h"
-#include "models/open_lab.h"
-#include "models/staged_ensemble.h"
+#include "ui/classroom/models/lesson_play.h"
+#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/labs/models/open_lab.h"
 
 #include <QPointer>
 #include <QWidget>

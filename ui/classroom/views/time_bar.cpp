@@ -1,10 +1,10 @@
-#include "theatre/time_bar.h"
+#include "ui/classroom/views/time_bar.h"
 
-#include "bridge/text.h"
-#include "theatre/note_line.h"
-#include "theatre/words.h"
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/note_line.h"
+#include "ui/classroom/views/words.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
 
 #include <QAction>
 #include <QComboBox>

@@ -3,7 +3,7 @@
 // went, and a flag wherever somebody has written a note.
 #pragma once
 
-#include "models/staged_ensemble.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
 #include <QAbstractSlider>
 #include <QPointer>

@@ -1,9 +1,9 @@
-#include "theatre/vote_panel.h"
+#include "ui/classroom/views/vote_panel.h"
 
-#include "bridge/text.h"
-#include "models/state_look.h"
-#include "theatre/tally.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/tally.h"
+#include "ui/common/models/state_look.h"
+#include "ui/common/views/style.h"
 
 #include <QPainter>
 

@@ -1,9 +1,9 @@
 // VotePanel: who votes for whom and why, how near that is to a majority, and who will lead.
 #pragma once
 
-#include "models/staged_ensemble.h"
-#include "theatre/meanings.h"
-#include "theatre/picture.h"
+#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/views/meanings.h"
+#include "ui/classroom/views/picture.h"
 
 #include <QPointer>
 

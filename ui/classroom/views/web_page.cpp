@@ -1,12 +1,12 @@
-#include "theatre/web_page.h"
+#include "ui/classroom/views/web_page.h"
 
-#include "bridge/text.h"
-#include "models/state_look.h"
-#include "theatre/happened_view.h"
-#include "theatre/stage_view.h"
-#include "theatre/time_bar.h"
-#include "theatre/vote_panel.h"
-#include "theatre/words.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/happened_view.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/time_bar.h"
+#include "ui/classroom/views/vote_panel.h"
+#include "ui/classroom/views/words.h"
+#include "ui/common/models/state_look.h"
 
 #include <QDir>
 #include <QFile>

@@ -3,7 +3,7 @@
 // resources/player draws it. GUI thread.
 #pragma once
 
-#include "models/staged_ensemble.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
 #include <QByteArray>
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
-#include "theatre/words.h"
+#include "ui/classroom/views/words.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // What the theatre says: the protocol's own terms in whole sentences, each of which can be translated.
 #pragma once
 
-#include "models/recording.h"
-#include "models/theme.h"
+#include "ui/classroom/models/recording.h"
+#include "ui/common/models/theme.h"
 
 #include <QCoreApplication>
 #include <QString>

@@ -1,9 +1,9 @@
-#include "theatre/znode_panel.h"
+#include "ui/classroom/views/znode_panel.h"
 
-#include "bridge/text.h"
-#include "theatre/meanings.h"
 #include "tree/path.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/meanings.h"
+#include "ui/common/views/style.h"
 
 #include <QPainter>
 

@@ -2,8 +2,8 @@
 // is there from the lesson's first znode on, and as tall as they have been many, so that nothing jumps.
 #pragma once
 
-#include "models/lesson_play.h"
-#include "theatre/picture.h"
+#include "ui/classroom/models/lesson_play.h"
+#include "ui/classroom/views/picture.h"
 
 #include <QPointer>
 

@@ -1,4 +1,4 @@
-#include "models/desktop.h"
+#include "ui/common/models/desktop.h"
 
 #include <QSettings>
 

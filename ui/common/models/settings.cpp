@@ -1,8 +1,8 @@
-#include "models/settings.h"
+#include "ui/common/models/settings.h"
 
-#include "models/desktop.h"
-#include "models/shared_file.h"
-#include "models/tree_model.h"
+#include "ui/common/models/desktop.h"
+#include "ui/common/models/shared_file.h"
+#include "ui/tree/models/tree_model.h"
 
 #include <QDir>
 #include <QFile>

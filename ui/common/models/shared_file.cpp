@@ -1,4 +1,4 @@
-#include "models/shared_file.h"
+#include "ui/common/models/shared_file.h"
 
 #include <QLockFile>
 

@@ -1,6 +1,6 @@
-#include "models/state_look.h"
+#include "ui/common/models/state_look.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <QPainter>
 

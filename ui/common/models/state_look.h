@@ -1,7 +1,7 @@
 // A server's state as it looks everywhere: one shape and one word for each; what is inferred is drawn dashed.
 #pragma once
 
-#include "models/theme.h"
+#include "ui/common/models/theme.h"
 
 #include <QPainterPath>
 #include <QString>

@@ -1,4 +1,4 @@
-#include "models/theme.h"
+#include "ui/common/models/theme.h"
 
 #include <algorithm>
 #include <array>

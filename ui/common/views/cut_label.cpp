@@ -1,4 +1,4 @@
-#include "views/cut_label.h"
+#include "ui/common/views/cut_label.h"
 
 #include <QHelpEvent>
 #include <QPainter>

@@ -1,7 +1,7 @@
-#include "views/file_field.h"
+#include "ui/common/views/file_field.h"
 
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>

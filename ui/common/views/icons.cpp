@@ -1,4 +1,4 @@
-#include "views/icons.h"
+#include "ui/common/views/icons.h"
 
 #include <QFile>
 #include <QGuiApplication>

@@ -2,7 +2,7 @@
 // nothing is to move by itself it stands there filled.
 #pragma once
 
-#include "views/style.h"
+#include "ui/common/views/style.h"
 
 #include <QProgressBar>
 #include <QStyleOptionProgressBar>

@@ -1,7 +1,7 @@
-#include "views/notice_bar.h"
+#include "ui/common/views/notice_bar.h"
 
-#include "bridge/session.h"
-#include "views/icons.h"
+#include "ui/bridge/session.h"
+#include "ui/common/views/icons.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>

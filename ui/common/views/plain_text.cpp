@@ -1,4 +1,4 @@
-#include "views/plain_text.h"
+#include "ui/common/views/plain_text.h"
 
 #include <QApplication>
 #include <QEvent>

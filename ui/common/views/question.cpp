@@ -1,4 +1,4 @@
-#include "views/question.h"
+#include "ui/common/views/question.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>

@@ -1,4 +1,4 @@
-#include "views/quiet_message.h"
+#include "ui/common/views/quiet_message.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

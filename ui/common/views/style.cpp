@@ -1,6 +1,6 @@
-#include "views/style.h"
+#include "ui/common/views/style.h"
 
-#include "views/plain_text.h"
+#include "ui/common/views/plain_text.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

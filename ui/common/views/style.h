@@ -2,7 +2,7 @@
 // fixed-width font of paths, values and zxids.
 #pragma once
 
-#include "models/theme.h"
+#include "ui/common/models/theme.h"
 
 #include <QFont>
 

@@ -1,7 +1,7 @@
-#include "views/table.h"
+#include "ui/common/views/table.h"
 
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
 
 #include <QClipboard>
 #include <QContextMenuEvent>

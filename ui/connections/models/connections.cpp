@@ -1,8 +1,8 @@
-#include "models/connections.h"
+#include "ui/connections/models/connections.h"
 
-#include "bridge/text.h"
 #include "client/client.h"
-#include "models/shared_file.h"
+#include "ui/bridge/text.h"
+#include "ui/common/models/shared_file.h"
 
 #include <algorithm>
 #include <array>

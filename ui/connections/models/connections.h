@@ -3,8 +3,8 @@
 // stand in the system's keychain, or are asked for each time.
 #pragma once
 
-#include "bridge/host_names.h"
-#include "models/theme.h"
+#include "ui/bridge/host_names.h"
+#include "ui/common/models/theme.h"
 
 #include <QAbstractListModel>
 #include <QSettings>

@@ -1,6 +1,6 @@
-#include "models/diagnosis_model.h"
+#include "ui/connections/models/diagnosis_model.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <QLocale>
 

@@ -1,4 +1,4 @@
-#include "models/secrets.h"
+#include "ui/connections/models/secrets.h"
 
 #include <QFile>
 #include <QRandomGenerator>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "client/client.h"
-#include "models/connections.h"
+#include "ui/connections/models/connections.h"
 
 #include <QMap>
 

@@ -1,7 +1,7 @@
-#include "views/authenticate_dialog.h"
+#include "ui/connections/views/authenticate_dialog.h"
 
-#include "bridge/text.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/style.h"
 
 #include <QFormLayout>
 #include <QHBoxLayout>

@@ -5,7 +5,7 @@
 #include <QDialog>
 #include <QPointer>
 
-#include "bridge/session.h"
+#include "ui/bridge/session.h"
 
 class QLabel;
 class QLineEdit;

@@ -1,9 +1,9 @@
-#include "views/certificate_dialog.h"
+#include "ui/connections/views/certificate_dialog.h"
 
-#include "bridge/text.h"
-#include "views/icons.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
 
 #include <QClipboard>
 #include <QDateTime>

@@ -1,13 +1,13 @@
-#include "views/connect_dialog.h"
+#include "ui/connections/views/connect_dialog.h"
 
-#include "bridge/text.h"
 #include "config/connect.h"
 #include "tree/path.h"
-#include "views/icons.h"
-#include "views/identities_page.h"
-#include "views/style.h"
-#include "views/tls_page.h"
-#include "views/tunnel_page.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/connections/views/identities_page.h"
+#include "ui/connections/views/tls_page.h"
+#include "ui/connections/views/tunnel_page.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -8,7 +8,7 @@
 #include <QDialog>
 
 #include "client/client.h"
-#include "models/secrets.h"
+#include "ui/connections/models/secrets.h"
 
 #include <optional>
 

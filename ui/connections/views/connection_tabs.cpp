@@ -1,15 +1,15 @@
-#include "views/connection_tabs.h"
+#include "ui/connections/views/connection_tabs.h"
 
-#include "bridge/session.h"
-#include "bridge/text.h"
 #include "config/connect.h"
-#include "models/connections.h"
-#include "views/browser.h"
-#include "views/icons.h"
-#include "views/link_strip.h"
-#include "views/node_page.h"
-#include "views/node_tree.h"
-#include "views/style.h"
+#include "ui/bridge/session.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/connections/models/connections.h"
+#include "ui/connections/views/link_strip.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/znode/views/node_page.h"
 
 #include <QMenu>
 #include <QPainter>

@@ -7,7 +7,7 @@
 
 #include <QWidget>
 
-#include "models/connections.h"
+#include "ui/connections/models/connections.h"
 
 #include <map>
 #include <vector>

@@ -1,9 +1,9 @@
-#include "views/connections_panel.h"
+#include "ui/connections/views/connections_panel.h"
 
-#include "models/connections.h"
-#include "views/icons.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+#include "ui/connections/models/connections.h"
 
 #include <QAction>
 #include <QHBoxLayout>

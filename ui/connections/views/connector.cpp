@@ -1,11 +1,11 @@
-#include "views/connector.h"
+#include "ui/connections/views/connector.h"
 
-#include "bridge/guarded.h"
-#include "bridge/text.h"
-#include "views/certificate_dialog.h"
-#include "views/connect_dialog.h"
-#include "views/diagnosis_dialog.h"
-#include "views/tunnel_dialog.h"
+#include "ui/bridge/guarded.h"
+#include "ui/bridge/text.h"
+#include "ui/connections/views/certificate_dialog.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/diagnosis_dialog.h"
+#include "ui/connections/views/tunnel_dialog.h"
 
 #include <QElapsedTimer>
 #include <QMap>

@@ -2,9 +2,9 @@
 // or from a person; passwords go nowhere but into the Options and, where that is wanted, the keychain.
 #pragma once
 
-#include "bridge/keychain.h"
 #include "ensemble/examiner.h"
-#include "models/secrets.h"
+#include "ui/bridge/keychain.h"
+#include "ui/connections/models/secrets.h"
 
 #include <QObject>
 #include <QPointer>

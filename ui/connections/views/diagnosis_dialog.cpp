@@ -1,12 +1,12 @@
-#include "views/diagnosis_dialog.h"
+#include "ui/connections/views/diagnosis_dialog.h"
 
-#include "bridge/guarded.h"
-#include "bridge/text.h"
-#include "views/certificate_dialog.h"
-#include "views/icons.h"
-#include "views/moving_bar.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/bridge/guarded.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/moving_bar.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+#include "ui/connections/views/certificate_dialog.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -4,7 +4,7 @@
 
 #include <QDialog>
 
-#include "models/diagnosis_model.h"
+#include "ui/connections/models/diagnosis_model.h"
 
 #include <memory>
 

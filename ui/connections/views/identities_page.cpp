@@ -1,7 +1,7 @@
-#include "views/identities_page.h"
+#include "ui/connections/views/identities_page.h"
 
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -2,7 +2,7 @@
 // be removed, too.
 #pragma once
 
-#include "models/secrets.h"
+#include "ui/connections/models/secrets.h"
 
 #include <QWidget>
 

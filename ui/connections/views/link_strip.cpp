@@ -1,7 +1,7 @@
-#include "views/link_strip.h"
+#include "ui/connections/views/link_strip.h"
 
-#include "bridge/text.h"
-#include "views/icons.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

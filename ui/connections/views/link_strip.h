@@ -9,7 +9,7 @@
 #include <QFrame>
 #include <QPointer>
 
-#include "bridge/session.h"
+#include "ui/bridge/session.h"
 
 class QLabel;
 class QToolButton;

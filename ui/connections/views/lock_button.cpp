@@ -1,6 +1,6 @@
-#include "views/lock_button.h"
+#include "ui/connections/views/lock_button.h"
 
-#include "views/icons.h"
+#include "ui/common/views/icons.h"
 
 #include <QLocale>
 #include <QMenu>

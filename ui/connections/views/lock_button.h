@@ -2,7 +2,7 @@
 // when, and locks again at once. Out of sight where a connection has no lock.
 #pragma once
 
-#include "bridge/session.h"
+#include "ui/bridge/session.h"
 
 #include <QPointer>
 #include <QToolButton>

@@ -1,7 +1,7 @@
 // TlsPage: whether a connection speaks TLS, whom it trusts, and as whom it shows itself.
 #pragma once
 
-#include "models/secrets.h"
+#include "ui/connections/models/secrets.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
-#include "views/tunnel_dialog.h"
+#include "ui/connections/views/tunnel_dialog.h"
 
-#include "bridge/text.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/style.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>

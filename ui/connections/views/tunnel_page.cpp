@@ -1,7 +1,7 @@
-#include "views/tunnel_page.h"
+#include "ui/connections/views/tunnel_page.h"
 
-#include "views/file_field.h"
-#include "views/style.h"
+#include "ui/common/views/file_field.h"
+#include "ui/common/views/style.h"
 
 #include <QCheckBox>
 #include <QFormLayout>

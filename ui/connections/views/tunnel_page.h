@@ -1,7 +1,7 @@
 // TunnelPage: whether a connection goes through a machine that is reached by SSH, and which.
 #pragma once
 
-#include "models/connections.h"
+#include "ui/connections/models/connections.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
-#include "models/labs_model.h"
+#include "ui/labs/models/labs_model.h"
 
-#include "bridge/text.h"
-#include "models/stat_model.h"
+#include "ui/bridge/text.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QLocale>
 

@@ -1,6 +1,6 @@
-#include "models/log_model.h"
+#include "ui/labs/models/log_model.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <QDateTime>
 

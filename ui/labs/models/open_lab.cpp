@@ -1,7 +1,7 @@
-#include "models/open_lab.h"
+#include "ui/labs/models/open_lab.h"
 
-#include "bridge/guarded.h"
-#include "bridge/text.h"
+#include "ui/bridge/guarded.h"
+#include "ui/bridge/text.h"
 
 #include <QDir>
 #include <QThreadPool>

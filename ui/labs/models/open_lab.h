@@ -8,12 +8,12 @@
 #include <QPointer>
 #include <QTimer>
 
-#include "bridge/live_ensemble.h"
-#include "bridge/session.h"
-#include "models/log_model.h"
-#include "models/progress.h"
-#include "models/servers_model.h"
-#include "models/standing.h"
+#include "ui/bridge/live_ensemble.h"
+#include "ui/bridge/session.h"
+#include "ui/labs/models/log_model.h"
+#include "ui/labs/models/progress.h"
+#include "ui/labs/models/servers_model.h"
+#include "ui/labs/models/standing.h"
 
 #include <functional>
 #include <memory>

@@ -1,4 +1,4 @@
-#include "models/progress.h"
+#include "ui/labs/models/progress.h"
 
 #include <algorithm>
 

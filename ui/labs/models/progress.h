@@ -12,7 +12,7 @@
 #include <QTimer>
 
 #include "ensemble/ensemble.h"
-#include "models/series_ring.h"
+#include "ui/labs/models/series_ring.h"
 
 #include <map>
 #include <memory>

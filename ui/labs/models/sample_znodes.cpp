@@ -1,7 +1,7 @@
-#include "models/sample_znodes.h"
+#include "ui/labs/models/sample_znodes.h"
 
-#include "bridge/session.h"
-#include "bridge/text.h"
+#include "ui/bridge/session.h"
+#include "ui/bridge/text.h"
 
 namespace viv {
 

@@ -1,7 +1,7 @@
-#include "models/servers_model.h"
+#include "ui/labs/models/servers_model.h"
 
-#include "bridge/text.h"
-#include "models/state_look.h"
+#include "ui/bridge/text.h"
+#include "ui/common/models/state_look.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
-#include "models/standing.h"
+#include "ui/labs/models/standing.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <QStringList>
 

@@ -1,13 +1,13 @@
-#include "views/ensemble_panel.h"
+#include "ui/labs/views/ensemble_panel.h"
 
-#include "bridge/text.h"
-#include "models/labs_model.h"
-#include "views/cut_label.h"
-#include "views/icons.h"
-#include "views/lab_menu.h"
-#include "views/question.h"
-#include "views/server_card.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/question.h"
+#include "ui/common/views/style.h"
+#include "ui/labs/models/labs_model.h"
+#include "ui/labs/views/lab_menu.h"
+#include "ui/labs/views/server_card.h"
 
 #include <QClipboard>
 #include <QEvent>

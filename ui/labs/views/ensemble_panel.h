@@ -5,7 +5,7 @@
 #include <QFrame>
 #include <QPointer>
 
-#include "models/open_lab.h"
+#include "ui/labs/models/open_lab.h"
 
 #include <map>
 

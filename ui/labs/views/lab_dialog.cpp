@@ -1,8 +1,8 @@
-#include "views/lab_dialog.h"
+#include "ui/labs/views/lab_dialog.h"
 
-#include "bridge/text.h"
-#include "models/labs_model.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/style.h"
+#include "ui/labs/models/labs_model.h"
 
 #include <QButtonGroup>
 #include <QCheckBox>

@@ -1,7 +1,7 @@
-#include "views/lab_menu.h"
+#include "ui/labs/views/lab_menu.h"
 
-#include "bridge/text.h"
-#include "views/icons.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
 
 #include <QClipboard>
 #include <QDesktopServices>

@@ -4,7 +4,7 @@
 #include <QMenu>
 #include <QPointer>
 
-#include "models/open_lab.h"
+#include "ui/labs/models/open_lab.h"
 
 #include <vector>
 

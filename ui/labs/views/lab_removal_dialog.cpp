@@ -1,10 +1,10 @@
-#include "views/lab_removal_dialog.h"
+#include "ui/labs/views/lab_removal_dialog.h"
 
-#include "bridge/text.h"
-#include "models/stat_model.h"
-#include "views/cut_label.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>

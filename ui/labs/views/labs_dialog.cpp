@@ -1,10 +1,10 @@
-#include "views/labs_dialog.h"
+#include "ui/labs/views/labs_dialog.h"
 
-#include "bridge/text.h"
-#include "models/labs_model.h"
-#include "views/icons.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+#include "ui/labs/models/labs_model.h"
 
 #include <QAction>
 #include <QHBoxLayout>

@@ -1,7 +1,7 @@
-#include "views/leave_dialog.h"
+#include "ui/labs/views/leave_dialog.h"
 
-#include "bridge/text.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/style.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

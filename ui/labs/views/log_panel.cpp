@@ -1,8 +1,8 @@
-#include "views/log_panel.h"
+#include "ui/labs/views/log_panel.h"
 
-#include "views/icons.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>

@@ -5,8 +5,8 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "models/log_model.h"
-#include "models/servers_model.h"
+#include "ui/labs/models/log_model.h"
+#include "ui/labs/models/servers_model.h"
 
 class QComboBox;
 class QLabel;

@@ -1,6 +1,6 @@
-#include "charts/progress_charts.h"
+#include "ui/labs/views/progress_charts.h"
 
-#include "models/state_look.h"
+#include "ui/common/models/state_look.h"
 
 #include <QEvent>
 #include <QGraphicsLayout>

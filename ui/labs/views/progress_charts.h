@@ -7,8 +7,8 @@
 #include <QtCharts/QLineSeries>
 #include <QtCharts/QValueAxis>
 
-#include "models/progress.h"
-#include "models/theme.h"
+#include "ui/common/models/theme.h"
+#include "ui/labs/models/progress.h"
 
 #include <map>
 #include <set>

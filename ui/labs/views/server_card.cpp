@@ -1,9 +1,9 @@
-#include "views/server_card.h"
+#include "ui/labs/views/server_card.h"
 
-#include "bridge/text.h"
-#include "models/state_look.h"
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/models/state_look.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>

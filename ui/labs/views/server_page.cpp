@@ -1,13 +1,13 @@
-#include "views/server_page.h"
+#include "ui/labs/views/server_page.h"
 
-#include "bridge/text.h"
-#include "models/stat_model.h"
-#include "models/state_look.h"
-#include "views/cut_label.h"
-#include "views/link_strip.h"
-#include "views/log_panel.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/bridge/text.h"
+#include "ui/common/models/state_look.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+#include "ui/connections/views/link_strip.h"
+#include "ui/labs/views/log_panel.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QHeaderView>
 #include <QLabel>

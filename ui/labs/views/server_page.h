@@ -6,7 +6,7 @@
 #include <QPointer>
 #include <QTimer>
 
-#include "models/open_lab.h"
+#include "ui/labs/models/open_lab.h"
 
 class QLabel;
 class QPlainTextEdit;

@@ -1,7 +1,7 @@
-#include "models/line_history.h"
+#include "ui/shell/models/line_history.h"
 
-#include "models/shared_file.h"
 #include "shell/words.h"
+#include "ui/common/models/shared_file.h"
 
 namespace viv {
 

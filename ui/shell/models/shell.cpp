@@ -1,12 +1,12 @@
-#include "models/shell.h"
+#include "ui/shell/models/shell.h"
 
-#include "bridge/text.h"
-#include "models/acl_model.h"
-#include "models/recording_client.h"
 #include "shell/complete.h"
 #include "shell/print.h"
 #include "shell/words.h"
 #include "tree/path.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/recording_client.h"
+#include "ui/znode/models/acl_model.h"
 
 #include <algorithm>
 

@@ -15,10 +15,10 @@
 #include <QPointer>
 #include <QTimer>
 
-#include "bridge/session.h"
 #include "ensemble/mailbox.h"
-#include "models/seen.h"
 #include "shell/interpreter.h"
+#include "ui/bridge/session.h"
+#include "ui/changes/models/seen.h"
 
 namespace viv {
 

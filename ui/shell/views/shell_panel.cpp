@@ -1,14 +1,14 @@
-#include "views/shell_panel.h"
+#include "ui/shell/views/shell_panel.h"
 
-#include "bridge/text.h"
-#include "views/acl_below_dialog.h"
-#include "views/browser.h"
-#include "views/cut_label.h"
-#include "views/icons.h"
-#include "views/moving_bar.h"
-#include "views/node_tree.h"
-#include "views/style.h"
-#include "views/transcript.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/views/acl_below_dialog.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/moving_bar.h"
+#include "ui/common/views/style.h"
+#include "ui/shell/views/transcript.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -7,8 +7,8 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "models/line_history.h"
-#include "models/shell.h"
+#include "ui/shell/models/line_history.h"
+#include "ui/shell/models/shell.h"
 
 class QKeyEvent;
 class QLabel;

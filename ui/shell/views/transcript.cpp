@@ -1,6 +1,6 @@
-#include "views/transcript.h"
+#include "ui/shell/views/transcript.h"
 
-#include "views/style.h"
+#include "ui/common/views/style.h"
 
 #include <QClipboard>
 #include <QEvent>

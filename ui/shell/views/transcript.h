@@ -4,7 +4,7 @@
 
 #include <QPlainTextEdit>
 
-#include "models/shell.h"
+#include "ui/shell/models/shell.h"
 
 namespace viv {
 

@@ -1,6 +1,6 @@
-#include "models/bookmarks.h"
+#include "ui/tree/models/bookmarks.h"
 
-#include "models/shared_file.h"
+#include "ui/common/models/shared_file.h"
 
 #include <algorithm>
 #include <utility>

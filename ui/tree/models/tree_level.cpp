@@ -1,4 +1,4 @@
-#include "models/tree_level.h"
+#include "ui/tree/models/tree_level.h"
 
 #include "acts/natural_order.h"
 #include "shell/text.h"

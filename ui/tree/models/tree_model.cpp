@@ -1,9 +1,9 @@
 // The tree as Qt sees it: rows, columns, roles and marks. How levels come is in tree_model_levels.cpp, what
 // is kept up of the rows in sight in tree_model_sight.cpp.
-#include "models/tree_model.h"
+#include "ui/tree/models/tree_model.h"
 
-#include "bridge/text.h"
-#include "models/stat_model.h"
+#include "ui/bridge/text.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QDateTime>
 #include <QLocale>

@@ -14,8 +14,8 @@
 #include <QPointer>
 #include <QTimer>
 
-#include "bridge/session.h"
-#include "models/tree_level.h"
+#include "ui/bridge/session.h"
+#include "ui/tree/models/tree_level.h"
 
 #include <map>
 #include <set>

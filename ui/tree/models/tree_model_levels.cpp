@@ -1,7 +1,7 @@
 // How a level comes: how many names is asked first, then they are listed, arranged, here or on a thread of
 // the pool, and published. Of a large first listing the first rows are shown while the rest is sorted.
-#include "bridge/text.h"
-#include "models/tree_model.h"
+#include "ui/bridge/text.h"
+#include "ui/tree/models/tree_model.h"
 
 #include <QThreadPool>
 

@@ -1,8 +1,8 @@
 // Orders by what only the server knows: each child of a level is asked for its stat, once; those that come
 // later are asked for when they come. Until the answers are there, the level stands by name.
-#include "bridge/text.h"
-#include "models/tree_model.h"
 #include "tree/path.h"
+#include "ui/bridge/text.h"
+#include "ui/tree/models/tree_model.h"
 
 namespace viv {
 

@@ -1,13 +1,13 @@
-#include "views/address_bar.h"
+#include "ui/tree/views/address_bar.h"
 
 #include "acts/natural_order.h"
-#include "bridge/text.h"
-#include "models/bookmarks.h"
 #include "tree/path.h"
-#include "views/cut_label.h"
-#include "views/icons.h"
-#include "views/node_tree.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/tree/models/bookmarks.h"
+#include "ui/tree/views/node_tree.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>

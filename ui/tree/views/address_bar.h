@@ -5,7 +5,7 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "bridge/session.h"
+#include "ui/bridge/session.h"
 
 class QLabel;
 class QLineEdit;

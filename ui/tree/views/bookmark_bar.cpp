@@ -1,8 +1,8 @@
-#include "views/bookmark_bar.h"
+#include "ui/tree/views/bookmark_bar.h"
 
-#include "bridge/text.h"
-#include "views/address_bar.h"
-#include "views/icons.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/tree/views/address_bar.h"
 
 #include <QToolButton>
 

@@ -1,15 +1,15 @@
-#include "views/browser.h"
+#include "ui/tree/views/browser.h"
 
-#include "bridge/session.h"
-#include "bridge/text.h"
-#include "models/pending_changes.h"
-#include "models/settings.h"
 #include "tree/path.h"
-#include "views/cut_label.h"
-#include "views/lock_button.h"
-#include "views/node_page.h"
-#include "views/node_tree.h"
-#include "views/notice_bar.h"
+#include "ui/bridge/session.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/common/models/settings.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/lock_button.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/znode/views/node_page.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -7,7 +7,7 @@
 #include <QString>
 #include <QWidget>
 
-#include "models/connections.h"
+#include "ui/connections/models/connections.h"
 
 #include <string>
 

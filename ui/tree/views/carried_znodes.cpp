@@ -1,4 +1,4 @@
-#include "views/carried_znodes.h"
+#include "ui/tree/views/carried_znodes.h"
 
 #include <QDataStream>
 #include <QIODevice>

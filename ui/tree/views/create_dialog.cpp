@@ -1,10 +1,10 @@
-#include "views/create_dialog.h"
+#include "ui/tree/views/create_dialog.h"
 
-#include "bridge/text.h"
-#include "models/acl_model.h"
-#include "models/pending_changes.h"
 #include "tree/path.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/common/views/style.h"
+#include "ui/znode/models/acl_model.h"
 
 #include <QButtonGroup>
 #include <QComboBox>

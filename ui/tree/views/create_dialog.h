@@ -6,7 +6,7 @@
 #include <QDialog>
 #include <QPointer>
 
-#include "bridge/requests.h"
+#include "ui/bridge/requests.h"
 
 class QButtonGroup;
 class QComboBox;

@@ -1,11 +1,11 @@
-#include "views/node_tree.h"
+#include "ui/tree/views/node_tree.h"
 
-#include "bridge/text.h"
 #include "tree/path.h"
-#include "views/icons.h"
-#include "views/style.h"
-#include "views/tree_bar.h"
-#include "views/tree_view.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/tree/views/tree_bar.h"
+#include "ui/tree/views/tree_view.h"
 
 #include <QAction>
 #include <QHBoxLayout>

@@ -6,8 +6,8 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "models/tree_model.h"
-#include "views/write_dialog.h"
+#include "ui/changes/views/write_dialog.h"
+#include "ui/tree/models/tree_model.h"
 
 class QLabel;
 class QLineEdit;
@@ -16,11 +16,14 @@ class QStackedLayout;
 class QToolButton;
 class QTreeView;
 
+namespace zk::formats {
+struct BranchFile;
+}
+
 namespace viv {
 
 class TreeBar;
 class TreeView;
-struct BranchFile;
 struct CarriedZnodes;
 
 class NodeTree : public QWidget {
@@ -129,7 +132,7 @@ class NodeTree : public QWidget {
               std::function<void(const Branch& branch)> then);
     void write(WriteDialog::Plan plan, NodeTree* from);
     void takeAway(const std::vector<std::string>& roots, const std::vector<std::string>& to, Images moved);
-    void askWhere(const BranchFile& file);
+    void askWhere(const zk::formats::BranchFile& file);
 
     QPointer<Session> session_;
     QString key_; // by which other trees know what is of this session

@@ -1,14 +1,14 @@
 // What can be done in the tree, with the znode that is current and with those that are marked, and how it is
 // shown.
-#include "bridge/text.h"
 #include "tree/path.h"
-#include "views/authenticate_dialog.h"
-#include "views/create_dialog.h"
-#include "views/delete_dialog.h"
-#include "views/icons.h"
-#include "views/node_tree.h"
-#include "views/tree_view.h"
-#include "views/undo_dialog.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/views/delete_dialog.h"
+#include "ui/changes/views/undo_dialog.h"
+#include "ui/common/views/icons.h"
+#include "ui/connections/views/authenticate_dialog.h"
+#include "ui/tree/views/create_dialog.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/tree_view.h"
 
 #include <QClipboard>
 #include <QContextMenuEvent>

@@ -1,14 +1,14 @@
 // Copying, moving, exporting and importing branches. Each is read first, then a plan is shown, then it is
 // written; of a move, what stands whole at its new place is taken away from the old one at last.
-#include "bridge/branch_file.h"
-#include "bridge/text.h"
-#include "models/journal.h"
 #include "tree/path.h"
-#include "views/carried_znodes.h"
-#include "views/node_tree.h"
-#include "views/place_dialog.h"
-#include "views/tree_bar.h"
-#include "views/tree_view.h"
+#include "ui/bridge/branch_disk.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
+#include "ui/tree/views/carried_znodes.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/place_dialog.h"
+#include "ui/tree/views/tree_bar.h"
+#include "ui/tree/views/tree_view.h"
 
 #include <QClipboard>
 #include <QDrag>
@@ -264,11 +264,11 @@ void NodeTree::askToImport() {
 }
 
 void NodeTree::importFrom(const QString& file) {
-    if (mayWrite()) openBranch(file, this, [this](const BranchFile& read) { askWhere(read); });
+    if (mayWrite()) openBranch(file, this, [this](const zk::formats::BranchFile& read) { askWhere(read); });
 }
 
-void NodeTree::askWhere(const BranchFile& file) {
-    if (!file.problem.isEmpty()) return Q_EMIT said(file.problem);
+void NodeTree::askWhere(const zk::formats::BranchFile& file) {
+    if (file.problem) return Q_EMIT said(fromCore(file.problem));
     if (!mayWrite()) return;
     const std::string place = commonPlace(file.branch.roots);
     auto* dialog = new PlaceDialog(

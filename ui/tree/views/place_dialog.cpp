@@ -1,8 +1,8 @@
-#include "views/place_dialog.h"
+#include "ui/tree/views/place_dialog.h"
 
-#include "bridge/text.h"
 #include "tree/path.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/style.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>

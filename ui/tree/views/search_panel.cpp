@@ -1,11 +1,11 @@
-#include "views/search_panel.h"
+#include "ui/tree/views/search_panel.h"
 
-#include "bridge/text.h"
 #include "tree/path.h"
-#include "views/icons.h"
-#include "views/moving_bar.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/moving_bar.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>

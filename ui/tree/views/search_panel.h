@@ -5,7 +5,7 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "bridge/search.h"
+#include "ui/bridge/search.h"
 
 class QCheckBox;
 class QLabel;

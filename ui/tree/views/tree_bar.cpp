@@ -1,6 +1,6 @@
-#include "views/tree_bar.h"
+#include "ui/tree/views/tree_bar.h"
 
-#include "views/moving_bar.h"
+#include "ui/common/views/moving_bar.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

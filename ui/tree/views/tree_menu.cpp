@@ -1,9 +1,9 @@
-#include "views/tree_menu.h"
+#include "ui/tree/views/tree_menu.h"
 
-#include "views/address_bar.h"
-#include "views/icons.h"
-#include "views/node_tree.h"
-#include "views/tree_view.h"
+#include "ui/common/views/icons.h"
+#include "ui/tree/views/address_bar.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/tree_view.h"
 
 #include <QAction>
 #include <QActionGroup>

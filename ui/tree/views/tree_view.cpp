@@ -1,11 +1,11 @@
-#include "views/tree_view.h"
+#include "ui/tree/views/tree_view.h"
 
-#include "bridge/text.h"
-#include "models/tree_level.h"
-#include "models/tree_model.h"
-#include "views/icons.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+#include "ui/tree/models/tree_level.h"
+#include "ui/tree/models/tree_model.h"
 
 #include <QHeaderView>
 #include <QLocale>

@@ -1,6 +1,6 @@
 // How znodes are chosen and dragged in the tree, by mouse and keys.
-#include "models/tree_model.h"
-#include "views/tree_view.h"
+#include "ui/tree/models/tree_model.h"
+#include "ui/tree/views/tree_view.h"
 
 #include <QApplication>
 #include <QDropEvent>

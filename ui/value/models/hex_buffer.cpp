@@ -1,4 +1,4 @@
-#include "models/hex_buffer.h"
+#include "ui/value/models/hex_buffer.h"
 
 #include <algorithm>
 

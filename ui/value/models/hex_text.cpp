@@ -1,4 +1,4 @@
-#include "models/hex_text.h"
+#include "ui/value/models/hex_text.h"
 
 namespace viv {
 namespace {

@@ -1,7 +1,7 @@
-#include "models/java_stream.h"
+#include "ui/value/models/java_stream.h"
 
 #include "base/bytes.h"
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <QCoreApplication>
 

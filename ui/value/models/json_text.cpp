@@ -1,4 +1,4 @@
-#include "models/json_text.h"
+#include "ui/value/models/json_text.h"
 
 #include <QCoreApplication>
 

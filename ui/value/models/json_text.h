@@ -1,7 +1,7 @@
 // JSON as text: a walk over its tokens that checks RFC 8259 and can lay them out anew.
 #pragma once
 
-#include "models/structured_text.h"
+#include "ui/value/models/structured_text.h"
 
 namespace viv {
 

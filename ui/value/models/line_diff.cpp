@@ -1,4 +1,4 @@
-#include "models/line_diff.h"
+#include "ui/value/models/line_diff.h"
 
 #include <algorithm>
 

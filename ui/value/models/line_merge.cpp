@@ -1,4 +1,4 @@
-#include "models/line_merge.h"
+#include "ui/value/models/line_merge.h"
 
 #include "base/assert.h"
 

@@ -3,7 +3,7 @@
 // chooses.
 #pragma once
 
-#include "models/line_diff.h"
+#include "ui/value/models/line_diff.h"
 
 #include <string>
 #include <string_view>

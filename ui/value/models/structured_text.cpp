@@ -1,8 +1,8 @@
-#include "models/structured_text.h"
+#include "ui/value/models/structured_text.h"
 
-#include "bridge/text.h"
-#include "models/json_text.h"
-#include "models/xml_text.h"
+#include "ui/bridge/text.h"
+#include "ui/value/models/json_text.h"
+#include "ui/value/models/xml_text.h"
 
 #include <QCoreApplication>
 

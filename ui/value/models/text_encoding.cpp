@@ -1,6 +1,6 @@
-#include "models/text_encoding.h"
+#include "ui/value/models/text_encoding.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <QCoreApplication>
 #include <QStringDecoder>
@@ -72,13 +72,6 @@ const std::vector<std::string>& encodings() {
         return all;
     }();
     return known;
-}
-
-bool isPlainText(std::string_view bytes) {
-    if (std::any_of(bytes.begin(), bytes.end(),
-                    [](char c) { return isControl(static_cast<unsigned char>(c)); }))
-        return false;
-    return decoded(bytes, kUtf8).exact;
 }
 
 std::string encodingOf(std::string_view bytes) {

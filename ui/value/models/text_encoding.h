@@ -1,17 +1,27 @@
 // Text encodings: bytes to UTF-8 and back. A value is text in an encoding only where the way back gives the
 // same bytes, which is tried each time and not taken on trust; so no byte is ever changed by being looked at.
 //
-// What encodings there are depends on how Qt was built: with ICU, as Debian, Homebrew and our vcpkg manifest
-// have it, all that are named here.
+// What encodings there are depends on how Qt was built: with ICU, as Debian and Homebrew have it,
+// all that are named here.
 #pragma once
 
-#include "models/packing.h"
+#include "base/bytes.h"
+#include "shell/text.h"
+
+#include <QString>
 
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace viv {
+
+// Either the bytes or why there are none.
+struct BytesOrWhy {
+    zk::Buffer bytes;
+    QString why;
+    explicit operator bool() const { return bytes.has_value(); }
+};
 
 // A byte order mark is not part of the text: it is kept and put back.
 struct Decoded {
@@ -29,7 +39,6 @@ std::string encodingOf(std::string_view bytes);
 Decoded decoded(std::string_view bytes, const std::string& encoding);
 // The mark and the text as bytes, or which character the encoding does not have, with its line.
 BytesOrWhy encoded(std::string_view text, const std::string& mark, const std::string& encoding);
-// UTF-8 without control characters other than tab and line ends.
-bool isPlainText(std::string_view bytes);
+using zk::shell::isPlainText;
 
 } // namespace viv

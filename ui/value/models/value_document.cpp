@@ -1,8 +1,8 @@
-#include "models/value_document.h"
+#include "ui/value/models/value_document.h"
 
-#include "bridge/text.h"
-#include "models/java_stream.h"
-#include "models/json_text.h"
+#include "ui/bridge/text.h"
+#include "ui/value/models/java_stream.h"
+#include "ui/value/models/json_text.h"
 
 #include <QBuffer>
 #include <QCoreApplication>
@@ -34,9 +34,9 @@ bool isImage(std::string_view bytes) {
 
 Reading readingOf(std::string_view bytes, std::string_view path) {
     Reading reading;
-    reading.packing = packingOf(bytes);
-    const BytesOrWhy content = unpacked(bytes, reading.packing);
-    const std::string_view view = content ? std::string_view(*content.bytes) : bytes;
+    reading.packing = zk::formats::packingOf(bytes);
+    const auto content = unpacked(bytes, reading.packing);
+    const std::string_view view = content ? std::string_view(*content) : bytes;
     const std::string encoding = encodingOf(view);
     if (isJavaStream(view))
         reading.face = Face::Java;
@@ -61,22 +61,22 @@ static QString wordsOf(const Reading& reading, std::string_view content) {
         words += ValueText::tr("binary");
     else
         words += reading.syntax == Syntax::Plain ? ValueText::tr("text") : nameOf(reading.syntax);
-    if (reading.packing != Packing::None) words += nameOf(reading.packing);
+    if (reading.packing != Packing::None) words += fromCore(nameOf(reading.packing));
     if (reading.face == Face::Text && reading.encoding != kUtf8) words += fromUtf8(reading.encoding);
     return words.join(QStringLiteral(" \u00b7 "));
 }
 
 ValueDocument::ValueDocument(zk::Buffer raw, Reading reading)
     : raw_(std::move(raw)), reading_(std::move(reading)) {
-    BytesOrWhy content = unpacked(raw_ ? std::string_view(*raw_) : std::string_view(), reading_.packing);
+    auto content = unpacked(raw_ ? std::string_view(*raw_) : std::string_view(), reading_.packing);
     if (!content) {
-        unpackProblem_ =
-            ValueText::tr("It cannot be read as %1: %2").arg(nameOf(reading_.packing), content.why);
+        unpackProblem_ = ValueText::tr("It cannot be read as %1: %2")
+                             .arg(fromCore(nameOf(reading_.packing)), fromCore(content.error().sentence()));
         textProblem_ = unpackProblem_;
         words_ = wordsOf(reading_, content_);
         return;
     }
-    content_ = std::move(*content.bytes);
+    content_ = std::move(*content);
     text_ = decoded(content_, reading_.encoding);
     if (text_.exact)
         layOut();

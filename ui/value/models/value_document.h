@@ -7,11 +7,13 @@
 // same one, letter for letter, but for what was edited.
 #pragma once
 
-#include "models/packing.h"
-#include "models/structured_text.h"
-#include "models/text_encoding.h"
+#include "formats/packing.h"
+#include "ui/value/models/structured_text.h"
+#include "ui/value/models/text_encoding.h"
 
 namespace viv {
+
+using zk::formats::Packing;
 
 // How a value is shown.
 enum class Face { Text, Hex, Image, Java };

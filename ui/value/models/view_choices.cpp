@@ -1,7 +1,7 @@
-#include "models/view_choices.h"
+#include "ui/value/models/view_choices.h"
 
-#include "bridge/text.h"
-#include "models/shared_file.h"
+#include "ui/bridge/text.h"
+#include "ui/common/models/shared_file.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 // /brokers/ids/*, and for one lock in a line for all of them. The newest kChoicesKept are kept.
 #pragma once
 
-#include "models/value_document.h"
+#include "ui/value/models/value_document.h"
 
 #include <QSettings>
 

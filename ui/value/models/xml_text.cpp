@@ -1,6 +1,6 @@
-#include "models/xml_text.h"
+#include "ui/value/models/xml_text.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <QCoreApplication>
 #include <QXmlStreamReader>

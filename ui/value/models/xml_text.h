@@ -1,7 +1,7 @@
 // XML as text: laid out anew, with every tag, comment and text as it was. Faults are QXmlStreamReader's.
 #pragma once
 
-#include "models/structured_text.h"
+#include "ui/value/models/structured_text.h"
 
 namespace viv {
 

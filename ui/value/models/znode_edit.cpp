@@ -1,11 +1,11 @@
-#include "models/znode_edit.h"
+#include "ui/value/models/znode_edit.h"
 
-#include "bridge/requests.h"
-#include "bridge/text.h"
-#include "models/hex_text.h"
-#include "models/journal.h"
-#include "models/seen.h"
-#include "models/view_choices.h"
+#include "ui/bridge/requests.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/models/seen.h"
+#include "ui/value/models/hex_text.h"
+#include "ui/value/models/view_choices.h"
 
 #include <algorithm>
 

@@ -8,9 +8,9 @@
 // only while what it was made of still stands. GUI thread only.
 #pragma once
 
-#include "bridge/beside.h"
-#include "bridge/session.h"
-#include "models/value_document.h"
+#include "ui/bridge/beside.h"
+#include "ui/bridge/session.h"
+#include "ui/value/models/value_document.h"
 
 namespace viv {
 

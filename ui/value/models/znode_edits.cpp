@@ -1,6 +1,6 @@
-#include "models/znode_edits.h"
+#include "ui/value/models/znode_edits.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <algorithm>
 

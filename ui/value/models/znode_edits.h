@@ -3,7 +3,7 @@
 // and after the connection was away. ACLs that were changed and not applied wait here, too. GUI thread only.
 #pragma once
 
-#include "models/znode_edit.h"
+#include "ui/value/models/znode_edit.h"
 
 #include <map>
 

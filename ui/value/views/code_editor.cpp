@@ -1,6 +1,6 @@
-#include "views/code_editor.h"
+#include "ui/value/views/code_editor.h"
 
-#include "views/style.h"
+#include "ui/common/views/style.h"
 
 #include <QAccessibleWidget>
 #include <QEvent>

@@ -8,7 +8,7 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "models/structured_text.h"
+#include "ui/value/models/structured_text.h"
 
 #include <functional>
 #include <memory>

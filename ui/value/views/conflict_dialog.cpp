@@ -1,10 +1,10 @@
-#include "views/conflict_dialog.h"
+#include "ui/value/views/conflict_dialog.h"
 
-#include "bridge/beside.h"
-#include "bridge/text.h"
-#include "models/line_diff.h"
-#include "views/code_editor.h"
-#include "views/style.h"
+#include "ui/bridge/beside.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/style.h"
+#include "ui/value/models/line_diff.h"
+#include "ui/value/views/code_editor.h"
 
 #include <QComboBox>
 #include <QDateTime>

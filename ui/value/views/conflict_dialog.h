@@ -8,7 +8,7 @@
 #include <QDialog>
 
 #include "client/client.h"
-#include "models/line_merge.h"
+#include "ui/value/models/line_merge.h"
 
 class QHBoxLayout;
 class QPlainTextEdit;

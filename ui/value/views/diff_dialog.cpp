@@ -1,9 +1,9 @@
-#include "views/diff_dialog.h"
+#include "ui/value/views/diff_dialog.h"
 
-#include "bridge/beside.h"
-#include "models/line_diff.h"
-#include "views/code_editor.h"
-#include "views/style.h"
+#include "ui/bridge/beside.h"
+#include "ui/common/views/style.h"
+#include "ui/value/models/line_diff.h"
+#include "ui/value/views/code_editor.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

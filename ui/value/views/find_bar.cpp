@@ -1,9 +1,9 @@
-#include "views/find_bar.h"
+#include "ui/value/views/find_bar.h"
 
-#include "bridge/text.h"
-#include "views/code_editor.h"
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/value/views/code_editor.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>

@@ -2,7 +2,7 @@
 // and goes from one to the next. Enter and Shift+Enter, or F3 and Shift+F3, go on; Escape puts it away.
 #pragma once
 
-#include "views/code_editor.h"
+#include "ui/value/views/code_editor.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
-#include "views/hex_view.h"
+#include "ui/value/views/hex_view.h"
 
-#include "models/hex_text.h"
-#include "views/style.h"
+#include "ui/common/views/style.h"
+#include "ui/value/models/hex_text.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

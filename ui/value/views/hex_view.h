@@ -5,7 +5,7 @@
 
 #include <QAbstractScrollArea>
 
-#include "models/hex_buffer.h"
+#include "ui/value/models/hex_buffer.h"
 
 namespace viv {
 

@@ -1,6 +1,6 @@
-#include "views/image_view.h"
+#include "ui/value/views/image_view.h"
 
-#include "views/style.h"
+#include "ui/common/views/style.h"
 
 #include <QBuffer>
 #include <QImageReader>

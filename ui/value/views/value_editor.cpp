@@ -1,15 +1,15 @@
-#include "views/value_editor.h"
+#include "ui/value/views/value_editor.h"
 
-#include "bridge/text.h"
-#include "models/java_stream.h"
-#include "models/settings.h"
-#include "models/stat_model.h"
-#include "models/view_choices.h"
-#include "views/code_editor.h"
-#include "views/find_bar.h"
-#include "views/hex_view.h"
-#include "views/image_view.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/models/settings.h"
+#include "ui/common/views/style.h"
+#include "ui/value/models/java_stream.h"
+#include "ui/value/models/view_choices.h"
+#include "ui/value/views/code_editor.h"
+#include "ui/value/views/find_bar.h"
+#include "ui/value/views/hex_view.h"
+#include "ui/value/views/image_view.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QActionGroup>
 #include <QButtonGroup>

@@ -6,8 +6,8 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "models/znode_edit.h"
-#include "views/code_editor.h"
+#include "ui/value/models/znode_edit.h"
+#include "ui/value/views/code_editor.h"
 
 class QButtonGroup;
 class QHBoxLayout;

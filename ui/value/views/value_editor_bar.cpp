@@ -1,11 +1,11 @@
 // What stands above a value: how it is shown, how its bytes are read, and what can be done with its text.
-#include "views/value_editor.h"
+#include "ui/value/views/value_editor.h"
 
-#include "bridge/text.h"
-#include "models/stat_model.h"
-#include "models/view_choices.h"
-#include "views/find_bar.h"
-#include "views/hex_view.h"
+#include "ui/bridge/text.h"
+#include "ui/value/models/view_choices.h"
+#include "ui/value/views/find_bar.h"
+#include "ui/value/views/hex_view.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QActionGroup>
 #include <QButtonGroup>
@@ -109,10 +109,10 @@ void ValueEditor::fillReadingMenu() {
         }
     });
     choices(tr("&Compression"), [&](auto&& choice) {
-        for (const Packing each : packings()) {
+        for (const Packing each : zk::formats::packings()) {
             Reading other = now;
             other.packing = each;
-            choice(nameOf(each), each == now.packing, other);
+            choice(fromCore(nameOf(each)), each == now.packing, other);
         }
     });
     if (choices_ == nullptr || !edit_) return;

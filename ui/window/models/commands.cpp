@@ -1,4 +1,4 @@
-#include "models/commands.h"
+#include "ui/window/models/commands.h"
 
 #include <algorithm>
 

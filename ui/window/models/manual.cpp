@@ -1,4 +1,4 @@
-#include "models/manual.h"
+#include "ui/window/models/manual.h"
 
 #include <QFile>
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
-#include "views/command_palette.h"
+#include "ui/window/views/command_palette.h"
 
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
 
 #include <QKeyEvent>
 #include <QLabel>

@@ -4,7 +4,7 @@
 
 #include <QDialog>
 
-#include "models/commands.h"
+#include "ui/window/models/commands.h"
 
 class QLabel;
 class QLineEdit;

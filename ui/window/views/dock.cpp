@@ -1,7 +1,7 @@
-#include "views/dock.h"
+#include "ui/window/views/dock.h"
 
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
 
 #include <QAction>
 #include <QChildEvent>

@@ -1,7 +1,7 @@
-#include "views/help_window.h"
+#include "ui/window/views/help_window.h"
 
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QAction>

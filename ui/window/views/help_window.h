@@ -2,7 +2,7 @@
 // page itself with links, back and forward.
 #pragma once
 
-#include "models/manual.h"
+#include "ui/window/models/manual.h"
 
 #include <QDialog>
 #include <QTextBrowser>

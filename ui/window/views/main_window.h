@@ -6,7 +6,7 @@
 
 #include <QMainWindow>
 
-#include "models/open_lab.h"
+#include "ui/labs/models/open_lab.h"
 
 class QAction;
 class QActionGroup;

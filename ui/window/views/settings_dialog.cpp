@@ -1,9 +1,9 @@
-#include "views/settings_dialog.h"
+#include "ui/window/views/settings_dialog.h"
 
-#include "bridge/text.h"
-#include "views/file_field.h"
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/file_field.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -4,7 +4,7 @@
 
 #include <QDialog>
 
-#include "models/settings.h"
+#include "ui/common/models/settings.h"
 
 #include <map>
 

@@ -1,10 +1,10 @@
-#include "views/status_line.h"
+#include "ui/window/views/status_line.h"
 
-#include "bridge/text.h"
-#include "views/icons.h"
-#include "views/link_strip.h"
-#include "views/lock_button.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/connections/views/link_strip.h"
+#include "ui/connections/views/lock_button.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

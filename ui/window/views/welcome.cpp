@@ -1,9 +1,9 @@
-#include "views/welcome.h"
+#include "ui/window/views/welcome.h"
 
-#include "bridge/text.h"
-#include "models/connections.h"
-#include "views/icons.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/connections/models/connections.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

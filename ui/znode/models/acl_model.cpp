@@ -1,7 +1,7 @@
-#include "models/acl_model.h"
+#include "ui/znode/models/acl_model.h"
 
-#include "bridge/text.h"
 #include "tree/acl.h"
+#include "ui/bridge/text.h"
 
 #include <QStringList>
 

@@ -1,6 +1,6 @@
-#include "models/stat_model.h"
+#include "ui/znode/models/stat_model.h"
 
-#include "bridge/text.h"
+#include "ui/bridge/text.h"
 
 #include <QDateTime>
 #include <QLocale>

@@ -3,7 +3,7 @@
 
 #include <QAbstractTableModel>
 
-#include "bridge/acts.h"
+#include "ui/bridge/acts.h"
 
 #include <vector>
 

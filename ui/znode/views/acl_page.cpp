@@ -1,14 +1,14 @@
-#include "views/acl_page.h"
+#include "ui/znode/views/acl_page.h"
 
-#include "bridge/text.h"
-#include "models/journal.h"
-#include "models/seen.h"
-#include "models/znode_edits.h"
 #include "tree/acl.h"
 #include "tree/path.h"
-#include "views/acl_below_dialog.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/models/seen.h"
+#include "ui/changes/views/acl_below_dialog.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+#include "ui/value/models/znode_edits.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -7,9 +7,9 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "bridge/requests.h"
-#include "models/acl_model.h"
-#include "views/conflict_dialog.h"
+#include "ui/bridge/requests.h"
+#include "ui/value/views/conflict_dialog.h"
+#include "ui/znode/models/acl_model.h"
 
 class QCheckBox;
 class QComboBox;

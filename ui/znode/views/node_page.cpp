@@ -1,13 +1,13 @@
-#include "views/node_page.h"
+#include "ui/znode/views/node_page.h"
 
-#include "bridge/text.h"
-#include "models/settings.h"
-#include "models/stat_model.h"
-#include "views/code_editor.h"
-#include "views/cut_label.h"
-#include "views/icons.h"
-#include "views/lock_button.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/common/models/settings.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+#include "ui/connections/views/lock_button.h"
+#include "ui/value/views/code_editor.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

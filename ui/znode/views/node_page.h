@@ -5,12 +5,12 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "models/znode_edits.h"
-#include "views/acl_page.h"
-#include "views/conflict_dialog.h"
-#include "views/quota_page.h"
-#include "views/stat_page.h"
-#include "views/value_editor.h"
+#include "ui/value/models/znode_edits.h"
+#include "ui/value/views/conflict_dialog.h"
+#include "ui/value/views/value_editor.h"
+#include "ui/znode/views/acl_page.h"
+#include "ui/znode/views/quota_page.h"
+#include "ui/znode/views/stat_page.h"
 
 class QLabel;
 class QMenu;

@@ -1,13 +1,13 @@
 // How a value is written: as it is, after a look, kept for later, over somebody else's, and from and into
 // files.
-#include "views/node_page.h"
+#include "ui/znode/views/node_page.h"
 
-#include "bridge/text.h"
-#include "models/pending_changes.h"
-#include "models/settings.h"
-#include "models/stat_model.h"
-#include "views/code_editor.h"
-#include "views/diff_dialog.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/common/models/settings.h"
+#include "ui/value/views/code_editor.h"
+#include "ui/value/views/diff_dialog.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,8 +1,8 @@
-#include "views/owned_dialog.h"
+#include "ui/znode/views/owned_dialog.h"
 
-#include "bridge/text.h"
-#include "views/style.h"
-#include "views/table.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>

@@ -4,7 +4,7 @@
 
 #include <QDialog>
 
-#include "bridge/subtree.h"
+#include "ui/bridge/subtree.h"
 
 #include <QStringListModel>
 

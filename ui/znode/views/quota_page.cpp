@@ -1,10 +1,10 @@
-#include "views/quota_page.h"
+#include "ui/znode/views/quota_page.h"
 
-#include "bridge/text.h"
-#include "models/journal.h"
-#include "models/stat_model.h"
 #include "tree/path.h"
-#include "views/style.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
+#include "ui/common/views/style.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QGridLayout>
 #include <QHBoxLayout>

@@ -5,7 +5,7 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "bridge/requests.h"
+#include "ui/bridge/requests.h"
 
 #include <optional>
 

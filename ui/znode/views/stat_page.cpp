@@ -1,9 +1,9 @@
-#include "views/stat_page.h"
+#include "ui/znode/views/stat_page.h"
 
-#include "bridge/text.h"
-#include "views/icons.h"
-#include "views/owned_dialog.h"
-#include "views/table.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/table.h"
+#include "ui/znode/views/owned_dialog.h"
 
 #include <QClipboard>
 #include <QDateTime>

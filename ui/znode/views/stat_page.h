@@ -5,8 +5,8 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "bridge/session.h"
-#include "models/stat_model.h"
+#include "ui/bridge/session.h"
+#include "ui/znode/models/stat_model.h"
 
 class QPushButton;
 

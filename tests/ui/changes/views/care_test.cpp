@@ -1,11 +1,11 @@
 // What a careful connection wants before something goes: a look at it, and a word typed. Until then a second
 // client finds everything in its place.
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
-#include "models/pending_changes.h"
-#include "views/commit_dialog.h"
-#include "views/delete_dialog.h"
-#include "views/value_editor.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/changes/views/commit_dialog.h"
+#include "ui/changes/views/delete_dialog.h"
+#include "ui/value/views/value_editor.h"
 
 #include <QLineEdit>
 #include <QPushButton>

@@ -1,11 +1,11 @@
 // What this console changed can be undone, and changes can be collected and written as one: on a real server,
 // seen by a second client.
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
-#include "models/pending_changes.h"
-#include "views/changes_panel.h"
-#include "views/commit_dialog.h"
-#include "views/table.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/changes/views/changes_panel.h"
+#include "ui/changes/views/commit_dialog.h"
+#include "ui/common/views/table.h"
 
 #include <QAbstractItemModelTester>
 #include <QLineEdit>

@@ -1,14 +1,14 @@
 // The journal on a real server: what this console deleted, and whose ACLs and quotas it changed, comes back,
 // seen by a second client.
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
-#include "bridge/shell_script.h"
 #include "tree/acl.h"
-#include "views/changes_panel.h"
-#include "views/delete_dialog.h"
-#include "views/quiet_message.h"
-#include "views/table.h"
-#include "views/undo_dialog.h"
+#include "ui/bridge/shell_script.h"
+#include "ui/changes/views/changes_panel.h"
+#include "ui/changes/views/delete_dialog.h"
+#include "ui/changes/views/undo_dialog.h"
+#include "ui/common/views/quiet_message.h"
+#include "ui/common/views/table.h"
 
 #include <QAbstractItemModelTester>
 #include <QLabel>

@@ -1,7 +1,7 @@
 // Which message made a server send another one, in what servers really did.
-#include "tests/ui/models/simulated.h"
+#include "tests/ui/classroom/models/simulated.h"
 
-#include "models/causes.h"
+#include "ui/classroom/models/causes.h"
 
 #include <algorithm>
 

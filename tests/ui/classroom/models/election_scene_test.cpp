@@ -1,5 +1,5 @@
 // The picture of an election against the real thing: servers in virtual time, whose messages take 1 ms.
-#include "tests/ui/models/simulated.h"
+#include "tests/ui/classroom/models/simulated.h"
 
 #include <algorithm>
 

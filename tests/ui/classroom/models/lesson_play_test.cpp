@@ -1,10 +1,10 @@
 // A lesson on the stage: its steps are shown to their ends, one after another and back again, and its
 // question waits for an answer.
-#include "tests/ui/patience.h"
+#include "tests/ui/support/patience.h"
 
 #include "lesson/reader.h"
-#include "models/lesson_play.h"
 #include "sim/sim_ensemble.h"
+#include "ui/classroom/models/lesson_play.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // How the moment that is shown moves. The clock is the tests'.
-#include "models/playback.h"
-#include "tests/ui/models/simulated.h"
+#include "tests/ui/classroom/models/simulated.h"
+#include "ui/classroom/models/playback.h"
 
 #include <QSignalSpy>
 

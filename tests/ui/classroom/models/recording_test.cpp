@@ -1,6 +1,6 @@
 // Any moment of a recording is what it is when one plays up to it, whichever way one comes there.
 #include "recording/file.h"
-#include "tests/ui/models/simulated.h"
+#include "tests/ui/classroom/models/simulated.h"
 
 #include <algorithm>
 #include <chrono>

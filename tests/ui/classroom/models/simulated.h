@@ -1,7 +1,7 @@
 // A recording of servers that run in virtual time, led by the commands of sim/script.h.
 #pragma once
 
-#include "models/recording.h"
+#include "ui/classroom/models/recording.h"
 
 #include "sim/script.h"
 

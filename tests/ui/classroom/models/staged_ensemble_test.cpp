@@ -1,7 +1,7 @@
 // What a lab on the stage is asked for.
-#include "models/staged_ensemble.h"
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>

@@ -1,8 +1,8 @@
 // Acts on the stage: they take effect at the moment that is shown, and what had come after has not happened.
-#include "tests/ui/theatre/staging.h"
+#include "tests/ui/classroom/views/staging.h"
 
-#include "theatre/stage_view.h"
-#include "theatre/time_bar.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/time_bar.h"
 
 #include <QAction>
 

@@ -1,11 +1,11 @@
 // What somebody finds out who points at a thing: what it is, and what a message says.
-#include "tests/ui/theatre/staging.h"
+#include "tests/ui/classroom/views/staging.h"
 
-#include "theatre/happened_view.h"
-#include "theatre/letter_dialog.h"
-#include "theatre/stage_view.h"
-#include "theatre/vote_panel.h"
-#include "theatre/words.h"
+#include "ui/classroom/views/happened_view.h"
+#include "ui/classroom/views/letter_dialog.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/vote_panel.h"
+#include "ui/classroom/views/words.h"
 
 #include <QApplication>
 #include <QHelpEvent>

@@ -1,16 +1,16 @@
 // The lesson beside the stage, as a class uses it: read, answer, go on. VIV_PICTURES names a folder into
 // which its pictures go.
-#include "tests/ui/theatre/staging.h"
+#include "tests/ui/classroom/views/staging.h"
 
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
-#include "theatre/lesson_menu.h"
-#include "theatre/lesson_panel.h"
-#include "theatre/stage_view.h"
-#include "theatre/theatre.h"
-#include "theatre/vote_panel.h"
-#include "theatre/znode_panel.h"
-#include "views/style.h"
+#include "ui/classroom/views/lesson_menu.h"
+#include "ui/classroom/views/lesson_panel.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/theatre.h"
+#include "ui/classroom/views/vote_panel.h"
+#include "ui/classroom/views/znode_panel.h"
+#include "ui/common/views/style.h"
 
 #include <QApplication>
 #include <QDir>

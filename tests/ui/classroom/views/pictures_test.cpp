@@ -1,13 +1,13 @@
 // What the theatre looks like at the moments that lessons speak of, in every theme. VIV_PICTURES names a
 // folder into which the pictures go, for a person to look at.
-#include "tests/ui/many_votes.h"
-#include "tests/ui/theatre/staging.h"
+#include "tests/ui/classroom/views/staging.h"
+#include "tests/ui/support/many_votes.h"
 
-#include "theatre/happened_view.h"
-#include "theatre/stage_view.h"
-#include "theatre/time_bar.h"
-#include "theatre/vote_panel.h"
-#include "views/style.h"
+#include "ui/classroom/views/happened_view.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/time_bar.h"
+#include "ui/classroom/views/vote_panel.h"
+#include "ui/common/views/style.h"
 
 #include <QApplication>
 #include <QDir>

@@ -1,8 +1,8 @@
 // A page in front of an audience, led by the keys of a clicker.
-#include "theatre/picture.h"
-#include "theatre/presenter.h"
+#include "ui/classroom/views/picture.h"
+#include "ui/classroom/views/presenter.h"
 
-#include "tests/ui/patience.h"
+#include "tests/ui/support/patience.h"
 
 #include <gtest/gtest.h>
 

@@ -1,14 +1,14 @@
 // Recordings in the classroom: notes on them, two beside each other, and what is made of them for people who
 // have no Vivarium.
-#include "tests/ui/theatre/staging.h"
+#include "tests/ui/classroom/views/staging.h"
 
 #include "recording/file.h"
-#include "theatre/comparison.h"
-#include "theatre/film.h"
-#include "theatre/gif_writer.h"
-#include "theatre/note_line.h"
-#include "theatre/record_menu.h"
-#include "theatre/time_bar.h"
+#include "ui/classroom/views/comparison.h"
+#include "ui/classroom/views/film.h"
+#include "ui/classroom/views/gif_writer.h"
+#include "ui/classroom/views/note_line.h"
+#include "ui/classroom/views/record_menu.h"
+#include "ui/classroom/views/time_bar.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,8 +1,8 @@
 // Where servers stand: for any number of them, in any room, they do not touch and nothing is cut off.
-#include "tests/ui/theatre/staging.h"
+#include "tests/ui/classroom/views/staging.h"
 
-#include "theatre/ring.h"
-#include "theatre/stage_painter.h"
+#include "ui/classroom/views/ring.h"
+#include "ui/classroom/views/stage_painter.h"
 
 #include <gtest/gtest.h>
 

@@ -1,10 +1,10 @@
 // A simulated ensemble on the stage, whose time the test holds in its hand.
 #pragma once
 
-#include "tests/ui/patience.h"
+#include "tests/ui/support/patience.h"
 
-#include "models/staged_ensemble.h"
 #include "sim/sim_ensemble.h"
+#include "ui/classroom/models/staged_ensemble.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
-#include "models/settings.h"
+#include "ui/common/models/settings.h"
 
-#include "models/connections.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/patience.h"
+#include "ui/connections/models/connections.h"
 
 #include <gtest/gtest.h>
 

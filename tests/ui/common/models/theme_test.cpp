@@ -1,7 +1,7 @@
 // What can be read and told apart: contrast of every colour on its ground, and how far the colours are from
 // one another, also for the colour-blind.
-#include "models/state_look.h"
-#include "models/theme.h"
+#include "ui/common/models/state_look.h"
+#include "ui/common/models/theme.h"
 
 #include <gtest/gtest.h>
 

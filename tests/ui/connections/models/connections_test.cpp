@@ -1,4 +1,4 @@
-#include "models/connections.h"
+#include "ui/connections/models/connections.h"
 
 #include <gtest/gtest.h>
 

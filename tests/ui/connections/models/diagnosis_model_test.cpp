@@ -1,5 +1,5 @@
-#include "models/diagnosis_model.h"
-#include "models/secrets.h"
+#include "ui/connections/models/diagnosis_model.h"
+#include "ui/connections/models/secrets.h"
 
 #include <gtest/gtest.h>
 

@@ -1,17 +1,17 @@
 // Connecting with passwords: where they come from, where they go, and that no file has them. On fakes of the
 // servers and of the keychain.
-#include "tests/ui/fake_keychain.h"
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/fake_keychain.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
 #include "vivarium/console.h"
 
-#include "views/browser.h"
-#include "views/certificate_dialog.h"
-#include "views/connect_dialog.h"
-#include "views/connection_tabs.h"
-#include "views/identities_page.h"
-#include "views/notice_bar.h"
-#include "views/tunnel_dialog.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/certificate_dialog.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/connections/views/identities_page.h"
+#include "ui/connections/views/tunnel_dialog.h"
+#include "ui/tree/views/browser.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>

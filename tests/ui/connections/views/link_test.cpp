@@ -1,12 +1,12 @@
 // The link to an ensemble as the window shows it: lost, tried again, found, expired; and its diagnosis, on
 // real servers.
-#include "tests/ui/window/fake_window.h"
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/fake_window.h"
+#include "tests/ui/support/lab_window.h"
 
-#include "views/connect_dialog.h"
-#include "views/connection_tabs.h"
-#include "views/diagnosis_dialog.h"
-#include "views/link_strip.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/connections/views/diagnosis_dialog.h"
+#include "ui/connections/views/link_strip.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -5,21 +5,21 @@
 // The walk knows none of the actions by name but those that would end it, so a new one is tried as soon as it
 // is there; of the shell's commands it knows all, and says so where one is missing. That the walk would find
 // a hole is shown by those that are planted.
-#include "tests/ui/window/lab_window.h"
-#include "tests/ui/window/tamer.h"
+#include "tests/ui/support/lab_window.h"
+#include "tests/ui/support/tamer.h"
 
-#include "models/journal.h"
 #include "shell/grammar.h"
-#include "theatre/theatre.h"
 #include "tree/path.h"
-#include "views/address_bar.h"
-#include "views/changes_panel.h"
-#include "views/command_palette.h"
-#include "views/connections_panel.h"
-#include "views/ensemble_panel.h"
-#include "views/search_panel.h"
-#include "views/shell_panel.h"
-#include "views/table.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/views/changes_panel.h"
+#include "ui/classroom/views/theatre.h"
+#include "ui/common/views/table.h"
+#include "ui/connections/views/connections_panel.h"
+#include "ui/labs/views/ensemble_panel.h"
+#include "ui/shell/views/shell_panel.h"
+#include "ui/tree/views/address_bar.h"
+#include "ui/tree/views/search_panel.h"
+#include "ui/window/views/command_palette.h"
 
 #include <QClipboard>
 #include <QContextMenuEvent>

@@ -1,16 +1,16 @@
 // Production is treated with care however one comes to it: by a saved connection, by its hosts typed or given
 // at the start, or by a change of its kind; and one sees that it is. On fakes.
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
 #include "vivarium/console.h"
 
-#include "views/browser.h"
-#include "views/connect_dialog.h"
-#include "views/connection_tabs.h"
-#include "views/node_tree.h"
-#include "views/notice_bar.h"
-#include "views/shell_panel.h"
-#include "views/style.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/common/views/style.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/shell/views/shell_panel.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
 
 #include <gtest/gtest.h>
 

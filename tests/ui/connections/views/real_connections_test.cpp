@@ -1,18 +1,18 @@
 // Connections as they are made outside: by the connect dialog, to a real server, with identities, TLS and an
 // SSH tunnel.
+#include "tests/core/host/fixture.h"
 #include "tests/core/launch/sshd.h"
 #include "tests/core/net/certificates.h"
-#include "tests/core/host/fixture.h"
-#include "tests/ui/patience.h"
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
+#include "tests/ui/support/patience.h"
 
 #include "examine/examination.h"
 #include "launch/tunnel.h"
 #include "tree/acl.h"
-#include "views/certificate_dialog.h"
-#include "views/connect_dialog.h"
-#include "views/tunnel_dialog.h"
-#include "views/value_editor.h"
+#include "ui/connections/views/certificate_dialog.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/tunnel_dialog.h"
+#include "ui/value/views/value_editor.h"
 
 #include <QCheckBox>
 #include <QLabel>

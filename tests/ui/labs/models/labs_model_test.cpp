@@ -1,4 +1,4 @@
-#include "models/labs_model.h"
+#include "ui/labs/models/labs_model.h"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 // The models that are lists: servers, log, stat, ACL, rings.
-#include "models/acl_model.h"
-#include "models/log_model.h"
-#include "models/series_ring.h"
-#include "models/servers_model.h"
-#include "models/stat_model.h"
+#include "ui/labs/models/log_model.h"
+#include "ui/labs/models/series_ring.h"
+#include "ui/labs/models/servers_model.h"
+#include "ui/znode/models/acl_model.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 // Labs that are open at the same time, without a window: each follows its own servers.
-#include "models/open_lab.h"
+#include "ui/labs/models/open_lab.h"
 
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // What the head of a lab says: majorities, and who leads and why, from what the servers tell.
-#include "models/standing.h"
+#include "ui/labs/models/standing.h"
 
 #include <gtest/gtest.h>
 

@@ -1,11 +1,11 @@
 // The classroom on a lab: what its real servers tell is on the stage, and what one does there happens to
 // them.
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
 #include "local/ask_and_wait.h"
-#include "theatre/record_menu.h"
-#include "theatre/stage_view.h"
-#include "theatre/theatre.h"
+#include "ui/classroom/views/record_menu.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/theatre.h"
 
 #include <QAction>
 #include <QComboBox>

@@ -1,20 +1,20 @@
 // The panel of a lab: how it stands, its cards, and what is asked before servers come or go. On fakes; the
 // page of a server and taken ports on real ones.
-#include "tests/ui/window/fake_window.h"
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/fake_window.h"
+#include "tests/ui/support/lab_window.h"
 
 #include "lab/saved_labs.h"
-#include "models/state_look.h"
 #include "net/sockets.h"
-#include "views/connection_tabs.h"
-#include "views/dock.h"
-#include "views/ensemble_panel.h"
-#include "views/lab_menu.h"
-#include "views/link_strip.h"
-#include "views/notice_bar.h"
-#include "views/question.h"
-#include "views/server_card.h"
-#include "views/server_page.h"
+#include "ui/common/models/state_look.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/common/views/question.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/connections/views/link_strip.h"
+#include "ui/labs/views/ensemble_panel.h"
+#include "ui/labs/views/lab_menu.h"
+#include "ui/labs/views/server_card.h"
+#include "ui/labs/views/server_page.h"
+#include "ui/window/views/dock.h"
 
 #include <QLabel>
 #include <QPlainTextEdit>

@@ -1,18 +1,18 @@
 // Labs by name in the real window: made, opened side by side, left running, cloned, wiped and deleted by its
 // dialogs, on real servers; a second client says what became of the znodes.
-#include "lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
 #include "lab/saved_labs.h"
 #include "net/sockets.h"
-#include "views/command_palette.h"
-#include "views/connection_tabs.h"
-#include "views/ensemble_panel.h"
-#include "views/lab_dialog.h"
-#include "views/lab_menu.h"
-#include "views/labs_dialog.h"
-#include "views/leave_dialog.h"
-#include "views/server_card.h"
-#include "views/table.h"
+#include "ui/common/views/table.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/labs/views/ensemble_panel.h"
+#include "ui/labs/views/lab_dialog.h"
+#include "ui/labs/views/lab_menu.h"
+#include "ui/labs/views/labs_dialog.h"
+#include "ui/labs/views/leave_dialog.h"
+#include "ui/labs/views/server_card.h"
+#include "ui/window/views/command_palette.h"
 #include "vivarium/lab_desk.h"
 
 #include <QAction>

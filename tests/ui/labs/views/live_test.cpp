@@ -1,14 +1,14 @@
 // The whole window on real servers and sockets, on free ports: a lab is started through it, a second client
 // looks at what it did, the leader crashes, and all the while the GUI thread's heart is listened to.
-#include "tests/ui/patience.h"
+#include "tests/ui/support/patience.h"
 #include "vivarium/console.h"
 
-#include "net/dialer.h"
 #include "local/lab.h"
-#include "tests/ui/heartbeat.h"
-#include "views/node_page.h"
-#include "views/node_tree.h"
-#include "views/value_editor.h"
+#include "net/dialer.h"
+#include "tests/ui/support/heartbeat.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/value/views/value_editor.h"
+#include "ui/znode/views/node_page.h"
 
 #include <gtest/gtest.h>
 

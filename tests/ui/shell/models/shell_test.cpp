@@ -1,8 +1,8 @@
 // The window's shell and its history, on fakes.
-#include "models/line_history.h"
-#include "models/shell.h"
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "ui/shell/models/line_history.h"
+#include "ui/shell/models/shell.h"
 
 #include <gtest/gtest.h>
 

@@ -1,12 +1,12 @@
 // The shell in its panel, on the whole window and a real server; a second client sees what it did.
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
-#include "models/journal.h"
-#include "views/connect_dialog.h"
-#include "views/delete_dialog.h"
-#include "views/dock.h"
-#include "views/shell_panel.h"
-#include "views/transcript.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/views/delete_dialog.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/shell/views/shell_panel.h"
+#include "ui/shell/views/transcript.h"
+#include "ui/window/views/dock.h"
 
 #include <QAbstractButton>
 #include <QClipboard>

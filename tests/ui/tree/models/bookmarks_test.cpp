@@ -1,4 +1,4 @@
-#include "models/bookmarks.h"
+#include "ui/tree/models/bookmarks.h"
 
 #include <gtest/gtest.h>
 

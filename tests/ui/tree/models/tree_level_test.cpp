@@ -1,5 +1,5 @@
 #include "acts/natural_order.h"
-#include "models/tree_level.h"
+#include "ui/tree/models/tree_level.h"
 
 #include <gtest/gtest.h>
 

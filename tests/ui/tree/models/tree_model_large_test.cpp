@@ -1,9 +1,9 @@
 // The tree model with levels too large to be arranged in place, and what it keeps up of the rows in sight.
 #include "acts/natural_order.h"
-#include "models/tree_model.h"
-#include "tests/ui/busy_pool.h"
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/busy_pool.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "ui/tree/models/tree_model.h"
 
 #include <gtest/gtest.h>
 

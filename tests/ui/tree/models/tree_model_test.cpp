@@ -1,7 +1,7 @@
 // The tree model on a fake ZooKeeper: what it asks for, and that it follows.
-#include "models/tree_model.h"
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "ui/tree/models/tree_model.h"
 
 #include <gtest/gtest.h>
 

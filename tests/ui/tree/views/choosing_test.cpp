@@ -1,8 +1,8 @@
 // Finding and choosing znodes in a long branch: several at once, filters, orders, and below a chroot.
-#include "tests/ui/window/tree_window.h"
+#include "tests/ui/support/tree_window.h"
 
-#include "views/address_bar.h"
-#include "views/delete_dialog.h"
+#include "ui/changes/views/delete_dialog.h"
+#include "ui/tree/views/address_bar.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -1,10 +1,10 @@
 // Copying, moving, exporting and importing branches in the window on a real server, seen by a second client.
-#include "tests/ui/window/tree_window.h"
+#include "tests/ui/support/tree_window.h"
 
-#include "models/journal.h"
-#include "views/place_dialog.h"
-#include "views/undo_dialog.h"
-#include "views/write_dialog.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/views/undo_dialog.h"
+#include "ui/changes/views/write_dialog.h"
+#include "ui/tree/views/place_dialog.h"
 
 #include <QApplication>
 #include <QCheckBox>

@@ -1,11 +1,11 @@
 // The tree on a real server: large branches, live modes and a storm of events, marks and the preview of a
 // delete.
 #include "acts/natural_order.h"
-#include "tests/ui/heartbeat.h"
-#include "tests/ui/storm.h"
-#include "tests/ui/window/tree_window.h"
-#include "views/delete_dialog.h"
-#include "views/tree_bar.h"
+#include "tests/ui/support/heartbeat.h"
+#include "tests/ui/support/storm.h"
+#include "tests/ui/support/tree_window.h"
+#include "ui/changes/views/delete_dialog.h"
+#include "ui/tree/views/tree_bar.h"
 
 #include <QLabel>
 

@@ -1,10 +1,10 @@
 // Ways to a znode on a real server: odd names, the address bar, back and forward, bookmarks, search, and an
 // ACL in the way.
-#include "tests/ui/window/tree_window.h"
-#include "views/address_bar.h"
-#include "views/search_panel.h"
-#include "views/style.h"
-#include "views/tree_bar.h"
+#include "tests/ui/support/tree_window.h"
+#include "ui/common/views/style.h"
+#include "ui/tree/views/address_bar.h"
+#include "ui/tree/views/search_panel.h"
+#include "ui/tree/views/tree_bar.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

@@ -1,8 +1,8 @@
 // Znodes in the window on fakes: the tree, the open znode, and what is created, edited and deleted there.
-#include "tests/ui/window/fake_window.h"
+#include "tests/ui/support/fake_window.h"
 
-#include "views/delete_dialog.h"
-#include "views/notice_bar.h"
+#include "ui/changes/views/delete_dialog.h"
+#include "ui/common/views/notice_bar.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

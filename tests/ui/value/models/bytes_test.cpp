@@ -1,6 +1,6 @@
-#include "models/hex_buffer.h"
-#include "models/hex_text.h"
-#include "models/stat_model.h"
+#include "ui/value/models/hex_buffer.h"
+#include "ui/value/models/hex_text.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <gtest/gtest.h>
 

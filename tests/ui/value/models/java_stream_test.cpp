@@ -1,5 +1,5 @@
 // Outlines of serialised Java objects, of a stream that Java's own ObjectOutputStream wrote.
-#include "models/java_stream.h"
+#include "ui/value/models/java_stream.h"
 
 #include "base/bytes.h"
 #include "base/rng.h"

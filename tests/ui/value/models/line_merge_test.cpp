@@ -1,5 +1,5 @@
 // What two people made of the same text, brought together.
-#include "models/line_merge.h"
+#include "ui/value/models/line_merge.h"
 
 #include "base/rng.h"
 

@@ -1,5 +1,5 @@
 // JSON, XML, YAML and properties: where the fault is, and laying out without touching a token.
-#include "models/structured_text.h"
+#include "ui/value/models/structured_text.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // A value's bytes on their way through packing and encoding, and back.
-#include "models/value_document.h"
-#include "models/view_choices.h"
+#include "ui/value/models/value_document.h"
+#include "ui/value/models/view_choices.h"
 
 #include "base/rng.h"
 
@@ -31,7 +31,7 @@ TEST(ValueDocument, GivesBackTheSameBytesOrIsLockedWithAReason) {
     int editable = 0, locked = 0;
     for (int round = 0; round < 400; ++round) {
         std::string bytes = random(rng, 200);
-        for (const Packing packing : packings()) {
+        for (const Packing packing : zk::formats::packings()) {
             // Half of them really packed this way.
             const std::string raw = rng.below(2) ? packed(bytes, packing) : bytes;
             for (const std::string& encoding : encodings()) {
@@ -55,7 +55,7 @@ TEST(ValueDocument, GivesBackTheSameBytesOrIsLockedWithAReason) {
                 if (document.bytesLockedBecause().isEmpty()) {
                     ASSERT_EQ(*document.ofContent(document.content()), raw);
                     const std::string more = document.content() + '\0';
-                    ASSERT_EQ(*unpacked(*document.ofContent(more), packing).bytes, more);
+                    ASSERT_EQ(*unpacked(*document.ofContent(more), packing), more);
                 }
             }
             const Reading guess = readingOf(raw, "/a");
@@ -75,9 +75,9 @@ TEST(ValueDocument, NullStaysNullUntilItIsEdited) {
 
 TEST(ValueDocument, FindsPackingEncodingAndSyntax) {
     const std::string json = "{\"host\": \"10.0.0.7\", \"list\": [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]}";
-    for (const Packing packing : packings())
+    for (const Packing packing : zk::formats::packings())
         EXPECT_EQ(readingOf(packed(json, packing), "/a"), (Reading{packing, kUtf8, Face::Text, Syntax::Json}))
-            << nameOf(packing).toStdString();
+            << nameOf(packing);
     for (const std::string encoding : {"UTF-8", "UTF-16LE", "UTF-16BE", "GBK", "Big5"}) {
         const std::string text = encoding == "Big5" ? "節點=配置\n會話,監視\n" : kChinese;
         const std::string mark = encoding == "UTF-16LE"   ? "\xff\xfe"
@@ -124,22 +124,8 @@ TEST(ValueDocument, CompressionIsPutBackOn) {
     EXPECT_EQ(document.text(), "one");
     const BytesOrWhy written = document.ofText("two");
     ASSERT_TRUE(written);
-    EXPECT_EQ(packingOf(*written.bytes), Packing::Gzip);
-    EXPECT_EQ(*unpacked(*written.bytes, Packing::Gzip).bytes, "two");
-}
-
-TEST(Packing, IsBoundedAndNamesWhatIsWrong) {
-    const std::string large(100000, 'a');
-    for (const Packing packing : packings()) {
-        if (packing == Packing::None) continue;
-        const std::string bytes = packed(large, packing);
-        EXPECT_EQ(*unpacked(bytes, packing, large.size()).bytes, large);
-        EXPECT_FALSE(unpacked(bytes, packing, large.size() - 1)) << "one more than the bound";
-        EXPECT_FALSE(unpacked(std::string_view(bytes).substr(0, bytes.size() - 1), packing));
-        EXPECT_FALSE(unpacked("plain text", packing));
-    }
-    EXPECT_FALSE(unpacked(packed("a", Packing::Gzip) + "more", Packing::Gzip))
-        << "what is behind it would be lost";
+    EXPECT_EQ(zk::formats::packingOf(*written.bytes), Packing::Gzip);
+    EXPECT_EQ(*unpacked(*written.bytes, Packing::Gzip), "two");
 }
 
 TEST(ViewChoices, HoldForAllPathsOfThePattern) {

@@ -1,11 +1,11 @@
 // The edit of a znode without a window: on a fake ZooKeeper, which somebody else writes to as well.
-#include "models/znode_edits.h"
+#include "ui/value/models/znode_edits.h"
 
-#include "models/journal.h"
-#include "models/seen.h"
-#include "tests/ui/busy_pool.h"
-#include "tests/ui/fakes.h"
-#include "tests/ui/patience.h"
+#include "tests/ui/support/busy_pool.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/models/seen.h"
 
 #include <gtest/gtest.h>
 

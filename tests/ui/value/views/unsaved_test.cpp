@@ -1,9 +1,9 @@
 // What somebody has typed is not lost without a word: on a real server.
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
-#include "models/pending_changes.h"
-#include "views/conflict_dialog.h"
-#include "views/diff_dialog.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/value/views/conflict_dialog.h"
+#include "ui/value/views/diff_dialog.h"
 
 #include <QPushButton>
 #include <QSpinBox>

@@ -1,9 +1,9 @@
 // Looking at values and editing them, on a real server, with a second client that sees what was written.
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
-#include "views/conflict_dialog.h"
-#include "views/diff_dialog.h"
-#include "views/hex_view.h"
+#include "ui/value/views/conflict_dialog.h"
+#include "ui/value/views/diff_dialog.h"
+#include "ui/value/views/hex_view.h"
 
 #include <QAction>
 #include <QApplication>
@@ -93,7 +93,7 @@ TEST_F(Value, CompressionAndEncodingArePutBack) {
     EXPECT_TRUE(editor().words().contains(QStringLiteral("gzip")));
     type(QStringLiteral("name=other\n"));
     save();
-    EXPECT_EQ(*unpacked(bytesOf("/zipped"), Packing::Gzip).bytes, "name=other\n");
+    EXPECT_EQ(*unpacked(bytesOf("/zipped"), Packing::Gzip), "name=other\n");
 
     ASSERT_TRUE(go("/gbk"));
     EXPECT_EQ(editor().text().toStdString(), "\u914d\u7f6e=\u8282\u70b9\n\u4f1a\u8bdd=\u76d1\u89c6\n");

@@ -1,10 +1,10 @@
 // Nothing is written over what somebody else has made, also where that is another znode at the same path, in
 // the same version: on a real server, with a second client that deletes and makes anew in between.
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
-#include "models/pending_changes.h"
 #include "tree/quota.h"
-#include "views/conflict_dialog.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/value/views/conflict_dialog.h"
 
 #include <QLabel>
 #include <QPlainTextEdit>

@@ -1,5 +1,5 @@
 // The manual: which pages it has, and where words are found in them.
-#include "models/manual.h"
+#include "ui/window/models/manual.h"
 
 #include <gtest/gtest.h>
 

@@ -1,17 +1,17 @@
 // What makes the window easy for who is new to it: each thing is found where it is looked for.
-#include "tests/ui/window/fake_window.h"
+#include "tests/ui/support/fake_window.h"
 
-#include "models/theme.h"
-#include "views/browser.h"
-#include "views/command_palette.h"
-#include "views/connect_dialog.h"
-#include "views/connection_tabs.h"
-#include "views/dock.h"
-#include "views/lab_dialog.h"
-#include "views/notice_bar.h"
-#include "views/quiet_message.h"
-#include "views/server_card.h"
-#include "views/server_page.h"
+#include "ui/common/models/theme.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/common/views/quiet_message.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/labs/views/lab_dialog.h"
+#include "ui/labs/views/server_card.h"
+#include "ui/labs/views/server_page.h"
+#include "ui/tree/views/browser.h"
+#include "ui/window/views/command_palette.h"
+#include "ui/window/views/dock.h"
 
 #include <QComboBox>
 #include <QGraphicsTextItem>

@@ -1,8 +1,8 @@
 // The panels beneath the window, by themselves: their heights need more room than the window of the other
 // tests has.
 
-#include "../patience.h"
-#include "views/dock.h"
+#include "tests/ui/support/patience.h"
+#include "ui/window/views/dock.h"
 
 #include <QLabel>
 #include <QLayout>

@@ -1,8 +1,8 @@
 // The help: F1, links, back and forward, and the search through all pages.
-#include "tests/ui/window/fake_window.h"
+#include "tests/ui/support/fake_window.h"
 
-#include "models/theme.h"
-#include "views/help_window.h"
+#include "ui/common/models/theme.h"
+#include "ui/window/views/help_window.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QApplication>

@@ -1,11 +1,11 @@
 // The language changes while the window is open, and what is open stays as it is.
-#include "tests/ui/window/fake_window.h"
+#include "tests/ui/support/fake_window.h"
 
-#include "theatre/theatre.h"
-#include "views/acl_page.h"
-#include "views/browser.h"
-#include "views/connection_tabs.h"
-#include "views/settings_dialog.h"
+#include "ui/classroom/views/theatre.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/tree/views/browser.h"
+#include "ui/window/views/settings_dialog.h"
+#include "ui/znode/views/acl_page.h"
 
 #include <QComboBox>
 #include <QLocale>

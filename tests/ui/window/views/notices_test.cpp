@@ -1,9 +1,9 @@
 // What went wrong is said until it is cured, and no longer; and of a connection only in its own tab.
-#include "tests/ui/window/fake_window.h"
+#include "tests/ui/support/fake_window.h"
 
-#include "views/code_editor.h"
-#include "views/connection_tabs.h"
-#include "views/notice_bar.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/value/views/code_editor.h"
 
 namespace viv::test {
 namespace {

@@ -1,14 +1,14 @@
 // The settings window, and that what is chosen there holds at once; and where a portable program keeps what
 // it keeps.
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
-#include "models/theme.h"
-#include "views/code_editor.h"
-#include "views/connect_dialog.h"
-#include "views/delete_dialog.h"
-#include "views/diff_dialog.h"
-#include "views/moving_bar.h"
-#include "views/settings_dialog.h"
+#include "ui/changes/views/delete_dialog.h"
+#include "ui/common/models/theme.h"
+#include "ui/common/views/moving_bar.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/value/views/code_editor.h"
+#include "ui/value/views/diff_dialog.h"
+#include "ui/window/views/settings_dialog.h"
 #include "vivarium/home.h"
 
 #include <QApplication>

@@ -1,7 +1,7 @@
 // What has less room than it needs is cut with a sign, and told whole.
-#include "tests/ui/patience.h"
-#include "views/cut_label.h"
-#include "views/table.h"
+#include "tests/ui/support/patience.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/table.h"
 
 #include <gtest/gtest.h>
 

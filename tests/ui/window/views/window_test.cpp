@@ -1,18 +1,18 @@
 // The window as a whole on fakes: labs, connections, panels, themes, keys and names: what a person does, and
 // what they see.
-#include "tests/ui/window/fake_window.h"
+#include "tests/ui/support/fake_window.h"
 
-#include "models/theme.h"
-#include "theatre/theatre.h"
-#include "views/browser.h"
-#include "views/command_palette.h"
-#include "views/connect_dialog.h"
-#include "views/connection_tabs.h"
-#include "views/dock.h"
-#include "views/ensemble_panel.h"
-#include "views/help_window.h"
-#include "views/notice_bar.h"
-#include "views/server_card.h"
+#include "ui/classroom/views/theatre.h"
+#include "ui/common/models/theme.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/labs/views/ensemble_panel.h"
+#include "ui/labs/views/server_card.h"
+#include "ui/tree/views/browser.h"
+#include "ui/window/views/command_palette.h"
+#include "ui/window/views/dock.h"
+#include "ui/window/views/help_window.h"
 
 #include <QAction>
 #include <QApplication>

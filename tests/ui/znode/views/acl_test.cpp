@@ -1,12 +1,12 @@
 // ACLs, quotas, creations and a session's ephemerals, on a real server, seen by a second client.
-#include "tests/ui/window/lab_window.h"
+#include "tests/ui/support/lab_window.h"
 
-#include "models/journal.h"
-#include "models/pending_changes.h"
 #include "tree/acl.h"
-#include "views/acl_below_dialog.h"
-#include "views/create_dialog.h"
-#include "views/owned_dialog.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/changes/views/acl_below_dialog.h"
+#include "ui/tree/views/create_dialog.h"
+#include "ui/znode/views/owned_dialog.h"
 
 #include <QCheckBox>
 #include <QClipboard>

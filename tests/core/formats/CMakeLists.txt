@@ -1,0 +1,1 @@
+zk_test(formats SOURCES branch_file_test.cpp packing_test.cpp DEPENDS formats)

@@ -1,0 +1,21 @@
+// Saves and opens exported subtrees (formats/branch_file.h) in the background. Call these functions on the
+// GUI thread. They call `done` on that thread, unless the receiver has been destroyed.
+#pragma once
+
+#include "formats/branch_file.h"
+#include "ui/bridge/branch.h"
+
+#include <QString>
+
+#include <functional>
+
+namespace viv {
+
+// Writes JSON if the file name ends in .json, and the text form otherwise. `problem` is empty on success.
+void saveBranch(const QString& file, Images znodes, QObject* receiver,
+                std::function<void(const QString& problem)> done);
+// Reads a file in either form. If that fails, the result's problem names the file and the cause.
+void openBranch(const QString& file, QObject* receiver,
+                std::function<void(const zk::formats::BranchFile& file)> done);
+
+} // namespace viv
