@@ -65,6 +65,7 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
     : stage_(stage), dialer_(dialer), choices_(std::move(choices)), ports_(ports),
       settings_(choices_.settingsFile.isEmpty() ? usualSettingsFile() : choices_.settingsFile),
       saved_(settings_.file()), viewChoices_(settings_.file()), none_(stage_, {}),
+      classroom_(stage_, ports_.examiner),
       background_(std::make_unique<BackgroundLabs>(choices_.viv, settings_.file())) {
     if (!choices_.theme.isEmpty()) settings_.set(Choice::Theme, choices_.theme);
     putThemeOn(); // before there is a window: nothing has to be drawn anew
@@ -116,8 +117,7 @@ void Console::makePanels() {
     connect(&window_->connections(), &ConnectionTabs::currentChanged, changes,
             [this, changes] { changes->setBrowser(&window_->connections().current()); });
     addShell();
-    theatre_ = new Theatre(stage_);
-    theatre_->setExaminer(ports_.examiner);
+    theatre_ = new Theatre(classroom_);
     window_->addWorkspace(theatre_, tr("Classroom"), QKeySequence(tr("Ctrl+2")));
     connect(theatre_, &Theatre::said, window_.get(), &MainWindow::say);
     connect(&theatre_->records(), &RecordMenu::opened, window_.get(),
@@ -374,15 +374,15 @@ void Console::showFront() {
     for (const auto& each : open_)
         if (each->ensemble() != nullptr) all.push_back(each.get());
     window_->showLab(front, all);
-    theatre_->setLabs(all, remotes());
+    classroom_.setLabs(all, remotes());
     zxids_->draw(progress());
     commits_->draw(progress());
     logPanel_->show(log(), &servers());
 }
 
 // Connections to ensembles that are no lab's. Through a tunnel nobody asks their servers.
-std::vector<Theatre::Remote> Console::remotes() const {
-    std::vector<Theatre::Remote> all;
+std::vector<ClassroomModel::Remote> Console::remotes() const {
+    std::vector<ClassroomModel::Remote> all;
     if (ports_.examiner == nullptr) return all;
     for (const auto& session : sessions_) {
         const QString title = window_->connections().titleOf(session.get()); // none: it is being closed

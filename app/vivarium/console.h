@@ -107,7 +107,7 @@ class Console : public QObject {
     OpenLab& shown() { return lab() != nullptr ? *lab() : none_; }
     OpenLab* find(const zk::ensemble::LabOptions& lab) const;
     void showFront();
-    std::vector<Theatre::Remote> remotes() const;
+    std::vector<ClassroomModel::Remote> remotes() const;
     void findBackgroundLabs();
     void leaveRunning();
     void closeAll();
@@ -135,6 +135,7 @@ class Console : public QObject {
     OpenLab none_; // what the panels show where the tab in front is no lab's
     std::vector<std::unique_ptr<OpenLab>> open_;
     std::vector<std::unique_ptr<Session>> sessions_;
+    ClassroomModel classroom_;
     std::unique_ptr<MainWindow> window_; // shows the above: goes first
     ZxidChart* zxids_ = nullptr;
     CommitsChart* commits_ = nullptr;

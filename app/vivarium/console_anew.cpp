@@ -1,6 +1,5 @@
 // The console's window made anew, which is how it changes its language. Connections, labs and what was begun
-// on them are no part of the window and stay as they are; where somebody was in each is taken over, and so is
-// who is on the classroom's stage.
+// on them are no part of the window and stay as they are; where somebody was in each is taken over.
 #include "vivarium/console.h"
 
 #include "ui/classroom/views/theatre.h"

@@ -3,17 +3,9 @@
 // that is open, or a recording.
 #pragma once
 
-#include "ensemble/examiner.h"
-#include "ui/classroom/models/lesson_play.h"
-#include "ui/classroom/models/staged_ensemble.h"
-#include "ui/labs/models/open_lab.h"
+#include "ui/classroom/models/classroom_model.h"
 
-#include <QPointer>
 #include <QWidget>
-
-#include <functional>
-#include <memory>
-#include <vector>
 
 class QComboBox;
 class QLabel;
@@ -39,28 +31,20 @@ class Theatre : public QWidget {
     Q_OBJECT
 
   public:
-    explicit Theatre(zk::ensemble::Stage& stage, QWidget* parent = nullptr);
+    // The model must outlive the widget.
+    explicit Theatre(ClassroomModel& model, QWidget* parent = nullptr);
     ~Theatre() override;
 
-    // An ensemble of others that can be watched: that of an open connection.
-    struct Remote {
-        QString name;
-        Session* session = nullptr;
-    };
-    void setExaminer(zk::ensemble::Examiner* examiner) { examiner_ = examiner; }
-    // Those that are open, which can come on the stage. Remotes need an examiner.
-    void setLabs(const std::vector<OpenLab*>& labs, const std::vector<Remote>& remotes = {});
-    // Who is on the stage of another one, which is about to go, is on this one's from now on.
-    void takeOver(Theatre& former);
+    ClassroomModel& model() { return model_; }
+    // Continues where the page of a previous window was in the list of lessons.
+    void takeOver(const Theatre& former);
     // Null: nobody is on it.
-    StagedEnsemble* staged() const { return staged_.get(); }
+    StagedEnsemble* staged() const { return model_.staged(); }
     StageView& view() { return *view_; }
     RecordMenu& records() { return *records_; }
     Comparison& comparison() { return *comparison_; }
     // Null: there is none on the stage.
-    LessonPlay* lesson() const { return lesson_.get(); }
-    // Plays a lesson, from this step on; `place` says which one it is.
-    void teach(const zk::lesson::Lesson& lesson, const QString& place, std::size_t from = 0);
+    LessonPlay* lesson() const { return model_.lesson(); }
 
   Q_SIGNALS:
     void said(const QString& sentence);
@@ -70,52 +54,22 @@ class Theatre : public QWidget {
     void hideEvent(QHideEvent* event) override;
 
   private:
-    // Who can come on the stage, in the order of the list: the simulated ensemble, labs, remotes, and the
-    // recording that was opened last.
-    struct Guest {
-        enum class Kind { Simulated, Lab, Remote, Recording } kind = Kind::Simulated;
-        QString name;
-        QPointer<OpenLab> lab{};
-        QPointer<Session> session{}; // of a remote
-        bool is(const Guest& other) const {
-            return kind == other.kind && lab == other.lab && session == other.session;
-        }
-    };
-
     QWidget* makeHead();
     RecordMenu* makeRecords(QWidget* head);
     QWidget* makePresenter(QWidget* head);
     QWidget* makeFilters();
     QWidget* makeSide();
-    void list(const Guest& guest);
-    void choose(int row);
-    void select(int row);
-    void simulate();
-    using Begin = std::function<void(const zk::ensemble::Stage::Opened& on)>;
-    void open(const zk::ensemble::SimulationOptions& options, StagedEnsemble::Time time, const Begin& begin);
-    void follow(std::unique_ptr<LessonPlay> lesson, const QString& place);
-    void offerServers();
-    void watch(OpenLab& lab);
-    void replay(const zk::recording::Recorded& recorded, const QString& name);
-    void compare(const zk::recording::Recorded& other, const QString& name);
-    void watch(const zk::client::Options& remote);
-    // `own`: the ensemble itself, but for that of a lab.
-    void put(std::unique_ptr<StagedEnsemble> staged, std::unique_ptr<LiveEnsemble> own = nullptr);
+    void followModel();
+    void showSources();
+    void showCurrent();
+    void showEnsemble();
+    void showLesson();
+    void setViewing(bool viewing);
     void present(StagedEnsemble* staged);
-    void clear(const QString& why);
-    void refuse(const QString& why);
-    void chooseLab();
+    void compare(const zk::recording::Recorded& other, const QString& name);
     void step(bool forwards);
-    void rest();
 
-    zk::ensemble::Stage& stage_;
-    std::vector<Guest> guests_;
-    zk::ensemble::Examiner* examiner_ = nullptr;
-    std::unique_ptr<LiveEnsemble> own_; // simulated, or watched; that of a lab is the lab's
-    std::unique_ptr<StagedEnsemble> staged_;
-    std::unique_ptr<StagedEnsemble> setAside_; // the recording, with its notes, while another is on the stage
-    std::unique_ptr<LessonPlay> lesson_;       // on what is staged
-    QString lessonPlace_;                      // among others
+    ClassroomModel& model_;
     QComboBox* which_;
     QSpinBox *voters_, *observers_;
     QStackedWidget* place_; // the work, or why there is none
@@ -132,8 +86,7 @@ class Theatre : public QWidget {
     Comparison* comparison_; // beneath it
     TimeBar* time_;
     QuietMessage* done_;
-    int asked_ = 0; // of the simulations; the latest counts
-    bool simulates_ = true;
+    bool viewing_ = false; // True while the model counts this widget as a viewer.
 };
 
 } // namespace viv

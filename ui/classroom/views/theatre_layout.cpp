@@ -34,11 +34,11 @@
 namespace viv {
 
 namespace {
-constexpr int kMostServers = 9, kMostObservers = 3, kUsualServers = 5, kWidestName = 320;
+constexpr int kMostServers = 9, kMostObservers = 3, kWidestName = 320;
 }
 
-Theatre::Theatre(zk::ensemble::Stage& stage, QWidget* parent)
-    : QWidget(parent), stage_(stage), panel_(new LessonPanel(*this)), view_(new StageView(this)),
+Theatre::Theatre(ClassroomModel& model, QWidget* parent)
+    : QWidget(parent), model_(model), panel_(new LessonPanel(*this)), view_(new StageView(this)),
       votes_(new VotePanel(this)), znodes_(new ZnodePanel(this)), happened_(new HappenedView(this)),
       time_(new TimeBar(this)) {
     setObjectName(QStringLiteral("page"));
@@ -87,7 +87,7 @@ Theatre::Theatre(zk::ensemble::Stage& stage, QWidget* parent)
     column->addLayout(page, 1);
     connect(panel_, &LessonPanel::nextAsked, lessons_, &LessonMenu::openNext);
     connect(panel_, &LessonPanel::returnAsked, this,
-            [this] { teach(lesson_->lesson(), lessonPlace_, lesson_->step()); });
+            [this] { model_.teach(lesson()->lesson(), model_.lessonPlace(), lesson()->step()); });
     connect(&time_->notes(), &NoteLine::removed, done_, [this](const std::function<void()>& putBack) {
         done_->tell(tr("The note was removed."), putBack);
     });
@@ -103,7 +103,7 @@ Theatre::Theatre(zk::ensemble::Stage& stage, QWidget* parent)
     key(Qt::Key_Space, [this] { time_->playOrPause(); });
     key(Qt::Key_PageDown, [this] { step(true); });
     key(Qt::Key_PageUp, [this] { step(false); });
-    setLabs({});
+    followModel();
 }
 
 QWidget* Theatre::makeSide() {
@@ -135,12 +135,13 @@ QWidget* Theatre::makeHead() {
         return box;
     };
     voters_ = count(1, kMostServers, tr("Servers that vote"), tr(" servers"));
-    voters_->setValue(kUsualServers);
+    voters_->setValue(model_.voters());
     observers_ = count(0, kMostObservers, tr("Servers without a vote"), tr(" observers"));
+    observers_->setValue(model_.observers());
     lessons_ = new LessonMenu(head);
     connect(lessons_, &LessonMenu::chosen, this,
-            [this](const zk::lesson::Lesson& lesson, const QString& place) { teach(lesson, place); });
-    connect(lessons_, &LessonMenu::freePlayChosen, this, [this] { choose(0); });
+            [this](const zk::lesson::Lesson& lesson, const QString& place) { model_.teach(lesson, place); });
+    connect(lessons_, &LessonMenu::freePlayChosen, this, [this] { model_.choose(0); });
     connect(lessons_, &LessonMenu::refused, this, &Theatre::said);
     acts_ = new StageActs(*view_, *this);
     records_ = makeRecords(head);
@@ -156,16 +157,17 @@ QWidget* Theatre::makeHead() {
     row->addSpacing(8);
     row->addWidget(records_);
     row->addWidget(makePresenter(head));
-    connect(which_, &QComboBox::activated, this, &Theatre::choose);
+    connect(which_, &QComboBox::activated, &model_, &ClassroomModel::choose);
     for (QSpinBox* each : {voters_, observers_})
-        connect(each, &QSpinBox::valueChanged, this, &Theatre::simulate);
+        connect(each, &QSpinBox::valueChanged, this,
+                [this] { model_.setSize(voters_->value(), observers_->value()); });
     return head;
 }
 
 RecordMenu* Theatre::makeRecords(QWidget* head) {
     auto* records = new RecordMenu(head);
     connect(records, &RecordMenu::opened, this,
-            [this](const auto& recorded, const QString& name) { replay(*recorded, name); });
+            [this](const auto& recorded, const QString& name) { model_.replay(*recorded, name); });
     connect(records, &RecordMenu::compared, this,
             [this](const auto& other, const QString& name) { compare(*other, name); });
     connect(records, &RecordMenu::written, this,
@@ -179,7 +181,7 @@ QWidget* Theatre::makePresenter(QWidget* head) {
     connect(presenter_, &Presenter::stepAsked, this, &Theatre::step);
     connect(presenter_, &Presenter::playAsked, time_, &TimeBar::playOrPause);
     connect(presenter_, &Presenter::moved, view_,
-            [this] { lesson_ ? panel_->setFocus() : view_->setFocus(); });
+            [this] { lesson() != nullptr ? panel_->setFocus() : view_->setFocus(); });
     auto* present = new QToolButton(head);
     present->setObjectName(QStringLiteral("present"));
     present->setIcon(icon(QStringLiteral("present")));

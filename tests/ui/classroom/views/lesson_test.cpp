@@ -1,5 +1,6 @@
 // The lesson beside the stage, as a class uses it: read, answer, go on. VIV_PICTURES names a folder into
 // which its pictures go.
+#include "tests/ui/classroom/simulated_stage.h"
 #include "tests/ui/classroom/views/staging.h"
 
 #include "lesson/reader.h"
@@ -216,33 +217,16 @@ TEST(LessonPanel, ManyStepsLeaveRoomForTheRest) {
 }
 
 // Nothing comes on it but simulations.
-class SimulatedStage : public zk::ensemble::Stage {
-  public:
-    void openLab(zk::ensemble::LabOptions, std::function<void(zk::Result<Opened>)>) override {}
-    void openSimulation(zk::ensemble::SimulationOptions options,
-                        std::function<void(zk::Result<Opened>)> done) override {
-        done(zk::sim::openSimulation(options));
-    }
-    void keepLabsIn(std::string) override {}
-    void listLabs(std::function<void(zk::Result<std::vector<zk::ensemble::SavedLab>>)>) override {}
-    void findClientPorts(std::uint16_t, int, std::function<void(std::uint16_t)>) override {}
-    void readLab(std::string, std::function<void(zk::Result<zk::ensemble::LabContents>)>) override {}
-    void createLab(zk::ensemble::LabOptions, Done) override {}
-    void renameLab(std::string, std::string, Done) override {}
-    void cloneLab(std::string, zk::ensemble::LabOptions, Done) override {}
-    void wipeLab(std::string, Done) override {}
-    void deleteLab(std::string, Done) override {}
-};
-
 TEST(LessonForAnAudience, IsLedByAClicker) {
     SimulatedStage stage;
+    ClassroomModel model(stage);
     QWidget window;
-    auto* const theatre = new Theatre(stage, &window);
+    auto* const theatre = new Theatre(model, &window);
     auto* const column = new QHBoxLayout(&window);
     column->addWidget(theatre);
     window.show();
     const auto text = zk::lesson::shipped()[kFiveServers].text;
-    theatre->teach(zk::lesson::read(text, {}).lesson, QStringLiteral("Lesson 2 of 29"));
+    theatre->model().teach(zk::lesson::read(text, {}).lesson, QStringLiteral("Lesson 2 of 29"));
     ASSERT_TRUE(QTest::qWaitFor([&] { return theatre->lesson() != nullptr; }, kPatienceMs));
     const LessonPlay& lesson = *theatre->lesson();
     theatre->view().setFocus();

@@ -1,0 +1,73 @@
+// The classroom's model, without any widget.
+#include "ui/classroom/models/classroom_model.h"
+
+#include "lesson/reader.h"
+#include "lesson/shipped.h"
+#include "tests/ui/classroom/simulated_stage.h"
+#include "tests/ui/support/patience.h"
+
+#include <gtest/gtest.h>
+
+#include <QTest>
+
+namespace viv::test {
+namespace {
+
+class ClassroomModelTest : public testing::Test {
+  protected:
+    bool waitForEnsemble() {
+        return QTest::qWaitFor([this] { return model.staged() != nullptr; }, kPatienceMs);
+    }
+
+    SimulatedStage stage;
+    ClassroomModel model{stage};
+};
+
+TEST_F(ClassroomModelTest, PlaysUntilTheLastViewerIsGone) {
+    model.addViewer();
+    ASSERT_TRUE(waitForEnsemble());
+    const StagedEnsemble* const first = model.staged();
+    model.addViewer(); // A new window appears before the old one is destroyed.
+    model.removeViewer();
+    EXPECT_EQ(model.staged(), first);
+    EXPECT_TRUE(model.staged()->playback().plays());
+    model.removeViewer();
+    EXPECT_FALSE(model.staged()->playback().plays());
+}
+
+TEST_F(ClassroomModelTest, TheLatestChoiceWins) {
+    model.choose(0);
+    model.teach(zk::lesson::read(zk::lesson::shipped().front().text, {}).lesson, QStringLiteral("first"));
+    ASSERT_TRUE(waitForEnsemble());
+    ASSERT_NE(model.lesson(), nullptr);
+    EXPECT_EQ(model.lessonPlace(), QStringLiteral("first"));
+    model.setSize(3, 0);
+    EXPECT_TRUE(QTest::qWaitFor([this] { return model.lesson() == nullptr; }, kPatienceMs));
+}
+
+TEST_F(ClassroomModelTest, ViewsCanDetachFromThePreviousEnsemble) {
+    model.choose(0);
+    ASSERT_TRUE(waitForEnsemble());
+    const QPointer<StagedEnsemble> previous = model.staged();
+    bool existed = false;
+    QObject::connect(&model, &ClassroomModel::ensembleChanged, [&] { existed = !previous.isNull(); });
+    model.replay(previous->kept(), QStringLiteral("election"));
+    EXPECT_TRUE(existed);
+    EXPECT_TRUE(previous.isNull());
+}
+
+TEST_F(ClassroomModelTest, KeepsARecordingWhileAnotherSourceIsShown) {
+    model.choose(0);
+    ASSERT_TRUE(waitForEnsemble());
+    model.replay(model.staged()->kept(), QStringLiteral("election"));
+    const StagedEnsemble* const recording = model.staged();
+    model.choose(0);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return model.hiddenRecording() == recording; }, kPatienceMs));
+    model.setLabs({});
+    ASSERT_EQ(model.sources().size(), 2U);
+    model.choose(1);
+    EXPECT_EQ(model.staged(), recording);
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,178 @@
+#include "ui/classroom/models/classroom_model.h"
+
+#include "ui/bridge/guarded.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace viv {
+
+ClassroomModel::ClassroomModel(zk::ensemble::Stage& stage, zk::ensemble::Examiner* examiner)
+    : stage_(stage), examiner_(examiner) {}
+
+ClassroomModel::~ClassroomModel() = default;
+
+void ClassroomModel::setLabs(const std::vector<OpenLab*>& labs, const std::vector<Remote>& remotes) {
+    const std::vector<Source> before = std::exchange(sources_, {Source{}});
+    const Source& shown = before[std::size_t(current_)];
+    for (OpenLab* lab : labs)
+        sources_.push_back({Source::Kind::Lab, lab->name(), lab});
+    for (const Remote& each : remotes)
+        sources_.push_back({Source::Kind::Remote, each.name, {}, each.session});
+    if (before.back().kind == Source::Kind::Recording) sources_.push_back(before.back());
+    const auto found = std::ranges::find_if(sources_, [&](const Source& each) {
+        return each.kind == shown.kind && each.lab == shown.lab && each.session == shown.session;
+    });
+    current_ = found == sources_.end() ? 0 : int(found - sources_.begin());
+    Q_EMIT sourcesChanged();
+    if (found == sources_.end()) clear(Problem::Closed);
+    // A lab that was reopened has a new ensemble.
+    if (current_ > 0 && shown.lab && staged_ && !staged_->isOf(shown.lab->ensemble())) choose(current_);
+    if (refusal_ && !staged_ && viewers_ > 0) chooseFirstLab();
+}
+
+void ClassroomModel::select(int index) {
+    current_ = index;
+    ++requests_;
+    Q_EMIT currentChanged();
+}
+
+void ClassroomModel::choose(int index) {
+    select(index);
+    const Source source = sources_[std::size_t(index)]; // A copy, because a signal may change the list.
+    switch (source.kind) {
+    case Source::Kind::Simulated: return simulate();
+    case Source::Kind::Lab:
+        if (source.lab) watch(*source.lab);
+        return;
+    case Source::Kind::Remote:
+        if (source.session) watch(source.session->options());
+        return;
+    case Source::Kind::Recording:
+        if (hiddenRecording_) setEnsemble(std::move(hiddenRecording_));
+        return;
+    }
+}
+
+void ClassroomModel::setSize(int voters, int observers) {
+    voters_ = voters;
+    observers_ = observers;
+    choose(0);
+}
+
+void ClassroomModel::simulate() {
+    zk::ensemble::SimulationOptions options;
+    options.servers = voters_;
+    options.observers = observers_;
+    open(options, StagedEnsemble::Time::OfThePicture, [this](const Opened&) {
+        staged_->actOnAll(zk::ensemble::Verb::Start);
+        if (viewers_ > 0) staged_->playback().play();
+    });
+}
+
+void ClassroomModel::teach(const zk::lesson::Lesson& lesson, const QString& place, std::size_t from) {
+    select(0);
+    open(lesson.simulation(), StagedEnsemble::Time::Led, [this, lesson, place, from](const Opened& opened) {
+        setLesson(std::make_unique<LessonPlay>(lesson, *staged_, opened, from), place);
+    });
+}
+
+void ClassroomModel::open(const zk::ensemble::SimulationOptions& options, StagedEnsemble::Time time,
+                          const std::function<void(const Opened& opened)>& begin) {
+    const auto done = [this, time, begin, request = requests_](const zk::Result<Opened>& opened) {
+        if (request != requests_) return;
+        if (!opened) {
+            refusal_ = opened.error().sentence();
+            clear(Problem::Refused);
+            return chooseFirstLab();
+        }
+        auto ensemble = std::make_unique<LiveEnsemble>(opened->ensemble, false);
+        auto staged = std::make_unique<StagedEnsemble>(*ensemble, opened->dialer, time);
+        setEnsemble(std::move(staged), std::move(ensemble));
+        begin(*opened);
+    };
+    stage_.openSimulation(options, guarded(this, done));
+}
+
+void ClassroomModel::chooseFirstLab() {
+    const auto lab = std::ranges::find(sources_, Source::Kind::Lab, &Source::kind);
+    if (lab != sources_.end()) choose(int(lab - sources_.begin()));
+}
+
+void ClassroomModel::watch(OpenLab& lab) {
+    if (lab.ensemble() == nullptr) return clear(Problem::LabNotOpen);
+    auto staged = std::make_unique<StagedEnsemble>(*lab.ensemble(), nullptr);
+    staged->setClient(lab.session());
+    setEnsemble(std::move(staged));
+    pauseIfUnseen();
+}
+
+void ClassroomModel::watch(const zk::client::Options& remote) {
+    auto ensemble = std::make_unique<LiveEnsemble>(examiner_->watch(remote), true);
+    auto staged = std::make_unique<StagedEnsemble>(*ensemble, nullptr);
+    setEnsemble(std::move(staged), std::move(ensemble));
+    pauseIfUnseen();
+}
+
+void ClassroomModel::replay(const zk::recording::Recorded& recorded, const QString& name) {
+    const Source source{Source::Kind::Recording, name};
+    if (sources_.back().kind == Source::Kind::Recording) sources_.pop_back();
+    sources_.push_back(source);
+    Q_EMIT sourcesChanged();
+    select(int(sources_.size()) - 1);
+    setEnsemble(std::make_unique<StagedEnsemble>(recorded));
+    hiddenRecording_.reset();
+}
+
+void ClassroomModel::addViewer() {
+    ++viewers_;
+    if (requests_ == 0) return choose(current_);
+    if (!staged_) return;
+    staged_->setWatched(true);
+    if (staged_->isLive()) staged_->playback().setFollows(true);
+}
+
+void ClassroomModel::removeViewer() {
+    --viewers_;
+    pauseIfUnseen();
+}
+
+void ClassroomModel::pauseIfUnseen() {
+    if (viewers_ > 0 || !staged_) return;
+    staged_->setWatched(false);
+    staged_->playback().setFollows(false);
+    staged_->playback().pause();
+}
+
+void ClassroomModel::setLesson(std::unique_ptr<LessonPlay> lesson, const QString& place) {
+    const std::unique_ptr<LessonPlay> previous = std::exchange(lesson_, std::move(lesson));
+    lessonPlace_ = place;
+    Q_EMIT lessonChanged();
+}
+
+void ClassroomModel::setEnsemble(std::unique_ptr<StagedEnsemble> staged,
+                                 std::unique_ptr<LiveEnsemble> owned) {
+    setLesson(nullptr, {});
+    std::unique_ptr<StagedEnsemble> previous = std::exchange(staged_, std::move(staged));
+    if (staged_) {
+        problem_ = Problem::None;
+        connect(staged_.get(), &StagedEnsemble::said, this, &ClassroomModel::actionRefused,
+                Qt::UniqueConnection);
+    }
+    Q_EMIT ensembleChanged();
+    if (previous && previous->recording().isOver()) {
+        previous->playback().pause();
+        hiddenRecording_ = std::move(previous);
+    }
+    previous = nullptr;
+    // Stopping an ensemble takes a while, so it happens in the background.
+    if (LiveEnsemble* const gone = std::exchange(owned_, std::move(owned)).release())
+        gone->shutDown([gone](const QString&) { gone->deleteLater(); });
+}
+
+void ClassroomModel::clear(Problem problem) {
+    problem_ = problem;
+    setEnsemble(nullptr);
+}
+
+} // namespace viv

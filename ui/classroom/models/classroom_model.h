@@ -1,0 +1,119 @@
+// ClassroomModel owns what the classroom shows: the ensemble, its recording and the lesson, if there is one.
+// The ensemble is simulated, or belongs to a lab or a connection, or comes from a file.
+//
+// The model outlives the widgets, so the window can be recreated without interrupting a lesson. Use it on the
+// GUI thread only.
+#pragma once
+
+#include "ensemble/examiner.h"
+#include "ui/classroom/models/lesson_play.h"
+#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/labs/models/open_lab.h"
+
+#include <QPointer>
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace viv {
+
+class ClassroomModel : public QObject {
+    Q_OBJECT
+
+  public:
+    // Something that the classroom can show.
+    struct Source {
+        enum class Kind { Simulated, Lab, Remote, Recording } kind = Kind::Simulated;
+        QString name{};
+        QPointer<OpenLab> lab{};     // Set for a lab.
+        QPointer<Session> session{}; // Set for a remote ensemble.
+    };
+    // An open connection to an ensemble that is not a lab.
+    struct Remote {
+        QString name;
+        Session* session = nullptr;
+    };
+    // The reason why nothing is shown. Refused means that the simulation could not be opened.
+    enum class Problem { None, Closed, LabNotOpen, Refused };
+
+    // Both arguments must outlive the model. Remote ensembles can be shown only if there is an examiner.
+    explicit ClassroomModel(zk::ensemble::Stage& stage, zk::ensemble::Examiner* examiner = nullptr);
+    ~ClassroomModel() override;
+
+    // Returns the simulated ensemble, the labs, the remote ensembles and the last recording, in this order.
+    const std::vector<Source>& sources() const { return sources_; }
+    // Returns the index of the selected source.
+    int current() const { return current_; }
+    // Sets the labs and connections that are open. If the selected one is gone, the classroom becomes empty.
+    void setLabs(const std::vector<OpenLab*>& labs, const std::vector<Remote>& remotes = {});
+    // Shows a source. Choosing the simulated ensemble starts a new simulation, which opens asynchronously.
+    void choose(int index);
+
+    // The size of a simulation without a lesson. Setting it starts a new simulation.
+    int voters() const { return voters_; }
+    int observers() const { return observers_; }
+    void setSize(int voters, int observers);
+
+    // Opens a simulation for the lesson and plays it from step `from`. `place` labels it ("Lesson 2 of 29").
+    void teach(const zk::lesson::Lesson& lesson, const QString& place, std::size_t from = 0);
+    // Shows a recording. It replaces the previous recording in the list of sources.
+    void replay(const zk::recording::Recorded& recorded, const QString& name);
+
+    // A view calls these when it appears and disappears. The first view starts a simulation if nothing has
+    // been chosen yet. While there is no view, playback is paused and single transactions are not recorded.
+    void addViewer();
+    void removeViewer();
+
+    // Returns the ensemble that is shown, or null if there is none.
+    StagedEnsemble* staged() const { return staged_.get(); }
+    // Returns the last recording while another source is shown, or null. It may have unsaved notes.
+    StagedEnsemble* hiddenRecording() const { return hiddenRecording_.get(); }
+    // Returns the lesson that is being played, or null if there is none.
+    LessonPlay* lesson() const { return lesson_.get(); }
+    const QString& lessonPlace() const { return lessonPlace_; }
+    Problem problem() const { return problem_; }
+    // Returns the error behind Problem::Refused.
+    const zk::Sentence& refusal() const { return refusal_; }
+
+  Q_SIGNALS:
+    void sourcesChanged();
+    void currentChanged();
+    // These two are emitted while the previous ensemble or lesson still exists, so that views can detach.
+    void ensembleChanged();
+    void lessonChanged();
+    // The ensemble refused an action.
+    void actionRefused(const QString& message);
+
+  private:
+    using Opened = zk::ensemble::Stage::Opened;
+
+    void select(int index);
+    void simulate();
+    void open(const zk::ensemble::SimulationOptions& options, StagedEnsemble::Time time,
+              const std::function<void(const Opened& opened)>& begin);
+    void watch(OpenLab& lab);
+    void watch(const zk::client::Options& remote);
+    void chooseFirstLab();
+    void setLesson(std::unique_ptr<LessonPlay> lesson, const QString& place);
+    void setEnsemble(std::unique_ptr<StagedEnsemble> staged, std::unique_ptr<LiveEnsemble> owned = nullptr);
+    void clear(Problem problem);
+    void pauseIfUnseen();
+
+    zk::ensemble::Stage& stage_;
+    zk::ensemble::Examiner* const examiner_;
+    std::vector<Source> sources_{Source{}};
+    int current_ = 0;
+    int voters_ = 5, observers_ = 0;
+    std::unique_ptr<LiveEnsemble> owned_; // A simulated or remote ensemble. A lab owns its own.
+    std::unique_ptr<StagedEnsemble> staged_;
+    std::unique_ptr<StagedEnsemble> hiddenRecording_;
+    std::unique_ptr<LessonPlay> lesson_; // Refers to staged_.
+    QString lessonPlace_;
+    Problem problem_ = Problem::None;
+    zk::Sentence refusal_;
+    int requests_ = 0; // Counts choices, so that a simulation that opens after a later choice is dropped.
+    int viewers_ = 0;
+};
+
+} // namespace viv
