@@ -3,6 +3,7 @@
 #include "formats/branch_file.h"
 
 #include "acts/znode_kind.h"
+#include "base/base64.h"
 #include "formats/branch_entry.h"
 #include "shell/print.h"
 #include "shell/text.h"
@@ -30,7 +31,7 @@ bool isLines(const std::string& value) {
 
 void addValue(std::string& text, const std::string& value) {
     const bool plain = isLines(value);
-    const std::string shown = plain ? value : shell::base64(value);
+    const std::string shown = plain ? value : base64(value);
     for (std::size_t at = 0; at <= shown.size();) {
         const std::size_t end =
             plain ? std::min(shown.find('\n', at), shown.size()) : std::min(at + kLettersALine, shown.size());

@@ -1,6 +1,6 @@
 // A branch's file as JSON.
+#include "base/base64.h"
 #include "formats/branch_entry.h"
-#include "shell/text.h"
 
 #include <boost/json/serialize.hpp>
 #include <boost/json/stream_parser.hpp>
@@ -41,7 +41,7 @@ Sentence readEntry(const json::value& in, acts::Image& one) {
     std::string value;
     if (takeText(*object, "data", value)) one.bytes = value;
     if (takeText(*object, "dataBase64", value)) {
-        one.bytes = shell::fromBase64(value);
+        one.bytes = fromBase64(value);
         if (!one.bytes) return Core::tr("the value is not valid Base64.");
     }
     if (const json::value* is = object->if_contains("container"); is != nullptr && *is == json::value(true))

@@ -1,6 +1,6 @@
 // A branch's file as lines: a znode's path begins a line, and what belongs to it follows, indented.
+#include "base/base64.h"
 #include "formats/branch_entry.h"
-#include "shell/text.h"
 
 #include <charconv>
 #include <utility>
@@ -75,7 +75,7 @@ struct LineReader {
     // Of the last znode.
     void finish() {
         if (base64.empty()) return;
-        const auto bytes = shell::fromBase64(base64);
+        const auto bytes = fromBase64(base64);
         if (!bytes) return fail(Core::tr("the value above is not valid Base64."));
         read.entries.back().bytes = *bytes;
         base64.clear();

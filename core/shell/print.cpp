@@ -1,5 +1,6 @@
 #include "shell/print.h"
 
+#include "base/base64.h"
 #include "shell/text.h"
 
 #include <boost/json/array.hpp>

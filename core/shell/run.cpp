@@ -1,4 +1,5 @@
 #include "acts/delete_branch.h"
+#include "base/base64.h"
 #include "shell/print.h"
 #include "shell/task.h"
 #include "shell/text.h"

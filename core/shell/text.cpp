@@ -35,42 +35,6 @@ bool isPlainText(std::string_view bytes) {
     return std::none_of(bytes.begin(), bytes.end(), isControl) && isText(bytes);
 }
 
-namespace {
-
-constexpr std::string_view kLetters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-
-} // namespace
-
-std::string base64(std::string_view bytes) {
-    std::string out;
-    for (std::size_t at = 0; at < bytes.size(); at += 3) {
-        std::uint32_t group = 0;
-        for (std::size_t index = 0; index < 3; ++index)
-            group = (group << 8) |
-                    (at + index < bytes.size() ? static_cast<unsigned char>(bytes[at + index]) : 0U);
-        for (std::size_t index = 0; index < 4; ++index)
-            out += at + index <= bytes.size() ? kLetters[(group >> (18 - 6 * index)) & 0x3F] : '=';
-    }
-    return out;
-}
-
-std::optional<std::string> fromBase64(std::string_view text) {
-    if (text.size() % 4 != 0) return std::nullopt;
-    const std::size_t padding = text.ends_with("==") ? 2 : text.ends_with('=') ? 1 : 0;
-    std::string out;
-    std::uint32_t group = 0;
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        const std::size_t value = at + padding < text.size() ? kLetters.find(text[at]) : 0;
-        if (value == std::string_view::npos) return std::nullopt;
-        group = (group << 6) | static_cast<std::uint32_t>(value);
-        if (at % 4 != 3) continue;
-        for (const int shift : {16, 8, 0})
-            out += static_cast<char>((group >> shift) & 0xFF);
-    }
-    out.resize(out.size() - padding);
-    return out;
-}
-
 std::string hexDump(std::string_view bytes) {
     std::string out = "         +-------------------------------------------------+\n"
                       "         |  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |\n";

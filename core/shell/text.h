@@ -1,7 +1,6 @@
-// Bytes as they can be shown: are they text, and if not, as base64.
+// Bytes as they can be shown: as text or as a hex dump.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 
@@ -11,9 +10,6 @@ namespace zk::shell {
 bool isText(std::string_view bytes);
 // Returns true for valid UTF-8 without control characters other than tab, line feed and carriage return.
 bool isPlainText(std::string_view bytes);
-std::string base64(std::string_view bytes);
-// Nothing where the text is not base64.
-std::optional<std::string> fromBase64(std::string_view text);
 // Sixteen bytes a line: their place, their values, and the letters among them.
 std::string hexDump(std::string_view bytes);
 

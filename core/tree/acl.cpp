@@ -1,9 +1,7 @@
 #include "tree/acl.h"
 
-#include "tree/md5.h"
-#include "tree/sha1.h"
-#include "tree/sha2.h"
-#include "tree/sha3.h"
+#include "base/base64.h"
+#include "base/digest.h"
 
 #include <algorithm>
 #include <array>
@@ -102,20 +100,6 @@ std::optional<Network> parseNetwork(std::string_view expression) {
     return Network{std::move(*address), *bits};
 }
 
-std::string base64(std::span<const unsigned char> bytes) {
-    constexpr std::string_view letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    std::string text;
-    for (std::size_t at = 0; at < bytes.size(); at += 3) {
-        const std::size_t given = std::min<std::size_t>(3, bytes.size() - at);
-        std::uint32_t group = 0;
-        for (std::size_t index = 0; index < 3; ++index)
-            group = group << 8 | (index < given ? bytes[at + index] : 0u);
-        for (std::size_t index = 0; index < 4; ++index)
-            text += index <= given ? letters[group >> (18 - 6 * index) & 63] : '=';
-    }
-    return text;
-}
-
 // Schemes of identities that were proved, unlike an address or "anyone". A super user is named by its digest.
 bool authenticates(std::string_view scheme, Schemes schemes) {
     return (scheme == "digest" && schemes.digest) || (scheme == "x509" && schemes.x509);
@@ -204,10 +188,7 @@ std::string userName(const jute::Id& identity) {
 
 std::string digestId(std::string_view userAndPassword, std::string_view algorithm) {
     const std::string user(userAndPassword.substr(0, userAndPassword.find(':')));
-    if (algorithm == "SHA1") return user + ':' + base64(sha1(userAndPassword));
-    if (algorithm == "MD5") return user + ':' + base64(md5(userAndPassword));
-    if (algorithm.starts_with("SHA3-")) return user + ':' + base64(sha3(algorithm, userAndPassword));
-    return user + ':' + base64(sha2(algorithm, userAndPassword));
+    return user + ':' + base64(messageDigest(algorithm, userAndPassword));
 }
 
 // A list of attributes, "," ";" or "+" between them. Java knows these types by name, and every other by its

@@ -1,5 +1,6 @@
 #include "ui/bridge/shell_script.h"
 
+#include "base/base64.h"
 #include "shell/print.h"
 #include "shell/text.h"
 #include "shell/words.h"
@@ -47,7 +48,7 @@ std::string valueWord(const std::string& value) {
 
 std::string settingLine(const std::string& path, const std::string& value, const std::string& options = {}) {
     return "set " + options +
-           (isPlain(value) ? path + " " + valueWord(value) : "-b " + path + " " + zk::shell::base64(value));
+           (isPlain(value) ? path + " " + valueWord(value) : "-b " + path + " " + zk::base64(value));
 }
 
 std::string creationLine(const Image& image) {

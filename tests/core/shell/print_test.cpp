@@ -112,12 +112,4 @@ TEST(Text, Utf8) {
         EXPECT_FALSE(isText(bytes));
 }
 
-TEST(Text, Base64) {
-    EXPECT_EQ(base64(""), "");
-    EXPECT_EQ(base64("f"), "Zg==");
-    EXPECT_EQ(base64("fo"), "Zm8=");
-    EXPECT_EQ(base64("foo"), "Zm9v");
-    EXPECT_EQ(base64("foob"), "Zm9vYg==");
-}
-
 } // namespace zk::shell

@@ -1,0 +1,14 @@
+// Message digests, computed by OpenSSL. The function may be called on any thread.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace zk {
+
+// Returns the digest as raw bytes. `algorithm` is Java's name for it: MD5, SHA1, SHA-224 to SHA-512, or
+// SHA3-224 to SHA3-512. Any other name is a programming error. The system's OpenSSL configuration does not
+// apply, because existing ACLs must keep working on a system that disables MD5 or SHA-1.
+std::string messageDigest(std::string_view algorithm, std::string_view bytes);
+
+} // namespace zk
