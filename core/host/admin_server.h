@@ -15,9 +15,6 @@ class AdminServer {
     // What cannot be opened is warned of, as Apache does, and the server runs without. `disk` outlives this.
     AdminServer(Turn& turn, net::Loop& loop, const config::ServerConfig& config, storage::Disk& disk,
                 storage::Compression compression);
-    // As bound; 0: not open.
-    std::uint16_t commandPort() const { return commands_ ? commands_->port() : std::uint16_t{0}; }
-    std::uint16_t metricsPort() const { return metrics_ ? metrics_->port() : std::uint16_t{0}; }
 
   private:
     std::unique_ptr<net::HttpServer>

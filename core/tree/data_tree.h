@@ -83,7 +83,6 @@ class DataTree {
 
     // The zxid of the last transaction applied, or what the snapshot said.
     Zxid lastZxid() const { return lastZxid_; }
-    void setLastZxid(Zxid zxid) { lastZxid_ = zxid; }
     // Sum of the CRC-32 of all znodes outside /zookeeper/, modulo 2^64.
     std::uint64_t digest() const { return digest_; }
 

@@ -43,8 +43,11 @@ StagedEnsemble::StagedEnsemble(LiveEnsemble& ensemble, std::shared_ptr<zk::ensem
 
 // Servers that wait say nothing, and what they wait for runs out all the same.
 void StagedEnsemble::passTime() {
-    if (transactions_ && playback_.follows() && !pass_.isActive() && scene().waitsAt(playback_.moment()))
-        pass_.start();
+    if (!pass_.isActive() && awaitsTimeout()) pass_.start();
+}
+
+bool StagedEnsemble::awaitsTimeout() const {
+    return transactions_ && playback_.follows() && scene().waitsAt(playback_.moment());
 }
 
 StagedEnsemble::StagedEnsemble(const zk::recording::Recorded& recorded)

@@ -59,6 +59,8 @@ class StagedEnsemble : public QObject {
     void catchUp(Instant until, const std::vector<Recording::Link>& links, std::function<void()> done);
     // Does somebody look at it? The servers of a lab tell single transactions only for that.
     void setWatched(bool watched);
+    // Returns true while the recording of a live ensemble grows without events, because a timeout is running.
+    bool isPassingTime() const { return pass_.isActive() || awaitsTimeout(); }
 
     void act(Verb verb, Sid sid);
     void actOnAll(Verb verb);
@@ -88,6 +90,7 @@ class StagedEnsemble : public QObject {
     void runTo(Instant until);
     void onMissed();
     void passTime();
+    bool awaitsTimeout() const;
     Session* client();
 
     QPointer<LiveEnsemble> ensemble_;

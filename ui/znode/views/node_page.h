@@ -58,7 +58,6 @@ class NodePage : public QWidget {
     int unsaved() const;
     ZnodeEdit* edit() { return edit_; } // of the znode that is open; null: none is
     ValueEditor& editor() { return *editor_; }
-    StatModel& statModel() { return stats_->model(); }
     AclPage& aclPage() { return *acl_; }
     StatPage& statPage() { return *stats_; }
     QuotaPage& quotaPage() { return *quota_; }

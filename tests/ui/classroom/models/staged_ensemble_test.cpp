@@ -48,9 +48,7 @@ TEST(StagedEnsemble, TimePassesWhileAServerWaitsInSilence) {
     StagedEnsemble staged(live, nullptr);
     const Recording& recording = staged.recording();
     const auto rests = [&] {
-        const Instant end = recording.end();
-        QTest::qWait(100);
-        return recording.end() == end;
+        return staged.playback().moment() >= recording.end() && !staged.isPassingTime();
     };
     lab->setState(1, ServerState::Leading);
     EXPECT_TRUE(QTest::qWaitFor([&] { return !recording.events().empty(); }, kPatienceMs));
@@ -61,6 +59,7 @@ TEST(StagedEnsemble, TimePassesWhileAServerWaitsInSilence) {
     EXPECT_TRUE(QTest::qWaitFor(
         [&] { return recording.end() > recording.events().back().at + std::chrono::milliseconds(200); },
         kPatienceMs));
+    EXPECT_FALSE(rests());
     lab->tell(1, zk::trace::SessionClosed{7, false});
     EXPECT_TRUE(QTest::qWaitFor(rests, kPatienceMs));
 }

@@ -154,12 +154,10 @@ class Paints : public QObject {
         count += event->type() == QEvent::Paint;
         return false;
     }
-    // Until nothing is painted any more.
-    void rest() {
-        do {
-            count = 0;
-            QTest::qWait(50);
-        } while (count > 0);
+    // Carries out pending repaints, and returns the number of repaints since the last call.
+    int take() {
+        QCoreApplication::processEvents();
+        return std::exchange(count, 0);
     }
     int count = 0;
 };
@@ -171,15 +169,15 @@ TEST(Stage, IsPaintedOnlyWhileSomethingMoves) {
     view.installEventFilter(&paints);
     view.show(&three.staged);
     view.setVisible(true);
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&view, kPatienceMs));
     three.go(10);
-    paints.rest();
+    paints.take();
     three.go(20);
-    QTest::qWait(50);
-    EXPECT_EQ(paints.count, 0) << "all servers are stopped";
+    EXPECT_EQ(paints.take(), 0) << "all servers are stopped";
     three.start({1});
-    paints.rest();
+    paints.take();
     three.go(30);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return paints.count > 0; }, kPatienceMs)) << "it waits for others";
+    EXPECT_GT(paints.take(), 0) << "it waits for others";
 }
 
 // A simulated ensemble runs ahead of the picture; whoever holds the time must not see that.
