@@ -1,5 +1,7 @@
 #include "launch/ssh_words.h"
 
+#include "net/sockets.h"
+
 #include <regex>
 
 namespace zk::launch {
@@ -108,7 +110,9 @@ Ending endingOf(const std::string& printed, const TunnelOptions& options) {
     if (says("timed out") || says("No route to host") || says("unreachable"))
         return {Kind::Unreachable,
                 Core::tr("%1 does not answer for SSH: a firewall may swallow it, or the machine is down (%2)",
-                         host, lastLine(printed))};
+                         host,
+                         says("No route to host") ? net::withNoRouteAdvice(toSentence(lastLine(printed)))
+                                                  : toSentence(lastLine(printed)))};
     const std::string line = lastLine(printed);
     return {Kind::Other, Core::tr("ssh to %1 has ended: %2. Try the same with ssh in a terminal", host,
                                   line.empty() ? Core::tr("it says nothing") : Sentence::data(line))};

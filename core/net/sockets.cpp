@@ -2,11 +2,11 @@
 
 #include "net/clock.h"
 #include "net/port_holder.h"
+#include "net/port_overlap.h"
 #include "net/resolver.h"
 #include "net/stream_impl.h"
 #include "net/wait_awake.h"
 
-#include <boost/asio/connect.hpp>
 #include <boost/asio/error.hpp>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
@@ -143,8 +143,7 @@ struct Listener::Impl : std::enable_shared_from_this<Impl> {
 
 namespace {
 
-// Opens, binds and listens on one address.
-error_code bind(tcp::acceptor& acceptor, const tcp::endpoint& endpoint, bool dualStack, int backlog) {
+error_code bindOnly(tcp::acceptor& acceptor, const tcp::endpoint& endpoint, bool dualStack) {
     error_code error;
     if (acceptor.is_open()) acceptor.close(error);
     acceptor.open(endpoint.protocol(), error);
@@ -152,6 +151,21 @@ error_code bind(tcp::acceptor& acceptor, const tcp::endpoint& endpoint, bool dua
     if (!error) error = allowRestart(acceptor);
     if (!error && dualStack) acceptor.set_option(asio::ip::v6_only(false), error);
     if (!error) acceptor.bind(endpoint, error);
+    return error;
+}
+
+// Opens, binds and listens on one address.
+error_code bind(tcp::acceptor& acceptor, const tcp::endpoint& endpoint, bool dualStack, int backlog) {
+    // A probe does not listen, so the firewall does not ask the user about it.
+    const auto isTaken = [&](std::string_view address) {
+        tcp::acceptor probe(acceptor.get_executor());
+        return bindOnly(probe, {asio::ip::make_address(address), endpoint.port()}, address == "::") ==
+               asio::error::address_in_use;
+    };
+    if (kAllowsOverlappingListeners && endpoint.port() != 0 &&
+        overlapsListener(endpoint.address().to_string(), isTaken))
+        return asio::error::address_in_use;
+    error_code error = bindOnly(acceptor, endpoint, dualStack);
     if (!error) acceptor.listen(backlog > 0 ? backlog : asio::socket_base::max_listen_connections, error);
     return error;
 }
@@ -163,24 +177,24 @@ bool isUnknownName(const error_code& error) {
 
 Sentence cannotListen(const Sentence& purpose, const std::string& where, std::uint16_t port,
                       const error_code& error) {
-    if (error == asio::error::address_in_use) {
-        const Sentence holder = portHolder(port);
+    // Windows denies access to a port that belongs to another account.
+    const bool denied = error == asio::error::access_denied;
+    const bool inUse = error == asio::error::address_in_use;
+    if (const Sentence holder = inUse || denied ? portHolder(port) : Sentence(); inUse || holder)
         return Core::tr(
             "The %1 cannot be opened on %2: the port is in use by %3. Stop it or choose another port.",
             purpose, where, holder ? holder : Core::tr("another program"));
-    }
-    if (error == asio::error::access_denied)
-        return Core::tr(
-            "The %1 cannot be opened on %2: the system does not allow it. Choose a port of 1024 or above.",
-            purpose, where);
+    if (denied)
+        return Core::tr("The %1 cannot be opened on %2: the system does not allow it. %3", purpose, where,
+                        deniedPortAdvice());
     if (error == boost::system::errc::address_not_available)
         return Core::tr(
             "The %1 cannot be opened on %2: this is no address of this machine. Choose one that is.", purpose,
             where);
     if (isUnknownName(error))
-        return Core::tr("The %1 cannot be opened on %2: this name is not known here. Add it to /etc/hosts, "
-                        "or write its address.",
-                        purpose, where);
+        return Core::tr(
+            "The %1 cannot be opened on %2: unknown host name. Add it to %3, or use its IP address.", purpose,
+            where, kHostsFile);
     return Core::tr("The %1 cannot be opened on %2: %3. Choose an address of this machine.", purpose, where,
                     error);
 }
@@ -306,13 +320,23 @@ struct Dial::Impl : Attempt<std::unique_ptr<Stream>>, std::enable_shared_from_th
         std::rotate(addresses.begin(),
                     addresses.begin() + static_cast<std::ptrdiff_t>(turn % addresses.size()),
                     addresses.end());
-        asio::async_connect(socket, addresses,
-                            [self = shared_from_this()](const error_code& error, const tcp::endpoint&) {
-                                if (!self->done) return;
-                                if (error) return self->fail(error, sentence(error));
-                                self->finish(std::make_unique<Stream>(
-                                    std::make_shared<Stream::Impl>(self->loop, std::move(self->socket))));
-                            });
+        tryAddress(0);
+    }
+
+    // Asio's own loop over addresses reopens the socket, which would discard its options.
+    void tryAddress(std::size_t index) {
+        const tcp::endpoint& address = addresses[index];
+        error_code ignored; // If opening fails, async_connect() tries again and reports the error.
+        socket.close(ignored);
+        socket.open(address.protocol(), ignored);
+        if (socket.is_open() && address.address().is_loopback()) reportRefusalAtOnce(socket);
+        socket.async_connect(address, [self = shared_from_this(), index](const error_code& error) {
+            if (!self->done) return;
+            if (error && index + 1 < self->addresses.size()) return self->tryAddress(index + 1);
+            if (error) return self->fail(error, sentence(error));
+            self->finish(std::make_unique<Stream>(
+                std::make_shared<Stream::Impl>(self->loop, std::move(self->socket))));
+        });
     }
 
     void fail(error_code error, const Sentence& why) {

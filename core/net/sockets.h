@@ -187,6 +187,10 @@ class Lookup {
 // Could a server listen here now?
 bool portIsFree(const std::string& host, std::uint16_t port);
 
+// Returns the cause of "No route to host" with this system's advice added, if it has any. macOS reports that
+// error when the user has denied the program access to the local network.
+Sentence withNoRouteAdvice(const Sentence& cause);
+
 // "host:port", IPv6 addresses in brackets.
 std::string hostAndPort(std::string_view host, std::uint16_t port);
 

@@ -7,6 +7,27 @@
 namespace zk::net {
 
 const bool kLocalSockets = true;
+const char* const kHostsFile = "/etc/hosts";
+#if defined(__linux__)
+const bool kAllowsOverlappingListeners = false;
+#else
+const bool kAllowsOverlappingListeners = true;
+#endif
+
+Sentence deniedPortAdvice() {
+    return Core::tr("Choose a port of 1024 or above.");
+}
+
+Sentence withNoRouteAdvice(const Sentence& cause) {
+#if defined(__APPLE__)
+    return Core::tr("%1; check that System Settings > Privacy & Security > Local Network allows this program",
+                    cause);
+#else
+    return cause;
+#endif
+}
+
+void reportRefusalAtOnce(Stream::Impl::tcp::socket&) {}
 
 void keepFromChildren(Stream::Impl::tcp::socket::native_handle_type socket) {
     ::fcntl(socket, F_SETFD, FD_CLOEXEC);

@@ -31,6 +31,7 @@ Sentence sentence(const error_code& error) {
     if (error == asio::error::connection_reset) return Core::tr("the other side reset the connection");
     if (error == asio::error::connection_refused)
         return Core::tr("nobody listens there (connection refused)");
+    if (error == asio::error::host_unreachable) return withNoRouteAdvice(toSentence(error));
     return toSentence(error);
 }
 

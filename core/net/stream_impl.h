@@ -71,6 +71,15 @@ struct Stream::Impl : std::enable_shared_from_this<Impl>, TlsSession::Wire {
 void keepFromChildren(Stream::Impl::tcp::socket::native_handle_type socket);
 // Before bind(): a server that starts again need not wait for the connections of the one before it.
 boost::system::error_code allowRestart(Stream::Impl::tcp::acceptor& acceptor);
+// True if the system lets two listeners share a port on overlapping addresses. See port_overlap.h.
+extern const bool kAllowsOverlappingListeners;
+// The path of the file that maps host names to addresses.
+extern const char* const kHostsFile;
+// Returns what the user can do if the system denies access to a port that no program uses.
+Sentence deniedPortAdvice();
+// Call before connecting to a loopback address. Otherwise Windows retries a refused connection for two
+// seconds.
+void reportRefusalAtOnce(Stream::Impl::tcp::socket& socket);
 // Makes `socket` a connection to the Unix socket at `path`. Errors: operation_not_supported, and the
 // system's.
 boost::system::error_code connectLocally(Stream::Impl::tcp::socket& socket, const std::string& path);

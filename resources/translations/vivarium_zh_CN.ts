@@ -4374,6 +4374,26 @@
         <source>snappy stream</source>
         <translation>snappy 流</translation>
     </message>
+    <message>
+        <source>The %1 cannot be opened on %2: the system does not allow it. %3</source>
+        <translation>无法在 %2 上打开%1：系统不允许。%3</translation>
+    </message>
+    <message>
+        <source>Choose a port of 1024 or above.</source>
+        <translation>请选择 1024 或更大的端口。</translation>
+    </message>
+    <message>
+        <source>The %1 cannot be opened on %2: unknown host name. Add it to %3, or use its IP address.</source>
+        <translation>无法在 %2 上打开%1：主机名未知。请把它添加到 %3，或改用 IP 地址。</translation>
+    </message>
+    <message>
+        <source>%1; check that System Settings &gt; Privacy &amp; Security &gt; Local Network allows this program</source>
+        <translation>%1；请在“系统设置 &gt; 隐私与安全性 &gt; 本地网络”中确认已允许本程序</translation>
+    </message>
+    <message>
+        <source>Hyper-V, WSL or Docker may have reserved the port. Choose one outside the ranges that &quot;netsh interface ipv4 show excludedportrange protocol=tcp&quot; lists.</source>
+        <translation>该端口可能已被 Hyper-V、WSL 或 Docker 保留。请选择“netsh interface ipv4 show excludedportrange protocol=tcp”所列范围之外的端口。</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>
