@@ -293,11 +293,8 @@ Result<void> SavedLabs::rename(const std::string& name, const std::string& newNa
     fs::rename(pathOf(held->directory), pathOf(*to), error);
     if (error) { // some systems move no directory in which a file is open
         held->locks.clear();
-        fs::rename(pathOf(held->directory), pathOf(*to), error);
+        if (auto renamed = disk_->rename(held->directory, *to); !renamed) return renamed;
     }
-    if (error)
-        return Error{storage::Errc::Io,
-                     Core::tr("%1 cannot be renamed to %2: %3.", held->directory, *to, error)};
     return moveLayout(*disk_, *to, *to);
 }
 

@@ -4,6 +4,7 @@
 #if !defined(_WIN32)
 
 #include "storage/disk.h"
+#include "storage/full_sync_posix.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -76,7 +77,10 @@ Result<Descriptor> openDescriptor(const char* verb, const std::string& path, int
 
 int syncDescriptor(int descriptor) {
 #if defined(__APPLE__)
-    return retrying([&] { return ::fcntl(descriptor, F_FULLFSYNC); });
+    return retrying([&] {
+        return syncWithFallback([&] { return ::fcntl(descriptor, F_FULLFSYNC); },
+                                [&] { return ::fsync(descriptor); });
+    });
 #else
     return retrying([&] { return ::fdatasync(descriptor); });
 #endif

@@ -70,6 +70,21 @@ Error systemError(const char* verb, const std::string& path, DWORD code = GetLas
                      reason.empty() ? Core::tr("error") : Sentence::data(reason), code, advice(code))};
 }
 
+// Calls `attempt` until it returns true, for up to two seconds. Virus scanners, the indexer and backup
+// programs briefly open new files, and a rename or deletion fails meanwhile. GetLastError() has the last
+// failure.
+template <class Attempt>
+bool retryWhileBusy(Attempt attempt) {
+    constexpr DWORD longestPauseMs = 1024;
+    for (DWORD pauseMs = 1; !attempt(); pauseMs *= 2) {
+        const DWORD code = GetLastError();
+        if (pauseMs > longestPauseMs || (code != ERROR_ACCESS_DENIED && code != ERROR_SHARING_VIOLATION))
+            return false;
+        Sleep(pauseMs);
+    }
+    return true;
+}
+
 // A handle that closes itself.
 class Handle {
   public:
@@ -234,13 +249,15 @@ class WindowsDisk : public Disk {
     }
 
     Result<void> remove(const std::string& path) override {
-        if (!DeleteFileW(systemName(path).c_str())) return systemError("remove", path);
+        const std::wstring name = systemName(path);
+        if (!retryWhileBusy([&] { return DeleteFileW(name.c_str()); })) return systemError("remove", path);
         return {};
     }
 
     Result<void> rename(const std::string& from, const std::string& to) override {
-        if (!MoveFileExW(systemName(from).c_str(), systemName(to).c_str(),
-                         MOVEFILE_REPLACE_EXISTING | MOVEFILE_WRITE_THROUGH))
+        const std::wstring source = systemName(from), target = systemName(to);
+        constexpr DWORD flags = MOVEFILE_REPLACE_EXISTING | MOVEFILE_WRITE_THROUGH;
+        if (!retryWhileBusy([&] { return MoveFileExW(source.c_str(), target.c_str(), flags); }))
             return systemError("rename", from);
         return {};
     }
