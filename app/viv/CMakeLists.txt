@@ -1,8 +1,9 @@
 # viv: the command line. What needs no network stands in the library viv_shell, so that tests can drive it.
 if(WIN32)
   set(system windows)
+  set(file_access file_access_windows.cpp)
   # The macros of Windows' headers stay with them.
-  set_source_files_properties(background_windows.cpp service_windows.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  set_source_files_properties(background_windows.cpp service_windows.cpp ${file_access} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 else()
   set(system posix)
 endif()
@@ -27,5 +28,5 @@ find_package(CLI11 REQUIRED)
 find_package(spdlog REQUIRED)
 zk_program(viv
   SOURCES bench.cpp bench_nodes.cpp bench_outage.cpp completion.cpp ensemble.cpp ensemble_record.cpp ensemble_watch.cpp lesson.cpp main.cpp server.cpp server_config.cpp server_log.cpp server_state.cpp shell.cpp tls_arguments.cpp
-          simulate.cpp background_${system}.cpp service_${system}.cpp
+          simulate.cpp background_${system}.cpp service_${system}.cpp ${file_access}
   DEPENDS examine launch lesson load recording sim EXTERNAL viv_shell CLI11::CLI11 spdlog::spdlog)

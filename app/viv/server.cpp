@@ -224,6 +224,8 @@ int installServer(const ServerArguments& arguments) {
         const bool hasRun = done.error().code == boost::system::errc::operation_canceled;
         return fail(done.error().message() + (hasRun ? "\nIts log is " + logFile : ""));
     }
+    for (const Sentence& warning : accessWarnings(service))
+        std::cerr << "Warning: " << warning << "\n";
     std::cout << "STARTED as service " << service.name << ", log in " << logFile << "\n";
     return 0;
 }

@@ -18,6 +18,9 @@ struct Service {
 // Makes it and starts it, and returns when it runs. One that does not start is removed again.
 // Errors: no administrator asks; the name is taken; operation_canceled where it has ended by itself.
 Result<void> installService(const Service& service);
+// Returns a warning for each file of an installed service that other users of the computer can read or
+// modify.
+std::vector<Sentence> accessWarnings(const Service& service);
 // Stops it cleanly and removes it; its files stay. Errors: no administrator asks; there is none.
 Result<void> removeService(const std::string& name);
 // Runs `work` as runInBackground() does, but in this process, whose EndSignals tell when it is to stop.

@@ -16,6 +16,9 @@ Error onWindowsOnly() {
 Result<void> installService(const Service&) {
     return onWindowsOnly();
 }
+std::vector<Sentence> accessWarnings(const Service&) {
+    return {};
+}
 Result<void> removeService(const std::string&) {
     return onWindowsOnly();
 }

@@ -1,12 +1,9 @@
 #include "service.h"
 
-#include "base/path.h"
+#include "file_access_windows.h"
 #include "host/quit.h"
-#include "storage/disk.h"
 
 #include "system_windows.h"
-
-#include <aclapi.h>
 
 namespace zk::viv {
 
@@ -14,8 +11,6 @@ namespace {
 
 constexpr DWORD kRestartAfterMs = 5000, kStatePollMs = 50;
 constexpr DWORD kChangeTakesMs = 120'000; // a start or a stop, with millions of znodes
-constexpr DWORD kToRead = FILE_GENERIC_READ | FILE_GENERIC_EXECUTE;
-constexpr DWORD kToWrite = kToRead | FILE_GENERIC_WRITE | DELETE;
 
 struct CloseService {
     void operator()(SC_HANDLE handle) const { CloseServiceHandle(handle); }
@@ -52,36 +47,12 @@ std::string asOneWord(const std::string& text) {
     return word.append(backslashes, '\\') + '"';
 }
 
-// Adds LocalService to those who may use a file, or a folder with all that is in it.
-Result<void> allow(const std::string& path, DWORD rights) {
-    SID account{SID_REVISION, 1, {SECURITY_NT_AUTHORITY}, {SECURITY_LOCAL_SERVICE_RID}};
-    EXPLICIT_ACCESS_W entry{rights, GRANT_ACCESS, SUB_CONTAINERS_AND_OBJECTS_INHERIT, {}};
-    BuildTrusteeWithSidW(&entry.Trustee, &account);
-    std::wstring name = pathOf(path).wstring();
-    PSECURITY_DESCRIPTOR descriptor = nullptr;
-    PACL before = nullptr, after = nullptr;
-    DWORD failure = GetNamedSecurityInfoW(name.c_str(), SE_FILE_OBJECT, DACL_SECURITY_INFORMATION, nullptr,
-                                          nullptr, &before, nullptr, &descriptor);
-    if (!failure && before != nullptr) // without a list everybody may
-        failure = SetEntriesInAclW(1, &entry, before, &after);
-    if (after != nullptr)
-        failure = SetNamedSecurityInfoW(name.data(), SE_FILE_OBJECT, DACL_SECURITY_INFORMATION, nullptr,
-                                        nullptr, after, nullptr);
-    LocalFree(after);
-    LocalFree(descriptor);
-    if (failure)
-        return systemError(Core::tr("%1 cannot be opened to the account LocalService", path), failure);
-    return {};
-}
-
 Result<void> allowFilesOf(const Service& service) {
-    for (const std::string& folder : service.writes) {
-        if (auto made = storage::systemDisk()->makeDirectories(folder); !made) return made;
-        if (auto done = allow(folder, kToWrite); !done) return done;
-    }
+    for (const std::string& folder : service.writes)
+        if (auto done = protectDataFolder(folder); !done) return done;
     for (const std::string& file : service.reads)
-        if (auto done = allow(file, kToRead); !done) return done;
-    return allow(utf8(ownProgram()), kToRead);
+        if (auto done = letServiceRead(file); !done) return done;
+    return letServiceRead(utf8(ownProgram()));
 }
 
 // The state that it has when it neither starts nor stops any more, or when that has taken too long.
@@ -164,6 +135,29 @@ Result<void> installService(const Service& service) {
     Result<void> started = start(made.get(), service);
     if (!started) DeleteService(made.get());
     return started;
+}
+
+std::vector<Sentence> accessWarnings(const Service& service) {
+    std::vector<Sentence> warnings;
+    for (const std::string& file : service.reads)
+        if (allUsersCanRead(file) || allUsersCanModify(file))
+            warnings.push_back(
+                Core::tr("All users of this computer have access to %1, including any passwords in it. "
+                         "To restrict it, run: icacls \"%1\" /inheritance:r /grant:r *S-1-5-18:F "
+                         "*S-1-5-32-544:F *S-1-5-19:R",
+                         file));
+    for (const std::string& folder : service.writes)
+        if (allUsersCanModify(folder))
+            warnings.push_back(
+                Core::tr("All users of this computer can modify %1. It was not restricted, because it "
+                         "also holds other files. Give the server a data folder of its own.",
+                         folder));
+    if (const std::string program = utf8(ownProgram()); allUsersCanModify(program))
+        warnings.push_back(
+            Core::tr("All users of this computer can replace %1, which the service runs. Install Vivarium "
+                     "under Program Files, and then reinstall the service.",
+                     program));
+    return warnings;
 }
 
 Result<void> removeService(const std::string& name) {

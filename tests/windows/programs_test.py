@@ -151,6 +151,16 @@ class Programs(windows.Test):
         self.says(*install, cwd=self.folder)
         self.assertIn("kept", self.says(*shell, "ls", "/"))
 
+    def test_a_service_keeps_its_data_private_and_warns_of_a_readable_configuration(self):
+        """Wine maps the rights of Everyone to the Unix mode bits for others."""
+        data = self.folder / "data"
+        config, _ = self.write_config(data)
+        config.chmod(0o644)
+        data.mkdir(mode=0o755, exist_ok=True)
+        self.addCleanup(windows.run, VIV, "server", "uninstall", "--name", "private")
+        self.assertIn("icacls", self.says(VIV, "server", "install", name_of(config), "--name", "private"))
+        self.assertEqual(0, data.stat().st_mode & 0o007)
+
     def test_a_service_that_cannot_start_is_not_installed(self):
         config, _ = self.write_config(self.folder / "data", "db.autocreate=false\n")
         self.assertIn("viv-server.log", self.says(VIV, "server", "install", name_of(config), "--name", "bad", status=1))
