@@ -7,6 +7,11 @@ cmake_minimum_required(VERSION 3.25)
 if(POLICY CMP0167)
   cmake_policy(SET CMP0167 NEW) # Boost is found by the file that it brings itself
 endif()
+if(CMAKE_HOST_APPLE AND CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR AND NOT DEFINED ENV{MACOSX_DEPLOYMENT_TARGET})
+  # Homebrew's libraries require the macOS version of the machine that installed them, so the bundle does too.
+  cmake_host_system_information(RESULT macos_version QUERY OS_RELEASE)
+  set(CMAKE_OSX_DEPLOYMENT_TARGET ${macos_version} CACHE STRING "The oldest macOS that the programs run on")
+endif()
 project(vivarium VERSION 0.1.0 LANGUAGES CXX)
 
 # A project that adds this one (FetchContent, add_subdirectory) gets the library and nothing else.

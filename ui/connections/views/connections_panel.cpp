@@ -1,5 +1,6 @@
 #include "ui/connections/views/connections_panel.h"
 
+#include "ui/common/models/shortcuts.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
@@ -85,7 +86,7 @@ ConnectionsPanel::ConnectionsPanel(QWidget* parent)
             [this](const QModelIndex& index) { Q_EMIT openAsked(connections_->at(index.row())); });
     connect(list_, &QWidget::customContextMenuRequested, this, &ConnectionsPanel::showMenu);
     auto* removeKey = new QAction(this);
-    removeKey->setShortcut(QKeySequence::Delete);
+    removeKey->setShortcuts(keysOf(Shortcut::Delete));
     removeKey->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     connect(removeKey, &QAction::triggered, this, &ConnectionsPanel::remove);
     addAction(removeKey);

@@ -1,6 +1,7 @@
 #include "ui/labs/views/labs_dialog.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/models/shortcuts.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
@@ -25,7 +26,8 @@ LabsDialog::LabsDialog(LabsModel& model, QWidget* parent)
       clone_(add("cloneLab", tr("&Clone\u2026"), &LabsDialog::cloneAsked)),
       rename_(add("renameLab", tr("&Rename\u2026"), &LabsDialog::renameAsked, Qt::Key_F2)),
       wipe_(add("wipeLab", tr("&Wipe\u2026"), &LabsDialog::wipeAsked)),
-      delete_(add("deleteLab", tr("&Delete\u2026"), &LabsDialog::deleteAsked, QKeySequence::Delete)) {
+      delete_(
+          add("deleteLab", tr("&Delete\u2026"), &LabsDialog::deleteAsked, keysOf(Shortcut::Delete).front())) {
     setWindowTitle(tr("Saved labs"));
     setAttribute(Qt::WA_DeleteOnClose);
     resize(760, 380);

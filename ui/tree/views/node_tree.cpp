@@ -2,6 +2,7 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/shortcuts.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/views/tree_bar.h"
@@ -53,7 +54,8 @@ NodeTree::NodeTree(QWidget* parent)
         connect(action, &QAction::triggered, this, slot);
         where->addAction(action);
     };
-    here(view_, QKeySequence::Delete, &NodeTree::remove);
+    for (const QKeySequence& keys : keysOf(Shortcut::Delete))
+        here(view_, keys, &NodeTree::remove);
     here(view_, Qt::Key_Space, &NodeTree::toggleMark);
     here(view_, QKeySequence::SelectAll, &NodeTree::markChildren);
     here(view_, QKeySequence::Copy, &NodeTree::copy);

@@ -1,6 +1,7 @@
 // What the window can be told to do: its menu, the palette that finds the same by name, and the list of keys.
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/shortcuts.h"
 #include "ui/common/models/theme.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/notice_bar.h"
@@ -76,7 +77,7 @@ void MainWindow::makeMenu() {
     group_->addSeparator();
     palette_ = add({}, tr("Co&mmands\u2026"), QKeySequence(tr("Ctrl+K")), &MainWindow::showPalette);
     add({}, tr("&Settings\u2026"), QKeySequence(tr("Ctrl+,")), &MainWindow::showSettings);
-    add({}, tr("&Help"), QKeySequence::HelpContents, &MainWindow::showHelp);
+    add({}, tr("&Help"), {}, &MainWindow::showHelp)->setShortcuts(keysOf(Shortcut::Help));
     add({}, tr("&Keyboard shortcuts"), QKeySequence(tr("Ctrl+F1")), &MainWindow::showShortcuts);
     add({}, tr("&Quit"), QKeySequence::Quit, [this] { close(); });
     auto* open = new QAction(this);
@@ -100,8 +101,8 @@ void MainWindow::addConnectionGroup() {
             connections_->step(by);
         };
     };
-    add({}, tr("&Next connection"), QKeySequence(tr("Ctrl+Tab")), step(1));
-    add({}, tr("&Previous connection"), QKeySequence(tr("Ctrl+Shift+Tab")), step(-1));
+    add({}, tr("&Next connection"), {}, step(1))->setShortcuts(keysOf(Shortcut::NextTab));
+    add({}, tr("&Previous connection"), {}, step(-1))->setShortcuts(keysOf(Shortcut::PreviousTab));
     add({}, tr("&Diagnose this connection\u2026"), QKeySequence(tr("Ctrl+Shift+I")),
         [this] { diagnose(session()); });
     add({}, tr("Certificate of the &server\u2026"), QKeySequence(tr("Ctrl+Shift+R")), [this] {
@@ -116,8 +117,10 @@ void MainWindow::addZnodeGroup() {
     beginGroup(tr("&Znode"));
     add(QStringLiteral("add"), tr("&Create a znode\u2026"), QKeySequence::New, [this] { tree().create(); });
     // The key is the tree's: elsewhere it may be meant for a text.
-    add(QStringLiteral("trash"), tr("&Delete the znode\u2026") + tr("\tDel"), {},
-        [this] { tree().remove(); });
+    add(QStringLiteral("trash"),
+        tr("&Delete the znode\u2026") + u'\t' +
+            keysOf(Shortcut::Delete).front().toString(QKeySequence::NativeText),
+        {}, [this] { tree().remove(); });
     add(QStringLiteral("save"), tr("&Save the value"), QKeySequence::Save, [this] { page().save(); });
     add({}, tr("&Look at the changes, then save\u2026"), QKeySequence(tr("Ctrl+Shift+S")),
         [this] { page().reviewAndSave(); });
