@@ -16,7 +16,6 @@ using Report = std::function<void(const std::string& problem)>;
 Result<long> runInBackground(const std::function<int(const Report&)>& work);
 
 bool isRunning(long process);
-long ownProcess();
 // From now on nobody but this user can look into what this process makes.
 void keepFilesPrivate();
 

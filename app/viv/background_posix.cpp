@@ -83,10 +83,6 @@ bool isRunning(long process) {
     return ::kill(static_cast<pid_t>(process), 0) == 0 || errno == EPERM;
 }
 
-long ownProcess() {
-    return ::getpid();
-}
-
 void keepFilesPrivate() {
     ::umask(077);
 }

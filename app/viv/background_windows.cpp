@@ -82,10 +82,6 @@ bool isRunning(long process) {
     return runs;
 }
 
-long ownProcess() {
-    return long(GetCurrentProcessId());
-}
-
 void keepFilesPrivate() {} // a user's folders are
 
 } // namespace zk::viv

@@ -1,5 +1,7 @@
 #include "ensemble_text.h"
 
+#include "shell/local_time.h"
+
 #include <fmt/chrono.h>
 #include <fmt/ranges.h>
 
@@ -78,7 +80,7 @@ std::string eventLine(const trace::Event& event) {
     const bool warns = log != nullptr && log->severity != trace::Severity::Info;
     if (!warns && !event.is<trace::StateChanged, trace::Serving>()) return {};
     const auto seconds = static_cast<std::time_t>(event.wall.ms / 1000);
-    return fmt::format("{:%H:%M:%S}.{:03} server {}: {}\n", fmt::localtime(seconds), event.wall.ms % 1000,
+    return fmt::format("{:%H:%M:%S}.{:03} server {}: {}\n", shell::localTime(seconds), event.wall.ms % 1000,
                        event.server, trace::sentence(event).english());
 }
 

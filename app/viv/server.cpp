@@ -10,6 +10,7 @@
 
 #include "examine/ask.h"
 #include "host/host.h"
+#include "host/process_status.h"
 #include "host/quit.h"
 #include "host/running_servers.h"
 #include "storage/disk.h"
@@ -147,11 +148,11 @@ int serveInBackground(const config::Parsed& parsed, const std::string& logFile, 
     }
     const std::string file = pidFile(parsed.config);
     const int status = serve(parsed, **log, [&](const std::string& problem) {
-        if (problem.empty()) std::ofstream(file) << ownProcess() << "\n";
+        if (problem.empty()) std::ofstream(file) << host::processId() << "\n";
         report(problem);
     });
     std::error_code ignored;
-    if (processIn(file) == ownProcess()) std::filesystem::remove(pathOf(file), ignored);
+    if (processIn(file) == host::processId()) std::filesystem::remove(pathOf(file), ignored);
     return status;
 }
 

@@ -1,6 +1,7 @@
 #include "service.h"
 
 #include "file_access_windows.h"
+#include "host/process_status.h"
 #include "host/quit.h"
 
 #include "system_windows.h"
@@ -103,7 +104,7 @@ struct Running {
     static void WINAPI control(DWORD asked) {
         if (asked != SERVICE_CONTROL_STOP && asked != SERVICE_CONTROL_SHUTDOWN) return;
         tell(SERVICE_STOP_PENDING);
-        host::askToEnd(ownProcess());
+        host::askToEnd(host::processId());
     }
     static void WINAPI run(DWORD, char** names) {
         handle = RegisterServiceCtrlHandlerA(names[0], control);

@@ -11,4 +11,7 @@ namespace zk::host {
 // here.
 void fillProcessStatus(admin::NodeStatus& status);
 
+// Returns the id of this process.
+int processId();
+
 } // namespace zk::host

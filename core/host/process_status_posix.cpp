@@ -26,6 +26,10 @@ std::int64_t openFiles() {
 
 } // namespace
 
+int processId() {
+    return getpid();
+}
+
 void fillProcessStatus(admin::NodeStatus& status) {
     auto& environment = status.environment;
     utsname system{};

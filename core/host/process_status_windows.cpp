@@ -6,6 +6,10 @@
 
 namespace zk::host {
 
+int processId() {
+    return static_cast<int>(GetCurrentProcessId());
+}
+
 void fillProcessStatus(admin::NodeStatus& status) {
     auto& environment = status.environment;
     char text[256];

@@ -1,10 +1,10 @@
 #include "host/running_servers.h"
 
 #include "base/path.h"
+#include "host/process_status.h"
 #include "lab/user_folder.h"
 #include "storage/disk.h"
 
-#include <boost/process/environment.hpp>
 #include <boost/property_tree/json_parser.hpp>
 
 #include <algorithm>
@@ -73,7 +73,7 @@ RunningSign::RunningSign(const config::ServerConfig& config, std::uint16_t clien
                          std::uint16_t secureClientPort) {
     const std::string dataDir = wholePath(config.dataDir);
     ptree tree;
-    tree.put("process", boost::this_process::get_id());
+    tree.put("process", processId());
     if (!config.standalone()) tree.put("sid", *config.self);
     tree.put("host", config.client.host);
     tree.put("clientPort", clientPort);

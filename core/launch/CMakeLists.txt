@@ -3,4 +3,4 @@ zk_module(launch
   SOURCES askpass.cpp process_server.cpp serve_for_parent.cpp ssh_words.cpp tunnel.cpp
   DEPENDS local
   EXTERNAL Threads::Threads)
-target_compile_definitions(zk_launch PRIVATE BOOST_PROCESS_USE_STD_FS BOOST_DLL_USE_STD_FS)
+target_compile_definitions(zk_launch PUBLIC BOOST_PROCESS_USE_STD_FS BOOST_DLL_USE_STD_FS)

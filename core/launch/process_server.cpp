@@ -1,6 +1,7 @@
 #include "launch/process_server.h"
 
 #include "control/attached.h"
+#include "launch/boost_process.h"
 #include "launch/serve_for_parent.h"
 #include "launch/unseen.h"
 #include "net/clock.h"
@@ -8,11 +9,6 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/read_until.hpp>
 #include <boost/dll/runtime_symbol_info.hpp>
-#include <boost/process/args.hpp>
-#include <boost/process/async_pipe.hpp>
-#include <boost/process/child.hpp>
-#include <boost/process/exe.hpp>
-#include <boost/process/io.hpp>
 
 #include <algorithm>
 #include <future>
@@ -33,7 +29,7 @@ constexpr std::size_t kFirstLineMax = 4096;
 } // namespace
 
 struct ProcessServer::Process {
-    boost::process::child child; // killed where it runs when this ends
+    process::child child; // killed where it runs when this ends
     std::shared_ptr<control::AttachedEnsemble> server;
     ensemble::Subscription watching, transactions; // the latter while somebody listens to them
 };
@@ -147,7 +143,6 @@ void ProcessServer::changed() {
 }
 
 Sentence ProcessServer::launch() {
-    namespace process = boost::process;
     const lab::Server server = configured();
     ports_.release(server.config);
     boost::asio::io_context context;

@@ -7,20 +7,13 @@
 #include "base/path.h"
 #include "lab/pass.h"
 #include "launch/askpass.h"
+#include "launch/boost_process.h"
 #include "launch/ssh_words.h"
 #include "launch/unseen.h"
 #include "storage/disk.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/process/args.hpp>
-#include <boost/process/async_pipe.hpp>
-#include <boost/process/child.hpp>
-#include <boost/process/env.hpp>
-#include <boost/process/environment.hpp>
-#include <boost/process/exe.hpp>
-#include <boost/process/io.hpp>
-#include <boost/process/search_path.hpp>
 
 #include <algorithm>
 #include <array>
@@ -32,7 +25,6 @@ namespace zk::launch {
 namespace {
 
 namespace asio = boost::asio;
-namespace process = boost::process;
 using boost::system::error_code;
 
 constexpr std::string_view kOpen = "vivarium-tunnel-open";

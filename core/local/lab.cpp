@@ -2,6 +2,7 @@
 
 #include "base/path.h"
 #include "control/control.h"
+#include "host/process_status.h"
 #include "host/quit.h"
 #include "lab/files.h"
 #include "lab/layout.h"
@@ -12,8 +13,6 @@
 #include "local/embedded.h"
 #include "net/clock.h"
 #include "net/dialer.h"
-
-#include <boost/process/environment.hpp>
 
 #include <filesystem>
 #include <thread>
@@ -89,7 +88,7 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
     if (!servers) return servers.error();
     hosted->ensemble =
         std::make_unique<EmbeddedEnsemble>(directory, std::move(*servers), std::move(ports), makeMember);
-    lab::Pass pass{boost::this_process::get_id(), 0, lab::newToken()};
+    lab::Pass pass{host::processId(), 0, lab::newToken()};
     auto control = control::ControlServer::open(*hosted->ensemble, pass.token);
     if (!control) return control.error();
     hosted->control = std::move(*control);

@@ -1,14 +1,17 @@
 #include "shell/print.h"
 
 #include "base/base64.h"
+#include "shell/local_time.h"
 #include "shell/text.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
-#include <fmt/chrono.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <ctime>
+#include <iomanip>
+#include <sstream>
 
 namespace zk::shell {
 
@@ -35,7 +38,11 @@ void line(std::string& out, std::string_view key, const std::string& value) {
 
 std::string timeText(std::int64_t ms) {
     const auto seconds = static_cast<std::time_t>(ms >= 0 ? ms / 1000 : (ms - 999) / 1000);
-    return fmt::format("{:%a %b %d %H:%M:%S %Z %Y}", fmt::localtime(seconds));
+    const std::tm time = localTime(seconds);
+    std::ostringstream text; // fmt cannot print the zone's name on every system.
+    text.imbue(std::locale::classic());
+    text << std::put_time(&time, "%a %b %d %H:%M:%S %Z %Y");
+    return text.str();
 }
 
 std::string statText(const jute::Stat& stat) {

@@ -1,19 +1,15 @@
 #include "program.h"
 
+#include "launch/boost_process.h"
+
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/process/args.hpp>
-#include <boost/process/async.hpp>
-#include <boost/process/child.hpp>
-#include <boost/process/environment.hpp>
-#include <boost/process/exe.hpp>
-#include <boost/process/io.hpp>
 
 #include <future>
 
 namespace zk::viv {
 
-namespace process = boost::process;
+namespace process = zk::launch::process;
 
 Ran runViv(const std::vector<std::string>& arguments, const std::string& input) {
     boost::asio::io_context context;

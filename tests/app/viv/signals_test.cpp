@@ -1,15 +1,11 @@
 // Programs in the foreground, and how they end on a signal.
 #include "program.h"
 
+#include "launch/boost_process.h"
 #include "recording/file.h"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/value.hpp>
-#include <boost/process/args.hpp>
-#include <boost/process/child.hpp>
-#include <boost/process/exe.hpp>
-#include <boost/process/io.hpp>
-#include <boost/process/pipe.hpp>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -26,7 +22,7 @@
 namespace zk::viv {
 
 namespace fs = std::filesystem;
-namespace process = boost::process;
+namespace process = zk::launch::process;
 
 namespace {
 

@@ -1,12 +1,8 @@
 // The shell on a terminal, as a person has it: a pseudo-terminal of this machine.
 #include "program.h"
 
-#include <boost/process/args.hpp>
-#include <boost/process/child.hpp>
-#include <boost/process/env.hpp>
-#include <boost/process/environment.hpp>
-#include <boost/process/exe.hpp>
-#include <boost/process/io.hpp>
+#include "launch/boost_process.h"
+
 #include <gtest/gtest.h>
 
 #include <fcntl.h>
@@ -21,7 +17,7 @@
 namespace zk::viv {
 
 namespace fs = std::filesystem;
-namespace process = boost::process;
+namespace process = zk::launch::process;
 
 TEST(Terminal, TheHistoryIsKeptWithoutValues) {
     const fs::path home = fs::temp_directory_path() / ("viv_terminal_" + std::to_string(freePort()));

@@ -1,14 +1,9 @@
 // Labs whose servers are processes of the real viv.
 #include "tests/core/local/labs.h"
 
+#include "launch/boost_process.h"
 #include "launch/process_server.h"
 #include "storage/disk.h"
-
-#include <boost/process/args.hpp>
-#include <boost/process/child.hpp>
-#include <boost/process/exe.hpp>
-#include <boost/process/io.hpp>
-#include <boost/process/pipe.hpp>
 
 #include <csignal>
 #include <fstream>
@@ -168,8 +163,8 @@ TEST_F(ProcessLab, RunsInTheBackgroundUntilItIsToldToEnd) {
     const auto run = [&](std::vector<std::string> words) {
         words.insert(words.begin(), "ensemble");
         words.insert(words.end(), {"--dir", directory / "lab"});
-        boost::process::child viv(boost::process::exe = VIV_PROGRAM, boost::process::args = words,
-                                  boost::process::std_out > boost::process::null);
+        launch::process::child viv(launch::process::exe = VIV_PROGRAM, launch::process::args = words,
+                                   launch::process::std_out > launch::process::null);
         viv.wait();
         return viv.exit_code();
     };
@@ -181,12 +176,12 @@ TEST_F(ProcessLab, RunsInTheBackgroundUntilItIsToldToEnd) {
 
 // As `viv ensemble up --processes` starts them; who hosts the lab has no time to say goodbye.
 TEST_F(ProcessLab, NoProcessOutlivesItsParent) {
-    boost::process::ipstream out;
-    boost::process::child parent(
-        boost::process::exe = VIV_PROGRAM,
-        boost::process::args = std::vector<std::string>{"ensemble", "up", "--processes", "--json",
-                                                        "--client-port", "0", "--dir", directory / "lab"},
-        boost::process::std_out > out);
+    launch::process::ipstream out;
+    launch::process::child parent(
+        launch::process::exe = VIV_PROGRAM,
+        launch::process::args = std::vector<std::string>{"ensemble", "up", "--processes", "--json",
+                                                         "--client-port", "0", "--dir", directory / "lab"},
+        launch::process::std_out > out);
     std::string line;
     ASSERT_TRUE(std::getline(out, line)); // they have started
     for (const Sid sid : {1, 2, 3}) {

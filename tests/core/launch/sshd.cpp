@@ -1,13 +1,9 @@
 #include "sshd.h"
+#include "launch/boost_process.h"
 #include "tests/core/host/fixture.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/process/args.hpp>
-#include <boost/process/child.hpp>
-#include <boost/process/exe.hpp>
-#include <boost/process/handles.hpp>
-#include <boost/process/io.hpp>
 
 #include <pwd.h>
 #include <unistd.h>
@@ -25,7 +21,7 @@ namespace zk::launch {
 namespace {
 
 constexpr const char* kProgram = "/usr/sbin/sshd";
-namespace process = boost::process;
+namespace process = zk::launch::process;
 
 std::string content(const std::string& file) {
     std::ifstream in(file);
