@@ -40,9 +40,7 @@ if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
 
-find_package(Threads REQUIRED)
-find_package(Boost 1.81 REQUIRED)
-find_package(ZLIB REQUIRED)
+include(installers/dependencies.cmake)
 
 add_library(zk_options INTERFACE)
 target_compile_options(zk_options INTERFACE

@@ -1,5 +1,4 @@
 # One test program per module; the folders mirror core/, ui/ and app/. The tests of the decoders stand in fuzz/.
-find_package(GTest REQUIRED)
 include(GoogleTest)
 
 add_library(zk_test_pch OBJECT pch.cpp)

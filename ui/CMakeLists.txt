@@ -3,13 +3,6 @@
 #   FEATURE/models/   library zk_models: state and logic, without widgets
 #   FEATURE/views/    library zk_views: widgets
 # Headers are included by their full path, as "ui/tree/models/tree_model.h".
-find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Charts Network Svg Test)
-find_package(Qt6Keychain REQUIRED)
-find_package(GIF 5)
-find_path(YAML_INCLUDE yaml.h REQUIRED)
-find_library(YAML_LIBRARY yaml REQUIRED)
-find_path(QSCINTILLA_INCLUDE Qsci/qsciscintilla.h PATH_SUFFIXES qt6 REQUIRED)
-find_library(QSCINTILLA_LIBRARY NAMES qscintilla2_qt6 qscintilla2 REQUIRED)
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTORCC ON)
 

@@ -9,8 +9,6 @@ else()
 endif()
 add_library(viv_shell STATIC
   bench_report.cpp client_file.cpp ensemble_text.cpp identities.cpp line_reader.cpp shell_loop.cpp shell_options.cpp shell_session.cpp)
-find_path(LIBEDIT_INCLUDE histedit.h)
-find_library(LIBEDIT edit)
 if(UNIX AND LIBEDIT AND LIBEDIT_INCLUDE)
   target_sources(viv_shell PRIVATE line_reader_posix.cpp)
   target_include_directories(viv_shell PRIVATE ${LIBEDIT_INCLUDE})
@@ -24,8 +22,6 @@ target_sources(viv_shell PRIVATE terminal_${system}.cpp)
 target_include_directories(viv_shell PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(viv_shell PUBLIC zk_options zk::config zk::ensemble zk::shell)
 
-find_package(CLI11 REQUIRED)
-find_package(spdlog REQUIRED)
 zk_program(viv
   SOURCES bench.cpp bench_nodes.cpp bench_outage.cpp completion.cpp ensemble.cpp ensemble_record.cpp ensemble_watch.cpp lesson.cpp main.cpp server.cpp server_config.cpp server_log.cpp server_state.cpp shell.cpp tls_arguments.cpp
           simulate.cpp background_${system}.cpp service_${system}.cpp ${file_access}

@@ -1,18 +1,12 @@
 # The console: everything but main() is a library of objects, which the window's test drives too.
-find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Charts Svg)
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTORCC ON)
 
 # What the window says in Chinese, compiled into the program. `cmake --build --preset release --target translations` brings
 # the catalogue up to date with the texts of the sources.
 if(QT_HOST_PATH) # built for another system, with Qt inside
-  set(tools_of_qt ${QT_HOST_PATH}/${QT6_HOST_INFO_BINDIR})
   set(said_by_qt "<file alias=\"qtbase_zh_CN.qm\">${QT_HOST_PATH}/${QT6_HOST_INFO_TRANSLATIONSDIR}/qtbase_zh_CN.qm</file>")
-else()
-  set(tools_of_qt ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS})
 endif()
-find_program(LUPDATE NAMES lupdate lupdate-qt6 HINTS ${tools_of_qt} REQUIRED)
-find_program(LRELEASE NAMES lrelease lrelease-qt6 HINTS ${tools_of_qt} REQUIRED)
 set(catalogue ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_zh_CN.ts)
 set(compiled ${CMAKE_CURRENT_BINARY_DIR}/vivarium_zh_CN.qm)
 add_custom_command(OUTPUT ${compiled} COMMAND ${LRELEASE} -silent ${catalogue} -qm ${compiled} DEPENDS ${catalogue} VERBATIM)

@@ -1,4 +1,3 @@
-find_package(OpenSSL 3.0 REQUIRED)
 zk_module(base
   SOURCES base64.cpp checksum.cpp checksum_x86.cpp digest.cpp result.cpp rng.cpp sentence.cpp bytes.cpp quorum.cpp
   EXTERNAL Boost::headers ZLIB::ZLIB OpenSSL::Crypto)

@@ -2,7 +2,6 @@
 zk_module(formats
   SOURCES branch_file.cpp branch_json.cpp branch_lines.cpp packing.cpp
   DEPENDS shell)
-find_package(Snappy CONFIG QUIET)
 if(TARGET Snappy::snappy)
   target_link_libraries(zk_formats PRIVATE Snappy::snappy)
   target_compile_definitions(zk_formats PRIVATE VIV_SNAPPY)

@@ -1,5 +1,3 @@
-find_path(YAML_INCLUDE yaml.h REQUIRED)
-find_library(YAML_LIBRARY yaml REQUIRED)
 # The lessons that every program brings along, in the order of the numbers in their files' names.
 file(GLOB lessons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/*.yaml)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${lessons})

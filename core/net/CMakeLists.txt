@@ -11,7 +11,6 @@ else()
     list(APPEND of_system port_holder_other.cpp)
   endif()
 endif()
-find_package(OpenSSL 3.0 REQUIRED)
 zk_module(net
   SOURCES sockets.cpp stream.cpp tls.cpp tls_store.cpp tls_session.cpp tls_certificate.cpp ${of_system}
           transport.cpp sounding.cpp dialer.cpp http_server.cpp proxy.cpp resolver.cpp

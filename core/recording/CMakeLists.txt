@@ -1,4 +1,3 @@
-find_package(Boost 1.81 REQUIRED COMPONENTS json)
 zk_module(recording
   SOURCES event_json.cpp file.cpp recorded.cpp
   DEPENDS ensemble

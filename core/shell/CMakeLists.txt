@@ -1,5 +1,3 @@
-find_package(Boost 1.81 REQUIRED COMPONENTS json)
-find_package(fmt REQUIRED)
 zk_module(shell
   SOURCES complete.cpp config.cpp grammar.cpp interpreter.cpp print.cpp quota.cpp run.cpp text.cpp watch.cpp
           words.cpp local_time_$<IF:$<BOOL:${WIN32}>,windows,posix>.cpp

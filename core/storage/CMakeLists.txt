@@ -3,7 +3,6 @@ zk_module(storage
           compression.cpp
   DEPENDS jute)
 # Snapshots that Apache compressed with snappy; gzip is always there.
-find_package(Snappy CONFIG QUIET)
 if(TARGET Snappy::snappy)
   target_link_libraries(zk_storage PRIVATE Snappy::snappy)
   target_compile_definitions(zk_storage PRIVATE VIV_SNAPPY)

@@ -7,8 +7,6 @@ target_include_directories(zk_vivarium PUBLIC include)
 
 # What programs link, here and after an install: Vivarium::vivarium, one archive of this module and all below it. It
 # brings the libraries that it needs, and neither compiler options nor the modules' own headers.
-find_package(OpenSSL 3.0 REQUIRED)
-find_package(Snappy CONFIG QUIET)
 add_library(libvivarium STATIC)
 add_library(Vivarium::vivarium ALIAS libvivarium)
 foreach(module vivarium ${zk_below_vivarium})

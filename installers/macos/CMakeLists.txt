@@ -6,7 +6,6 @@ set_source_files_properties(${icon} TARGET_DIRECTORY vivarium PROPERTIES MACOSX_
 set_target_properties(vivarium PROPERTIES OUTPUT_NAME Vivarium
   MACOSX_BUNDLE_INFO_PLIST ${CMAKE_CURRENT_SOURCE_DIR}/Info.plist)
 
-find_package(Qt6 REQUIRED COMPONENTS Core)
 find_program(MACDEPLOYQT macdeployqt HINTS ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS} REQUIRED)
 install(CODE "set(bundle \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/Vivarium.app\")
 execute_process(COMMAND \"${MACDEPLOYQT}\" \"\${bundle}\" \"-executable=\${bundle}/Contents/MacOS/viv\" -codesign=-

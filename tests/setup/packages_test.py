@@ -5,7 +5,6 @@ With apt: configures as ./run does, and as ./test does, on a /usr from which eve
 not bring, so that what a developer's machine has beside them cannot stand in for a forgotten name. The other lists are
 read.
 """
-import json
 import os
 import pathlib
 import re
@@ -19,14 +18,11 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 LISTS = ROOT / "installers/packages"
 # What `git clone` needs, and every Debian has.
 GIVEN = ["git", "ca-certificates", "bash", "coreutils", "sed", "grep", "gcc"]
-# What CMake looks for, and who brings it elsewhere: Homebrew, vcpkg. None: the system, or nobody, and it is left out.
-ELSEWHERE = {
-    "Threads": (None, None), "Boost": ("boost", "boost-asio"), "ZLIB": (None, "zlib"),
-    "OpenSSL": ("openssl@3", "openssl"), "Snappy": ("snappy", "snappy"), "GIF": ("giflib", "giflib"), "fmt": ("fmt", "fmt"),
-    "spdlog": ("spdlog", "spdlog"), "CLI11": ("cli11", "cli11"), "Qt6": ("qt", "qtbase"),
-    "Qt6Keychain": ("qtkeychain", "qtkeychain-qt6"), "GTest": ("googletest", "gtest"), "Python3": (None, None),
-    "edit": (None, None), "yaml": ("libyaml", "libyaml"), "qscintilla2_qt6": ("qscintilla2", "qscintilla"),
-    "zookeeper_mt": (None, None), "ccache": ("ccache", None),
+# What CMake looks for, and its Homebrew formula. None means that macOS has it, or that the build does without it.
+FORMULAS = {
+    "Threads": None, "Boost": "boost", "ZLIB": None, "OpenSSL": "openssl@3", "Snappy": "snappy", "GIF": "giflib", "fmt": "fmt",
+    "spdlog": "spdlog", "CLI11": "cli11", "Qt6": "qt", "Qt6Keychain": "qtkeychain", "GTest": "googletest", "Python3": None,
+    "edit": None, "yaml": "libyaml", "qscintilla2_qt6": "qscintilla2", "zookeeper_mt": None, "ccache": "ccache",
 }
 
 
@@ -120,19 +116,43 @@ class Packages(unittest.TestCase):
 
     def test_the_other_lists_name_what_cmake_looks_for(self):
         brew = set((LISTS / "brew.txt").read_text().split())
-        vcpkg = {each if isinstance(each, str) else each["name"]
-                 for each in json.loads((LISTS / "vcpkg.json").read_text())["dependencies"]}
         looked_for = set()
-        for file in ROOT.glob("[!b]*/**/CMakeLists.txt"):
+        for file in [ROOT / "installers/dependencies.cmake", *ROOT.glob("[!b]*/**/CMakeLists.txt")]:
             text = file.read_text()
             looked_for |= set(re.findall(r"find_package\((\w+)", text))
             looked_for |= set(re.findall(r"find_library\(\w+ (?:NAMES )?(\w+)", text))
         for name in sorted(looked_for | {"ccache"}):
             with self.subTest(name):
-                self.assertIn(name, ELSEWHERE, "CMake looks for this: say here who brings it")
-                formula, port = ELSEWHERE[name]
-                self.assertTrue(formula is None or formula in brew, f"brew.txt lacks {formula}")
-                self.assertTrue(port is None or port in vcpkg, f"vcpkg.json lacks {port}")
+                self.assertIn(name, FORMULAS, "CMake looks for this. Add its Homebrew formula to this test.")
+                self.assertIn(FORMULAS[name], brew | {None}, "brew.txt lacks this formula")
+
+
+class OtherSystems(unittest.TestCase):
+    """A system that has neither apt nor Homebrew."""
+
+    def setup(self, *tools):
+        with tempfile.TemporaryDirectory() as folder:
+            for tool in ("bash", "dirname", *tools):
+                os.symlink(shutil.which(tool), f"{folder}/{tool}")
+            return subprocess.run([ROOT / "installers/setup"], env={"PATH": folder}, capture_output=True, text=True)
+
+    def test_setup_succeeds_if_the_build_tools_are_there(self):
+        done = self.setup("c++", "cmake", "ninja")
+        self.assertEqual((0, ""), (done.returncode, done.stderr))
+
+    def test_setup_names_a_missing_build_tool(self):
+        done = self.setup("c++", "cmake")
+        self.assertEqual(1, done.returncode)
+        self.assertIn("not found: ninja\n", done.stderr)
+
+    def test_cmake_names_every_missing_library_with_its_packages(self):
+        hidden = [f"-DCMAKE_DISABLE_FIND_PACKAGE_{name}=ON" for name in ("CLI11", "Qt6Charts", "Qt6Keychain")]
+        with tempfile.TemporaryDirectory() as folder:
+            done = subprocess.run(["cmake", "--preset", "release", "-B", folder, *hidden], cwd=ROOT, capture_output=True, text=True)
+        self.assertNotEqual(0, done.returncode)
+        for words in ("CLI11", "Qt Charts", "QtKeychain", "dnf install cli11-devel qt6-qtcharts-devel qtkeychain-qt6-devel\n",
+                      "pacman -S --needed cli11 qt6-charts qtkeychain-qt6\n"):
+            self.assertIn(words, done.stderr)
 
 
 if __name__ == "__main__":

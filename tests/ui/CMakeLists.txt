@@ -1,7 +1,6 @@
 # The tests of the console. The folders mirror ui/: bridge_test has bridge/, models_test has every FEATURE/models/, and
 # window_test has every FEATURE/views/ except the classroom's, which need no server and form classroom_test.
 # support/ has the fakes and fixtures that they share.
-find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Test)
 file(GLOB bridge CONFIGURE_DEPENDS bridge/*.cpp)
 file(GLOB models CONFIGURE_DEPENDS */models/*.cpp)
 file(GLOB views CONFIGURE_DEPENDS */views/*.cpp)

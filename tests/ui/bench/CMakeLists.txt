@@ -1,6 +1,5 @@
 # What is measured of the window; no tests, because they judge the machine too.
 if(TARGET vivarium_console)
-  find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Test)
   zk_program(tree_bench
     SOURCES tree_bench.cpp
     DEPENDS local views

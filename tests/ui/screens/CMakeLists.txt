@@ -1,5 +1,4 @@
 if(TARGET vivarium_console)
-  find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Charts Svg Test)
   zk_test(screens
     SOURCES inspection.cpp lessons_test.cpp pictures_test.cpp screens.cpp screens_of_dialogs.cpp tour.cpp walk_test.cpp
     DEPENDS examine local sim

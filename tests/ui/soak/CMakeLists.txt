@@ -1,6 +1,5 @@
 # A console in use for half an hour, and its memory. Not among the tests, because of its length.
 if(TARGET vivarium_console)
-  find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Test)
   zk_program(soak
     SOURCES soak.cpp ../screens/screens.cpp ../screens/screens_of_dialogs.cpp ../screens/tour.cpp
     DEPENDS examine local sim

@@ -1,0 +1,81 @@
+# Finds the libraries and tools that the build uses. If required ones are missing, it names all of them at once, with their
+# packages for Fedora and Arch Linux. On Debian, Ubuntu and Homebrew, installers/setup installs them from installers/packages.
+
+# require(FOUND NAME FEDORA_PACKAGE ARCH_PACKAGE): records a dependency as missing unless the variable FOUND is true.
+set(missing_names)
+set(missing_fedora)
+set(missing_arch)
+macro(require found name fedora arch)
+  if(NOT ${found})
+    string(APPEND missing_names "\n   ${name}")
+    list(APPEND missing_fedora ${fedora})
+    list(APPEND missing_arch ${arch})
+  endif()
+endmacro()
+
+if(VIV_LIBRARY_ONLY OR VIV_DECODERS_ONLY)
+  set(with_programs OFF)
+else()
+  set(with_programs ON)
+  set(boost_libraries COMPONENTS json)
+endif()
+
+find_package(Threads REQUIRED)
+find_package(Boost 1.81 QUIET ${boost_libraries})
+require(Boost_FOUND "Boost 1.81 or later" boost-devel boost)
+find_package(OpenSSL 3.0 QUIET)
+require(OpenSSL_FOUND "OpenSSL 3.0 or later" openssl-devel openssl)
+find_package(ZLIB QUIET)
+require(ZLIB_FOUND "zlib" zlib-devel zlib)
+find_package(Snappy CONFIG QUIET) # Optional: snapshots and values compressed with Snappy.
+
+if(with_programs)
+  find_package(fmt QUIET)
+  require(fmt_FOUND "fmt" fmt-devel fmt)
+  find_package(spdlog QUIET)
+  require(spdlog_FOUND "spdlog" spdlog-devel spdlog)
+  find_package(CLI11 QUIET)
+  require(CLI11_FOUND "CLI11" cli11-devel cli11)
+  find_path(YAML_INCLUDE yaml.h)
+  find_library(YAML_LIBRARY yaml)
+  require(YAML_INCLUDE "libyaml" libyaml-devel libyaml)
+  find_path(LIBEDIT_INCLUDE histedit.h) # Optional: line editing in viv shell.
+  find_library(LIBEDIT edit)
+endif()
+
+if(with_programs AND VIV_GUI)
+  find_package(Qt6 6.4 QUIET COMPONENTS Widgets Network Test OPTIONAL_COMPONENTS Charts Svg)
+  require(Qt6Widgets_FOUND "Qt 6.4 or later" qt6-qtbase-devel qt6-base)
+  require(Qt6Charts_FOUND "Qt Charts" qt6-qtcharts-devel qt6-charts)
+  require(Qt6Svg_FOUND "Qt SVG" qt6-qtsvg-devel qt6-svg)
+  if(QT_HOST_PATH) # When cross-compiling, Qt's tools are those of the build machine.
+    set(qt_tools ${QT_HOST_PATH}/${QT6_HOST_INFO_BINDIR})
+  else()
+    set(qt_tools ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS})
+  endif()
+  find_program(LUPDATE NAMES lupdate lupdate-qt6 HINTS ${qt_tools})
+  find_program(LRELEASE NAMES lrelease lrelease-qt6 HINTS ${qt_tools})
+  require(LRELEASE "Qt Linguist tools (lupdate and lrelease)" qt6-linguist qt6-tools)
+  find_package(Qt6Keychain QUIET)
+  require(Qt6Keychain_FOUND "QtKeychain for Qt 6" qtkeychain-qt6-devel qtkeychain-qt6)
+  find_path(QSCINTILLA_INCLUDE Qsci/qsciscintilla.h PATH_SUFFIXES qt6)
+  find_library(QSCINTILLA_LIBRARY NAMES qscintilla2_qt6 qscintilla2)
+  require(QSCINTILLA_INCLUDE "QScintilla for Qt 6" qscintilla-qt6-devel qscintilla-qt6)
+  find_package(GIF 5 QUIET) # Optional: exporting a recording as an animated GIF.
+endif()
+
+if(VIV_TESTS AND NOT VIV_LIBRARY_ONLY)
+  find_package(GTest QUIET)
+  require(GTest_FOUND "GoogleTest" gtest-devel gtest)
+endif()
+
+if(missing_names)
+  list(JOIN missing_fedora " " missing_fedora)
+  list(JOIN missing_arch " " missing_arch)
+  message(FATAL_ERROR " Vivarium needs the following, which CMake did not find:${missing_names}\n"
+    " Install what is missing, and then run the same command again.\n"
+    "   Fedora:      sudo dnf install ${missing_fedora}\n"
+    "   Arch Linux:  sudo pacman -S --needed ${missing_arch}\n"
+    "   Debian, Ubuntu or Homebrew:  installers/setup\n"
+    " If it is installed in an unusual place, add that place to the environment variable CMAKE_PREFIX_PATH.")
+endif()
