@@ -1,7 +1,8 @@
 // What the two forms of a branch's file have in common, for who reads them: see branch_file.h.
 #pragma once
 
-#include "acts/branch.h"
+#include "acts/znode_kind.h"
+#include "formats/branch_file.h"
 
 #include <optional>
 #include <string_view>

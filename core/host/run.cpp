@@ -147,7 +147,7 @@ void Run::listenAsVoter(const std::map<Sid, config::Server>& members) {
 }
 
 Result<void> Run::recover() {
-    auto recovered = server::recover(*store_, config_, now);
+    auto recovered = server::recover(*store_, config_, net::now);
     if (!recovered) return recovered.error();
     node_ = std::make_unique<server::Node>(config_, std::move(*recovered), seed(), sink_);
     node_->onStatus([this](admin::NodeStatus& status, admin::Parts parts) {

@@ -55,7 +55,7 @@ class OnlyServer : public ensemble::Group {
 
     const Sid sid_;
     local::HeldPorts ports_; // none: the parent has held them until now
-    ensemble::Links cuts_; // of the control port's thread
+    ensemble::Links cuts_;   // of the control port's thread
     net::LoopThread thread_;
 };
 

@@ -357,7 +357,7 @@ TEST(Lab, TheControlPortWantsItsToken) {
     const auto at = text.find("\"port\": \"");
     ASSERT_NE(at, std::string::npos) << text;
     const auto port = static_cast<std::uint16_t>(std::stoi(text.substr(at + 9)));
-    const auto refused = attach(port, "0123456789abcdef", kPatience);
+    const auto refused = control::attach(port, "0123456789abcdef", kPatience);
     ASSERT_FALSE(refused.has_value());
     EXPECT_NE(refused.error().message().find("token"), std::string::npos);
     EXPECT_TRUE(attachLab(directory / "lab").has_value());

@@ -3,6 +3,7 @@
 
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
+#include "ui/bridge/session.h"
 
 #include <gtest/gtest.h>
 
