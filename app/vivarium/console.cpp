@@ -374,7 +374,7 @@ void Console::showFront() {
     for (const auto& each : open_)
         if (each->ensemble() != nullptr) all.push_back(each.get());
     window_->showLab(front, all);
-    classroom_.setLabs(all, remotes());
+    if (!movingTabs_) classroom_.setLabs(all, remotes());
     zxids_->draw(progress());
     commits_->draw(progress());
     logPanel_->show(log(), &servers());

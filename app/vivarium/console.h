@@ -145,6 +145,7 @@ class Console : public QObject {
     std::unique_ptr<LabDesk> labs_;
     std::unique_ptr<BackgroundLabs> background_;
     bool closing_ = false;
+    bool movingTabs_ = false; // True while connections move to a new window. They are not closed.
     int looks_ = 0;
 };
 

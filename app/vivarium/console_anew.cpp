@@ -43,6 +43,7 @@ void Console::openWindowAnew() {
     Theatre& classroom = *theatre_;
     const bool isInClassroom = window_->workspace() == &classroom;
     keepLayout();
+    movingTabs_ = true;
     window_->connections().disconnect(this); // they leave the window, and are not closed
     for (const Place& each : places)
         window_->removeSession(each.session);
@@ -54,6 +55,7 @@ void Console::openWindowAnew() {
         if (!each.path.empty()) window_->tree().goExactly(each.path);
     }
     if (front != nullptr) window_->connections().bringToFront(front);
+    movingTabs_ = false;
     showFront();
     theatre_->takeOver(classroom);
     if (isInClassroom) window_->showWorkspace(theatre_);
