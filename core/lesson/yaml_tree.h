@@ -13,8 +13,8 @@
 #include <variant>
 #include <vector>
 
-struct yaml_document_s;
-struct yaml_node_s;
+struct yaml_document_s; // NOLINT(readability-identifier-naming): declared by libyaml
+struct yaml_node_s;     // NOLINT(readability-identifier-naming): declared by libyaml
 
 namespace zk::lesson {
 

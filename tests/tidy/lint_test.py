@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""Shows that .ci/lint lets each linter find a planted fault, in what is new or changed and in nothing else.
+"""Shows that .ci/lint lets each linter find a planted fault, in every file that is not exempt.
 
     lint_test.py ROOT
 """
+import os
 import pathlib
 import shutil
 import subprocess
@@ -33,7 +34,8 @@ class Lint(unittest.TestCase):
         for name in (".ci/lint", ".clang-format", ".clang-tidy", ".flake8"):
             shutil.copy(ROOT / name, self.root / name)
         self.write(".gitignore", "/build/\n")
-        self.write(".ci/before-lint", "")
+        self.write(".ci/lint-exempt", ".ci/lint\n")
+        self.environment = {**os.environ, "XDG_CACHE_HOME": str(self.root / "build/cache")}
         self.write("CMakeLists.txt", BUILD)
         self.write("core/a.cpp", '#include "a.h"\n\nint one() {\n    return 1;\n}\n')
         self.write("core/a.h", "int one();\n")
@@ -50,7 +52,7 @@ class Lint(unittest.TestCase):
         return subprocess.run(["git", *command], cwd=self.root, check=True, capture_output=True, text=True).stdout
 
     def lint(self, *files):
-        done = subprocess.run([self.root / ".ci/lint", *files], cwd=self.root, capture_output=True, text=True)
+        done = subprocess.run([self.root / ".ci/lint", *files], cwd=self.root, env=self.environment, capture_output=True, text=True)
         return done.returncode, done.stdout + done.stderr
 
     def assertFinds(self, *words):
@@ -62,8 +64,8 @@ class Lint(unittest.TestCase):
     def test_a_tree_without_a_fault_passes(self):
         status, told = self.lint()
         self.assertEqual(status, 0, told)
-        for linter in ("clang-format", "clang-tidy", "flake8", "shellcheck"):
-            self.assertIn(linter, told)
+        for linter in ("clang-format", "clang-tidy", "flake8", "mypy", "shellcheck"):
+            self.assertRegex(told, f"{linter}: [1-9] checked")
 
     def test_layout(self):
         self.write("core/b.cpp", "int two( ){ return 2; }\n")
@@ -74,7 +76,7 @@ class Lint(unittest.TestCase):
         self.assertFinds("core/b.cpp:7:", "bugprone-use-after-move", "invalid case style for function 'left_over'")
 
     def test_a_header_is_seen_through_a_source_that_did_not_change(self):
-        self.write(".ci/before-lint", self.git("hash-object", "core/a.cpp")[:12])
+        self.write(".ci/lint-exempt", ".ci/lint\ncore/a.cpp\n")
         self.write("core/a.h", MOVED.replace("NAME", "leftOver"))
         self.assertFinds("core/a.h:7:", "bugprone-use-after-move")
 
@@ -90,25 +92,51 @@ class Lint(unittest.TestCase):
         self.write("run", "#!/usr/bin/env bash\necho $1\n")
         self.assertFinds("SC2086")
 
-    def test_what_has_not_changed_is_left_alone(self):
+    def test_types_are_checked_in_the_source_and_not_in_tests(self):
+        for name in ("tool.py", "tests/tool.py"):
+            self.write(name, "def untyped(x):\n    return x\n")
+        status, told = self.lint()
+        self.assertEqual(status, 1, told)
+        self.assertRegex(told, r"(?m)^tool.py:1: error")
+        self.assertNotIn("tests/tool.py", told)
+
+    def test_javascript(self):
+        self.write("page.js", "let = = 1;\n")
+        self.assertFinds("page.js:1", "SyntaxError")
+
+    def test_an_exempt_file_stays_exempt_after_a_change_and_a_move(self):
         self.write("core/b.cpp", "int two( ){ return 2; }\n")
         self.write("fine.py", "import os\n")
-        ids = self.git("hash-object", "core/b.cpp", "fine.py").splitlines()
-        self.write(".ci/before-lint", " ".join(id[:12] for id in ids))
-        status, told = self.lint()
-        self.assertEqual(status, 0, told)
-        self.assertEqual(self.lint("fine.py")[0], 1, "named, it is judged")
+        self.write(".ci/lint-exempt", ".ci/lint\ncore/b.cpp\nfine.py\n")
+        commit = ("-c", "user.name=test", "-c", "user.email=test@localhost", "commit", "-qam", "test")
+        for step in (("add", "."), commit, ("mv", "fine.py", "moved.py"), commit):
+            self.git(*step)
+            status, told = self.lint()
+            self.assertEqual(status, 0, told)
+        self.write("moved.py", "import sys\n")
+        self.assertEqual(self.lint()[0], 0)
+        self.assertEqual(self.lint("moved.py")[0], 1, "a file that is named is checked")
+
+    def test_a_check_is_repeated_only_if_the_file_a_header_or_the_configuration_changed(self):
+        self.assertIn("clang-tidy: 2 checked, 0 unchanged", self.lint()[1])
+        self.assertIn("clang-tidy: 0 checked, 2 unchanged", self.lint()[1])
+        self.write("core/a.h", "int one();\nint three();\n")
+        self.assertIn("clang-tidy: 1 checked, 1 unchanged", self.lint()[1])
+        self.write(".clang-tidy", (ROOT / ".clang-tidy").read_text().replace("value: camelBack", "value: CamelCase"))
+        self.assertFinds("invalid case style for function 'two'")
+        self.assertFinds("invalid case style for function 'two'")  # A failure is not recorded as a result.
 
     def test_ci_fails_with_them_and_runs_the_tests_all_the_same(self):
         shutil.copy(ROOT / ".ci/run", self.root / ".ci/run")
+        self.write("tests/phases.sh", (ROOT / "tests/phases.sh").read_text())
         for name in ("installers/setup", "test"):
             self.write(name, f"#!/usr/bin/env bash\necho this was {name}\n")
             (self.root / name).chmod(0o755)
         for content, status in (("ONE = 1\n", 0), ("import os\n", 1)):
             self.write("fine.py", content)
-            done = subprocess.run(["bash", self.root / ".ci/run"], capture_output=True, text=True)
+            done = subprocess.run(["bash", self.root / ".ci/run"], env=self.environment, capture_output=True, text=True)
             self.assertEqual(done.returncode, status, done.stdout + done.stderr)
-            self.assertTrue(done.stdout.endswith("this was test\n"), done.stdout)
+            self.assertRegex(done.stdout, r"(?s)this was test\n.*\d+ s +Linting\n.*\d+ s +Total")
 
 
 if __name__ == "__main__":
