@@ -25,6 +25,7 @@ option(VIV_GUI "Build the Qt console" ON)
 option(VIV_TESTS "Build the tests" ON)
 option(VIV_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 option(VIV_DECODERS_ONLY "Build only what the decoders' tests need" OFF)
+option(VIV_QUICK_BUILD "Optimise only the code whose speed matters" OFF)
 option(VIV_COVERAGE "Build with coverage counters" OFF)
 set(VIV_SANITIZE "" CACHE STRING "Sanitizers to build with, as the compiler spells them: address,undefined")
 
@@ -36,7 +37,8 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER env
+  # In depend mode, a cache miss does not run the preprocessor a second time.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
 
@@ -48,6 +50,15 @@ target_compile_options(zk_options INTERFACE
   # GCC 12 sees overlaps and overruns in std::string's own operator+ where there are none.
   # It also takes what a joined source holds for a header, whose anonymous namespaces it warns of.
   $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess;-Wno-subobject-linkage;-Wno-array-bounds;-Wno-restrict;-Wno-stringop-overflow;-Wno-stringop-overread>)
+# GCC spends less time collecting garbage if it may use more memory (the unit is kB).
+target_compile_options(zk_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=524288>)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12)
+  set(zk_fold_inlines -ffold-simple-inlines) # Emits no functions for std::move and the like in unoptimised code.
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION MATCHES "^12")
+  target_compile_options(zk_options INTERFACE -Wno-use-after-free) # It misreads the reference count of a QPointer.
+endif()
+target_link_libraries(zk_options INTERFACE Threads::Threads) # Everywhere, so that precompiled headers can be shared.
 target_compile_definitions(zk_options INTERFACE VIV_VERSION="${PROJECT_VERSION}")
 if(VIV_SANITIZE)
   target_compile_options(zk_options INTERFACE -fsanitize=${VIV_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
@@ -103,6 +114,52 @@ set(zk_below_bridge formats shell acts ensemble ${zk_below_ensemble})
 set(zk_below_models bridge recording lesson ${zk_below_bridge})
 set(zk_below_views models ${zk_below_models})
 
+# With VIV_QUICK_BUILD, only the server and the client are fully optimised. Modules that loop over large trees, values or
+# recordings get -O1. Everything else, including widgets and tests, is not optimised.
+set(zk_hot base jute trace tree storage election zab admin client server net host load)
+set(zk_optimised ${zk_hot} ensemble sim acts shell formats recording models)
+
+# zk_quick_build(TARGET): marks a target whose speed does not matter.
+function(zk_quick_build target)
+  if(VIV_QUICK_BUILD)
+    target_compile_options(${target} PRIVATE -O0 ${zk_fold_inlines})
+    set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 28)
+  endif()
+endfunction()
+
+# zk_link_modules(TARGET module...): links a program with these modules.
+# If several objects contain the same inline function, the linker keeps the first copy. The optimised modules are therefore
+# listed first; otherwise the server could end up calling an unoptimised copy.
+function(zk_link_modules target)
+  set(reachable ${ARGN})
+  foreach(module IN LISTS ARGN)
+    list(APPEND reachable ${zk_below_${module}})
+    target_link_libraries(${target} PRIVATE zk::${module})
+  endforeach()
+  foreach(module IN LISTS zk_optimised)
+    if(VIV_QUICK_BUILD AND module IN_LIST reachable)
+      target_sources(${target} PRIVATE $<TARGET_OBJECTS:zk_${module}>)
+      target_link_libraries(${target} PRIVATE zk::${module})
+    endif()
+  endforeach()
+endfunction()
+
+# zk_precompiled(NAME HEADERS header... EXTERNAL target...)
+# Makes a target with precompiled headers, for other targets to use with REUSE_FROM.
+function(zk_precompiled name)
+  cmake_parse_arguments(arg "" "" "HEADERS;EXTERNAL" ${ARGN})
+  file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/empty.cpp CONTENT "")
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cpp)
+  set_target_properties(${name} PROPERTIES AUTOMOC OFF AUTORCC OFF)
+  target_link_libraries(${name} PRIVATE zk_options Boost::headers ${arg_EXTERNAL})
+  target_precompile_headers(${name} PRIVATE <algorithm> <chrono> <cstdint> <deque> <filesystem> <functional> <map> <memory>
+    <mutex> <optional> <set> <string> <string_view> <unordered_map> <utility> <variant> <vector> <boost/system/error_code.hpp>
+    <boost/system/result.hpp> ${arg_HEADERS})
+endfunction()
+zk_precompiled(zk_optimised_pch)
+zk_precompiled(zk_quick_pch)
+zk_quick_build(zk_quick_pch)
+
 # zk_module(NAME SOURCES file... DEPENDS module... EXTERNAL target...)
 # Makes the library zk_NAME with the alias zk::NAME. Its headers are included as "NAME/file.h".
 function(zk_module name)
@@ -128,11 +185,15 @@ function(zk_module name)
   # Newer CMakes would join it with the first sources, and so others with one another than where the tests have run.
   set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/zk_${name}_autogen/mocs_compilation.cpp
     PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-  if(name STREQUAL "base")
-    target_precompile_headers(zk_base PRIVATE <algorithm> <chrono> <cstdint> <deque> <functional> <map> <memory>
-      <optional> <string> <string_view> <unordered_map> <utility> <variant> <vector>)
-  elseif(root STREQUAL "${PROJECT_SOURCE_DIR}/core" AND NOT arg_EXTERNAL MATCHES "Threads")
-    target_precompile_headers(zk_${name} REUSE_FROM zk_base)
+  set(pch zk_optimised_pch)
+  if(NOT name IN_LIST zk_optimised)
+    zk_quick_build(zk_${name})
+    set(pch zk_quick_pch)
+  elseif(VIV_QUICK_BUILD AND NOT name IN_LIST zk_hot)
+    target_compile_options(zk_${name} PRIVATE -O1)
+  endif()
+  if(root STREQUAL "${PROJECT_SOURCE_DIR}/core")
+    target_precompile_headers(zk_${name} REUSE_FROM ${pch})
   endif()
 endfunction()
 
@@ -140,8 +201,9 @@ endfunction()
 function(zk_program name)
   cmake_parse_arguments(arg "" "" "SOURCES;DEPENDS;EXTERNAL" ${ARGN})
   add_executable(${name} ${arg_SOURCES})
-  list(TRANSFORM arg_DEPENDS PREPEND zk::)
-  target_link_libraries(${name} PRIVATE zk_options ${arg_DEPENDS} ${arg_EXTERNAL})
+  zk_link_modules(${name} ${arg_DEPENDS})
+  target_link_libraries(${name} PRIVATE zk_options ${arg_EXTERNAL})
+  zk_quick_build(${name})
 endfunction()
 
 # zk_test(NAME SOURCES file... DEPENDS module... EXTERNAL target...)
@@ -149,11 +211,14 @@ endfunction()
 function(zk_test name)
   cmake_parse_arguments(arg "" "" "SOURCES;DEPENDS;EXTERNAL" ${ARGN})
   add_executable(${name}_test ${arg_SOURCES})
-  list(TRANSFORM arg_DEPENDS PREPEND zk::)
-  target_link_libraries(${name}_test PRIVATE zk_options ${arg_DEPENDS} ${arg_EXTERNAL} GTest::gtest_main)
+  zk_link_modules(${name}_test ${arg_DEPENDS})
+  target_link_libraries(${name}_test PRIVATE zk_options ${arg_EXTERNAL} GTest::gtest_main)
+  zk_quick_build(${name}_test)
   target_include_directories(${name}_test PRIVATE ${PROJECT_SOURCE_DIR})
   target_compile_definitions(${name}_test PRIVATE VIV_TESTS_DIR="${PROJECT_SOURCE_DIR}/tests")
-  if(TARGET zk_test_pch AND NOT arg_EXTERNAL MATCHES "Qt6")
+  if(arg_EXTERNAL MATCHES "ui_test_support")
+    target_precompile_headers(${name}_test REUSE_FROM zk_ui_test_pch)
+  elseif(NOT arg_EXTERNAL MATCHES "Qt6")
     target_precompile_headers(${name}_test REUSE_FROM zk_test_pch)
   endif()
   set(timeout 300)

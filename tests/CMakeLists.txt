@@ -1,10 +1,8 @@
 # One test program per module; the folders mirror core/, ui/ and app/. The tests of the decoders stand in fuzz/.
 include(GoogleTest)
 
-add_library(zk_test_pch OBJECT pch.cpp)
-target_link_libraries(zk_test_pch PRIVATE zk_options GTest::gtest)
-target_include_directories(zk_test_pch PRIVATE ${PROJECT_SOURCE_DIR})
-target_precompile_headers(zk_test_pch PRIVATE <gtest/gtest.h> <map> <optional> <string> <variant> <vector>)
+zk_precompiled(zk_test_pch HEADERS <gtest/gtest.h> <future> <random> <thread> EXTERNAL GTest::gtest)
+zk_quick_build(zk_test_pch)
 
 if(VIV_DECODERS_ONLY)
   add_subdirectory(fuzz)

@@ -39,6 +39,7 @@ zk_module(models
   SOURCES ${models}
   DEPENDS bridge recording lesson
   EXTERNAL Qt6::Gui)
+set_target_properties(zk_models PROPERTIES UNITY_BUILD_BATCH_SIZE 28)
 target_include_directories(zk_models PRIVATE ${YAML_INCLUDE})
 target_link_libraries(zk_models PRIVATE ${YAML_LIBRARY})
 
@@ -46,7 +47,11 @@ zk_module(views
   SOURCES ${views} ${PROJECT_SOURCE_DIR}/resources/vivarium.qrc ${CMAKE_CURRENT_BINARY_DIR}/help.qrc
   DEPENDS models
   EXTERNAL Qt6::Widgets Qt6::Svg Qt6::Charts)
-target_precompile_headers(zk_views PRIVATE <QtWidgets> <functional> <memory> <string> <vector>)
+zk_precompiled(zk_widgets_pch EXTERNAL zk::bridge Qt6::Widgets
+  HEADERS <QApplication> <QCheckBox> <QComboBox> <QDialog> <QFormLayout> <QHeaderView> <QKeyEvent> <QLabel> <QLineEdit> <QMenu>
+          <QPainter> <QPointer> <QPushButton> <QSpinBox> <QTimer> <QToolButton> <ensemble/ensemble.h>)
+zk_quick_build(zk_widgets_pch)
+target_precompile_headers(zk_views REUSE_FROM zk_widgets_pch)
 target_include_directories(zk_views PRIVATE ${QSCINTILLA_INCLUDE})
 target_link_libraries(zk_views PRIVATE ${QSCINTILLA_LIBRARY})
 if(GIF_FOUND)

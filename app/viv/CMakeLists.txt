@@ -21,8 +21,12 @@ endif()
 target_sources(viv_shell PRIVATE terminal_${system}.cpp)
 target_include_directories(viv_shell PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(viv_shell PUBLIC zk_options zk::config zk::ensemble zk::shell)
+zk_quick_build(viv_shell)
 
 zk_program(viv
   SOURCES bench.cpp bench_nodes.cpp bench_outage.cpp completion.cpp ensemble.cpp ensemble_record.cpp ensemble_watch.cpp lesson.cpp main.cpp server.cpp server_config.cpp server_log.cpp server_state.cpp shell.cpp tls_arguments.cpp
           simulate.cpp background_${system}.cpp service_${system}.cpp ${file_access}
   DEPENDS examine launch lesson load recording sim EXTERNAL viv_shell CLI11::CLI11 spdlog::spdlog)
+foreach(target viv_shell viv)
+  target_precompile_headers(${target} REUSE_FROM zk_quick_pch)
+endforeach()

@@ -13,7 +13,7 @@ add_custom_command(OUTPUT ${compiled} COMMAND ${LRELEASE} -silent ${catalogue} -
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc CONTENT
   "<RCC><qresource prefix=\"/translations\"><file alias=\"vivarium_zh_CN.qm\">${compiled}</file>${said_by_qt}</qresource></RCC>\n" @ONLY)
 # Called in the source directory, with a catalogue behind it. tidy.catalogue collects the texts with it, too.
-set(collect_texts ${LUPDATE} -silent -extensions cpp,h -I ${PROJECT_SOURCE_DIR}/app -locations none -no-obsolete
+set(collect_texts ${LUPDATE} -silent -extensions cpp,h -I ${PROJECT_SOURCE_DIR} -I ${PROJECT_SOURCE_DIR}/app -locations none -no-obsolete
     -source-language en core ui app/vivarium -ts)
 set_property(GLOBAL PROPERTY viv_collect_texts ${collect_texts})
 add_custom_target(translations COMMAND ${collect_texts} ${catalogue} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM)
@@ -23,4 +23,8 @@ add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_anew
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)
 target_link_libraries(vivarium_console PUBLIC zk_options zk::views)
 
-zk_program(vivarium SOURCES main.cpp DEPENDS examine launch sim EXTERNAL vivarium_console)
+zk_program(vivarium SOURCES main.cpp DEPENDS examine launch sim views EXTERNAL vivarium_console)
+zk_quick_build(vivarium_console)
+foreach(target vivarium_console vivarium)
+  target_precompile_headers(${target} REUSE_FROM zk_widgets_pch)
+endforeach()

@@ -1,4 +1,3 @@
 zk_module(examine
   SOURCES ask.cpp examination.cpp findings.cpp probe.cpp watched.cpp
-  DEPENDS net
-  EXTERNAL Threads::Threads)
+  DEPENDS net)

@@ -25,7 +25,6 @@ ${rows}    };
 ")
 zk_module(lesson
   SOURCES acts.cpp conditions.cpp phrase.cpp player.cpp reader.cpp yaml_tree.cpp znodes.cpp ${shipped}
-  DEPENDS shell ensemble
-  EXTERNAL Threads::Threads)
+  DEPENDS shell ensemble)
 target_include_directories(zk_lesson PRIVATE ${YAML_INCLUDE})
 target_link_libraries(zk_lesson PRIVATE ${YAML_LIBRARY})

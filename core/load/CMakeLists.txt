@@ -1,4 +1,3 @@
 zk_module(load
   SOURCES ceiling.cpp load.cpp nodes.cpp session.cpp
-  DEPENDS net
-  EXTERNAL Threads::Threads)
+  DEPENDS net)

@@ -15,4 +15,4 @@ zk_module(net
   SOURCES sockets.cpp stream.cpp tls.cpp tls_store.cpp tls_session.cpp tls_certificate.cpp ${of_system}
           transport.cpp sounding.cpp dialer.cpp http_server.cpp proxy.cpp resolver.cpp
   DEPENDS ensemble
-  EXTERNAL Threads::Threads OpenSSL::SSL OpenSSL::Crypto ${libraries_of_system})
+  EXTERNAL OpenSSL::SSL OpenSSL::Crypto ${libraries_of_system})

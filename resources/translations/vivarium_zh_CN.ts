@@ -2,93 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
-    <name>BranchFile</name>
-    <message>
-        <source>%1 could not be read: %2.</source>
-        <translation>无法读取 %1：%2。</translation>
-    </message>
-    <message>
-        <source>%1 was not imported. %2</source>
-        <translation>未导入 %1。%2</translation>
-    </message>
-    <message>
-        <source>The file has version %1 of its form, and this program reads version %2. Open it with a newer Vivarium.</source>
-        <translation>该文件的格式版本是 %1，而本程序读取的是版本 %2。请用更新的 Vivarium 打开它。</translation>
-    </message>
-    <message>
-        <source>it belongs to the servers.</source>
-        <translation>它属于服务器自身。</translation>
-    </message>
-    <message>
-        <source>it stands there twice.</source>
-        <translation>它重复出现了。</translation>
-    </message>
-    <message>
-        <source>Znode %1, “%2”: %3</source>
-        <translation>节点 %1，“%2”：%3</translation>
-    </message>
-    <message>
-        <source>Line %1, “%2”: %3</source>
-        <translation>第 %1 行，“%2”：%3</translation>
-    </message>
-    <message>
-        <source>There is no znode in this file.</source>
-        <translation>此文件中没有节点。</translation>
-    </message>
-    <message>
-        <source>“acl” is no list of entries.</source>
-        <translation>“acl”不是条目列表。</translation>
-    </message>
-    <message>
-        <source>“%1” does not have the form scheme:id:cdrwa.</source>
-        <translation>“%1”不符合 scheme:id:cdrwa 的形式。</translation>
-    </message>
-    <message>
-        <source>it has no “path”.</source>
-        <translation>缺少“path”。</translation>
-    </message>
-    <message>
-        <source>its value is not base64.</source>
-        <translation>它的值不是 base64。</translation>
-    </message>
-    <message>
-        <source>“ttl” is no time to live in milliseconds.</source>
-        <translation>“ttl”不是以毫秒计的存活时间。</translation>
-    </message>
-    <message>
-        <source>Line %1: this is not JSON (%2).</source>
-        <translation>第 %1 行：这不是 JSON（%2）。</translation>
-    </message>
-    <message>
-        <source>This is not a branch that Vivarium has exported: it has no “%1” with a number, or no list “znodes”.</source>
-        <translation>这不是 Vivarium 导出的子树：缺少数字“%1”，或缺少列表“znodes”。</translation>
-    </message>
-    <message>
-        <source>Line %1: %2</source>
-        <translation>第 %1 行：%2</translation>
-    </message>
-    <message>
-        <source>a path is expected here, which begins with a slash.</source>
-        <translation>这里应为路径，路径以斜杠开头。</translation>
-    </message>
-    <message>
-        <source>this is not a branch that Vivarium has exported: it begins with “%1”.</source>
-        <translation>这不是 Vivarium 导出的子树：它以“%1”开头。</translation>
-    </message>
-    <message>
-        <source>“%1” is not known. There are |, base64, acl, container and ttl.</source>
-        <translation>无法识别“%1”。可用的有 |、base64、acl、container 和 ttl。</translation>
-    </message>
-    <message>
-        <source>“%1” is no time to live in milliseconds.</source>
-        <translation>“%1”不是以毫秒计的存活时间。</translation>
-    </message>
-    <message>
-        <source>the value above is not base64.</source>
-        <translation>上面的值不是 base64。</translation>
-    </message>
-</context>
-<context>
     <name>Core</name>
     <message>
         <source>%1 is older than ZooKeeper 3.%2: it is asked in its own way from now on</source>
@@ -2151,10 +2064,6 @@
         <translation>%1 中已有内容。请选择其他名称。</translation>
     </message>
     <message>
-        <source>%1 cannot be renamed to %2: %3.</source>
-        <translation>无法把 %1 重命名为 %2：%3。</translation>
-    </message>
-    <message>
         <source>The copy needs %1 MB, and the disk of %2 has %3 MB left. Make room on it.</source>
         <translation>副本需要 %1 MB，而 %2 所在的磁盘还剩 %3 MB。请在磁盘上腾出空间。</translation>
     </message>
@@ -2589,16 +2498,8 @@
         <translation>另一个程序</translation>
     </message>
     <message>
-        <source>The %1 cannot be opened on %2: the system does not allow it. Choose a port of 1024 or above.</source>
-        <translation>无法在 %2 上打开%1：系统不允许。请选择 1024 或以上的端口。</translation>
-    </message>
-    <message>
         <source>The %1 cannot be opened on %2: this is no address of this machine. Choose one that is.</source>
         <translation>无法在 %2 上打开%1：这不是本机的地址。请选择本机的地址。</translation>
-    </message>
-    <message>
-        <source>The %1 cannot be opened on %2: this name is not known here. Add it to /etc/hosts, or write its address.</source>
-        <translation>无法在 %2 上打开%1：本机无法解析该名称。请把它加入 /etc/hosts，或直接写出地址。</translation>
     </message>
     <message>
         <source>The %1 cannot be opened on %2: %3. Choose an address of this machine.</source>
@@ -4841,69 +4742,6 @@
     <message>
         <source>These clients have left a watch here. They are told of the next change, and then it is used up.</source>
         <translation>这些客户端在这里设置了监视。下一次变化时它们会收到通知，监视随即失效。</translation>
-    </message>
-</context>
-<context>
-    <name>Packing</name>
-    <message>
-        <source>Unpacked, it is larger than %1.</source>
-        <translation>解压后超过 %1。</translation>
-    </message>
-    <message>
-        <source>zlib cannot be started.</source>
-        <translation>无法启动 zlib。</translation>
-    </message>
-    <message>
-        <source>The compressed data is damaged, or not complete.</source>
-        <translation>压缩数据已损坏或不完整。</translation>
-    </message>
-    <message>
-        <source>There are more bytes behind the compressed stream.</source>
-        <translation>压缩流之后还有多余的字节。</translation>
-    </message>
-    <message>
-        <source>This is not a snappy block.</source>
-        <translation>这不是 snappy 块。</translation>
-    </message>
-    <message>
-        <source>This is not a snappy block, or it is damaged.</source>
-        <translation>这不是 snappy 块，或者它已损坏。</translation>
-    </message>
-    <message>
-        <source>This is not a snappy stream.</source>
-        <translation>这不是 snappy 流。</translation>
-    </message>
-    <message>
-        <source>It ends within the length of a block.</source>
-        <translation>它在块长度中间就结束了。</translation>
-    </message>
-    <message>
-        <source>It ends within a block.</source>
-        <translation>它在块中间就结束了。</translation>
-    </message>
-    <message>
-        <source>not compressed</source>
-        <translation>未压缩</translation>
-    </message>
-    <message>
-        <source>gzip</source>
-        <translation>gzip</translation>
-    </message>
-    <message>
-        <source>zlib</source>
-        <translation>zlib</translation>
-    </message>
-    <message>
-        <source>snappy</source>
-        <translation>snappy</translation>
-    </message>
-    <message>
-        <source>snappy stream</source>
-        <translation>snappy 流</translation>
-    </message>
-    <message>
-        <source>This build has no snappy.</source>
-        <translation>此版本不支持 snappy。</translation>
     </message>
 </context>
 <context>
@@ -8679,16 +8517,8 @@ Another process runs it.</source>
         <translation>下一个连接(&amp;N)</translation>
     </message>
     <message>
-        <source>Ctrl+Tab</source>
-        <translation>Ctrl+Tab</translation>
-    </message>
-    <message>
         <source>&amp;Previous connection</source>
         <translation>上一个连接(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+Tab</source>
-        <translation>Ctrl+Shift+Tab</translation>
     </message>
     <message>
         <source>&amp;Diagnose this connection…</source>
@@ -8725,10 +8555,6 @@ Another process runs it.</source>
     <message>
         <source>&amp;Delete the znode…</source>
         <translation>删除节点(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>	Del</source>
-        <translation>	Del</translation>
     </message>
     <message>
         <source>&amp;Save the value</source>

@@ -13,9 +13,9 @@ if(NOT INTEROP_PYTHON OR NOT ZOOKEEPER_MT OR NOT ZOOKEEPER_MT_INCLUDE OR NOT EXI
   return()
 endif()
 
-zk_program(c_client SOURCES c_client.cpp EXTERNAL ${ZOOKEEPER_MT} Threads::Threads)
+zk_program(c_client SOURCES c_client.cpp EXTERNAL ${ZOOKEEPER_MT})
 target_compile_definitions(c_client PRIVATE THREADED)
-zk_program(c_recipes SOURCES c_recipes.cpp EXTERNAL ${ZOOKEEPER_MT} Threads::Threads)
+zk_program(c_recipes SOURCES c_recipes.cpp EXTERNAL ${ZOOKEEPER_MT})
 target_compile_definitions(c_recipes PRIVATE THREADED)
 # Our own recipes as a program that the tests drive line by line.
 zk_program(recipes_client SOURCES recipes_client.cpp DEPENDS net)

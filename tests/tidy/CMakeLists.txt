@@ -10,7 +10,8 @@ add_test(NAME tidy.tree COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR
          ${CMAKE_BINARY_DIR}/modules.txt)
 add_test(NAME tidy.rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/tidy_test.py ${PROJECT_SOURCE_DIR})
 add_test(NAME tidy.documents COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/documents.py ${PROJECT_SOURCE_DIR})
-set_tests_properties(tidy.tree tidy.rules tidy.documents PROPERTIES LABELS tidy TIMEOUT 120)
+add_test(NAME tidy.slow_checks COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/slow_checks_test.py)
+set_tests_properties(tidy.tree tidy.rules tidy.documents tidy.slow_checks PROPERTIES LABELS tidy TIMEOUT 120)
 if(VIV_GUI) # whose build has found lupdate
   add_test(NAME tidy.translations COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/translations.py
            ${PROJECT_SOURCE_DIR} ${LUPDATE})
@@ -20,10 +21,11 @@ if(VIV_GUI) # whose build has found lupdate
   set_tests_properties(tidy.translations tidy.catalogue PROPERTIES LABELS tidy TIMEOUT 120)
 endif()
 # The linters that CI runs are installed by `installers/setup --lint`; they are no part of the other tests.
-find_program(CLANG_TIDY clang-tidy)
+find_program(CLANG_TIDY NAMES clang-tidy-22 clang-tidy-19 clang-tidy)
+find_program(MYPY mypy)
 find_program(FLAKE8 flake8)
 find_program(SHELLCHECK shellcheck)
-if(CLANG_TIDY AND FLAKE8 AND SHELLCHECK)
+if(CLANG_TIDY AND MYPY AND FLAKE8 AND SHELLCHECK)
   add_test(NAME tidy.lint COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py ${PROJECT_SOURCE_DIR})
   set_tests_properties(tidy.lint PROPERTIES LABELS tidy TIMEOUT 120)
 endif()

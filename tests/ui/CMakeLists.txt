@@ -9,18 +9,35 @@ list(REMOVE_ITEM views ${classroom})
 
 add_library(ui_test_support STATIC support/fakes.cpp support/fakes_ensemble.cpp support/main.cpp)
 target_link_libraries(ui_test_support PUBLIC zk::bridge Qt6::Widgets Qt6::Test GTest::gtest)
+zk_quick_build(ui_test_support)
+zk_precompiled(zk_ui_test_pch EXTERNAL zk::bridge Qt6::Widgets Qt6::Test GTest::gtest
+  HEADERS <gtest/gtest.h> <QApplication> <QDialog> <QLabel> <QLineEdit> <QMenu> <QPushButton> <QSignalSpy> <QTest>
+          <ensemble/ensemble.h>)
+zk_quick_build(zk_ui_test_pch)
+target_precompile_headers(ui_test_support REUSE_FROM zk_ui_test_pch)
 
-zk_test(bridge SOURCES ${bridge} EXTERNAL ui_test_support)
+zk_test(bridge SOURCES ${bridge} DEPENDS bridge EXTERNAL ui_test_support)
 zk_test(models SOURCES ${models} DEPENDS models sim EXTERNAL ui_test_support)
 zk_test(classroom SOURCES ${classroom} DEPENDS views sim EXTERNAL ui_test_support)
 zk_test(window
   SOURCES ${views} support/lab_window.cpp ../core/launch/sshd.cpp ../core/net/certificates.cpp
-  DEPENDS examine launch
+  DEPENDS examine launch views
   EXTERNAL vivarium_console ui_test_support)
 # Which ssh starts to ask.
 target_compile_definitions(window_test PRIVATE VIV_PROGRAM="$<TARGET_FILE:vivarium>" VIV_COMMAND="$<TARGET_FILE:viv>")
 add_dependencies(window_test vivarium viv)
 
-add_subdirectory(screens)
-add_subdirectory(bench)
-add_subdirectory(soak)
+file(GLOB screens CONFIGURE_DEPENDS screens/*.cpp)
+zk_test(screens SOURCES ${screens} DEPENDS examine local sim views EXTERNAL vivarium_console ui_test_support)
+# Pictures of every screen in every theme, with a page that shows them side by side.
+add_custom_target(pictures
+  COMMAND ${CMAKE_COMMAND} -E make_directory ${CMAKE_BINARY_DIR}/pictures
+  COMMAND ${CMAKE_COMMAND} -E env VIV_PICTURES=${CMAKE_BINARY_DIR}/pictures $<TARGET_FILE:screens_test>
+          --gtest_filter=*Pictures*
+  COMMENT "Pictures of every screen: ${CMAKE_BINARY_DIR}/pictures/index.html"
+  VERBATIM USES_TERMINAL)
+
+# `cmake --build --preset release --target benchmarks` builds these.
+add_subdirectory(bench EXCLUDE_FROM_ALL)
+add_subdirectory(soak EXCLUDE_FROM_ALL)
+add_custom_target(benchmarks DEPENDS election_bench idle_bench recording_bench soak tree_bench value_bench)

@@ -1,4 +1,3 @@
 zk_test(examine
   SOURCES examination_test.cpp watched_test.cpp ../net/certificates.cpp
-  DEPENDS examine local
-  EXTERNAL Threads::Threads)
+  DEPENDS examine local)

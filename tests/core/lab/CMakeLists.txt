@@ -3,5 +3,4 @@ if(NOT WIN32)
 endif()
 zk_test(lab
   SOURCES layout_test.cpp saved_labs_test.cpp ${of_system}
-  DEPENDS local
-  EXTERNAL Threads::Threads)
+  DEPENDS local)

@@ -1,5 +1,5 @@
 if(WIN32) # no sshd, no signals: tunnels and processes are tried in tests/windows
-  zk_test(launch SOURCES main.cpp askpass_test.cpp ssh_words_test.cpp DEPENDS launch EXTERNAL Threads::Threads)
+  zk_test(launch SOURCES main.cpp askpass_test.cpp ssh_words_test.cpp DEPENDS launch)
   return()
 endif()
 if(TARGET viv)
@@ -7,8 +7,7 @@ if(TARGET viv)
 endif()
 zk_test(launch
   SOURCES main.cpp askpass_test.cpp ${processes} sshd.cpp ssh_words_test.cpp tunnel_test.cpp
-  DEPENDS examine launch
-  EXTERNAL Threads::Threads)
+  DEPENDS examine launch)
 if(TARGET viv)
   target_compile_definitions(launch_test PRIVATE VIV_PROGRAM="$<TARGET_FILE:viv>")
   add_dependencies(launch_test viv)

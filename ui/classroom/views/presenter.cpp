@@ -60,7 +60,7 @@ class Ink : public QWidget {
 namespace {
 
 constexpr double kLarger = 1.6;
-constexpr double kLeastWidth = 720, kLeastHeight = 500; // that a page needs, at its usual size
+constexpr double kLeastPageWidth = 720, kLeastHeight = 500; // that a page needs, at its usual size
 
 void enlargeParts(QWidget& one, double factor) {
     if (auto* button = qobject_cast<QAbstractButton*>(&one)) button->setIconSize(button->iconSize() * factor);
@@ -102,7 +102,7 @@ void Presenter::begin() {
     if (isOn()) return;
     const QSizeF screen = page_.screen()->size();
     factor_ =
-        std::clamp(std::min(screen.width() / kLeastWidth, screen.height() / kLeastHeight), 1.01, kLarger);
+        std::clamp(std::min(screen.width() / kLeastPageWidth, screen.height() / kLeastHeight), 1.01, kLarger);
     aside_.hide();
     enlarge();
     page_.setWindowFlag(Qt::Window, true);

@@ -12,7 +12,7 @@
 namespace viv {
 
 namespace {
-constexpr double kEdge = 16, kCaption = 32, kZnodeRow = 22, kFoot = 8;
+constexpr double kPanelEdge = 16, kCaption = 32, kZnodeRow = 22, kFoot = 8;
 constexpr std::size_t kLeastRows = 3, kMostRows = 9;
 } // namespace
 
@@ -81,7 +81,7 @@ QString ZnodePanel::holdersOf(const zk::lesson::Znode& znode) {
 
 void ZnodePanel::row(QPainter& painter, double top, const zk::lesson::Znode& znode) const {
     const Theme& theme = themeOf(*this);
-    QRectF rest(kEdge, top, area().width() - 2 * kEdge, kZnodeRow);
+    QRectF rest(kPanelEdge, top, area().width() - 2 * kPanelEdge, kZnodeRow);
     const auto put = [&](const QString& text, const QFont& font, const QColor& colour, Qt::Alignment side) {
         const QFontMetricsF metrics(font);
         const QString fitting = metrics.elidedText(text, Qt::ElideMiddle, rest.width());
@@ -110,13 +110,13 @@ void ZnodePanel::paintEvent(QPaintEvent*) {
     caption.setBold(true);
     painter.setFont(caption);
     painter.setPen(theme.quiet);
-    painter.drawText(QRectF(kEdge, 0, area().width(), kCaption), Qt::AlignVCenter, tr("Znodes"));
+    painter.drawText(QRectF(kPanelEdge, 0, area().width(), kCaption), Qt::AlignVCenter, tr("Znodes"));
     const std::size_t rows = rowsInSight();
     for (std::size_t each = 0; each < rows; ++each)
         row(painter, kCaption + kZnodeRow * double(each), shown_[each]);
     painter.setFont(scaled(letters(), 0.88));
     painter.setPen(theme.quiet);
-    const QRectF last(kEdge, kCaption + kZnodeRow * double(rows), area().width(), kZnodeRow);
+    const QRectF last(kPanelEdge, kCaption + kZnodeRow * double(rows), area().width(), kZnodeRow);
     if (shown_.empty()) painter.drawText(last, Qt::AlignVCenter, tr("There are none now."));
     if (rows < shown_.size())
         painter.drawText(last, Qt::AlignVCenter, tr("and %1 more").arg(shown_.size() - rows));

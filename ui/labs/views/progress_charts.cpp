@@ -16,7 +16,7 @@ using zk::trace::ServerState;
 
 namespace {
 constexpr int kLeft = 28; // room for the bands' labels
-constexpr int kBandHeight = 9, kBandStep = 12, kKeyHeight = 16, kTicks = 5, kRoomForTicks = 90;
+constexpr int kStateBandHeight = 9, kBandStep = 12, kKeyHeight = 16, kTicks = 5, kRoomForTicks = 90;
 constexpr double kLineWidth = 2, kApart = 2.5; // lines that run together stand side by side
 constexpr double kPale = 0.35;                 // the colours of states; those of servers are the lines'
 constexpr int kQuietSamples = 5;               // while nothing moves the picture slides twice a second
@@ -225,16 +225,16 @@ void ZxidChart::drawBands(QPainter& painter, const Theme& theme) const {
             if (right <= left) continue;
             const ServerState state = line.phases[i].state;
             shown.insert(state);
-            painter.fillRect(QRectF(left, y, right - left, kBandHeight),
+            painter.fillRect(QRectF(left, y, right - left, kStateBandHeight),
                              mixed(theme.ground, theme.state(state), kPale));
-            if (right - left > kBandHeight)
-                paintState(painter, QRectF(left, y, kBandHeight, kBandHeight), state, false, theme);
+            if (right - left > kStateBandHeight)
+                paintState(painter, QRectF(left, y, kStateBandHeight, kStateBandHeight), state, false, theme);
         }
         painter.setPen(QPen(theme.lineOf(sid), 2, theme.dash(sid)));
-        painter.drawLine(QPointF(area.left() - 22, y + kBandHeight / 2.0),
-                         QPointF(area.left() - 6, y + kBandHeight / 2.0));
+        painter.drawLine(QPointF(area.left() - 22, y + kStateBandHeight / 2.0),
+                         QPointF(area.left() - 6, y + kStateBandHeight / 2.0));
         painter.setPen(theme.text);
-        const QRectF label(area.left() - 48, y - kBandStep / 2.0, 22, kBandStep + kBandHeight);
+        const QRectF label(area.left() - 48, y - kBandStep / 2.0, 22, kBandStep + kStateBandHeight);
         painter.drawText(label, Qt::AlignVCenter | Qt::AlignRight, QString::number(sid));
         y += kBandStep;
     }
@@ -248,9 +248,11 @@ void ZxidChart::drawKey(QPainter& painter, QPointF at, const std::set<ServerStat
     for (const ServerState state : shown) {
         const QString word = stateWord(state);
         const double width = painter.fontMetrics().horizontalAdvance(word);
-        paintState(painter, QRectF(at.x(), at.y() + 3, kBandHeight, kBandHeight), state, false, theme);
-        painter.drawText(QRectF(at.x() + kBandHeight + 5, at.y(), width, kKeyHeight), Qt::AlignVCenter, word);
-        at.rx() += kBandHeight + width + 21;
+        paintState(painter, QRectF(at.x(), at.y() + 3, kStateBandHeight, kStateBandHeight), state, false,
+                   theme);
+        painter.drawText(QRectF(at.x() + kStateBandHeight + 5, at.y(), width, kKeyHeight), Qt::AlignVCenter,
+                         word);
+        at.rx() += kStateBandHeight + width + 21;
     }
 }
 
