@@ -9,6 +9,13 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/cache@v4 # compiled objects and lint results
+        with:
+          path: |
+            ~/.cache/ccache
+            ~/.cache/vivarium/lint
+          key: linux-${{ github.sha }}
+          restore-keys: linux-
       - run: .ci/run
   windows: # built on Linux, and tried there under Wine
     runs-on: ubuntu-24.04
