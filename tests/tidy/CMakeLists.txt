@@ -15,6 +15,12 @@ set_tests_properties(tidy.tree tidy.rules tidy.documents tidy.slow_checks PROPER
 if(VIV_GUI) # whose build has found lupdate
   add_test(NAME tidy.translations COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/translations.py
            ${PROJECT_SOURCE_DIR} ${LUPDATE})
+  # The compiler rejects a widget in a model, however the header is spelled.
+  file(CONFIGURE OUTPUT planted_model.cpp CONTENT "#include <QtWidgets/QWidget>\n")
+  add_test(NAME tidy.models_without_widgets COMMAND_EXPAND_LISTS
+    COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -fPIC -M planted_model.cpp
+            "-I$<JOIN:$<TARGET_PROPERTY:zk_models,INCLUDE_DIRECTORIES>,;-I>")
+  set_tests_properties(tidy.models_without_widgets PROPERTIES LABELS tidy PASS_REGULAR_EXPRESSION "Models must not depend on widgets")
   get_property(collect_texts GLOBAL PROPERTY viv_collect_texts)
   add_test(NAME tidy.catalogue COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/catalogue.py
            ${PROJECT_SOURCE_DIR} ${collect_texts})
