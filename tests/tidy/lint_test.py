@@ -35,7 +35,7 @@ class Lint(unittest.TestCase):
             shutil.copy(ROOT / name, self.root / name)
         self.write(".gitignore", "/build/\n")
         self.write(".ci/lint-exempt", ".ci/lint\n")
-        self.environment = {**os.environ, "XDG_CACHE_HOME": str(self.root / "build/cache")}
+        self.environment = {**os.environ, "XDG_CACHE_HOME": str(self.root / "build/cache"), "VIV_PHASES": ""}
         self.write("CMakeLists.txt", BUILD)
         self.write("core/a.cpp", '#include "a.h"\n\nint one() {\n    return 1;\n}\n')
         self.write("core/a.h", "int one();\n")

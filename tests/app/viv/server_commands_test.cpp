@@ -211,7 +211,7 @@ TEST_F(ServerCommands, AnAddressThatIsNotOfThisMachineIsTheMyidsFault) {
     const Ran unknown = runViv({"server", "start", member(1, "none.invalid", "electionPortBindRetry=1\n")});
     EXPECT_EQ(unknown.status, 1);
     EXPECT_TRUE(has(unknown.err, "none.invalid")) << unknown.err;
-    EXPECT_TRUE(has(unknown.err, "this name is not known here. Add it to /etc/hosts, or write its address"))
+    EXPECT_TRUE(has(unknown.err, "unknown host name. Add it to /etc/hosts, or use its IP address"))
         << unknown.err;
 }
 
