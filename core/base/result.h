@@ -30,6 +30,11 @@ inline Sentence toSentence(const Error& error) {
 }
 
 [[noreturn]] void throw_exception_from_error(const Error& error, const boost::source_location& where);
+// Newer versions of Boost need this for every error type, even if only operator* is used.
+[[noreturn]] inline void throw_exception_from_error(const Sentence& error,
+                                                    const boost::source_location& where) {
+    throw_exception_from_error(Error{{}, error}, where);
+}
 
 template <class T>
 class [[nodiscard]] Result : public boost::system::result<T, Error> {

@@ -164,7 +164,8 @@ class Table {
 template <std::size_t... kinds>
 std::optional<trace::What> ofKind(std::int32_t kind, std::index_sequence<kinds...>) {
     std::optional<trace::What> made;
-    ((static_cast<std::int32_t>(kinds) == kind && (made.emplace(std::in_place_index<kinds>), true)) || ...);
+    (void)((static_cast<std::int32_t>(kinds) == kind && (made.emplace(std::in_place_index<kinds>), true)) ||
+           ...);
     return made;
 }
 

@@ -57,9 +57,9 @@ std::set<Sid> votersThere(const config::ServerConfig& config, Duration patience)
         ++awaited;
         dials.push_back(std::make_unique<net::Dial>(loop, server.election.host, server.election.port,
                                                     patience,
-                                                    [&there, &awaited, sid = sid](const auto& stream) {
+                                                    [&there, &awaited, voter = sid](const auto& stream) {
                                                         --awaited;
-                                                        if (stream) there.insert(sid);
+                                                        if (stream) there.insert(voter);
                                                     }));
     }
     while (awaited > 0)

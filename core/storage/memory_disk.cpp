@@ -63,9 +63,9 @@ struct MemoryDisk::State {
         std::string directory, remove, add;
         std::shared_ptr<Inode> inode;
 
-        void applyTo(Names& names) const {
-            if (!remove.empty()) names.erase(remove);
-            if (!add.empty()) names[add] = inode;
+        void applyTo(Names& target) const {
+            if (!remove.empty()) target.erase(remove);
+            if (!add.empty()) target[add] = inode;
         }
     };
 
