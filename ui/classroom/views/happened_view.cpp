@@ -69,7 +69,7 @@ void HappenedView::listServers(QMenu& menu) {
         auto* each = menu.addAction(tr("Server &%1").arg(sid));
         each->setCheckable(true);
         each->setChecked(isShown(sid));
-        connect(each, &QAction::toggled, this, [this, sid = sid](bool on) {
+        connect(each, &QAction::toggled, this, [this, sid](bool on) {
             setShown(sid, on);
             Q_EMIT serverChosen(sid, on);
         });

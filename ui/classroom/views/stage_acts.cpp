@@ -131,7 +131,7 @@ void StageActs::listLinks(QMenu& menu) {
         const bool joined = scene.joined(sid, other);
         menu.addAction(joined ? tr("Cut the link to %1").arg(other)
                               : tr("Join the link to %1 again").arg(other),
-                       this, [this, sid, other = other, joined] {
+                       this, [this, sid, other, joined] {
                            if (staged_) staged_->setLinks({{sid, other}}, joined);
                        });
     }

@@ -211,7 +211,7 @@ QWidget* Theatre::makeFilters() {
         button->setCheckable(true);
         button->setChecked(true);
         button->setFocusPolicy(Qt::TabFocus);
-        connect(button, &QToolButton::toggled, happened_, [this, matter = matter](bool on) {
+        connect(button, &QToolButton::toggled, happened_, [this, matter](bool on) {
             happened_->setShown(matter, on);
             comparison_->view().setShown(matter, on);
         });

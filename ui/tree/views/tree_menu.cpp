@@ -31,11 +31,11 @@ void addChoices(QMenu* menu, QWidget* window, const std::vector<std::pair<QStrin
                 std::function<Value()> now, std::function<void(Value)> choose) {
     auto* group = new QActionGroup(menu);
     for (const auto& [text, value] : choices) {
-        QAction* action = add(menu, window, nullptr, text, {}, [choose, value = value] { choose(value); });
+        QAction* action = add(menu, window, nullptr, text, {}, [choose, value] { choose(value); });
         action->setCheckable(true);
         group->addAction(action);
         QObject::connect(menu, &QMenu::aboutToShow, action,
-                         [action, now, value = value] { action->setChecked(now() == value); });
+                         [action, now, value] { action->setChecked(now() == value); });
     }
 }
 
@@ -52,8 +52,8 @@ void addMoves(QMenu* menu, QWidget* window, const Tree& tree) {
         {"save", QObject::tr("&Export znodes\u2026"), &NodeTree::askToExport, false},
         {nullptr, QObject::tr("&Import znodes\u2026"), &NodeTree::askToImport, true}};
     for (const auto& [sign, text, slot, writes] : acts) {
-        QAction* action = add(menu, window, sign, text, {}, [tree, slot = slot] { (tree().*slot)(); });
-        QObject::connect(menu, &QMenu::aboutToShow, action, [action, tree, writes = writes] {
+        QAction* action = add(menu, window, sign, text, {}, [tree, slot] { (tree().*slot)(); });
+        QObject::connect(menu, &QMenu::aboutToShow, action, [action, tree, writes] {
             action->setEnabled(writes ? tree().mayWrite() : tree().session() != nullptr);
         });
     }

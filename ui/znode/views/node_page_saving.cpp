@@ -131,7 +131,7 @@ void NodePage::compare(const ZnodeEdit::Conflict& conflict) {
                                       edit_->base().stat, theirs.stat, this);
     dialog->setObjectName(QStringLiteral("conflict"));
     connect(dialog, &ConflictDialog::chosen, edit_.data(),
-            [this, edit = edit_.data(), dialog, theirs = theirs](ConflictDialog::Choice choice) {
+            [this, edit = edit_.data(), dialog, theirs](ConflictDialog::Choice choice) {
                 if (choice == ConflictDialog::Choice::Discard) return edit->giveWayTo(theirs);
                 edit->standOn(theirs);
                 if (choice == ConflictDialog::Choice::Overwrite) return edit->save(); // it has been looked at

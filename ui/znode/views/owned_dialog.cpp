@@ -53,15 +53,13 @@ OwnedDialog::OwnedDialog(Session& session, std::int64_t owner, QWidget* parent)
 void OwnedDialog::askServer(Session& session) {
     stop_->hide();
     what_->setText(tr("This window's own session. Asking the server…"));
-    session.use(
-        [&session, back = guarded(this, [this, &session](const zk::Result<std::vector<std::string>>& paths) {
-                       if (!paths)
-                           return search(session); // a server of before 3.6 does not know the question
-                       for (const std::string& path : *paths)
-                           found(path);
-                       finished_ = true;
-                       what_->setText(tr("This window's own session. Ephemerals: %1.").arg(paths->size()));
-                   })](zk::client::Client& client) { client.getEphemerals("/", back); });
+    session.use([back = guarded(this, [this, &session](const zk::Result<std::vector<std::string>>& paths) {
+                     if (!paths) return search(session); // a server of before 3.6 does not know the question
+                     for (const std::string& path : *paths)
+                         found(path);
+                     finished_ = true;
+                     what_->setText(tr("This window's own session. Ephemerals: %1.").arg(paths->size()));
+                 })](zk::client::Client& client) { client.getEphemerals("/", back); });
 }
 
 void OwnedDialog::search(Session& session) {
