@@ -1,4 +1,4 @@
-// Writing, and what both forms have in common. How each is read stands in branch_lines.cpp and
+// Writes both forms, and validates what was read. The parsers are in branch_lines.cpp and
 // branch_json.cpp.
 #include "formats/branch_file.h"
 
@@ -24,7 +24,7 @@ std::string aclWord(const jute::Acl& entry) {
     return entry.id.scheme + ":" + entry.id.id + ":" + shell::permsText(entry.perms);
 }
 
-// Can stand in a file as lines of text, whatever a version control system does to their ends.
+// Returns true if the value can be stored as text lines, even if version control changes the line endings.
 bool isLines(const std::string& value) {
     return shell::isPlainText(value) && value.find('\r') == std::string::npos;
 }
