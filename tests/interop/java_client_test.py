@@ -10,7 +10,7 @@ SCRIPT = pathlib.Path(__file__).with_name("java_client.bsh")
 
 
 def start(servers, scenario):
-    return subprocess.Popen(["java", "-Xmx128m", "-cp", CLASSPATH, "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
+    return subprocess.Popen([*peers.JAVA, "-Xmx128m", "-cp", CLASSPATH, "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
                              "bsh.Interpreter", str(SCRIPT), servers, scenario],
                             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 

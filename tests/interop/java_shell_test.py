@@ -13,7 +13,7 @@ class JavaShell(peers.EnsembleTest):
         return self.finish(self.open(), *lines)
 
     def open(self, address=None):
-        return subprocess.Popen(["java", "-Xmx128m", "-cp", peers.JAVA_CLASSPATH, "-Djline.terminal=jline.UnsupportedTerminal",
+        return subprocess.Popen([*peers.JAVA, "-Xmx128m", "-cp", peers.JAVA_CLASSPATH, "-Djline.terminal=jline.UnsupportedTerminal",
                                  "-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "org.apache.zookeeper.ZooKeeperMain",
                                  "-server", address or self.ensemble.connect_string(), "-timeout", "20000",
                                  "-waitforconnection"],

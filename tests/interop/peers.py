@@ -41,6 +41,8 @@ def find_apache():
 
 
 JAVA_CLASSPATH, APACHE = find_apache()
+# The tests' Java programs run for seconds, so the optimising compiler costs more than it saves. Benchmarks do not use this.
+JAVA = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"]
 # Suites that run at the same time are told where each one's ports begin.
 PORTS = 400
 _first_port = int(os.environ.get("INTEROP_PORTS", 22000 + os.getpid() * 37 % 9000))
@@ -115,7 +117,7 @@ class Server:
 
     def command(self):
         if self.kind == "apache":
-            return ["java", "-Xmx256m", "-cp", JAVA_CLASSPATH, "-Dzookeeper.admin.enableServer=false",
+            return [*JAVA, "-Xmx256m", "-cp", JAVA_CLASSPATH, "-Dzookeeper.admin.enableServer=false",
                     "-Dorg.slf4j.simpleLogger.defaultLogLevel=info", "-Dorg.slf4j.simpleLogger.showDateTime=true",
                     *self.java, "org.apache.zookeeper.server.quorum.QuorumPeerMain", str(self.config)]
         return [VIV, "server", "run", str(self.config)]

@@ -48,7 +48,7 @@ class ReadOnly(unittest.TestCase):
     def test_apaches_shell_on_our_server(self):
         ensemble = self.ensemble("vivarium")
         self.cut_off(ensemble)
-        java = ["java", "-cp", peers.JAVA_CLASSPATH, "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
+        java = [*peers.JAVA, "-cp", peers.JAVA_CLASSPATH, "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
                 "org.apache.zookeeper.ZooKeeperMain", "-server", ensemble.servers[0].address, "-r"]
         read = subprocess.run([*java, "get", "/a"], capture_output=True, text=True, timeout=60)
         self.assertIn("value", read.stdout)

@@ -46,7 +46,7 @@ class Shell(peers.EnsembleTest):
         self.root = "/" + self.id().rsplit(".", 1)[1]
 
     def zkcli(self):
-        return ["java", "-Xmx128m", "-cp", peers.JAVA_CLASSPATH, "-Djline.terminal=jline.UnsupportedTerminal",
+        return [*peers.JAVA, "-Xmx128m", "-cp", peers.JAVA_CLASSPATH, "-Djline.terminal=jline.UnsupportedTerminal",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=off", "org.apache.zookeeper.ZooKeeperMain", "-server",
                 self.ensemble.servers[0].address, "-waitforconnection"]
 

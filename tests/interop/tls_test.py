@@ -158,7 +158,7 @@ class Tls(unittest.TestCase):
             if protocols == "TLSv1.3":
                 properties["ssl.ciphersuites"] = "TLS_AES_128_GCM_SHA256"
             shell = subprocess.run(
-                ["java", "-cp", peers.JAVA_CLASSPATH, *(f"-Dzookeeper.{key}={value}" for key, value in properties.items()),
+                [*peers.JAVA, "-cp", peers.JAVA_CLASSPATH, *(f"-Dzookeeper.{key}={value}" for key, value in properties.items()),
                  "org.apache.zookeeper.ZooKeeperMain", "-server", f"localhost:{port}", "create", "/by-java", "value"],
                 capture_output=True, text=True, timeout=60)
             self.assertIn("Created /by-java", shell.stdout + shell.stderr)

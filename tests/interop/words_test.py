@@ -151,7 +151,7 @@ class Words(unittest.TestCase):
     def test_apaches_word_client_gets_its_answer(self):
         """`zkServer.sh status` asks with it; it closes its half of the connection before it reads."""
         for _ in range(3):
-            asked = subprocess.run(["java", "-cp", peers.JAVA_CLASSPATH,
+            asked = subprocess.run([*peers.JAVA, "-cp", peers.JAVA_CLASSPATH,
                                     "org.apache.zookeeper.client.FourLetterWordMain", "127.0.0.1",
                                     str(self.ours.servers["standalone"].client_port), "srvr"],
                                    capture_output=True, text=True)
