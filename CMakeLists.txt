@@ -157,7 +157,10 @@ function(zk_precompiled name)
     <mutex> <optional> <set> <string> <string_view> <unordered_map> <utility> <variant> <vector> <boost/system/error_code.hpp>
     <boost/system/result.hpp> ${arg_HEADERS})
 endfunction()
+# One for each optimisation level: current versions of GCC reject a header that was precompiled at another.
 zk_precompiled(zk_optimised_pch)
+zk_precompiled(zk_o1_pch)
+target_compile_options(zk_o1_pch PRIVATE -O1)
 zk_precompiled(zk_quick_pch)
 zk_quick_build(zk_quick_pch)
 
@@ -192,6 +195,7 @@ function(zk_module name)
     set(pch zk_quick_pch)
   elseif(VIV_QUICK_BUILD AND NOT name IN_LIST zk_hot)
     target_compile_options(zk_${name} PRIVATE -O1)
+    set(pch zk_o1_pch)
   endif()
   if(root STREQUAL "${PROJECT_SOURCE_DIR}/core")
     target_precompile_headers(zk_${name} REUSE_FROM ${pch})
