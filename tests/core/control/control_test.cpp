@@ -42,8 +42,7 @@ class ScriptedHost : StreamUser {
     }
     void listen() {
         run([this] {
-            listener_ =
-                std::move(*Listener::open(thread_.loop(), "127.0.0.1", 0, 0, Core::tr("control port")));
+            listener_ = *Listener::open(thread_.loop(), "127.0.0.1", 0, 0, Core::tr("control port"));
             port_ = listener_->port();
             listener_->accept(
                 [this](std::unique_ptr<Stream> stream) {
@@ -147,7 +146,7 @@ TEST(Control, APortServesWhicheverEnsemble) {
     const auto afar = attach((*server)->port(), "token", kPatience);
     ASSERT_TRUE(afar.has_value()) << afar.error().message();
     Watching watching;
-    const auto subscriptions = {(*afar)->subscribe(watching), (*afar)->listenToTransactions(watching)};
+    const auto events = (*afar)->subscribe(watching), transactions = (*afar)->listenToTransactions(watching);
     ASSERT_EQ(all(**afar, Verb::Start), "");
     ASSERT_TRUE(eventually([&] { return count(**afar, ServerState::Standalone) == 1; }));
     BlockingSession session(clientOf(**afar));

@@ -22,8 +22,7 @@ class Stranger : StreamUser {
     explicit Stranger(std::string says = {}) : out_(std::move(says)) {
         std::promise<std::uint16_t> port;
         thread_.post([&] {
-            listener_ =
-                std::move(*Listener::open(thread_.loop(), "127.0.0.1", 0, 8, Core::tr("test's port")));
+            listener_ = *Listener::open(thread_.loop(), "127.0.0.1", 0, 8, Core::tr("test's port"));
             listener_->accept(
                 [this](std::unique_ptr<Stream> stream) {
                     if (out_.empty()) return kept_.push_back(std::move(stream)); // silent

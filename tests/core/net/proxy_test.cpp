@@ -21,7 +21,7 @@ std::string wayTo(const std::string& host, const ProxySettings& settings) {
 // A proxy that gives one of its answers to whatever it hears, and leads nowhere.
 struct ScriptedProxy : StreamUser {
     explicit ScriptedProxy(std::deque<std::string> script) : answers(std::move(script)) {
-        listener = std::move(*Listener::open(loop, "127.0.0.1", 0, 1, Core::tr("a proxy's port")));
+        listener = *Listener::open(loop, "127.0.0.1", 0, 1, Core::tr("a proxy's port"));
         listener->accept(
             [this](std::unique_ptr<Stream> accepted) {
                 stream = std::move(accepted);

@@ -12,10 +12,10 @@ class Parts : public ::testing::Test {
     explicit Parts(const std::function<void(config::ServerConfig&)>& adjust = {}) {
         config.dataDir = "/data";
         if (adjust) adjust(config);
-        store = std::move(*storage::Store::open(disk, {config.dataDir, "", 64 * 1024, true, true}));
+        store = *storage::Store::open(disk, {config.dataDir, "", 64 * 1024, true, true});
         common = std::make_unique<Common>(config, 1, trace);
         common->setTime(Instant(std::chrono::seconds(1000)), {1'700'000'000'000});
-        history = std::make_unique<History>(*common, std::move(*recover(*store, config)));
+        history = std::make_unique<History>(*common, *recover(*store, config));
         authority.emplace(history->tree(), common->config, common->now);
         authority->sessions.open(kSession, 10000, common->now);
     }

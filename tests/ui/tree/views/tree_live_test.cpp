@@ -79,8 +79,9 @@ TEST_F(TreeLive, AVeryLargeBranchIsAnnouncedBeforeItIsFetched) {
     ASSERT_TRUE(wait([this] { return model().hasChildren(model().indexOf("/huge")); }));
     tree().view().expand(model().indexOf("/huge"));
     auto* bar = tree().findChild<TreeBar*>();
-    ASSERT_TRUE(wait(
-        [&] { return bar->isVisible() && bar->accessibleDescription().contains(QStringLiteral("10,001")); }));
+    ASSERT_TRUE(wait([&] {
+        return bar->isVisible() && bar->accessibleDescription().contains(QLocale().toString(10001));
+    }));
     EXPECT_TRUE(shownBelow("/huge").empty());
     ASSERT_TRUE(press(child<QPushButton>("no", bar)));
     EXPECT_FALSE(tree().view().isExpanded(model().indexOf("/huge")));
