@@ -94,6 +94,7 @@ foreach(sibling config tree storage election zab admin client)
   set(zk_below_${sibling} trace jute base)
 endforeach()
 set(zk_below_acts client tree trace jute base)
+set(zk_below_undo acts storage ${zk_below_acts})
 set(zk_below_shell acts ${zk_below_acts})
 set(zk_below_server zab election storage tree admin config trace jute base)
 set(zk_below_ensemble server client ${zk_below_server})
@@ -111,14 +112,14 @@ foreach(sibling launch vivarium)
 endforeach()
 set(zk_below_lesson shell ensemble ${zk_below_shell} ${zk_below_ensemble})
 set(zk_below_formats shell ${zk_below_shell})
-set(zk_below_bridge formats shell acts ensemble ${zk_below_ensemble})
+set(zk_below_bridge formats undo shell acts ensemble ${zk_below_ensemble})
 set(zk_below_models bridge recording lesson ${zk_below_bridge})
 set(zk_below_views models ${zk_below_models})
 
 # With VIV_QUICK_BUILD, only the server and the client are fully optimised. Modules that loop over large trees, values or
 # recordings get -O1. Everything else, including widgets and tests, is not optimised.
 set(zk_hot base jute trace tree storage election zab admin client server net host load)
-set(zk_optimised ${zk_hot} ensemble sim acts shell formats recording models)
+set(zk_optimised ${zk_hot} ensemble sim acts undo shell formats recording models)
 
 # zk_quick_build(TARGET): marks a target whose speed does not matter.
 function(zk_quick_build target)

@@ -8,7 +8,7 @@ else()
   set(system posix)
 endif()
 add_library(viv_shell STATIC
-  bench_report.cpp client_file.cpp ensemble_text.cpp identities.cpp line_reader.cpp shell_loop.cpp shell_options.cpp shell_session.cpp)
+  bench_report.cpp ensemble_text.cpp identities.cpp line_reader.cpp shell_loop.cpp shell_options.cpp shell_session.cpp)
 if(UNIX AND LIBEDIT AND LIBEDIT_INCLUDE)
   target_sources(viv_shell PRIVATE line_reader_posix.cpp)
   target_include_directories(viv_shell PRIVATE ${LIBEDIT_INCLUDE})

@@ -10,6 +10,7 @@
 #include "server_log.h"
 
 #include "host/quit.h"
+#include "lab/layout.h"
 #include "lab/saved_labs.h"
 #include "launch/process_server.h"
 #include "local/lab.h"
@@ -41,6 +42,7 @@ struct EnsembleArguments {
     bool detach = false, json = false, memory = false, temporary = false;
     bool processes = false; // one for each server
     bool shaped = false;    // how many servers it is to have was said
+    bool expectsUsualPorts = false; // The lab is new, and no client port was given.
     Sid sid = 0;
     bool observer = false;       // of a server that is added
     std::uint16_t firstPort = 0; // to which the client ports move
@@ -62,6 +64,23 @@ std::string shapeProblem(const EnsembleArguments& arguments, const ensemble::Ens
            "another one.\n";
 }
 
+// Returns a notice if a new lab did not get the usual client ports, or else an empty text.
+std::string movedNotice(const EnsembleArguments& arguments, const ensemble::EnsembleView& view) {
+    if (!arguments.expectsUsualPorts || view.servers.empty() ||
+        view.servers.front().clientPort == lab::kClientPort)
+        return {};
+    return "The client ports from " + std::to_string(lab::kClientPort) + " on are taken, so this lab uses " +
+           view.connectString + " instead. Use --client-port to choose the ports.\n";
+}
+
+bool isNewLab(const ensemble::LabOptions& options) {
+    if (options.data != ensemble::LabOptions::Data::Kept) return true;
+    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(options.directory);
+    if (!directory) return false;
+    const auto servers = lab::readLayout(*storage::systemDisk(), *directory);
+    return servers && servers->empty();
+}
+
 bool runs(const ensemble::ServerView& server) {
     return ensemble::isRunning(server.state);
 }
@@ -74,6 +93,7 @@ local::MakeMember makerOf(const EnsembleArguments& arguments) {
 // line.
 int upInForeground(const EnsembleArguments& arguments) {
     host::Quit quit;
+    const host::StopDeadline deadline(quit);
     const host::EndSignals signals([&quit](int) { quit.request(); });
     EnsembleWatch watch([](const trace::Event& event) { std::cout << eventLine(event) << std::flush; });
     bool failed = false;
@@ -87,7 +107,7 @@ int upInForeground(const EnsembleArguments& arguments) {
                 quit.request();
                 return {};
             }
-            std::cerr << shapeProblem(arguments, view);
+            std::cerr << shapeProblem(arguments, view) << movedNotice(arguments, view);
             if (arguments.json) {
                 std::cout << boost::json::serialize(viewJson(view)) << "\n" << std::flush;
                 return {};
@@ -106,6 +126,7 @@ int upInForeground(const EnsembleArguments& arguments) {
 int hostDetached(const EnsembleArguments& arguments, const Report& report) {
     keepFilesPrivate();
     host::Quit quit;
+    const host::StopDeadline deadline(quit);
     const host::EndSignals signals([&quit](int) { quit.request(); });
     std::unique_ptr<ServerLog> log;
     std::unique_ptr<EnsembleWatch> watch;
@@ -143,7 +164,7 @@ int printStatus(const EnsembleArguments& arguments) {
     const auto attached = local::attachLab(arguments.lab.directory);
     if (!attached) return fail(attached.error().message());
     const ensemble::EnsembleView view = (*attached)->view();
-    std::cerr << shapeProblem(arguments, view);
+    std::cerr << shapeProblem(arguments, view) << movedNotice(arguments, view);
     if (arguments.json)
         std::cout << boost::json::serialize(viewJson(view)) << "\n";
     else
@@ -176,6 +197,7 @@ int printLabs(const EnsembleArguments& arguments) {
 int up(EnsembleArguments arguments) {
     using Data = ensemble::LabOptions::Data;
     arguments.lab.data = arguments.memory ? Data::Memory : arguments.temporary ? Data::Temporary : Data::Kept;
+    arguments.expectsUsualPorts = !arguments.lab.clientPort && isNewLab(arguments.lab);
     if (!arguments.detach) return upInForeground(arguments);
     if (!arguments.lab.directory
              .empty()) // the process that stays may have another working directory some day
@@ -349,6 +371,7 @@ void addEnsembleCommand(CLI::App& program, Action& chosen) {
                 if (arguments->name.empty()) return work();
                 const auto directory = lab::SavedLabs(net::portIsFree).directoryOf(arguments->name);
                 if (!directory) return fail(directory.error().message());
+                arguments->lab.name = arguments->name;
                 arguments->lab.directory = *directory;
                 return work();
             };

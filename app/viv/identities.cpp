@@ -1,5 +1,7 @@
 #include "identities.h"
 
+#include "base/characters.h"
+
 namespace zk::viv {
 
 Result<client::Identity>
@@ -29,8 +31,11 @@ Result<std::vector<client::Identity>> readIdentities(const std::string& text, co
         if (line.ends_with('\r')) line.remove_suffix(1);
         start = end + 1;
         ++number;
+        line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
         if (line.empty() || line.starts_with('#')) continue;
         auto identity = parseIdentity(line, {});
+        if (const auto character = lookAlike(identity ? identity->scheme : line))
+            return Error{Errc::Malformed, Core::tr("%1:%2: %3", file, number, *character)};
         if (!identity)
             return Error{
                 Errc::Malformed,
@@ -38,6 +43,20 @@ Result<std::vector<client::Identity>> readIdentities(const std::string& text, co
         identities.push_back(std::move(*identity));
     }
     return identities;
+}
+
+std::vector<Sentence> identityWarnings(const std::vector<client::Identity>& identities,
+                                       const std::string& file) {
+    std::vector<Sentence> warnings;
+    for (const client::Identity& identity : identities) {
+        const std::string user = identity.auth.substr(0, identity.auth.find(':'));
+        if (const auto character = invisibleCharacter(identity.auth))
+            warnings.push_back(Core::tr("%1: identity %2: %3", file, user, *character));
+        else if (identity.auth.ends_with(' ') || identity.auth.ends_with('\t'))
+            warnings.push_back(Core::tr(
+                "%1: the line of %2 ends with a space, which counts as part of the password", file, user));
+    }
+    return warnings;
 }
 
 } // namespace zk::viv

@@ -28,7 +28,7 @@ struct LessonArguments {
 
 int listLessons() {
     for (const lesson::Shipped& each : lesson::shipped())
-        std::cout << fmt::format("{:<28} {}\n", each.name, lesson::read(each.text, "").lesson.title.en);
+        std::cout << fmt::format("{:<28} {}\n", each.name, lesson::read(each.text).lesson.title.en);
     return 0;
 }
 
@@ -93,7 +93,7 @@ int runLesson(const LessonArguments& arguments) {
         return fail(
             fmt::format("{} is neither a file nor one of the lessons that `viv lesson list` names.", name));
     const lesson::Read made =
-        known == lesson::shipped().end() ? lesson::readFile(name) : lesson::read(known->text, name);
+        known == lesson::shipped().end() ? lesson::readFile(name) : lesson::read(known->text);
     if (tell(made.faults, name) != 0) return 1;
     int failed = 0;
     for (int each = 0; each < arguments.times; ++each) {

@@ -2,7 +2,10 @@
 // input.
 #pragma once
 
+#include "base/sentence.h"
+
 #include <functional>
+#include <iosfwd>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,6 +19,8 @@ class LineReader {
     // The next line without its end; nothing at the end of the input.
     virtual std::optional<std::string> read(const std::string& prompt) = 0;
     virtual bool isTerminal() const = 0;
+    // Returns why read() stopped before the end of the input, or an empty message.
+    virtual Sentence problem() const { return {}; }
     // Any thread, after something else was printed: the prompt and what has been typed stand there again.
     virtual void redraw() {}
 };
@@ -23,6 +28,11 @@ class LineReader {
 // What may replace the word at the end of `line`: whole words.
 using Completer = std::function<std::vector<std::string>(const std::string& line)>;
 
+// The longest line of a script, in bytes.
+inline constexpr std::size_t kLineLimit = 16 * 1024 * 1024;
+
+// Reads a script from a stream, or from standard input, in any encoding that TextDecoder accepts.
+std::unique_ptr<LineReader> makePlainReader(std::istream& in);
 std::unique_ptr<LineReader> makePlainReader();
 // Keeps its history in `historyFile` (empty: nowhere). Plain where standard input is not a terminal, or where
 // this system has no library for editing.

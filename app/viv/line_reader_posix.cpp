@@ -13,6 +13,7 @@
 #include <clocale>
 #include <csignal>
 #include <cstdio>
+#include <filesystem>
 
 namespace zk::viv {
 
@@ -35,6 +36,11 @@ class TerminalReader : public LineReader {
         history(history_, &event_, H_SETSIZE, kHistoryLines);
         history(history_, &event_, H_SETUNIQUE, 1);
         el_set(edit_, EL_HIST, history, history_);
+        // Something else has been saved under that name, so it is neither read nor replaced.
+        std::error_code missing;
+        if (const auto size = std::filesystem::file_size(historyFile_, missing);
+            !missing && size > kLineLimit)
+            historyFile_.clear();
         if (!historyFile_.empty()) history(history_, &event_, H_LOAD, historyFile_.c_str());
     }
     ~TerminalReader() override {

@@ -7,6 +7,7 @@
 #include "terminal.h"
 
 #include "launch/serve_for_parent.h"
+#include "net/open_files.h"
 
 #include <exception>
 #include <iostream>
@@ -37,6 +38,7 @@ std::string faultText(const CLI::App* program, const CLI::Error& error) {
 } // namespace
 
 int main(int count, char** arguments) {
+    zk::net::raiseOpenFileLimit();
     if (const auto status = zk::launch::serveForParent(count, arguments)) return *status;
     zk::viv::printUtf8();
     CLI::App program("viv: ZooKeeper servers, ensembles and a shell, without a JVM", "viv");

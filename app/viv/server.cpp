@@ -91,6 +91,7 @@ int serve(const config::Parsed& parsed, ServerLog& log, const Report& report) {
     for (const Sentence& warning : parsed.warnings)
         log.say(trace::Severity::Warning, warning.english());
     host::Quit quit;
+    const host::StopDeadline deadline(quit);
     const host::EndSignals signals([&](int number) {
         log.say(trace::Severity::Info, number == SIGINT ? "Interrupted: stopping" : "Asked to end: stopping");
         quit.request();
@@ -175,7 +176,7 @@ int startServer(const ServerArguments& arguments) {
 }
 
 int stopServer(const ServerArguments& arguments) {
-    const auto parsed = readConfig(arguments);
+    const auto parsed = readConfigToFindServer(arguments);
     if (!parsed) return noConfig(parsed.error());
     const std::string file = pidFile(parsed->config);
     const auto process = runningServer(parsed->config);
@@ -195,7 +196,12 @@ int stopServer(const ServerArguments& arguments) {
     return 0;
 }
 
-int restartServer(const ServerArguments& arguments) {
+int restartServer(const ServerArguments& given) {
+    ServerArguments arguments = given;
+    // A server that could not start again is left running.
+    const auto parsed = readConfig(arguments);
+    if (!parsed) return noConfig(parsed.error());
+    arguments.config = parsed->config.file;
     const int status = stopServer(arguments);
     return status == 0 ? startServer(arguments) : status;
 }
@@ -215,11 +221,11 @@ int installServer(const ServerArguments& arguments) {
                     {file},
                     {config.dataDir}};
     if (!config.dataLogDir.empty()) service.writes.push_back(config.dataLogDir);
-    for (const std::string& definition : definitionsOf(arguments)) {
-        if (const std::string name = definition.substr(0, definition.find('=')); config::isSecret(name))
+    for (const config::Property& definition : outsideOf(arguments, config.file).definitions) {
+        if (const std::string& name = definition.key; config::isSecret(name))
             return fail("-D" + name + " is a secret, and every user can read how a service is started. " +
                         "Write it into " + file + " instead, and take it out of the command or of JVMFLAGS.");
-        service.arguments.push_back("-D" + definition);
+        service.arguments.push_back("-D" + definition.key + "=" + definition.value);
     }
     if (const auto done = installService(service); !done) {
         const bool hasRun = done.error().code == boost::system::errc::operation_canceled;

@@ -1,31 +1,24 @@
 #include "server_config.h"
 #include "base/path.h"
 
+#include "config/environment.h"
 #include "host/config_file.h"
 
-#include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <iostream>
 #include <optional>
-#include <sstream>
 
 namespace zk::viv {
 
 namespace {
 
-std::string variable(const char* name) {
-    const char* const value = std::getenv(name);
-    return value ? value : "";
-}
-
 // The first that is there, in the order in which zkServer.sh looks.
 std::optional<std::string> usualConfig() {
     std::vector<std::string> places;
-    if (const std::string folder = variable("ZOOCFGDIR"); !folder.empty())
+    if (const std::string folder = config::processVariable("ZOOCFGDIR"); !folder.empty())
         places.push_back(folder + "/zoo.cfg");
     for (const char* const home : {"ZK_HOME", "ZOOKEEPER_HOME"})
-        if (const std::string folder = variable(home); !folder.empty())
+        if (const std::string folder = config::processVariable(home); !folder.empty())
             places.push_back(folder + "/conf/zoo.cfg");
     places.emplace_back("conf/zoo.cfg");
     std::error_code none;
@@ -35,29 +28,7 @@ std::optional<std::string> usualConfig() {
     return std::nullopt;
 }
 
-// Those of the JVM's flags that are ZooKeeper's; the others (-Xmx) mean nothing here. What is defined already
-// goes before them.
-void addDefinitions(std::vector<std::string>& definitions, const char* flags) {
-    std::istringstream words(variable(flags));
-    for (std::string word; words >> word;) {
-        if (!word.starts_with("-Dzookeeper.") && !word.starts_with("-Djute.")) continue;
-        const std::string name = word.substr(2, word.find('=') - 1); // with the sign behind it
-        if (std::none_of(definitions.begin(), definitions.end(),
-                         [&](const std::string& one) { return one.starts_with(name); }))
-            definitions.push_back(word.substr(2));
-    }
-}
-
-} // namespace
-
-std::vector<std::string> definitionsOf(const ServerArguments& arguments) {
-    std::vector<std::string> definitions = arguments.definitions;
-    addDefinitions(definitions, "JVMFLAGS");
-    addDefinitions(definitions, "SERVER_JVMFLAGS");
-    return definitions;
-}
-
-Result<config::Parsed> readConfig(const ServerArguments& arguments) {
+Result<std::string> chooseConfig(const ServerArguments& arguments) {
     std::string file = arguments.config;
     if (file.empty()) {
         const auto found = usualConfig();
@@ -69,7 +40,32 @@ Result<config::Parsed> readConfig(const ServerArguments& arguments) {
         file = *found;
         std::cerr << "Using config: " << file << "\n";
     }
-    return host::loadConfig(file, definitionsOf(arguments));
+    return file;
+}
+
+} // namespace
+
+config::Outside outsideOf(const ServerArguments& arguments, const std::string& file) {
+    config::Outside outside = config::serverEnvironment(file);
+    for (const std::string& text : arguments.definitions)
+        outside.definitions.push_back(config::definition(text));
+    return outside;
+}
+
+Result<config::Parsed> readConfig(const ServerArguments& arguments) {
+    const auto file = chooseConfig(arguments);
+    if (!file) return file.error();
+    return host::loadConfig(*file, outsideOf(arguments, *file));
+}
+
+Result<config::Parsed> readConfigToFindServer(const ServerArguments& arguments) {
+    const auto file = chooseConfig(arguments);
+    if (!file) return file.error();
+    config::Outside outside = outsideOf(arguments, *file);
+    outside.starts = false;
+    if (auto parsed = host::loadConfig(*file, outside)) return parsed;
+    std::erase_if(outside.definitions, [](const config::Property& each) { return !each.file.empty(); });
+    return host::loadConfig(*file, outside);
 }
 
 int noConfig(const Error& error) {

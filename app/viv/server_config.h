@@ -19,12 +19,14 @@ struct ServerArguments {
     bool json = false;
 };
 
-// The properties that count: those of the command line go before those of JVMFLAGS, and these before
-// SERVER_JVMFLAGS.
-std::vector<std::string> definitionsOf(const ServerArguments& arguments);
+// Returns the settings from the environment and the command line, which overrides it. `file` is the zoo.cfg.
+config::Outside outsideOf(const ServerArguments& arguments, const std::string& file);
 // Reads it, and says on standard error which one it is where nobody named it. Errors: those of the file;
 // invalid_argument where none is named or found.
 Result<config::Parsed> readConfig(const ServerArguments& arguments);
+// Like readConfig(), for a command that only has to find a running server. Settings that would prevent a
+// start are accepted, and nothing in the environment makes it fail.
+Result<config::Parsed> readConfigToFindServer(const ServerArguments& arguments);
 // Prints why there is none. The exit status: 2 where none is named or found, otherwise 1.
 int noConfig(const Error& error);
 

@@ -101,7 +101,7 @@ std::uint16_t portOf(const host::RunningServer& server) {
 } // namespace
 
 int printStatus(const ServerArguments& arguments) {
-    const auto parsed = readConfig(arguments);
+    const auto parsed = readConfigToFindServer(arguments);
     if (!parsed) return noConfig(parsed.error());
     const Door door = doorOf(parsed->config);
     std::cout << "Client port found: " << door.address.port << ". Client address: " << door.address.host

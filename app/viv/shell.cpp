@@ -6,11 +6,11 @@
 #include "shell_loop.h"
 #include "tls_arguments.h"
 
+#include "base/text_file.h"
 #include "examine/ask.h"
 #include "net/dialer.h"
 
 #include <cstdlib>
-#include <fstream>
 #include <iostream>
 #include <iterator>
 #include <random>
@@ -51,12 +51,12 @@ Result<client::Options> toOptions(const ShellArguments& arguments) {
         options.identities.push_back(std::move(*identity));
     }
     for (const std::string& file : arguments.identityFiles) {
-        std::ifstream in(file, std::ios::binary);
-        if (!in)
-            return Error{Errc::Malformed,
-                         Core::tr("%1 cannot be read. Name a file that this user may read", file)};
-        auto identities = readIdentities({std::istreambuf_iterator<char>(in), {}}, file);
+        const auto text = readTextFile(file, kSmallFileLimit);
+        if (!text) return Error{Errc::Malformed, Core::tr("--auth-file: %1", text.error())};
+        auto identities = readIdentities(*text, file);
         if (!identities) return identities.error();
+        for (const Sentence& warning : identityWarnings(*identities, file))
+            std::cerr << "Warning: " << warning << "\n";
         std::move(identities->begin(), identities->end(), std::back_inserter(options.identities));
     }
     return options;

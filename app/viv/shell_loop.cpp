@@ -94,6 +94,8 @@ int ShellLoop::runLines(LineReader& reader) {
             status = result;
     }
     printer_.reads(nullptr);
+    if (const Sentence problem = reader.problem())
+        return tell(shell::misunderstood({Errc::Malformed, problem}, json_));
     return reader.isTerminal() ? shell::kStatusOk : status;
 }
 
@@ -123,12 +125,17 @@ int ShellLoop::connect(const shell::Command& command) {
                 return std::find(known.begin(), known.end(), server) == known.end();
             });
         if (elsewhere && !std::exchange(options_.identities, {}).empty())
-            remark = "The identities of the last session are not sent there: addauth gives others.\n";
+            remark = "The identities of the previous session are not sent to other servers. Use addauth to "
+                     "authenticate.\n";
         options_.connect = std::move(next);
     }
     session_.reset();
     open();
-    return tell(shell::done(remark, {{"connecting", toString(options_.connect.servers.front())}}, json_));
+    boost::json::object result{{"connecting", toString(options_.connect.servers.front())}};
+    if (!remark.empty()) result["identitiesDropped"] = true;
+    shell::Outcome outcome = shell::done(remark, std::move(result), json_);
+    if (json_) outcome.err += remark;
+    return tell(outcome);
 }
 
 int ShellLoop::close() {

@@ -1,11 +1,13 @@
 #include "tls_arguments.h"
 
-#include "client_file.h"
+#include "base/text_file.h"
+#include "config/client_settings.h"
+#include "config/environment.h"
+#include "net/tls.h"
 
 #include <CLI/CLI.hpp>
 
-#include <fstream>
-#include <sstream>
+#include <iostream>
 
 namespace zk::viv {
 
@@ -19,24 +21,20 @@ void addTlsOptions(CLI::App& command, TlsArguments& to) {
 }
 
 Result<std::optional<TlsOptions>> tlsOptions(const TlsArguments& arguments) {
-    std::optional<TlsOptions> options;
-    if (!arguments.file.empty()) {
-        std::ifstream in(arguments.file, std::ios::binary);
-        std::ostringstream text;
-        if (in) text << in.rdbuf();
-        if (!in)
-            return Error{Errc::Malformed,
-                         Core::tr("%1 cannot be read; check its path and its permissions", arguments.file)};
-        auto read = readClientFile(text.view(), arguments.file);
-        if (!read) return read.error();
-        options = std::move(*read);
-    }
-    if (arguments.tls || !arguments.trust.empty() || !arguments.own.empty()) {
-        if (!options) options.emplace();
-        if (!arguments.trust.empty()) options->trustStore = {arguments.trust, {}, {}, {}};
-        if (!arguments.own.empty()) options->keyStore = {arguments.own, {}, {}, {}};
-    }
-    return options;
+    const auto text = arguments.file.empty() ? std::string() : readTextFile(arguments.file, kSmallFileLimit);
+    if (!text) return Error{Errc::Malformed, Core::tr("--client-configuration: %1", text.error())};
+    const bool byFlag = arguments.tls || !arguments.trust.empty() || !arguments.own.empty();
+    auto settings = config::readClientSettings(*text, arguments.file, config::clientEnvironment(), byFlag);
+    if (!settings) return settings.error();
+    for (const Sentence& warning : settings->warnings)
+        std::cerr << "Warning: " << warning << "\n";
+    for (const auto& [flag, file] :
+         {std::pair("--trust", arguments.trust), std::pair("--cert", arguments.own)})
+        if (const auto bytes = file.empty() ? std::string() : readBytes(file, net::kKeyStoreLimit); !bytes)
+            return Error{Errc::Malformed, Core::tr("%1: %2", std::string_view(flag), bytes.error())};
+    if (!arguments.trust.empty()) settings->tls->trustStore = {arguments.trust, {}, {}, {}};
+    if (!arguments.own.empty()) settings->tls->keyStore = {arguments.own, {}, {}, {}};
+    return settings->tls;
 }
 
 } // namespace zk::viv

@@ -20,8 +20,8 @@ struct TlsArguments {
 
 void addTlsOptions(CLI::App& command, TlsArguments& to);
 
-// Null: a plain connection is asked for. Errors: Errc::Malformed with a sentence that names the file and the
-// line.
+// Returns the TLS options from the flags, the properties file and the environment, or nothing for a plain
+// connection. Warnings go to standard error. Fails with Errc::Malformed, naming the setting.
 Result<std::optional<TlsOptions>> tlsOptions(const TlsArguments& arguments);
 
 } // namespace zk::viv

@@ -3,12 +3,15 @@
 #include "vivarium/console.h"
 #include "vivarium/home.h"
 
+#include "config/client_settings.h"
+#include "config/environment.h"
 #include "examine/examination.h"
 #include "host/quit.h"
 #include "launch/askpass.h"
 #include "launch/tunnel.h"
 #include "local/lab.h"
 #include "net/dialer.h"
+#include "net/open_files.h"
 #include "sim/sim_ensemble.h"
 #include "ui/bridge/system_keychain.h"
 #include "ui/common/models/theme.h"
@@ -112,9 +115,22 @@ int runWithoutDisplay(int argc, char** argv) {
                        "ensemble without a window: viv ensemble up"));
 }
 
+// --connect opens a plain connection, so it is refused if the environment asks for protection.
+QString tlsRefusal() {
+    const auto settings = zk::config::readClientSettings({}, {}, zk::config::clientEnvironment());
+    if (!settings) return QString::fromStdString(settings.error().message());
+    if (!settings->tls) return {};
+    return QStringLiteral(
+               "%1 asks for TLS, but --connect does not use TLS. Start without --connect and set up TLS "
+               "in the Connect dialog, or unset the variable.")
+        .arg(QString::fromStdString(settings->tlsOrigin));
+}
+
 // A sentence where the command line is wrong; in English, as --help is.
 QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
     choices.connect = parser.value(QStringLiteral("connect"));
+    if (const QString refusal = choices.connect.isEmpty() ? QString() : tlsRefusal(); !refusal.isEmpty())
+        return refusal;
     choices.screenshot = parser.value(QStringLiteral("screenshot"));
     choices.theme = parser.value(QStringLiteral("theme"));
     choices.lab.directory = parser.value(QStringLiteral("dir")).toStdString();
@@ -162,6 +178,7 @@ QString findViv() {
 int main(int argc, char** argv) {
     if (const auto status = zk::launch::answerAsAskpass(argc, argv))
         return *status; // ssh has started this to ask
+    zk::net::raiseOpenFileLimit();
     if (displayMissing()) return runWithoutDisplay(argc, argv);
     QApplication application(argc, argv);
     nameApplication();

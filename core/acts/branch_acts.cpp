@@ -2,7 +2,6 @@
 
 #include "acts/overwrite.h"
 #include "acts/znode_kind.h"
-#include "client/create.h"
 
 #include <algorithm>
 
@@ -39,6 +38,7 @@ struct Replacing : std::enable_shared_from_this<Replacing> {
           done(std::move(then)) {}
 
     void begin() {
+        if (before.bytes != wanted.bytes || before.acl != wanted.acl) kept->announce(before);
         if (before.bytes == wanted.bytes) return giveAcl(false);
         client.setData(wanted.path, wanted.bytes, before.stat.version,
                        [self = shared_from_this()](const Result<Stat>& stat) {
@@ -64,15 +64,30 @@ struct Replacing : std::enable_shared_from_this<Replacing> {
                       });
     }
     void end(const Result<void>& result, bool changed) {
-        if (changed) kept->images.push_back(std::move(before));
+        if (changed) kept->add(std::move(before), !result && isInDoubt(result.error()));
         done(result);
     }
 };
 
-void replace(Client& client, const Image& wanted, const Stat& left, const std::shared_ptr<Kept>& kept,
-             const Callback<void>& done) {
-    readAsLeft(client, wanted.path, left, [&client, wanted, kept, done](Result<Image> now) {
+// Returns true if the znode is as it was left, apart from what an attempt to write `wanted` may have done.
+bool isPartlyReplaced(const Image& now, const Stat& left, const Image& wanted) {
+    const Stat& stat = now.stat;
+    return stat.czxid == left.czxid &&
+           (stat.version == left.version ||
+            (stat.version == left.version + 1 && now.bytes == wanted.bytes)) &&
+           (stat.aversion == left.aversion || (stat.aversion == left.aversion + 1 && now.acl == wanted.acl));
+}
+
+// `retried` is true if an earlier attempt lost its response.
+void replace(Client& client, const Image& wanted, const Stat& left, bool retried,
+             const std::shared_ptr<Kept>& kept, const Callback<void>& done) {
+    client.sync(wanted.path, [](const auto&) {}); // The server that responds may lag behind the leader.
+    readImage(client, wanted.path, [&client, wanted, left, retried, kept, done](Result<Image> now) {
         if (!now) return done(now.error());
+        if (retried ? !isPartlyReplaced(*now, left, wanted) : !isUnchanged(now->stat, left)) {
+            kept->dropDoubtful(wanted.path);
+            return done(changedSince());
+        }
         if (hidesAcl(*now))
             return done(
                 refusal(ErrorCode::NoAuth,
@@ -82,15 +97,13 @@ void replace(Client& client, const Image& wanted, const Stat& left, const std::s
     });
 }
 
-void make(Client& client, const Image& wanted, const std::shared_ptr<Kept>& kept,
+void make(Client& client, const Image& wanted, bool retried, const std::shared_ptr<Kept>& kept,
           const Callback<void>& done) {
-    client::create(client, creationOf(wanted), [kept, done](const Result<client::Created>& made) {
+    createKept(client, wanted, retried, kept, [done](const Result<void>& made) {
         if (!made && is(made.error(), ErrorCode::NodeExists))
             return done(refusal(ErrorCode::NodeExists,
                                 Core::tr("somebody has made it meanwhile, and it stays as it is.")));
-        if (!made) return done(made.error());
-        kept->images.push_back({made->path, {}, {}, made->stat});
-        done({});
+        done(made);
     });
 }
 
@@ -99,9 +112,13 @@ void takeAway(Client& client, const std::string& path, const Stat& left, const s
     readAsLeft(client, path, left, [&client, kept, done](Result<Image> now) {
         if (!now) return is(now.error(), ErrorCode::NoNode) ? done({}) : done(now.error());
         const auto image = std::make_shared<Image>(std::move(*now));
+        image->deleted = true;
+        kept->announce(*image);
         client.remove(image->path, image->stat.version, [image, kept, done](const Result<void>& gone) {
-            image->deleted = true;
-            if (gone || isInDoubt(gone.error())) kept->images.push_back(std::move(*image));
+            if (gone || isInDoubt(gone.error()))
+                kept->add(std::move(*image), !gone);
+            else if (!is(gone.error(), ErrorCode::NoNode))
+                kept->dropDoubtful(image->path);
             done(gone);
         });
     });
@@ -135,11 +152,12 @@ Subtree::Act writing(std::shared_ptr<const Images> images, std::shared_ptr<Branc
                     done(result);
                 };
                 if (one.obstacle == Obstacle::Same) return written({});
-                if (one.obstacle == Obstacle::None) return make(client, (*images)[at], kept, written);
+                if (one.obstacle == Obstacle::None)
+                    return make(client, (*images)[at], one.losses > 0, kept, written);
                 if (!how->overwrites || !Subtree::differs(one.obstacle)) return done({});
                 Stat met;
                 met.czxid = one.czxid, met.version = one.version, met.aversion = one.aversion;
-                replace(client, (*images)[at], met, kept, written);
+                replace(client, (*images)[at], met, one.losses > 0, kept, written);
             }};
 }
 
@@ -155,11 +173,11 @@ Subtree::Act unwriting(std::shared_ptr<const Images> images, std::shared_ptr<Kep
     const bool deletes =
         std::any_of(images->begin(), images->end(), [](const Image& was) { return was.isAbsent(); });
     return {Deed::Write, deletes,
-            [=](Client& client, const Subtree::Found&, std::size_t at, const Callback<void>& done) {
+            [=](Client& client, const Subtree::Found& one, std::size_t at, const Callback<void>& done) {
                 const Image& was = (*images)[at];
-                if (was.deleted) return make(client, was, kept, done);
+                if (was.deleted) return make(client, was, one.losses > 0, kept, done);
                 if (was.isAbsent()) return takeAway(client, was.path, was.stat, kept, done);
-                replace(client, was, was.stat, kept, done);
+                replace(client, was, was.stat, one.losses > 0, kept, done);
             }};
 }
 

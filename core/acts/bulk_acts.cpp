@@ -35,11 +35,13 @@ void deleteKept(Client& client, const Found& one, const std::shared_ptr<Kept>& k
                                                          "it by itself, or without keeping it.")));
         kept->bytes += size;
         const auto image = std::make_shared<Image>(std::move(*read));
+        kept->announce({image->path, image->bytes, image->acl, image->stat, true});
         client.remove(image->path, image->stat.version, [image, kept, done, size](const auto& gone) {
+            if (!gone) kept->bytes -= size; // A retry counts it again.
             if (gone || isInDoubt(gone.error()))
-                kept->images.push_back(std::move(*image));
-            else
-                kept->bytes -= size;
+                kept->add(std::move(*image), !gone);
+            else if (!is(gone.error(), ErrorCode::NoNode))
+                kept->dropDoubtful(image->path);
             done(unlessGone(gone));
         });
     });
@@ -51,19 +53,20 @@ void giveAcl(Client& client, const std::string& path, const std::vector<Acl>& ac
              Callback<void> done) {
     client.getAcl(path, [=, &client](const Result<client::AclAndStat>& read) {
         if (!read) return done(read.error());
-        if (!test(read->stat)) return done(changedSince());
         if (read->acl == acl) return done({});
+        if (!test(read->stat)) return done(changedSince());
         Image before{path, {}, read->acl, read->stat};
         if (kept && kept->atMost - kept->bytes < before.size())
             return done(refusal(ErrorCode::SystemError,
                                 Core::tr("there is no room left to keep the ACL that it had.")));
         if (kept) kept->bytes += before.size();
+        if (kept) kept->announce(before);
         client.setAcl(path, acl, read->stat.aversion, [kept, done, before](const Result<Stat>& stat) mutable {
             const std::size_t size = before.size();
             ++before.stat.aversion; // what it is where the answer was lost
             if (stat) before.stat = *stat;
             if (kept && (stat || isInDoubt(stat.error())))
-                kept->images.push_back(std::move(before));
+                kept->add(std::move(before), !stat);
             else if (kept)
                 kept->bytes -= size;
             stat ? done({}) : done(stat.error());
@@ -76,6 +79,40 @@ bool isOfAnother(const Image& image, std::int64_t session) {
 }
 
 } // namespace
+
+void Kept::add(Image image, bool inDoubt) {
+    const bool known = inDoubt ? !doubtful_.insert(image.path).second : doubtful_.erase(image.path) > 0;
+    if (!known) return images.push_back(std::move(image));
+    std::find_if(images.rbegin(), images.rend(), [&](const Image& each) {
+        return each.path == image.path;
+    })->stat = image.stat;
+}
+
+void Kept::dropDoubtful(const std::string& path) {
+    if (doubtful_.erase(path) > 0)
+        std::erase_if(images, [&](const Image& each) { return each.path == path; });
+}
+
+void createKept(Client& client, const Image& wanted, bool mayExist, const std::shared_ptr<Kept>& kept,
+                const Callback<void>& done) {
+    kept->announce({wanted.path, {}, {}, {}});
+    const auto recognise = [&client, path = wanted.path, bytes = mayExist ? wanted.bytes : Buffer(), kept,
+                            done](const Error& exists) {
+        client.sync(path, [](const auto&) {}); // The server that responds may lag behind the leader.
+        client.getData(path, nullptr, [=](const Result<client::Data>& now) {
+            if (!now) return done(isInDoubt(now.error()) ? now.error() : exists);
+            if (now->bytes != bytes || now->stat.version != 0) return done(exists);
+            kept->add({path, {}, {}, now->stat});
+            done({});
+        });
+    };
+    client::create(client, creationOf(wanted), [=](const Result<client::Created>& made) {
+        if (!made && mayExist && is(made.error(), ErrorCode::NodeExists)) return recognise(made.error());
+        if (!made) return done(made.error());
+        kept->add({made->path, {}, {}, made->stat});
+        done({});
+    });
+}
 
 void readBefore(Client& client, const Found& one, Callback<Image> done) {
     readImage(client, one.path, [one, done = std::move(done)](Result<Image> read) {
@@ -134,17 +171,15 @@ static Error whyNotBack(const Error& error) {
 Subtree::Act puttingBack(std::shared_ptr<const Images> images, std::int64_t session,
                          std::shared_ptr<Kept> kept) {
     return {Deed::Create, false,
-            [=](Client& client, const Found&, std::size_t at, const Callback<void>& done) {
+            [=](Client& client, const Found& one, std::size_t at, const Callback<void>& done) {
                 const Image& image = (*images)[at];
                 if (isOfAnother(image, session))
                     return done(refusal(
                         ErrorCode::SystemError,
                         Core::tr(
                             "it was an ephemeral of another session, and only that one can make it again.")));
-                client::create(client, creationOf(image), [kept, done](const Result<client::Created>& made) {
-                    if (!made) return done(whyNotBack(made.error()));
-                    kept->images.push_back({made->path, {}, {}, made->stat});
-                    done({});
+                createKept(client, image, one.losses > 0, kept, [done](const Result<void>& made) {
+                    made ? done({}) : done(whyNotBack(made.error()));
                 });
             }};
 }

@@ -10,6 +10,7 @@
 #include "acts/subtree.h"
 
 #include <limits>
+#include <set>
 
 namespace zk::acts {
 
@@ -22,7 +23,28 @@ struct Kept {
     const std::size_t atMost; // bytes of memory; what finds no room is not changed
     std::size_t bytes = 0;
     Images images; // in the order in which they were changed
+
+    // If set, it is called before each request that changes a znode, with the znode as it is then. The image
+    // is absent for a creation, and has `deleted` set for a deletion.
+    std::function<void(const Image& before)> beforeChange;
+
+    void announce(const Image& before) const {
+        if (beforeChange) beforeChange(before);
+    }
+    // Adds an image. `inDoubt` means that the response was lost. If such an image of the same znode was added
+    // before, that one is kept, because it shows the original state, and only its stat is updated.
+    void add(Image image, bool inDoubt = false);
+    // Removes a znode's image if it is in doubt. Call this when the change turns out not to have happened.
+    void dropDoubtful(const std::string& path);
+
+  private:
+    std::set<std::string> doubtful_;
 };
+
+// Creates the znode and adds it to `kept` as one that was absent. If `mayExist` is true, an earlier attempt
+// lost its response, and an unmodified znode with the same value counts as success.
+void createKept(client::Client& client, const Image& wanted, bool mayExist, const std::shared_ptr<Kept>& kept,
+                const client::Callback<void>& done);
 
 // A znode as it is now. An error where it is not the one that was counted, in that
 // version, or where it could not be put back as it was.

@@ -38,7 +38,8 @@ void Subtree::count(Client& client, const std::vector<std::string>& roots, std::
               [self](bool whole) {
                   if (self->report_.stage == Stage::Counting)
                       self->report_.stage = whole ? Stage::Counted : Stage::Cancelled;
-              }});
+              },
+          .retries = kRetries});
 }
 
 void Subtree::listed(const std::string& path, Result<client::Children>& children, std::size_t atMost,
@@ -86,8 +87,15 @@ void Subtree::look(Client& client) {
         report_.stage = next_ == found_.size() ? Stage::Counted : Stage::Cancelled;
 }
 
+bool Subtree::countsAgain(std::size_t at, const Error& error) {
+    // BadVersion means that the znode changed between the two requests that read it.
+    const bool temporary = is(error, ErrorCode::ConnectionLoss) || is(error, ErrorCode::BadVersion);
+    return temporary && !isOver() && found_[at].losses++ < kRetries;
+}
+
 void Subtree::lookAt(Client& client, std::size_t at) {
     client.exists(found_[at].path, nullptr, [self = shared_from_this(), at, &client](const auto& stat) {
+        if (!stat && self->countsAgain(at, stat.error())) return self->lookAt(client, at);
         self->window_.answered();
         Found& one = self->found_[at];
         if (stat)
@@ -101,6 +109,7 @@ void Subtree::lookAt(Client& client, std::size_t at) {
 
 void Subtree::compareAt(Client& client, std::size_t at) {
     readImage(client, found_[at].path, [self = shared_from_this(), at, &client](const Result<Image>& there) {
+        if (!there && self->countsAgain(at, there.error())) return self->compareAt(client, at);
         self->window_.answered();
         Found& one = self->found_[at];
         one.version = one.aversion = -1;
@@ -130,6 +139,8 @@ void Subtree::took(const Found& one) {
     survey.obstacles += one.obstacle != Obstacle::None;
     survey.differing += differs(one.obstacle);
     if (survey.first.size() < kFirst) survey.first.push_back(one);
+    if (one.obstacle == Obstacle::None && survey.firstUnobstructed.size() < kFirst)
+        survey.firstUnobstructed.push_back(one);
     if (differs(one.obstacle) && survey.firstDiffering.size() < kFirst) survey.firstDiffering.push_back(one);
 }
 
@@ -144,6 +155,8 @@ void Subtree::perform(Client& client, Act act) {
     report_.stage = Stage::Working;
     act_ = std::move(act);
     next_ = 0;
+    for (Found& one : found_)
+        one.losses = 0;
     connection_ = client.subscribe([weak = weak_from_this(), &client](const client::Status& status) {
         const auto self = weak.lock();
         if (!self || status.state == client::SessionState::Connecting) return;
@@ -155,28 +168,53 @@ void Subtree::perform(Client& client, Act act) {
 void Subtree::work(Client& client) {
     if (report_.stage != Stage::Working) return;
     const bool idle = window_.fill([&] {
-        if (isOver() || report_.waiting || next_ == found_.size()) return false;
-        const std::size_t turn = next_++, at = act_.childrenFirst ? found_.size() - 1 - turn : turn;
-        act_.run(client, found_[at], at,
-                 [self = shared_from_this(), at, &client](const Result<void>& result) {
-                     self->window_.answered();
-                     self->worked(self->found_[at], result);
-                     self->work(client);
-                 });
+        if (isOver() || report_.waiting) return false;
+        // Retries run one at a time. That keeps their order, and isolates a request that itself ends the
+        // connection.
+        if (inFlight_ > 0 && (retrying_ || !retries_.empty())) return false;
+        retrying_ = !retries_.empty();
+        if (!retrying_ && next_ == found_.size()) return false;
+        attempt(client, retrying_ ? retries_.extract(retries_.begin()).key() : next_++);
         return true;
     });
     if (!idle) return;
-    if (next_ == found_.size())
+    if (next_ == found_.size() && retries_.empty()) {
         report_.stage = Stage::Finished;
-    else if (isOver())
+    } else if (isOver()) {
+        for (const auto& [turn, error] : std::exchange(retries_, {}))
+            worked(found_[placeOf(turn)], error);
         report_.stage = Stage::Cancelled;
+    }
+}
+
+void Subtree::attempt(Client& client, std::size_t turn) {
+    const std::size_t at = placeOf(turn);
+    ++inFlight_;
+    act_.run(client, found_[at], at,
+             [self = shared_from_this(), turn, at, &client](const Result<void>& result) {
+                 self->window_.answered();
+                 --self->inFlight_;
+                 if (result || !self->queueRetry(turn, result.error()))
+                     self->worked(self->found_[at], result);
+                 self->work(client);
+             });
+}
+
+bool Subtree::queueRetry(std::size_t turn, const Error& error) {
+    const bool lost = is(error, ErrorCode::ConnectionLoss);
+    // Nothing waits in the client for a new connection: it could not be stopped there.
+    if (lost) report_.waiting = true;
+    // A request that was sent on the new connection has overtaken the one that it depends on.
+    const bool overtook = !retries_.empty() && retries_.begin()->first < turn &&
+                          (is(error, ErrorCode::NoNode) || is(error, ErrorCode::NotEmpty));
+    if (!overtook && (!lost || found_[placeOf(turn)].losses++ >= kRetries)) return false;
+    retries_.emplace(turn, error);
+    return true;
 }
 
 void Subtree::worked(const Found& one, const Result<void>& result) {
     if (result) return void(++report_.done);
     if (is(result.error(), ErrorCode::NotEmpty) && above_.contains(one.path)) return void(++report_.kept);
-    // Nothing waits in the client for a new connection: it could not be stopped there.
-    if (is(result.error(), ErrorCode::ConnectionLoss)) report_.waiting = true;
     if (is(result.error(), ErrorCode::SessionExpired)) sessionOver_ = true;
     for (std::string_view up = tree::parentOf(one.path); up.size() > 1; up = tree::parentOf(up))
         if (!above_.insert(std::string(up)).second) break;

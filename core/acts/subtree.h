@@ -1,7 +1,7 @@
 // Subtree: what a bulk act is about: some znodes and everything below them, or znodes that are known by what
 // they were. Counted first, then worked through with many requests under way, and stopped at a word. What
-// fails does not stop the rest; it is reported. Where the connection is lost, it goes on once there is
-// another.
+// fails does not stop the rest; it is reported. After a lost connection, the requests that were in
+// flight are repeated, in order, once the session has reconnected.
 //
 // All of it on the client's thread.
 #pragma once
@@ -10,6 +10,7 @@
 #include "acts/image.h"
 #include "acts/walk.h"
 
+#include <map>
 #include <unordered_set>
 
 namespace zk::acts {
@@ -46,6 +47,9 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::int64_t session = 0; // whose ephemeral it is; 0: it is none
         bool isProtected = false; // its children may not be listed: whether there are any is not known
         Obstacle obstacle = Obstacle::None;
+        // How often the connection was lost while this znode was being worked on. If it is above 0, an
+        // earlier attempt may have succeeded.
+        std::uint8_t losses = 0;
     };
     // What the count says: the first ones in full, of all of them how many.
     struct Survey {
@@ -56,6 +60,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::int64_t pathBytes = 0;
         std::vector<Found> first; // at most kFirst, parents before children
         std::vector<Found> firstDiffering;
+        std::vector<Found> firstUnobstructed; // The first ones without an obstacle.
     };
     // How far it has got. A copy may go to other threads.
     struct Report {
@@ -88,6 +93,8 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     static constexpr std::size_t kFirst = 200, kFailuresKept = 1000, kFoundAtMost = 4'000'000;
     static constexpr std::size_t kUnderWay = 128; // requests, of which each may carry a value
 
+    static constexpr int kRetries = 5; // For one znode, after lost connections.
+
     // `session`: ours.
     Subtree(std::int64_t session, Stopped stopped) : session_(session), stopped_(std::move(stopped)) {}
 
@@ -110,6 +117,14 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     void took(const Found& one);
     void fail(Deed deed, const std::string& path, const Error& error);
     void work(client::Client& client);
+    void attempt(client::Client& client, std::size_t turn);
+    // Returns true if the znode has been queued for another attempt.
+    bool queueRetry(std::size_t turn, const Error& error);
+    // Returns true if the count should repeat its request for this znode.
+    bool countsAgain(std::size_t at, const Error& error);
+    std::size_t placeOf(std::size_t turn) const {
+        return act_.childrenFirst ? found_.size() - 1 - turn : turn;
+    }
     void worked(const Found& one, const Result<void>& result);
     bool isOver() const { return sessionOver_ || isStopped(stopped_); }
 
@@ -121,6 +136,9 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     bool sessionOver_ = false;
     std::size_t next_ =
         0; // counting what is known: the next to ask for; working: the next in the act's order
+    std::map<std::size_t, Error> retries_; // By turn, with the error of the last attempt.
+    std::size_t inFlight_ = 0;
+    bool retrying_ = false;
     Known known_;
     Act act_;
     std::unordered_set<std::string> above_; // ancestors of what has failed

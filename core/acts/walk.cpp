@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <map>
 
 namespace zk::acts {
 
@@ -20,6 +21,7 @@ struct Walking : std::enable_shared_from_this<Walking> {
     Walk told;
     Window window;
     std::deque<std::string> ahead;
+    std::map<std::string, int> losses;
 
     Walking(Client& on, const std::vector<std::string>& roots, Walk how)
         : client(on), told(std::move(how)), window(told.window), ahead(roots.begin(), roots.end()) {}
@@ -32,7 +34,11 @@ struct Walking : std::enable_shared_from_this<Walking> {
             if (told.reached) told.reached(path);
             client.getChildren(path, {}, [self = shared_from_this(), path](Result<Children> children) {
                 self->window.answered();
-                self->told.listed(path, children);
+                if (!children && is(children.error(), ErrorCode::ConnectionLoss) &&
+                    self->losses[path]++ < self->told.retries)
+                    self->ahead.push_front(path);
+                else
+                    self->told.listed(path, children);
                 if (children)
                     for (const std::string& name : children->names)
                         self->ahead.push_back(tree::join(path, name));

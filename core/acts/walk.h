@@ -57,6 +57,8 @@ struct Walk {
     std::function<void(const std::string& path, Result<client::Children>& children)> listed;
     // Once, when nothing is under way any more. `whole`: everything was listed.
     std::function<void(bool whole)> over;
+    // How often a znode is listed again after a lost connection, before `listed` gets the error.
+    int retries = 0;
 };
 void walk(client::Client& client, const std::vector<std::string>& roots, Walk told);
 

@@ -53,7 +53,7 @@ struct ObserverStatus {
 };
 
 struct NodeStatus {
-    std::string version; // "3.9.3-vivarium..., built on ..." as srvr prints it after "Zookeeper version: "
+    std::string version; // "3.9.5-vivarium..., built on ..." as srvr prints it after "Zookeeper version: "
     trace::ServerState state = trace::ServerState::Looking;
     bool serving = false;
     bool readOnly = false;

@@ -20,6 +20,9 @@ struct TunnelQuestion {
     std::string host;                   // "jo@jump.example"
     std::string prompt;                 // in ssh's own words
     std::string algorithm, fingerprint; // of the unknown key: "ED25519", "SHA256:..."
+    // What the secret belongs to, if ssh itself says so. At most one is set. A stored secret may be used only
+    // if it was stored for the same key file or account. The rest of a prompt can come from the server.
+    std::string keyFile = {}, account = {}; // The account has the form "user@host".
 };
 
 struct TunnelOptions {

@@ -1,5 +1,7 @@
 #include "client/client.h"
 
+#include "base/characters.h"
+
 #include <charconv>
 
 namespace zk::client {
@@ -55,9 +57,9 @@ std::optional<Address> parseAddress(std::string_view text, Sentence& why) {
 }
 
 std::string_view trimmed(std::string_view text) {
-    const std::size_t first = text.find_first_not_of(" \t");
+    const std::size_t first = text.find_first_not_of(" \t\r\n");
     if (first == std::string_view::npos) return {};
-    return text.substr(first, text.find_last_not_of(" \t") - first + 1);
+    return text.substr(first, text.find_last_not_of(" \t\r\n") - first + 1);
 }
 
 // What is wrong with a chroot that begins with a slash and is not the root; empty where nothing is.
@@ -72,11 +74,30 @@ Sentence chrootFault(std::string_view chroot) {
     return {};
 }
 
+// Describes a common way of writing a connect string wrongly, or returns an empty message.
+Sentence commonMistake(std::string_view text) {
+    const std::size_t slash = std::min(text.find('/'), text.size());
+    const std::string_view hosts = text.substr(0, slash);
+    if (const auto character = lookAlike(hosts)) return *character;
+    if (const auto character = invisibleCharacter(text)) return *character;
+    if (hosts.ends_with(':') && text.substr(slash).starts_with("//"))
+        return Core::tr("it is not a URL; remove %1// and set up TLS separately if you need it", hosts);
+    if (hosts.find_first_of("\"'") != std::string_view::npos) return Core::tr("remove the quotation marks");
+    for (std::size_t start = 0; start < hosts.size();) {
+        const std::size_t end = std::min(hosts.find(',', start), hosts.size());
+        if (trimmed(hosts.substr(start, end - start)).find_first_of("; \t\r\n|") != std::string_view::npos)
+            return Core::tr("separate servers with commas, and use no spaces within an address");
+        start = end + 1;
+    }
+    return {};
+}
+
 } // namespace
 
 Result<ConnectString> parseConnectString(std::string_view text) {
     ConnectString parsed;
     std::string_view hosts = trimmed(text);
+    if (const Sentence mistake = commonMistake(hosts)) return fault(text, mistake);
     if (const std::size_t slash = hosts.find('/'); slash != std::string_view::npos) {
         const std::string_view chroot = hosts.substr(slash);
         if (chroot != "/") {

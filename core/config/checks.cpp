@@ -7,9 +7,7 @@
 namespace zk::config {
 
 Parser::Done Parser::checkRequired() {
-    for (const auto& [key, property] : lines_)
-        if (!has("dataDir") && lowered(key) == "datadir")
-            return contradiction(key, Core::tr("%1 is not a key of a zoo.cfg; write dataDir", key));
+    if (!has("dataDir") && misspeltDataDir_) return *misspeltDataDir_;
     if (!has("dataDir"))
         return missing(Core::tr("dataDir is missing; add a line such as dataDir=/var/lib/zookeeper"));
     if (has("clientPortAddress") && !has("clientPort"))
@@ -48,9 +46,9 @@ Parser::Done Parser::checkTimeouts() {
 Parser::Done Parser::checkServers() {
     ServerConfig& config = parsed_.config;
     if (peerType_ == Role::Observer && config.standalone())
-        return contradiction(
-            "peerType",
-            Core::tr("an observer needs servers to observe; add server lines, or remove peerType"));
+        warn("peerType",
+             Core::tr(
+                 "peerType=observer is ignored, because no servers are listed; this server runs standalone"));
     if (config.standalone()) return {};
     const auto participants =
         std::count_if(config.servers.begin(), config.servers.end(),
@@ -59,6 +57,8 @@ Parser::Done Parser::checkServers() {
     if (participants == 0)
         return contradiction(serverKey(first),
                              Core::tr("every server listed is an observer; make at least one a participant"));
+    // A copied number would silently turn the members of an ensemble into standalone servers.
+    if (participants == 1 && repeatedServer_) return *repeatedServer_;
     if (participants == 1 && standaloneEnabled_) {
         if (config.servers.size() > 1)
             return contradiction(serverKey(first),
@@ -83,12 +83,14 @@ Parser::Done Parser::checkServers() {
 }
 
 Parser::Done Parser::checkGroups() {
-    const ServerConfig& config = parsed_.config;
-    for (const auto& [sid, weight] : config.weights) {
+    ServerConfig& config = parsed_.config;
+    for (const auto& [sid, weight] : std::map(config.weights)) {
         const std::string key = "weight." + std::to_string(sid);
-        if (!config.servers.contains(sid))
-            return contradiction(
-                key, Core::tr("there is no server %1 to weigh; add its line, or remove this one", sid));
+        if (!config.servers.contains(sid)) {
+            warn(key, Core::tr("%1 is ignored, because there is no server %2", key, sid));
+            config.weights.erase(sid);
+            continue;
+        }
         if (config.groups.empty())
             return contradiction(
                 key, Core::tr("weights count only in groups; add group lines, or remove the weights"));
@@ -109,7 +111,7 @@ Parser::Done Parser::checkGroups() {
 
 Parser::Done Parser::checkPorts() {
     const ServerConfig& config = parsed_.config;
-    std::map<std::pair<std::string, std::uint16_t>, Sentence> owners;
+    std::map<std::pair<std::string, std::uint16_t>, std::pair<Sid, Sentence>> owners;
     for (const auto& [sid, server] : config.servers) {
         const std::string host =
             lowered(server.quorum.host == "localhost" ? "127.0.0.1" : server.quorum.host);
@@ -125,11 +127,12 @@ Parser::Done Parser::checkPorts() {
             ports.emplace_back(config.secureClient->port,
                                Core::tr("the secure client port of server %1", sid));
         for (const auto& [port, owner] : ports) {
-            const auto [before, isNew] = owners.emplace(std::pair(host, port), owner);
-            if (!isNew)
-                return contradiction(serverKey(sid),
-                                     Core::tr("port %1 of %2 is both %3 and %4; give one of them another",
-                                              port, server.quorum.host, before->second, owner));
+            const auto [before, isNew] = owners.emplace(std::pair(host, port), std::pair(sid, owner));
+            if (isNew) continue;
+            const Sentence clash = Core::tr("port %1 of %2 is both %3 and %4; give one of them another", port,
+                                            server.quorum.host, before->second.second, owner);
+            if (before->second.first == sid) return contradiction(serverKey(sid), clash);
+            warn(serverKey(sid), clash);
         }
     }
     return {};
@@ -142,6 +145,9 @@ Parser::Done Parser::checkTls() {
             "secureClientPortAddress",
             Core::tr("secureClientPortAddress is given without a port; add secureClientPort=2281"));
     const bool spoken = config.secureClient || config.portUnification;
+    if (!spoken && !config.tls.keyStore.location.empty())
+        warn("ssl.keyStore.location",
+             Core::tr("a key store is set, but no port uses TLS; add secureClientPort=2281"));
     if (!spoken) return {};
     config.x509Logins = true;
     const char* const why = config.secureClient ? "secureClientPort" : "client.portUnification";
@@ -196,7 +202,29 @@ Parser::Done Parser::checkSelf() {
     return {};
 }
 
-Result<Parsed> Parser::finish() {
+Parser::Done Parser::checkProtection() {
+    const ServerConfig& config = parsed_.config;
+    const auto whyUnused = [&](Protects part) -> Sentence {
+        if (part == Protects::Tls && !config.secureClient && !config.portUnification)
+            return Core::tr("no port uses TLS");
+        if (part == Protects::Admin && !config.admin.enabled) return Core::tr("the AdminServer is off");
+        if (part == Protects::Metrics && !config.prometheus.enabled)
+            return Core::tr("the Prometheus metrics provider is off");
+        if (part == Protects::Ensemble && config.standalone()) return Core::tr("this server runs standalone");
+        return {};
+    };
+    for (const auto& [part, what] : unhonoured_) {
+        const Sentence why = whyUnused(part);
+        if (!why)
+            return Error{
+                Errc::BadValue,
+                Core::tr("%1. The server does not start without the protection that was requested", what)};
+        parsed_.warnings.push_back(Core::tr("%1. The setting is ignored, because %2", what, why));
+    }
+    return {};
+}
+
+Result<Parsed> Parser::finish(bool starts) {
     for (const auto check :
          {&Parser::checkServers, &Parser::checkRequired, &Parser::checkTimeouts, &Parser::checkGroups})
         if (auto done = (this->*check)(); !done) return done.error();
@@ -204,8 +232,11 @@ Result<Parsed> Parser::finish() {
         if (auto done = findSelf(); !done) return done.error();
         if (auto done = checkSelf(); !done) return done.error();
     }
-    for (const auto check : {&Parser::checkTls, &Parser::checkPorts})
-        if (auto done = (this->*check)(); !done) return done.error();
+    for (const auto check : {&Parser::checkProtection, &Parser::checkTls, &Parser::checkPorts}) {
+        const Done done = (this->*check)();
+        if (!done && starts) return done.error();
+        if (!done) parsed_.warnings.push_back(done.error().sentence());
+    }
     return std::move(parsed_);
 }
 

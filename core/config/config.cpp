@@ -1,5 +1,6 @@
 #include "config/config.h"
 
+#include "base/text_file.h"
 #include "config/parser.h"
 
 namespace zk::config {
@@ -42,16 +43,16 @@ Quorum Members::quorum() const {
 
 Result<Parsed> parse(std::string_view text, const std::string& file,
                      const std::function<std::optional<std::string>(const std::string& path)>& read,
-                     const std::vector<std::string>& definitions,
-                     const std::function<bool(const std::string& path)>& exists) {
+                     const Outside& outside, const std::function<bool(const std::string& path)>& exists) {
     const auto properties = readProperties(text, file);
     if (!properties) return properties.error();
     Parser parser(file, {read, exists});
     if (auto done = parser.take(*properties); !done) return done.error();
-    if (auto done = parser.define(definitions); !done) return done.error();
+    parser.define(outside.definitions);
+    parser.reportUnread(outside.unread);
     if (auto done = parser.takeDynamicFile(); !done) return done.error();
-    auto parsed = parser.finish();
-    if (parsed) parsed->config.text = text;
+    auto parsed = parser.finish(outside.starts);
+    if (parsed) parsed->config.text = decodeText(text);
     return parsed;
 }
 

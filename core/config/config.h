@@ -7,6 +7,7 @@
 #include "base/result.h"
 #include "base/tls_options.h"
 #include "config/limits.h"
+#include "config/properties.h"
 
 #include <chrono>
 #include <functional>
@@ -97,7 +98,7 @@ struct ServerConfig : Members {
     int clientPortListenBacklog = -1;
     std::vector<std::string> whitelist{"srvr"}; // four-letter words that may run; "*": all
     int snapRetainCount = 3;
-    std::chrono::hours purgeInterval{0}; // 0: never
+    std::chrono::milliseconds purgeInterval{0}; // 0: never
     std::optional<Sid> self;             // from myid; set where servers are listed
     bool quorumListenOnAllIPs = false;
     int electionPortBindRetry =
@@ -170,14 +171,24 @@ struct Parsed {
     std::vector<Sentence> warnings; // a sentence each, with file and line
 };
 
+// The settings that come from outside a zoo.cfg. See config/environment.h.
+struct Outside {
+    // The -D options. Of two with the same name the last applies, and the zoo.cfg overrides both.
+    std::vector<Property> definitions = {};
+    // Settings in places that only other launchers read. They are not applied, but they are reported.
+    std::vector<Property> unread = {};
+    // False if the configuration is needed only to find a running server. A request for protection that
+    // cannot be honoured is then a warning instead of an error.
+    bool starts = true;
+};
+
 // Parses the text of a zoo.cfg; `file` is its name in messages. `read` gives the text of the other files that
 // it speaks of, null where there is none: the dynamicConfigFile, and <dataDir>/myid, asked for only where
-// servers are listed. `definitions`: what was given as -Dname=value, each "name=value"; the file goes before
-// them, as Apache has it. `exists` says whether there is such a directory, and so tells a name from a slip;
+// servers are listed. `exists` says whether there is such a directory, and so tells a name from a slip;
 // without it the names of directories are taken as they stand.
 Result<Parsed> parse(std::string_view text, const std::string& file,
                      const std::function<std::optional<std::string>(const std::string& path)>& read,
-                     const std::vector<std::string>& definitions = {},
+                     const Outside& outside = {},
                      const std::function<bool(const std::string& path)>& exists = {});
 
 // The text of a zoo.cfg that says the same, laid out as the tutorials do.

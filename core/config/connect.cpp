@@ -1,6 +1,7 @@
 #include "config/connect.h"
 
-#include "config/plain_text.h"
+#include "base/characters.h"
+#include "base/text_file.h"
 #include "config/properties.h"
 #include "config/server_line.h"
 
@@ -22,9 +23,7 @@ Result<std::string> connectStringOf(std::string_view text, const std::string& fi
     const Error isNone{Errc::Missing, Core::tr("%1 is not a zoo.cfg: it names neither a server nor a "
                                                "clientPort; choose the file that ZooKeeper is started with",
                                                file)};
-    const auto plain = plainText(text, file);
-    if (!plain) return plain.error();
-    if (plain->find('\0') != std::string_view::npos) return isNone;
+    if (decodeText(text).find('\0') != std::string::npos) return isNone;
     const auto properties = readProperties(text, file);
     if (!properties) return properties.error();
     constexpr std::string_view prefix = "server.";
@@ -32,6 +31,8 @@ Result<std::string> connectStringOf(std::string_view text, const std::string& fi
     Endpoint own;
     std::string dynamicFile;
     for (const Property& property : *properties) {
+        if (const auto character = lookAlikeAtName(property.key))
+            return Error{Errc::Unreadable, Core::tr("%1:%2: %3", file, property.line, *character)};
         if (property.key == "dynamicConfigFile") dynamicFile = property.value;
         if (property.key == "clientPortAddress") own.host = property.value;
         if (property.key == "clientPort") {

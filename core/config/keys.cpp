@@ -2,6 +2,7 @@
 #include "config/keys.h"
 
 #include "config/fields.h"
+#include "config/protection.h"
 
 #include <algorithm>
 #include <climits>
@@ -74,7 +75,7 @@ std::vector<Key> tlsKeys() {
         {"ssl.authProvider", "x509",
          Only{"x509", Core::tr("is not known here; write x509, or remove the line")},
          Core::tr("who looks at clients' certificates")},
-        {"ssl.hostnameVerification", "true", onOff(ZK_AT(tls.hostnameVerification)),
+        {"ssl.hostnameVerification", "true", onOff<Switch::Words::False>(ZK_AT(tls.hostnameVerification)),
          Core::tr("of the side that connects: the certificate must be made out to the host it called")},
         {"ssl.handshakeDetectionTimeoutMillis", "5000",
          words<readHandshakeTimeout>(ZK_AT(tls.handshakeTimeout)),
@@ -185,8 +186,11 @@ std::vector<Key> dataKeys() {
          Core::tr(
              "how many snapshots are kept, with the logs that go with them, when old files are removed")},
         {"autopurge.purgeInterval", "0",
-         number(ZK_AT(purgeInterval), {0, kMost / 3600, Core::tr("hours"), Bounds::Digits::Decimal, kRaised}),
-         Core::tr("how often old files are removed; 0: never")},
+         Text{
+             [](const std::string& value, ServerConfig& to) { return readInterval(value, to.purgeInterval); },
+             [](const ServerConfig& from) { return Written(intervalText(from.purgeInterval)); }},
+         Core::tr(
+             "how often old files are removed: hours, or a number with the unit ms, s, m, h or d; 0: never")},
         {"preAllocSize", "65536", number(ZK_AT(preallocateKilobytes), {0, kMost, Core::tr("kilobytes")}),
          Core::tr("by how much a log file grows at a time")},
         {"snapCount", "100000",
@@ -248,7 +252,7 @@ std::vector<Key> quorumKeys() {
         {"quorumListenOnAllIPs", "false", onOff<Switch::Words::TrueOrFalse>(ZK_AT(quorumListenOnAllIPs)),
          Core::tr("the other servers may reach this one at every address of its machine")},
         {"electionPortBindRetry", "3",
-         number(ZK_AT(electionPortBindRetry), {0, kMost, Core::tr("attempts, 0 for no limit,")}),
+         number(ZK_AT(electionPortBindRetry), {0, kMost, Core::tr("attempts, 0 for no limit,"), kDecoded}),
          Core::tr("how often a server looks for its own name at its start before it gives up")},
         {"localSessionsEnabled", "false", onOff(ZK_AT(localSessions)),
          Core::tr(
@@ -453,12 +457,45 @@ const Key* findKey(std::string_view name) {
     return family == all.end() ? nullptr : &*family;
 }
 
-const Key* findSpelling(std::string_view name) {
-    const auto& all = keys();
-    const auto found = std::find_if(all.begin(), all.end(), [&](const Key& key) {
-        return lowered(std::string(key.name)) == lowered(std::string(name));
-    });
-    return found == all.end() ? nullptr : &*found;
+const Key* findNearest(std::string_view name) {
+    static const std::vector<std::string_view> kNames = [] {
+        std::vector<std::string_view> names;
+        for (const Key& key : keys())
+            if (!key.name.ends_with('*')) names.push_back(key.name);
+        return names;
+    }();
+    const auto nearest = nearestName(name, kNames);
+    return nearest ? findKey(*nearest) : nullptr;
+}
+
+// From QuorumPeerConfig.parseProperties().
+bool isStrict(std::string_view name) {
+    constexpr std::string_view kStrict[] = {"dataDir",
+                                            "clientPort",
+                                            "secureClientPort",
+                                            "clientPortListenBacklog",
+                                            "tickTime",
+                                            "maxClientCnxns",
+                                            "minSessionTimeout",
+                                            "maxSessionTimeout",
+                                            "initLimit",
+                                            "syncLimit",
+                                            "connectToLearnerMasterLimit",
+                                            "electionAlg",
+                                            "quorumListenOnAllIPs",
+                                            "peerType",
+                                            "syncEnabled",
+                                            "autopurge.snapRetainCount",
+                                            "autopurge.purgeInterval",
+                                            "standaloneEnabled",
+                                            "version"};
+    return isOfMembers(name) || std::ranges::find(kStrict, name) != std::end(kStrict);
+}
+
+bool isUnprefixed(std::string_view name) {
+    return name == "jute.maxbuffer" || name == "readonlymode.enabled" || name == "fsync.warningthresholdms" ||
+           name == "leader.nodelay" || name == "follower.nodelay" || name == kJaasProperty ||
+           name.starts_with("znode.container.");
 }
 
 } // namespace zk::config

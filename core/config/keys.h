@@ -16,6 +16,9 @@ namespace zk::config {
 
 class Parser;
 
+// The system property that names a JAAS file, which configures SASL.
+inline constexpr std::string_view kJaasProperty = "java.security.auth.login.config";
+
 // Which numbers a key takes. Apache reads some with Integer.parseInt, where 010 is ten, and those that are
 // system properties with Integer.decode, which knows 0x1F, #1F and 037 too.
 struct Bounds {
@@ -43,6 +46,7 @@ struct Switch {
     enum class Words {
         TrueOrFalse, // no other word is taken
         True,        // true turns it on, every other word off
+        False,       // false turns it off, every other word on
         Yes,         // yes turns it on, every other word off
         No,          // no turns it off, every other word on
     };
@@ -80,7 +84,7 @@ struct Numbered {
 // Apache's server has it, and here it has no effect. None is passed over in silence, but where it says what
 // this server does anyway.
 struct Unused {
-    bool refused = false;  // the server does not start: to go on would be unsafe, or mean something else
+    bool refused = false;  // The server does not start if the part that the key protects is in use.
     bool onlyTrue = false; // every word but "true" says "false"
 };
 
@@ -97,7 +101,13 @@ std::vector<Key> unusedKeys();
 
 // `name` without "zookeeper." in front of it. Null where Apache has no such key.
 const Key* findKey(std::string_view name);
-// The key that `name` is but for its capitals, such as dataDir for datadir. Null where there is none.
-const Key* findSpelling(std::string_view name);
+// Returns the key that an unknown `name` most resembles, such as dataDir for datadir, or null if there is
+// none.
+const Key* findNearest(std::string_view name);
+// Returns true if Apache ZooKeeper does not start when the value of this key is malformed. It reads all other
+// keys as system properties, and uses their defaults instead.
+bool isStrict(std::string_view name);
+// Returns true if Apache ZooKeeper reads this system property without the "zookeeper." prefix.
+bool isUnprefixed(std::string_view name);
 
 } // namespace zk::config

@@ -58,7 +58,13 @@ Parser::Done Parser::readStandaloneEnabled(const Property& property) {
 }
 
 Parser::Done Parser::readServer(const Property& property, Sid sid) {
-    const auto server = parseServerLine(sid, property.value);
+    std::string line = property.value;
+    const auto multi = lines_.find("multiAddress.enabled");
+    if (multi != lines_.end() && truth(multi->second.value) == true && line.find('|') != std::string::npos) {
+        line = withOneAddress(line);
+        warn(property, Core::tr("several addresses are not supported; using %1=%2", property.key, line));
+    }
+    const auto server = parseServerLine(sid, line);
     if (!server) return bad(property, server.error());
     // "server.01" is another key for the same server.
     if (!parsed_.config.servers.emplace(sid, *server).second)

@@ -3,9 +3,6 @@
 
 namespace zk::config {
 
-namespace {
-
-// "a:1:2|b:1:2:observer;2181" gives "a:1:2:observer;2181".
 std::string withOneAddress(const std::string& value) {
     const auto bar = value.find('|');
     if (bar == std::string::npos) return value;
@@ -15,8 +12,6 @@ std::string withOneAddress(const std::string& value) {
     const bool isRole = role == ":participant" || role == ":observer";
     return value.substr(0, bar) + (isRole ? role : "") + value.substr(client);
 }
-
-} // namespace
 
 Result<Members> parseMembers(std::string_view text) {
     const std::string file = "the ensemble's members";

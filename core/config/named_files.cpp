@@ -1,6 +1,8 @@
 // The files and directories that a zoo.cfg names: Parser's part for dynamicConfigFile, myid, dataDir,
 // dataLogDir.
+#include "base/characters.h"
 #include "base/path.h"
+#include "base/text_file.h"
 #include "config/parser.h"
 #include "config/plain_text.h"
 
@@ -18,6 +20,9 @@ std::optional<Sentence> slipIn(const std::string& name) {
                         name.substr(0, remark));
     if (name.starts_with('"') || name.starts_with('\''))
         return Core::tr("write the name without quotation marks");
+    if (name == "~" || name.starts_with("~/") || name.starts_with("~\\") || name.starts_with('%') ||
+        name.starts_with('$') || name.find("${") != std::string::npos)
+        return Core::tr("~ and environment variables are not expanded; write the full path");
     return lookAlikeAround(name);
 }
 
@@ -58,8 +63,7 @@ Parser::Done Parser::takeDynamicFile() {
     return take(*properties);
 }
 
-// Apache's server takes all that stands behind the sign for the name, and makes a directory that is called
-// so. One that is there goes on being used.
+// Like Apache ZooKeeper, this takes the whole value as the name, even if it looks like a mistake.
 Parser::Done Parser::readDirectory(const Property& property, std::string ServerConfig::* to) {
     const std::string& name = property.value;
     std::string& directory = parsed_.config.*to;
@@ -68,9 +72,18 @@ Parser::Done Parser::readDirectory(const Property& property, std::string ServerC
     if (!disk_.exists) return {};
     const auto remark = remarkIn(name); // unless a directory above it is called "old #1"
     const auto end = remark == std::string::npos ? remark : name.find('/', remark);
-    if (const auto slip = slipIn(name); slip && !disk_.exists(name.substr(0, end)))
-        return Error{Errc::BadValue, Core::tr("%1: %2=%3: %4", where(property), property.key, name, *slip)};
-    findWhatApacheLeft(property, directory);
+    if (const auto slip = slipIn(name);
+        slip && (end == std::string::npos || !disk_.exists(name.substr(0, end))))
+        warn(property,
+             Core::tr("%1: %2. Using a directory with the literal name \"%3\"", property.key, *slip, name));
+    if (property.notUtf8.empty()) {
+        findWhatApacheLeft(property, directory);
+    } else if (disk_.exists(property.notUtf8 + "/version-2") && !disk_.exists(name + "/version-2")) {
+        // Version 0.1 used the bytes as the name.
+        directory = property.notUtf8;
+        warn(property, Core::tr("%1: using the existing directory whose name has the same bytes instead",
+                                property.key));
+    }
     return {};
 }
 
@@ -95,14 +108,13 @@ Parser::Done Parser::findSelf() {
             Errc::Missing,
             Core::tr("%1 is missing; write into it which of the servers in %2 this one is, such as %3", path,
                      file_, config.servers.begin()->first)};
-    const auto plain = plainText(*text, path);
-    if (!plain) return plain.error();
-    const auto first = plain->find_first_not_of(" \t\r\n");
-    const auto last = plain->find_last_not_of(" \t\r\n");
-    const auto sid =
-        first == std::string::npos ? std::nullopt : wholeNumber(plain->substr(first, last - first + 1));
+    std::string plain = decodeText(*text);
+    plain.erase(0, plain.find_first_not_of(" \t\n"));
+    plain.resize(std::min(plain.find('\n'), plain.size())); // Apache ZooKeeper reads only one line.
+    plain.resize(plain.find_last_not_of(" \t") + 1);
+    const auto sid = wholeNumber(plain);
     if (!sid || *sid < 0) {
-        const auto sign = lookAlike(*plain);
+        const auto sign = lookAlike(plain);
         return Error{Errc::BadValue,
                      Core::tr("%1 must hold nothing but the number of this server, from 0 up%2", path,
                               (sign ? Core::tr(": %1", *sign) : Sentence()))};

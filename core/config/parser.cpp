@@ -1,18 +1,29 @@
 #include "config/parser.h"
 
+#include "base/characters.h"
 #include "config/plain_text.h"
 
 namespace zk::config {
 
 namespace {
 
-std::string_view withoutPrefix(std::string_view key) {
-    constexpr std::string_view kPrefix = "zookeeper.";
-    return key.starts_with(kPrefix) ? key.substr(kPrefix.size()) : key;
+// Returns this server's default for a key, or an empty text if it has none.
+std::string_view defaultOf(const Key& key) {
+    const std::size_t ours = key.usual.find("; ");
+    if (ours == std::string_view::npos) return key.usual;
+    return key.usual.substr(ours + 2, key.usual.rfind(" here") - ours - 2);
+}
+
+// Returns true if Apache ZooKeeper starts with this value of a strict key, although we cannot use it.
+bool apacheAccepts(const Key& key, const std::string& value) {
+    const auto number = wholeNumber(value);
+    return number && std::holds_alternative<Number>(key.value) && !key.name.ends_with("Port") &&
+           *number >= INT32_MIN && *number <= INT32_MAX && !(key.name == "tickTime" && *number == 0);
 }
 
 // Does this server do anyway what the line says?
 bool saysTheUsual(const Key& key, const Unused& row, const std::string& value) {
+    if (row.refused) return meansOff(value); // "yes" is a request too, although Apache ignores it.
     if (key.usual.empty() || key.name.ends_with('*')) return false;
     if (row.onlyTrue) return truth(value) != std::optional(true);
     return lowered(value) == lowered(std::string(key.usual));
@@ -55,7 +66,8 @@ Result<std::int64_t> Parser::number(const Property& property, const Bounds& boun
 
 Result<bool> Parser::onOrOff(const Property& property, Switch::Words words) {
     const bool yesOrNo = words == Switch::Words::Yes || words == Switch::Words::No;
-    const bool other = words == Switch::Words::No; // what every other word counts as
+    const bool other =
+        words == Switch::Words::No || words == Switch::Words::False; // what every other word counts as
     const std::string on = yesOrNo ? "yes" : "true", off = yesOrNo ? "no" : "false";
     const std::string value = yesOrNo ? property.value : lowered(property.value);
     if (value == on || value == off) return value == on;
@@ -80,8 +92,15 @@ Parser::Done Parser::read(const Key&, const Switch& row, const Property& propert
     return {};
 }
 
-Parser::Done Parser::read(const Key&, const Text& row, const Property& property) {
+Parser::Done Parser::read(const Key& key, const Text& row, const Property& property) {
     if (const auto wrong = row.read(property.value, parsed_.config)) return bad(property, *wrong);
+    std::vector<std::string> protocols;
+    if (key.name == "ssl.protocol" || key.name == "ssl.enabledProtocols")
+        (void)readNames(property.value, protocols);
+    for (const std::string& name : protocols)
+        if (isObsoleteProtocol(name))
+            warn(property,
+                 Core::tr("%1 is obsolete and is not offered; only TLSv1.2 and TLSv1.3 are supported", name));
     return {};
 }
 
@@ -102,73 +121,108 @@ Parser::Done Parser::read(const Key& key, const Numbered& row, const Property& p
 
 Parser::Done Parser::read(const Key& key, const Unused& row, const Property& property) {
     if (saysTheUsual(key, row, property.value)) return {};
-    if (row.refused) return bad(property, Core::tr("cannot be: %1", key.help));
+    if (row.refused) return bad(property, Core::tr("cannot be honoured: %1", key.help));
     warn(property, Core::tr("%1 has no effect: %2", property.key, key.help));
     return {};
 }
 
-void Parser::passOver(const Property& property, const std::string& name) {
-    parsed_.config.properties[name] = property.value;
-    const auto sign = lookAlike(property.key);
-    const Key* const meant = findSpelling(name);
-    warn(property, Core::tr("%1 is not a key of a zoo.cfg; it has been passed over%2%3", property.key,
-                            (sign ? Core::tr(". %1", *sign) : Sentence()),
-                            (meant != nullptr ? Core::tr("; write %1", meant->name) : Sentence())));
+void Parser::reportUnknown(const Property& property, const std::string& name) {
+    const auto character = lookAlike(property.key);
+    const Key* const meant = findNearest(name);
+    const Sentence advice =
+        character ? Core::tr(": %1", *character)
+        : meant != nullptr
+            ? Core::tr("; write %1%2",
+                       std::string_view(property.line == 0 && !isUnprefixed(meant->name) ? "zookeeper." : ""),
+                       meant->name)
+            : Sentence();
+    // A full-width equals sign makes the value part of the key.
+    const bool hidesValue =
+        property.key.find("＝") != std::string::npos || property.key.find("：") != std::string::npos;
+    const std::string shown =
+        property.key.substr(0, std::min(property.key.find("＝"), property.key.find("：")));
+    const Sentence unknown = Core::tr("%1: unknown key %2%3", where(property), shown, advice);
+    if (meant != nullptr && meant->name == "dataDir") misspeltDataDir_ = Error{Errc::Contradiction, unknown};
+    Protects part = meant != nullptr           ? protectedBy(meant->name)
+                    : suggestsProtection(name) ? Protects::Server
+                                               : protectedBy(lowered(name));
+    if ((meant != nullptr && has(std::string(meant->name))) || (meansOff(property.value) && !hidesValue))
+        part = Protects::Nothing;
+    if (part == Protects::Nothing)
+        parsed_.warnings.push_back(Core::tr("%1. The setting is ignored", unknown));
+    else
+        cannotHonour(part, unknown);
 }
 
-Parser::Done Parser::read(const Property& property, std::string_view name) {
-    if (property.key.starts_with("zookeeper.") || property.line == 0)
-        parsed_.config.properties[std::string(name)] = property.value;
+Parser::Done Parser::handleInvalid(const Key& key, const Property& property, const Error& error) {
+    const std::string name(withoutPrefix(property.key));
+    if (const Protects part = protectedBy(name); part != Protects::Nothing) {
+        if (property.line != 0 && isStrict(name)) return error;
+        cannotHonour(part, error.sentence());
+        return {};
+    }
+    if (property.line != 0 && isStrict(name) && !apacheAccepts(key, property.value)) return error;
+    lines_.erase(name);
+    const std::string_view usual = defaultOf(key);
+    parsed_.warnings.push_back(usual.empty() ? Core::tr("%1. The setting is ignored", error)
+                                             : Core::tr("%1. Using the default: %2=%3", error, name, usual));
+    return {};
+}
+
+Parser::Done Parser::read(Property property, std::string_view name) {
     const Key* const key = findKey(name);
-    if (key == nullptr) return passOver(property, std::string(name)), Done();
-    return std::visit([&](const auto& row) { return read(*key, row, property); }, key->value);
+    if (key != nullptr && !isUtf8(property.value)) {
+        property.notUtf8 = std::exchange(property.value, readAsLatin1(property.value));
+        warn(property,
+             Core::tr("the value of %1 is not valid UTF-8. It is read as ISO 8859-1, as Apache ZooKeeper "
+                      "does: %2. Save the file as UTF-8",
+                      property.key, isSecret(name) ? std::string("***") : property.value));
+    }
+    if (key == nullptr || property.key.starts_with("zookeeper.") || property.line == 0)
+        parsed_.config.properties[std::string(name)] = property.value;
+    if (key == nullptr) return reportUnknown(property, std::string(name)), Done();
+    const Done done = std::visit([&](const auto& row) { return read(*key, row, property); }, key->value);
+    return done ? done : handleInvalid(*key, property, done.error());
 }
 
-// Keeps the line as the one that counts for its key. Two lines for one server are a slip that would part an
-// ensemble; so they are refused where they say different things.
-Parser::Done Parser::note(const Property& property) {
+// Keeps the line as the one that applies for its key.
+void Parser::note(const Property& property) {
     const std::string key(withoutPrefix(property.key));
     const auto [before, isNew] = lines_.emplace(key, property);
-    if (isNew) return {};
+    if (isNew) return;
     if (before->second.value != property.value) {
         const std::string line = std::to_string(before->second.line);
-        if (key.starts_with("server."))
-            return Error{Errc::Contradiction,
-                         Core::tr("%1: %2 stands in line %3 already with another value; give each server a "
-                                  "number of its own, or remove one of the two",
-                                  where(property), key, line)};
+        if (key.starts_with("server.") && !repeatedServer_)
+            repeatedServer_ =
+                Error{Errc::Contradiction,
+                      Core::tr("%1: %2 stands in line %3 already with another value; give each server a "
+                               "number of its own, or remove one of the two",
+                               where(property), key, line)};
         if (findKey(key) != nullptr)
             parsed_.warnings.push_back(
                 Core::tr("%1: %2 stands in line %3 too, with another value; the last one counts",
                          where(property), key, line));
     }
     before->second = property;
-    return {};
 }
 
 Result<void> Parser::take(const std::vector<Property>& properties) {
     for (const Property& property : properties)
-        if (auto done = note(property); !done) return done;
+        note(property);
     for (const Property& property : properties) {
         const std::string key(withoutPrefix(property.key));
-        if (lines_.at(key).line != property.line) continue;
+        if (const auto last = lines_.find(key); last == lines_.end() || last->second.line != property.line)
+            continue;
         if (auto done = read(property, key); !done) return done;
     }
     return {};
 }
 
-Result<void> Parser::define(const std::vector<std::string>& definitions) {
-    for (const std::string& definition : definitions) {
-        const auto equals = definition.find('=');
-        const Property property{definition.substr(0, equals),
-                                equals == std::string::npos ? "" : definition.substr(equals + 1),
-                                0,
-                                {}};
+void Parser::define(const std::vector<Property>& definitions) {
+    for (const Property& property : definitions) {
         const std::string key(withoutPrefix(property.key));
-        // Of the properties that Apache reads only this one has no prefix.
-        if (key == property.key && !key.starts_with("jute.maxbuffer")) {
-            parsed_.warnings.push_back(
-                Core::tr("-D%1 is no property of ZooKeeper's; it has been passed over", property.key));
+        if (key == property.key && !isUnprefixed(key)) {
+            reportUnknown(property, key);
             continue;
         }
         const auto [before, isNew] = lines_.emplace(key, property);
@@ -182,9 +236,22 @@ Result<void> Parser::define(const std::vector<std::string>& definitions) {
             continue;
         }
         before->second = property;
-        if (auto done = read(property, key); !done) return done;
+        (void)read(property, key); // An invalid option is reported by handleInvalid().
     }
-    return {};
+}
+
+void Parser::reportUnread(const std::vector<Property>& unread) {
+    for (const Property& property : unread) {
+        const std::string name(withoutPrefix(property.key));
+        if (findKey(name) == nullptr || has(name) || meansOff(property.value)) continue;
+        const Sentence what = Core::tr(
+            "%1 sets %2, but viv does not apply the settings there; add the setting to %3, or remove it",
+            property.file, name, file_);
+        if (const Protects part = protectedBy(name); part != Protects::Nothing)
+            cannotHonour(part, what);
+        else
+            parsed_.warnings.push_back(what);
+    }
 }
 
 } // namespace zk::config

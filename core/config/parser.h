@@ -4,6 +4,7 @@
 #pragma once
 
 #include "config/keys.h"
+#include "config/protection.h"
 #include "config/server_line.h"
 
 namespace zk::config {
@@ -31,9 +32,12 @@ class Parser {
     Result<void> take(const std::vector<Property>& properties);
     // The servers, groups and weights of the file that dynamicConfigFile names, where it does.
     Result<void> takeDynamicFile();
-    // Each "name=value" of the command line, where the file has not said otherwise.
-    Result<void> define(const std::vector<std::string>& definitions);
-    Result<Parsed> finish();
+    // Applies the -D options whose keys the file does not set.
+    void define(const std::vector<Property>& definitions);
+    // Reports the known settings among Outside::unread that are not set in any other way.
+    void reportUnread(const std::vector<Property>& unread);
+    // Checks the whole configuration. `starts` is Outside::starts.
+    Result<Parsed> finish(bool starts);
     // As far as lines have been taken.
     const Members& members() const { return parsed_.config; }
 
@@ -50,8 +54,10 @@ class Parser {
     Done readWeight(const Property& property, std::int64_t id);
 
   private:
-    Done note(const Property& property);
-    Done read(const Property& property, std::string_view name);
+    void note(const Property& property);
+    Done read(Property property, std::string_view name);
+    // Handles an invalid value: refuses it, or warns and keeps the default.
+    Done handleInvalid(const Key& key, const Property& property, const Error& error);
     Done read(const Key& key, const Number& row, const Property& property);
     Done read(const Key& key, const Switch& row, const Property& property);
     Done read(const Key& key, const Text& row, const Property& property);
@@ -59,7 +65,9 @@ class Parser {
     Done read(const Key& key, const Line& row, const Property& property);
     Done read(const Key& key, const Numbered& row, const Property& property);
     Done read(const Key& key, const Unused& row, const Property& property);
-    void passOver(const Property& property, const std::string& name);
+    void reportUnknown(const Property& property, const std::string& name);
+    // Records a request for protection that is not honoured. checkProtection() decides what follows from it.
+    void cannotHonour(Protects part, const Sentence& why) { unhonoured_.emplace_back(part, why); }
     Result<std::int64_t> number(const Property& property, const Bounds& bounds);
     Result<bool> onOrOff(const Property& property, Switch::Words words);
     void findWhatApacheLeft(const Property& property, std::string& directory);
@@ -68,6 +76,7 @@ class Parser {
     void goWithoutClientPort();
     Done checkTimeouts();
     Done checkTls();
+    Done checkProtection();
     Done checkServers();
     Done checkGroups();
     Done checkPorts();
@@ -80,7 +89,7 @@ class Parser {
         return line == lines_.end() ? file_ : where(line->second);
     }
     std::string where(const Property& property) const {
-        if (property.line == 0) return "-D";
+        if (property.line == 0) return property.file.empty() ? "-D" : property.file;
         return (property.file.empty() ? file_ : property.file) + ":" + std::to_string(property.line);
     }
     bool has(const std::string& key) const { return lines_.contains(key); }
@@ -103,6 +112,8 @@ class Parser {
     const Disk disk_;
     Parsed parsed_;
     std::map<std::string, Property> lines_; // by key without "zookeeper."
+    std::vector<std::pair<Protects, Sentence>> unhonoured_;
+    std::optional<Error> repeatedServer_, misspeltDataDir_;
     bool standaloneEnabled_ = true;
     std::optional<Role> peerType_;
 };

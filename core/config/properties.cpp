@@ -1,7 +1,8 @@
 #include "config/properties.h"
 
+#include "base/characters.h"
+#include "base/text_file.h"
 #include "config/config.h"
-#include "config/plain_text.h"
 
 #include <cctype>
 #include <charconv>
@@ -18,20 +19,6 @@ std::string trimmed(const std::string& text) {
     const auto first = text.find_first_not_of(" \t\f\r\n");
     if (first == std::string::npos) return {};
     return text.substr(first, text.find_last_not_of(" \t\f\r\n") - first + 1);
-}
-
-// Appends a code unit as UTF-8.
-void appendUtf8(std::string& out, unsigned unit) {
-    if (unit < 0x80) {
-        out.push_back(static_cast<char>(unit));
-    } else if (unit < 0x800) {
-        out.push_back(static_cast<char>(0xC0 | (unit >> 6)));
-        out.push_back(static_cast<char>(0x80 | (unit & 0x3F)));
-    } else {
-        out.push_back(static_cast<char>(0xE0 | (unit >> 12)));
-        out.push_back(static_cast<char>(0x80 | ((unit >> 6) & 0x3F)));
-        out.push_back(static_cast<char>(0x80 | (unit & 0x3F)));
-    }
 }
 
 class PropertiesReader {
@@ -62,10 +49,9 @@ class PropertiesReader {
 
   private:
     std::string_view nextLine() {
-        const auto end = text_.find_first_of("\r\n");
+        const auto end = text_.find('\n');
         const std::string_view line = text_.substr(0, end);
-        const bool pair = end != std::string_view::npos && text_.substr(end, 2) == "\r\n";
-        text_.remove_prefix(end == std::string_view::npos ? text_.size() : end + (pair ? 2 : 1));
+        text_.remove_prefix(end == std::string_view::npos ? text_.size() : end + 1);
         ++line_;
         return line;
     }
@@ -105,8 +91,6 @@ class PropertiesReader {
         const auto [name, value] = keyAndValue(line);
         auto key = unescape(name, at);
         if (!key) return key.error();
-        if (const auto sign = lookAlikeAtName(*key))
-            return Error{Errc::Unreadable, Core::tr("%1:%2: %3", file_, at, *sign)};
         auto plain = unescape(value, at);
         if (namesWindowsPath(line))
             return Property{trimmed(*key), trimmed(std::string(value)), at, {}, plain ? trimmed(*plain) : ""};
@@ -158,9 +142,18 @@ class PropertiesReader {
 } // namespace
 
 Result<std::vector<Property>> readProperties(std::string_view text, const std::string& file) {
-    const auto plain = plainText(text, file);
-    if (!plain) return plain.error();
-    return PropertiesReader(*plain, file).read();
+    return PropertiesReader(decodeText(text), file).read();
+}
+
+Property definition(std::string_view text, std::string origin) {
+    const std::size_t equals = std::min(text.find('='), text.size());
+    return {std::string(text.substr(0, equals)), std::string(text.substr(std::min(equals + 1, text.size()))),
+            0, std::move(origin)};
+}
+
+std::string_view withoutPrefix(std::string_view key) {
+    constexpr std::string_view kPrefix = "zookeeper.";
+    return key.starts_with(kPrefix) ? key.substr(kPrefix.size()) : key;
 }
 
 std::string escapeValue(std::string_view value) {

@@ -16,14 +16,22 @@ namespace zk::config {
 
 struct Property {
     std::string key, value;
-    int line = 0;            // where it begins, from 1
-    std::string file;        // empty: the zoo.cfg itself
+    int line = 0; // The line on which it starts, counted from 1. It is 0 for a -D option.
+    // The file, or the environment variable of a -D option. Empty for the zoo.cfg and the command line.
+    std::string file;
     std::string inJava = {}; // what Java makes of a path of Windows; empty: the value, or nothing at all
+    std::string notUtf8 = {}; // The original bytes, if the parser had to read the value as ISO 8859-1.
 };
 
-// In the order of the text. Errors: Unreadable, with file and line; also where a sign only looks like the one
-// behind a key ("dataDir＝/data").
+// Returns the properties in the order of the text, which is decoded by decodeText(). Fails with Unreadable,
+// naming the file and the line.
 Result<std::vector<Property>> readProperties(std::string_view text, const std::string& file);
+
+// Returns the property that a -D option defines. `text` is "name=value", without the -D.
+Property definition(std::string_view text, std::string origin = {});
+
+// Returns the key without a leading "zookeeper.".
+std::string_view withoutPrefix(std::string_view key);
 
 // A value as it must stand in such a file.
 std::string escapeValue(std::string_view value);

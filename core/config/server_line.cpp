@@ -76,6 +76,8 @@ std::optional<std::int64_t> decodedNumber(std::string_view text) {
 boost::system::result<Server, Sentence> parseServerLine(Sid sid, std::string_view value) {
     if (value.find('|') != std::string_view::npos)
         return Core::tr("names several addresses, which this server cannot use yet; give one");
+    while (value.ends_with(';') || value.ends_with(':')) // Java's String.split() drops empty last parts.
+        value.remove_suffix(1);
     const auto semicolon = value.find(';');
     const auto parts = splitAtColons(trimmed(value.substr(0, semicolon)));
     if (!parts) return withForm(Core::tr("has brackets that do not match"));

@@ -20,4 +20,7 @@ std::optional<std::int64_t> wholeNumber(std::string_view text);
 // The same as Java's Integer.decode and Long.decode read it: 0x1F and #1F are hexadecimal, 037 is octal.
 std::optional<std::int64_t> decodedNumber(std::string_view text);
 
+// Returns a server line with only its first address: "a:1:2|b:1:2:observer;2181" gives "a:1:2:observer;2181".
+std::string withOneAddress(const std::string& value);
+
 } // namespace zk::config

@@ -11,13 +11,16 @@ constexpr Unused kWarnedIfTrue{.onlyTrue = true}, kRefusedIfTrue{.refused = true
 const Sentence kNoTls = Core::tr("TLS is spoken with clients only");
 const Sentence kNoQuorumTls = Core::tr("TLS between servers is not built");
 const Sentence kNoSasl =
-    Core::tr("SASL is not built: without it the server would be open to whom this key shuts out");
+    Core::tr("SASL is not supported, and ignoring this setting would admit unauthenticated connections");
 const Sentence kNoSaslHere = Core::tr("SASL is not built");
 const Sentence kOneThread =
     Core::tr("a server runs on one thread, and its disk on another: there is no pool to size");
 const Sentence kNoCache = Core::tr("answers are encoded straight from the tree: there is no cache to bound");
 const Sentence kNoReconfig =
     Core::tr("reconfiguration is not built; change the servers' files, and start the servers again");
+const Sentence kNoLogback = Core::tr("the log goes to standard output, or to the file that --log-file names");
+const Sentence kSaslClientsFail =
+    Core::tr("SASL is not supported, so clients that use it will fail to authenticate");
 const Sentence kNoJvm = Core::tr("there is no JVM");
 const Sentence kNoMulti = Core::tr("a server has one address here");
 const Sentence kNoLocal = Core::tr("local sessions are not built; every session is global");
@@ -46,16 +49,19 @@ std::vector<Key> unusedServerKeys() {
         {"quorum.cnxn.threads.size", "20", kWarned, kOneThread},
         {"jvm.pause.*", "false", kWarned, kNoJvm},
         {"jmx.*", "", kWarned, kNoJvm},
+        {"log.*", "", kWarned, kNoLogback},
+        {"root.logger", "", kWarned, kNoLogback},
+        {"console.threshold", "", kWarned, kNoLogback},
         {"intBufferStartingSizeBytes", "1024", kWarned, Core::tr("buffers grow as they are needed")},
-        {"metricsProvider.httpsPort", "", kWarned, kNoTls},
-        {"metricsProvider.ssl.*", "", kWarned, kNoTls},
+        {"metricsProvider.httpsPort", "", kRefused, kNoTls},
+        {"metricsProvider.ssl.*", "", kRefused, kNoTls},
         {"metricsProvider.exportJvmInfo", "true", kWarned, kNoJvm},
         {"metricsProvider.numWorkerThreads", "1", kWarned, kOneThread},
         {"metricsProvider.maxQueueSize", "1000000", kWarned, Core::tr("what is measured waits in no queue")},
         {"metricsProvider.workerShutdownTimeoutMs", "1000", kWarned, kOneThread},
         {"metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds", "60", kWarned,
          Core::tr("quantiles are of everything since the start, or since srst")},
-        {"oraclePath", "", kRefused,
+        {"oraclePath", "", kWarned,
          Core::tr("the oracle of two servers is not built: a quorum of them would need both")},
     };
 }
@@ -133,6 +139,8 @@ std::vector<Key> unusedQuorumKeys() {
 
 std::vector<Key> unusedNetworkKeys() {
     return {
+        {"leader.nodelay", "true", kWarned, Core::tr("TCP_NODELAY is always on")},
+        {"follower.nodelay", "true", kWarned, Core::tr("TCP_NODELAY is always on")},
         {"nio.*", "", kWarned, kOneThread},
         {"netty.*", "", kWarned, Core::tr("there is no Netty")},
         {"serverCnxnFactory", "", kWarned, Core::tr("there is one way to take connections")},
@@ -149,10 +157,15 @@ std::vector<Key> unusedAccessKeys() {
          Core::tr("the ip scheme goes by the address that a connection comes from")},
         {"superUser*", "", kWarned, kNoSaslHere},
         {"authProvider.*", "", kWarned,
-         Core::tr("providers are Java classes; world, auth, digest, ip and x509 are built in")},
+         Core::tr("only the schemes world, auth, digest, ip and x509 are supported; clients that use SASL or "
+                  "another scheme will fail to authenticate")},
+        {kJaasProperty, "", kWarned, kSaslClientsFail},
+        {"jaasLoginRenew", "", kWarned, kSaslClientsFail},
+        {"requireClientAuthScheme", "", kRefused, kNoSasl},
         {"sessionRequireClientSASLAuth", "false", kRefusedIfTrue, kNoSasl},
         {"enforce.auth.enabled", "false", kRefusedIfTrue,
-         Core::tr("it is not built: without it the server would be open to everybody")},
+         Core::tr("enforced authentication is not supported, and ignoring this setting would admit "
+                  "unauthenticated clients")},
         {"enforce.auth.schemes", "", kWarned, Core::tr("enforce.auth.enabled is not built")},
         {"allowSaslFailedClients", "false", kWarnedIfTrue, kNoSaslHere},
         {"ensembleAuthName", "", kWarned, Core::tr("the ensemble authentication scheme is not built")},
@@ -174,7 +187,10 @@ std::vector<Key> unusedAccessKeys() {
          Core::tr("names in clients' certificates are not compared with where the clients are")},
         {"ssl.context.supplier.class", "", kRefused, Core::tr("a Java class cannot be loaded here")},
         {"ssl.quorum.*", "", kWarned, Core::tr("TLS between servers is not built")},
-        {"ssl.*", "", kWarned, Core::tr("it is no key of TLS that has a meaning here")},
+        {"ssl.sslProvider", "", kWarned, Core::tr("TLS always uses OpenSSL")},
+        {"ssl.tcnative.*", "", kWarned, Core::tr("TLS always uses OpenSSL")},
+        {"ssl.allowReverseDnsLookup", "false", kWarnedIfTrue,
+         Core::tr("host names are never checked by reverse lookup")},
         {"watchManagerName", "", kWarned, kNoWatchManager},
         {"watcherCleanThreshold", "1000", kWarned, kNoWatchManager},
         {"watcherCleanIntervalInSeconds", "600", kWarned, kNoWatchManager},

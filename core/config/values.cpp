@@ -17,6 +17,10 @@ constexpr std::array<std::string_view, 10> kDigestAlgorithms = {
     "SHA1",     "SHA-224",  "SHA-256",  "SHA-384",  "SHA-512",
     "SHA3-224", "SHA3-256", "SHA3-384", "SHA3-512", "MD5"};
 
+constexpr std::int64_t kHourMs = 3'600'000;
+constexpr std::pair<std::string_view, std::int64_t> kTimeUnits[] = {
+    {"", kHourMs}, {"h", kHourMs}, {"m", 60'000}, {"s", 1000}, {"ms", 1}, {"d", 24 * kHourMs}};
+
 std::string uppered(std::string text) {
     for (char& c : text)
         if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 32);
@@ -98,6 +102,28 @@ Wrong readVersion(const std::string& value, std::uint64_t& to) {
     return std::nullopt;
 }
 
+Wrong readInterval(const std::string& value, std::chrono::milliseconds& to) {
+    constexpr std::int64_t kLongestMs = 100 * 365 * 24 * kHourMs;
+    const std::size_t end = std::min(value.find_first_not_of("+-0123456789"), value.size());
+    const auto count = wholeNumber(std::string_view(value).substr(0, end));
+    for (const auto& [unit, ms] : kTimeUnits) {
+        if (!count || unit != lowered(value.substr(end))) continue;
+        to = std::chrono::milliseconds(std::clamp<std::int64_t>(*count, 0, kLongestMs / ms) * ms);
+        return std::nullopt;
+    }
+    return Core::tr("is not a valid interval; write a number of hours, or a number with a unit such as 30m");
+}
+
+std::string intervalText(std::chrono::milliseconds interval) {
+    const auto* const unit = std::ranges::find_if(
+        kTimeUnits, [&](const auto& each) { return interval.count() % each.second == 0; });
+    return std::to_string(interval.count() / unit->second) + std::string(unit->first);
+}
+
+bool isObsoleteProtocol(std::string_view name) {
+    return name == "SSL" || name == "SSLv2Hello" || name == "SSLv3" || name == "TLSv1" || name == "TLSv1.1";
+}
+
 Wrong readSuperDigest(const std::string& value, std::string& to) {
     const auto colon = value.find(':');
     if (!value.empty() && (colon == std::string::npos || colon == 0 || colon + 1 == value.size()))
@@ -133,6 +159,7 @@ Wrong readProtocols(const std::string& value, std::vector<std::string>& to) {
     std::vector<std::string> names;
     (void)readNames(value, names);
     if (names.empty()) return Core::tr("names no protocol; write TLSv1.2, TLSv1.3 or both");
+    std::erase_if(names, isObsoleteProtocol);
     for (const std::string& name : names)
         if (name != "TLSv1.2" && name != "TLSv1.3")
             return Core::tr("names a protocol that is not spoken here; write TLSv1.2, TLSv1.3 or both");
@@ -142,7 +169,7 @@ Wrong readProtocols(const std::string& value, std::vector<std::string>& to) {
 
 // As in Java: the newest that may be spoken. What is listed goes before it.
 Wrong readNewestProtocol(const std::string& value, std::vector<std::string>& to) {
-    if (value != "TLSv1.2" && value != "TLSv1.3" && value != "TLS")
+    if (value != "TLSv1.2" && value != "TLSv1.3" && value != "TLS" && !isObsoleteProtocol(value))
         return Core::tr("is no protocol that is spoken here; write TLSv1.3 or TLSv1.2");
     if (to.empty() && value == "TLSv1.2") to = {value};
     return std::nullopt;

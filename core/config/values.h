@@ -19,6 +19,12 @@ Wrong readFactor(const std::string& value, double& to);                  // any 
 Wrong readCommandUrl(const std::string& value, std::string& to);
 Wrong readCompression(const std::string& value, Compression& to);
 Wrong readVersion(const std::string& value, std::uint64_t& to); // hexadecimal
+// Reads hours, or a number with a unit: ms, s, m, h or d. A negative number counts as 0.
+Wrong readInterval(const std::string& value, std::chrono::milliseconds& to);
+// Writes whole hours without a unit, as Apache ZooKeeper 3.9 requires.
+std::string intervalText(std::chrono::milliseconds interval);
+// Returns true for the names of SSL and of TLS before 1.2. They are accepted in a list, but never offered.
+bool isObsoleteProtocol(std::string_view name);
 
 Wrong readSuperDigest(const std::string& value, std::string& to);
 Wrong readDigestAlgorithm(const std::string& value, std::string& to);

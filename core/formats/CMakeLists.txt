@@ -1,6 +1,6 @@
 # File and value formats that the console and the command line share.
 zk_module(formats
-  SOURCES branch_file.cpp branch_json.cpp branch_lines.cpp packing.cpp
+  SOURCES branch_file.cpp branch_json.cpp branch_lines.cpp json_merge.cpp packing.cpp
   DEPENDS shell)
 if(TARGET Snappy::snappy)
   target_link_libraries(zk_formats PRIVATE Snappy::snappy)

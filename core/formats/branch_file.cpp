@@ -4,6 +4,8 @@
 
 #include "acts/znode_kind.h"
 #include "base/base64.h"
+#include "base/characters.h"
+#include "base/text_file.h"
 #include "formats/branch_entry.h"
 #include "shell/print.h"
 #include "shell/text.h"
@@ -13,6 +15,7 @@
 #include <boost/json/serialize.hpp>
 
 #include <algorithm>
+#include <new>
 #include <unordered_set>
 
 namespace zk::formats {
@@ -27,6 +30,13 @@ std::string aclWord(const jute::Acl& entry) {
 // Returns true if the value can be stored as text lines, even if version control changes the line endings.
 bool isLines(const std::string& value) {
     return shell::isPlainText(value) && value.find('\r') == std::string::npos;
+}
+
+// An export of a znode whose name ends with a space looks the same as a typing mistake, so both are accepted.
+Sentence doubtAbout(const std::string& path) {
+    if (path.ends_with(' ')) return Core::tr("the path ends with a space, which becomes part of the name.");
+    const auto character = invisibleCharacter(path);
+    return character ? Core::tr("%1.", *character) : Sentence();
 }
 
 void addValue(std::string& text, const std::string& value) {
@@ -112,11 +122,16 @@ BranchFile readBranchFile(std::string_view text) {
     for (std::size_t at = 0; at < read.entries.size() && file.problem.empty(); ++at) {
         const std::string& path = read.entries[at].path;
         Sentence fault = tree::pathFault(path);
+        if (!fault && !isUtf8(path)) fault = Core::tr("the path is not valid UTF-8. Save the file as UTF-8.");
         if (!fault && tree::isReserved(path)) fault = Core::tr("this path is reserved for the servers.");
         if (!fault && !paths.insert(path).second) fault = Core::tr("this path appears twice.");
-        if (fault)
-            file.problem = json ? Core::tr("Znode %1, \"%2\": %3", at + 1, path, fault)
-                                : Core::tr("Line %1, \"%2\": %3", read.lines[at], path, fault);
+        const auto withPlace = [&](const Sentence& what) {
+            return json ? Core::tr("Znode %1, \"%2\": %3", at + 1, path, what)
+                        : Core::tr("Line %1, \"%2\": %3", read.lines[at], path, what);
+        };
+        if (fault) file.problem = withPlace(fault);
+        if (const Sentence doubt = file.warning ? Sentence() : doubtAbout(path))
+            file.warning = withPlace(doubt);
     }
     if (!file.problem && read.entries.empty()) file.problem = Core::tr("There is no znode in this file.");
     if (!file.problem.empty()) return file;
@@ -126,6 +141,22 @@ BranchFile readBranchFile(std::string_view text) {
     file.branch.znodes = std::move(read.entries);
     acts::sortParentsFirst(file.branch.znodes);
     return file;
+}
+
+BranchFile openBranchFile(const std::string& file) {
+    const auto text = readTextFile(file, kBranchFileLimit, [](std::string_view start) {
+        return start.find(kLinesBegin) != std::string_view::npos ||
+               start.find(kJsonVersion) != std::string_view::npos ||
+               start.find("\"znodes\"") != std::string_view::npos;
+    });
+    if (!text) return {{}, text.error().sentence()};
+    try {
+        BranchFile read = readBranchFile(*text);
+        if (read.problem) read.problem = Core::tr("%1 was not imported. %2", file, read.problem);
+        return read;
+    } catch (const std::bad_alloc&) {
+        return {{}, Core::tr("There is not enough memory to read %1.", file)};
+    }
 }
 
 } // namespace zk::formats

@@ -1,5 +1,7 @@
 // A branch's file as JSON.
 #include "base/base64.h"
+#include "base/bytes.h"
+#include "base/characters.h"
 #include "formats/branch_entry.h"
 
 #include <boost/json/serialize.hpp>
@@ -13,11 +15,56 @@ namespace {
 
 namespace json = boost::json;
 
-bool takeText(const json::object& in, std::string_view key, std::string& text) {
-    const json::value* value = in.if_contains(key);
-    if (value == nullptr || !value->is_string()) return false;
-    text = value->get_string();
-    return true;
+// Describes the first key that is not among the known ones, or returns an empty message.
+Sentence unknownKey(const json::object& object, std::initializer_list<std::string_view> known) {
+    for (const auto& member : object) {
+        if (std::ranges::find(known, std::string_view(member.key())) != known.end()) continue;
+        std::string names;
+        for (const std::string_view name : known)
+            names += (names.empty() ? "" : ", ") + std::string(name);
+        return Core::tr("unknown key \"%1\". The keys are case-sensitive: %2.",
+                        std::string_view(member.key()), names);
+    }
+    return {};
+}
+
+// Returns the offset of the first key that occurs twice in one object of this valid JSON text, or npos. The
+// parser would keep only the last value.
+std::size_t findRepeatedKey(std::string_view text) {
+    std::vector<std::vector<std::string_view>> objects;
+    std::string_view lastString;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        if (text[at] == '"') {
+            const std::size_t start = at;
+            for (++at; text[at] != '"'; ++at)
+                if (text[at] == '\\') ++at;
+            lastString = text.substr(start, at - start);
+        } else if (text[at] == '{') {
+            objects.emplace_back();
+        } else if (text[at] == '}') {
+            objects.pop_back();
+        } else if (text[at] == ':' &&
+                   objects.back().size() < 16) { // A larger object has unknown keys anyway.
+            if (std::ranges::find(objects.back(), lastString) != objects.back().end()) return at;
+            objects.back().push_back(lastString);
+        }
+    }
+    return std::string_view::npos;
+}
+
+Sentence readValue(const json::object& object, acts::Image& one) {
+    const json::value* const text = object.if_contains("data");
+    const json::value* const encoded = object.if_contains("dataBase64");
+    const bool hasText = text != nullptr && !text->is_null(),
+               hasEncoded = encoded != nullptr && !encoded->is_null();
+    if (hasText && hasEncoded) return Core::tr("use either \"data\" or \"dataBase64\", not both.");
+    if (hasText && !text->is_string())
+        return Core::tr("\"data\" must be a string or null. Write it as %1.",
+                        shortened(json::serialize(json::value(json::serialize(*text))), 80));
+    if (hasText) one.bytes = std::string(text->get_string());
+    if (!hasEncoded) return {};
+    if (encoded->is_string()) one.bytes = fromBase64(encoded->get_string());
+    return one.bytes ? Sentence() : Core::tr("the value is not valid Base64.");
 }
 
 // What is wrong with it; empty: nothing.
@@ -26,8 +73,8 @@ Sentence readAcl(const json::value& in, acts::Image& one) {
         return Core::tr("\"acl\" must be a list with at least one entry.");
     one.acl.clear();
     for (const json::value& each : in.get_array()) {
-        const std::string word = each.is_string() ? std::string(each.get_string()) : std::string();
-        const auto entry = aclFrom(word);
+        const std::string word = each.is_string() ? std::string(each.get_string()) : json::serialize(each);
+        const auto entry = each.is_string() ? aclFrom(word) : std::nullopt;
         if (!entry) return Core::tr("\"%1\" is not a valid ACL entry. Use the form scheme:id:cdrwa.", word);
         one.acl.push_back(*entry);
     }
@@ -37,15 +84,19 @@ Sentence readAcl(const json::value& in, acts::Image& one) {
 Sentence readEntry(const json::value& in, acts::Image& one) {
     const json::object* object = in.if_object();
     one.acl = jute::openAcl();
-    if (object == nullptr || !takeText(*object, "path", one.path)) return Core::tr("\"path\" is missing.");
-    std::string value;
-    if (takeText(*object, "data", value)) one.bytes = value;
-    if (takeText(*object, "dataBase64", value)) {
-        one.bytes = fromBase64(value);
-        if (!one.bytes) return Core::tr("the value is not valid Base64.");
+    const json::value* const path = object != nullptr ? object->if_contains("path") : nullptr;
+    if (path != nullptr && path->is_string()) one.path = path->get_string();
+    if (object != nullptr)
+        if (Sentence why = unknownKey(*object, {"path", "data", "dataBase64", "acl", "container", "ttl"}))
+            return why;
+    if (path == nullptr || !path->is_string()) return Core::tr("\"path\" is missing.");
+    if (Sentence why = readValue(*object, one)) return why;
+    if (const json::value* container = object->if_contains("container")) {
+        if (!container->is_bool()) return Core::tr("\"container\" must be true or false.");
+        if (container->get_bool() && object->contains("ttl"))
+            return Core::tr("a znode can be a container or have one time to live, not both.");
+        if (container->get_bool()) one.stat.ephemeralOwner = tree::kContainerOwner;
     }
-    if (const json::value* is = object->if_contains("container"); is != nullptr && *is == json::value(true))
-        one.stat.ephemeralOwner = tree::kContainerOwner;
     if (const json::value* ttl = object->if_contains("ttl"))
         if (!ttl->is_int64() || !setTtl(one, ttl->get_int64()))
             return Core::tr("\"%1\" is not a valid time to live in milliseconds.", json::serialize(*ttl));
@@ -61,9 +112,21 @@ EntriesRead entriesOfJson(std::string_view text) {
     boost::system::error_code error;
     const std::size_t taken = parser.write_some(text.data(), text.size(), error);
     if (!error) parser.finish(error);
+    if (!error && taken < text.size()) error = json::error::extra_data;
+    const auto lineAt = [&](std::size_t offset) {
+        return 1 + std::ranges::count(text.substr(0, offset), '\n');
+    };
     if (error) {
-        const auto line = 1 + std::count(text.begin(), text.begin() + std::ptrdiff_t(taken), '\n');
-        read.problem = Core::tr("Line %1: invalid JSON (%2).", line, error.message());
+        const auto character = lookAlike(text.substr(taken, 3));
+        read.problem = Core::tr("Line %1: invalid JSON (%2).", lineAt(taken),
+                                character       ? *character
+                                : !isUtf8(text) ? Core::tr("the file is not valid UTF-8")
+                                                : toSentence(error.message()));
+        return read;
+    }
+    if (const std::size_t repeated = findRepeatedKey(text); repeated != std::string_view::npos) {
+        read.problem = Core::tr("Line %1: the same key appears twice in one object. Remove one of them.",
+                                lineAt(repeated));
         return read;
     }
     const json::value whole = parser.release();
@@ -78,6 +141,8 @@ EntriesRead entriesOfJson(std::string_view text) {
         return read;
     }
     read.problem = branchFileVersionProblem(version->get_int64());
+    if (const Sentence why = unknownKey(object, {kJsonVersion, "znodes"}); why && !read.problem)
+        read.problem = Core::tr("At the top level: %1", why);
     for (const json::value& each : znodes->get_array()) {
         if (!read.problem.empty()) break;
         const std::size_t number = read.entries.size() + 1;

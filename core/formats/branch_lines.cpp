@@ -1,5 +1,6 @@
 // A branch's file as lines: a znode's path begins a line, and what belongs to it follows, indented.
 #include "base/base64.h"
+#include "base/characters.h"
 #include "formats/branch_entry.h"
 
 #include <charconv>
@@ -13,6 +14,12 @@ struct LineReader {
     int line = 0;
     std::string base64;  // of the last znode, so far
     bool isOpen = false; // the last znode has no ACL line yet
+    bool begun = false;  // The line with the version has been read.
+
+    static std::string_view trimmed(std::string_view text) {
+        text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
+        return text.substr(0, text.find_last_not_of(" \t") + 1);
+    }
 
     void fail(const Sentence& why) {
         if (read.problem.empty()) read.problem = Core::tr("Line %1: %2", line, why);
@@ -26,20 +33,26 @@ struct LineReader {
     void take(std::string_view text) {
         ++line;
         if (text.ends_with('\r')) text.remove_suffix(1); // no value has one: those stand there as base64
-        if (line == 1) return begin(text);
-        if (text.starts_with('/')) return add(text);
         const std::size_t first = text.find_first_not_of(" \t");
         if (first == std::string_view::npos || text[first] == '#') return;
+        if (!std::exchange(begun, true)) return begin(trimmed(text));
+        if (!isUtf8(text)) return fail(Core::tr("the text is not valid UTF-8. Save the file as UTF-8."));
+        if (text.starts_with('/')) return add(text);
+        if (const auto character = text[first] == '|' ? std::nullopt : lookAlike(text.substr(0, first + 3)))
+            return fail(Core::tr("%1.", *character));
         if (first == 0 || read.entries.empty())
             return fail(Core::tr("expected a path that starts with a slash."));
         detail(text.substr(first));
     }
     void begin(std::string_view text) {
-        if (!text.starts_with(kLinesBegin))
+        if (const auto character = lookAlike(text);
+            character && text.find("vivarium") != std::string_view::npos)
+            return fail(Core::tr("%1.", *character));
+        if (!text.starts_with(kLinesBegin) || number(trimmed(text.substr(kLinesBegin.size()))) < 1)
             return fail(
                 Core::tr("this file is not a subtree exported by Vivarium. The first line must be \"%1%2\".",
                          kLinesBegin, kBranchFileVersion));
-        read.problem = branchFileVersionProblem(number(text.substr(kLinesBegin.size())));
+        read.problem = branchFileVersionProblem(number(trimmed(text.substr(kLinesBegin.size()))));
     }
     void add(std::string_view path) {
         finish();
@@ -52,17 +65,21 @@ struct LineReader {
         const std::size_t space = std::min(text.find(' '), text.size());
         const std::string_view word = text.substr(0, space),
                                rest = text.substr(std::min(space + 1, text.size()));
-        if (word == "|")
-            one.bytes = one.bytes ? *one.bytes + "\n" + std::string(rest) : std::string(rest);
+        if ((word == "|" && !base64.empty()) || (word == "base64" && one.bytes))
+            fail(Core::tr("a znode has either | lines or base64 lines, not both."));
+        else if ((word == "container" || word == "ttl") && one.stat.ephemeralOwner != 0)
+            fail(Core::tr("a znode can be a container or have one time to live, not both."));
+        else if (word == "|")
+            (one.bytes ? * one.bytes += '\n' : one.bytes.emplace()) += rest;
         else if (word == "base64")
-            base64 += rest;
+            base64 += trimmed(rest);
         else if (word == "acl")
-            addAcl(one, rest);
+            addAcl(one, trimmed(rest));
         else if (word == "container")
             one.stat.ephemeralOwner = tree::kContainerOwner;
         else if (word != "ttl")
             fail(Core::tr("unknown keyword \"%1\". Use |, base64, acl, container or ttl.", word));
-        else if (!setTtl(one, number(rest)))
+        else if (!setTtl(one, number(trimmed(rest))))
             fail(Core::tr("\"%1\" is not a valid time to live in milliseconds.", rest));
     }
     void addAcl(acts::Image& one, std::string_view text) {

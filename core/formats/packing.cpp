@@ -2,7 +2,10 @@
 
 #include "base/assert.h"
 #include "base/bytes.h"
+#include "base/checksum.h"
 #include "shell/text.h"
+
+#include <array>
 
 #include <zlib.h>
 #ifdef VIV_SNAPPY
@@ -20,34 +23,57 @@ Sentence tooLarge(std::size_t atMost) {
     return Core::tr("The decompressed value is larger than the limit of %1 bytes.", atMost);
 }
 
-Result<std::string> inflated(std::string_view bytes, int window, std::size_t atMost) {
+// Solr's ZLibCompressor appends the uncompressed size, and that size XOR this number.
+constexpr std::uint32_t kSolrTrailerKey = 2018370979;
+
+std::string solrTrailer(std::size_t size) {
+    std::string trailer(8, '\0');
+    storeBigEndian(trailer.data(), static_cast<std::uint32_t>(size));
+    storeBigEndian(trailer.data() + 4, static_cast<std::uint32_t>(size) ^ kSolrTrailerKey);
+    return trailer;
+}
+
+struct Inflated {
+    std::string content;
+    std::string_view trailer;
+    std::size_t headerBytes = 0;
+};
+
+Result<Inflated> inflated(std::string_view bytes, int window, std::size_t atMost) {
     z_stream stream{};
     if (inflateInit2(&stream, window) != Z_OK)
         return Error{Errc::Malformed, Core::tr("zlib could not be initialised.")};
     stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
     stream.avail_in = static_cast<uInt>(bytes.size());
     std::string out, piece(64 * 1024, '\0');
-    int state = Z_OK;
+    // With Z_BLOCK the first call returns after the header.
+    stream.next_out = reinterpret_cast<Bytef*>(piece.data());
+    stream.avail_out = static_cast<uInt>(piece.size());
+    int state = inflate(&stream, Z_BLOCK);
+    const std::size_t headerBytes = stream.total_in;
     while (state == Z_OK && out.size() <= atMost) {
         stream.next_out = reinterpret_cast<Bytef*>(piece.data());
         stream.avail_out = static_cast<uInt>(piece.size());
         state = inflate(&stream, Z_NO_FLUSH);
         out.append(piece.data(), piece.size() - stream.avail_out);
     }
-    const bool trailing = stream.avail_in > 0;
+    const std::string_view trailer = bytes.substr(bytes.size() - stream.avail_in);
     inflateEnd(&stream);
     if (out.size() > atMost) return Error{Errc::Malformed, tooLarge(atMost)};
     if (state != Z_STREAM_END)
         return Error{Errc::Malformed, Core::tr("The compressed data is damaged or incomplete.")};
-    if (trailing)
-        return Error{Errc::Malformed, Core::tr("There are extra bytes after the compressed stream.")};
-    return out;
+    return Inflated{std::move(out), trailer, headerBytes};
 }
 
-std::string deflated(std::string_view bytes, int window) {
+Result<std::string> contentOf(Result<Inflated> stream) {
+    if (!stream) return stream.error();
+    return std::move(stream->content);
+}
+
+// A negative window gives a raw stream, without header and checksum.
+std::string deflated(std::string_view bytes, int window, int level = Z_DEFAULT_COMPRESSION) {
     z_stream stream{};
-    ZK_ASSERT(deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, window, 8, Z_DEFAULT_STRATEGY) ==
-              Z_OK);
+    ZK_ASSERT(deflateInit2(&stream, level, Z_DEFLATED, window, 8, Z_DEFAULT_STRATEGY) == Z_OK);
     std::string out(deflateBound(&stream, static_cast<uLong>(bytes.size())), '\0');
     stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
     stream.avail_in = static_cast<uInt>(bytes.size());
@@ -56,6 +82,37 @@ std::string deflated(std::string_view bytes, int window) {
     ZK_ASSERT(deflate(&stream, Z_FINISH) == Z_STREAM_END);
     out.resize(out.size() - stream.avail_out);
     deflateEnd(&stream);
+    return out;
+}
+
+// The header gives only a range of levels. The level that reproduces the stream is the right one.
+int levelOf(std::string_view like, const Inflated& old, bool gzip, int windowBits) {
+    constexpr std::size_t kLargestTried = 1024 * 1024;
+    const int hint = gzip ? (like[8] == 2   ? 9
+                             : like[8] == 4 ? 1
+                                            : 6)
+                          : std::array{1, 5, 6, 9}[static_cast<unsigned char>(like[1]) >> 6];
+    if (old.content.size() > kLargestTried) return hint;
+    for (const int level : {hint, 1, 9, 6, 0, 2, 3, 4, 5, 7, 8})
+        if (like.substr(old.headerBytes).starts_with(deflated(old.content, -windowBits, level))) return level;
+    return hint;
+}
+
+std::string deflatedLike(std::string_view bytes, int window, std::string_view like) {
+    const auto old = inflated(like, window, kUnpackedAtMost);
+    if (!old) return deflated(bytes, window);
+    const bool gzip = window == kGzipWindow;
+    // zlib rounds the smallest window up, but then looks back less than its 256 bytes.
+    const int windowBits = gzip ? kZlibWindow : std::max(9, (static_cast<unsigned char>(like[0]) >> 4) + 8);
+    std::string out(like.substr(0, old->headerBytes));
+    out += deflated(bytes, -windowBits, levelOf(like, *old, gzip, windowBits));
+    const auto append = [&out](std::uint32_t number, bool bigEndian) {
+        for (int index = 0; index < 4; ++index)
+            out += static_cast<char>(number >> 8 * (bigEndian ? 3 - index : index));
+    };
+    append(gzip ? zk::crc32(bytes) : zk::adler32(bytes), !gzip);
+    if (gzip) append(static_cast<std::uint32_t>(bytes.size()), false);
+    if (old->trailer == solrTrailer(old->content.size())) out += solrTrailer(bytes.size());
     return out;
 }
 
@@ -98,9 +155,11 @@ std::string snapped(std::string_view bytes) {
     return out;
 }
 
-std::string snappedStream(std::string_view bytes) {
+std::string snappedStream(std::string_view bytes, std::string_view like) {
     constexpr std::size_t kBlock = 32 * 1024;
-    std::string out(kStreamHeader);
+    const bool hasHeader =
+        like.size() >= kStreamHeader.size() && like.starts_with(kStreamHeader.substr(0, kStreamMagic));
+    std::string out(hasHeader ? like.substr(0, kStreamHeader.size()) : kStreamHeader);
     for (; !bytes.empty(); bytes.remove_prefix(std::min(kBlock, bytes.size()))) {
         const std::string block = snapped(bytes.substr(0, kBlock));
         char length[4];
@@ -154,8 +213,8 @@ Packing packingOf(std::string_view bytes) {
 Result<std::string> unpacked(std::string_view bytes, Packing packing, std::size_t atMost) {
     switch (packing) {
     case Packing::None: return std::string(bytes);
-    case Packing::Gzip: return inflated(bytes, kGzipWindow, atMost);
-    case Packing::Zlib: return inflated(bytes, kZlibWindow, atMost);
+    case Packing::Gzip: return contentOf(inflated(bytes, kGzipWindow, atMost));
+    case Packing::Zlib: return contentOf(inflated(bytes, kZlibWindow, atMost));
 #ifdef VIV_SNAPPY
     case Packing::Snappy: return unsnapped(bytes, atMost);
     case Packing::SnappyStream: return unsnappedStream(bytes, atMost);
@@ -166,14 +225,21 @@ Result<std::string> unpacked(std::string_view bytes, Packing packing, std::size_
     return {};
 }
 
-std::string packed(std::string_view bytes, Packing packing) {
+std::size_t unknownTrailerBytes(std::string_view bytes, Packing packing) {
+    if (packing != Packing::Gzip && packing != Packing::Zlib) return 0;
+    const auto stream =
+        inflated(bytes, packing == Packing::Gzip ? kGzipWindow : kZlibWindow, kUnpackedAtMost);
+    return !stream || stream->trailer == solrTrailer(stream->content.size()) ? 0 : stream->trailer.size();
+}
+
+std::string packed(std::string_view bytes, Packing packing, std::string_view like) {
     switch (packing) {
     case Packing::None: return std::string(bytes);
-    case Packing::Gzip: return deflated(bytes, kGzipWindow);
-    case Packing::Zlib: return deflated(bytes, kZlibWindow);
+    case Packing::Gzip: return deflatedLike(bytes, kGzipWindow, like);
+    case Packing::Zlib: return deflatedLike(bytes, kZlibWindow, like);
 #ifdef VIV_SNAPPY
     case Packing::Snappy: return snapped(bytes);
-    case Packing::SnappyStream: return snappedStream(bytes);
+    case Packing::SnappyStream: return snappedStream(bytes, like);
 #else
     default: break;
 #endif

@@ -26,8 +26,14 @@ std::vector<Packing> packings();
 Packing packingOf(std::string_view bytes);
 
 // Returns the decompressed bytes. Fails with Errc::Malformed if they are damaged or larger than `atMost`
-// bytes.
+// bytes. Anything after a gzip or zlib stream is ignored; see unknownTrailerBytes().
 Result<std::string> unpacked(std::string_view bytes, Packing packing, std::size_t atMost = kUnpackedAtMost);
-std::string packed(std::string_view bytes, Packing packing);
+// Compresses the bytes. If `like` is an earlier value with the same compression, the result has its header
+// and compression level, and Solr's trailer if it had one. Applications recognise their values by these.
+std::string packed(std::string_view bytes, Packing packing, std::string_view like = {});
+
+// Returns the number of bytes after the compressed stream that packed() could not reproduce. Such a value can
+// be shown, but saving it would lose them. Solr's trailer does not count.
+std::size_t unknownTrailerBytes(std::string_view bytes, Packing packing);
 
 } // namespace zk::formats

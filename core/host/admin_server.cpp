@@ -131,7 +131,8 @@ void AdminServer::metrics(const net::HttpRequest& request, const net::HttpServer
     if (request.path != "/metrics")
         return answer(plain(404, "Nothing is here. The metrics are at /metrics\n"));
     if (request.method == "POST") return answer(plain(405, "HTTP method POST is not supported here\n"));
-    net::HttpResponse response = plain(200, admin::prometheusText(turn_.node().status()));
+    net::HttpResponse response =
+        plain(200, admin::prometheusText(turn_.node().status(admin::partsOf("mntr"))));
     response.contentType = "text/plain; version=0.0.4; charset=utf-8";
     answer(std::move(response));
 }

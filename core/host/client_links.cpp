@@ -96,7 +96,8 @@ void ClientLinks::open() {
 
 void ClientLinks::open(net::Listener& door, bool secure) {
     door.accept([this, secure](std::unique_ptr<net::Stream> stream) { accepted(std::move(stream), secure); },
-                [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); });
+                [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); },
+                net::Listener::Callers::Clients);
 }
 
 std::shared_ptr<const net::TlsContext> ClientLinks::tlsContext() {

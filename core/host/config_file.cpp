@@ -1,10 +1,13 @@
 #include "host/config_file.h"
 
+#include "base/text_file.h"
+
 namespace zk::host {
 
-Result<config::Parsed> loadConfig(storage::Disk& disk, const std::string& file,
-                                  const std::vector<std::string>& definitions) {
-    const auto text = storage::readFile(disk, file);
+namespace {
+
+Result<config::Parsed> parseWithNamedFiles(storage::Disk& disk, const Result<std::string>& text,
+                                           const std::string& file, const config::Outside& outside) {
     if (!text) return Error{config::Errc::Unreadable, text.error().sentence()};
     std::optional<Error> unreadable; // a file that is there
     const auto read = [&](const std::string& path) -> std::optional<std::string> {
@@ -18,13 +21,18 @@ Result<config::Parsed> loadConfig(storage::Disk& disk, const std::string& file,
         const auto there = disk.exists(path);
         return there && *there;
     };
-    auto parsed = config::parse(*text, file, read, definitions, exists);
+    auto parsed = config::parse(*text, file, read, outside, exists);
     return unreadable ? *unreadable : std::move(parsed);
 }
 
-Result<config::Parsed> loadConfig(const std::string& file, const std::vector<std::string>& definitions) {
-    const auto disk = storage::systemDisk();
-    return loadConfig(*disk, file, definitions);
+} // namespace
+
+Result<config::Parsed> loadConfig(storage::Disk& disk, const std::string& file) {
+    return parseWithNamedFiles(disk, storage::readFile(disk, file), file, {});
+}
+
+Result<config::Parsed> loadConfig(const std::string& file, const config::Outside& outside) {
+    return parseWithNamedFiles(*storage::systemDisk(), readTextFile(file, kSmallFileLimit), file, outside);
 }
 
 } // namespace zk::host

@@ -37,7 +37,9 @@ DiskQueue::~DiskQueue() {
         waiting_.clear();
     }
     changed_.notify_all();
+    backgroundChanged_.notify_all();
     thread_.join();
+    if (snapshotThread_.joinable()) snapshotThread_.join();
 }
 
 void DiskQueue::submit(std::uint64_t batch, std::vector<server::StoreDuty> duties) {
@@ -51,7 +53,7 @@ void DiskQueue::submit(std::uint64_t batch, std::vector<server::StoreDuty> dutie
 
 void DiskQueue::drain() {
     std::unique_lock lock(mutex_);
-    changed_.wait(lock, [this] { return waiting_.empty() && !busy_; });
+    changed_.wait(lock, [this] { return waiting_.empty() && !busy_ && (background_.empty() || ending_); });
 }
 
 std::vector<DiskQueue::Done> DiskQueue::takeDone() {
@@ -67,6 +69,62 @@ std::vector<DiskQueue::Batch> DiskQueue::gather() {
     waiting_.erase(waiting_.begin(), end);
     more_ = !waiting_.empty();
     return taken;
+}
+
+std::vector<server::StoreDuty> DiskQueue::takeBackground(std::vector<server::StoreDuty>& duties) {
+    using namespace server;
+    const auto isOfSnapshot = [](const StoreDuty& duty) {
+        return std::holds_alternative<BeginSnapshot>(duty) || std::holds_alternative<SnapshotPiece>(duty) ||
+               std::holds_alternative<FinishSnapshot>(duty) || std::holds_alternative<AbandonSnapshot>(duty);
+    };
+    bool needsStore = false, any = false;
+    for (const StoreDuty& duty : duties) {
+        if (std::holds_alternative<AppendTxn>(duty)) continue;
+        if (const auto* const begin = std::get_if<BeginSnapshot>(&duty)) routineSnapshot_ = begin->routine;
+        any = any || isOfSnapshot(duty) || std::holds_alternative<Purge>(duty);
+        needsStore = needsStore || (isOfSnapshot(duty) && !routineSnapshot_) ||
+                     std::holds_alternative<TruncateLog>(duty) || std::holds_alternative<CutLog>(duty);
+    }
+    if (needsStore) {
+        std::unique_lock lock(mutex_);
+        backgroundChanged_.wait(lock, [this] { return background_.empty(); });
+        if (ending_) duties.clear();
+    }
+    if (needsStore || !any) return {};
+    const auto rest = std::stable_partition(duties.begin(), duties.end(), [&](const StoreDuty& duty) {
+        return !isOfSnapshot(duty) && !std::holds_alternative<Purge>(duty);
+    });
+    std::vector<StoreDuty> taken(std::make_move_iterator(rest), std::make_move_iterator(duties.end()));
+    duties.erase(rest, duties.end());
+    return taken;
+}
+
+void DiskQueue::runSnapshots() {
+    std::unique_lock lock(mutex_);
+    for (;;) {
+        backgroundChanged_.wait(lock, [this] { return ending_ || !background_.empty(); });
+        if (ending_) break;
+        std::vector<server::StoreDuty> duties = std::move(background_.front());
+        lock.unlock();
+        Done done{{}, server::performInBackground(*store_, duties)};
+        const bool failed = done.performed.result.has_error(), frees = endsSnapshot(duties);
+        duties = {};
+        lock.lock();
+        done_.push_back(std::move(done));
+        background_.pop_front();
+        if (failed) {
+            ending_ = true;
+            waiting_.clear();
+        }
+        changed_.notify_all();
+        backgroundChanged_.notify_all();
+        lock.unlock();
+        finished_();
+        if (frees) giveBackFreedMemory();
+        lock.lock();
+    }
+    background_.clear();
+    backgroundChanged_.notify_all();
 }
 
 void DiskQueue::run() {
@@ -88,13 +146,21 @@ void DiskQueue::run() {
             else
                 std::move(batch.duties.begin(), batch.duties.end(), std::back_inserter(duties));
         }
+        std::vector<server::StoreDuty> background = takeBackground(duties);
         done.performed = server::perform(*store_, config_, duties);
         const bool failed = done.performed.result.has_error(), frees = endsSnapshot(duties);
         duties =
             {}; // before anybody hears of it: so the transactions' memory is given back where it was taken
 
         lock.lock();
-        done_.push_back(std::move(done));
+        // The log is durable up to here, which a snapshot relies on.
+        if (!background.empty() && !failed && !ending_) {
+            done.performed.snapshotPending = true;
+            background_.push_back(std::move(background));
+            if (!snapshotThread_.joinable()) snapshotThread_ = std::thread([this] { runSnapshots(); });
+            backgroundChanged_.notify_all();
+        }
+        if (!ending_) done_.push_back(std::move(done)); // Otherwise parts of the batch may have been skipped.
         busy_ = false;
         if (failed) { // nothing that follows may be written after what is missing
             ending_ = true;

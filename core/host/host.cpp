@@ -109,7 +109,14 @@ struct Host::Impl {
         if (!parsed) return fail(parsed.error().sentence(), done);
         for (Sentence& warning : parsed->warnings)
             tracer.log(trace::Severity::Warning, std::move(warning));
-        auto started = Run::start(loop, std::move(parsed->config), disk(), sink);
+        auto started = [&]() -> Result<std::unique_ptr<Run>> {
+            try {
+                return Run::start(loop, std::move(parsed->config), disk(), sink);
+            } catch (const std::exception& fault) { // For example, there is no descriptor or thread left.
+                return Error{storage::Errc::Io,
+                             Core::tr("Server %1 could not be started: %2", sid, fault.what())};
+            }
+        }();
         if (!started) return fail(started.error().sentence(), done);
         run = std::move(*started);
         run->cutOff(cuts);

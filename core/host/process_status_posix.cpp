@@ -1,8 +1,9 @@
 #include "host/process_status.h"
 
+#include "net/open_files.h"
+
 #include <filesystem>
 #include <pwd.h>
-#include <sys/resource.h>
 #include <sys/utsname.h>
 #include <unistd.h>
 
@@ -12,16 +13,6 @@ namespace {
 
 std::string megabytes(long pages) {
     return std::to_string(static_cast<long long>(pages) * sysconf(_SC_PAGESIZE) / (1024 * 1024)) + "MB";
-}
-
-// The names in /dev/fd, less the one that this look itself opens.
-std::int64_t openFiles() {
-    std::error_code failed;
-    std::int64_t count = 0;
-    for (auto entry = std::filesystem::directory_iterator("/dev/fd", failed);
-         !failed && entry != std::filesystem::directory_iterator(); entry.increment(failed))
-        ++count;
-    return count > 0 ? count - 1 : 0;
 }
 
 } // namespace
@@ -51,9 +42,8 @@ void fillProcessStatus(admin::NodeStatus& status) {
     environment["os.memory.free"] = megabytes(sysconf(_SC_AVPHYS_PAGES));
 #endif
     environment["os.memory.max"] = environment["os.memory.total"] = megabytes(sysconf(_SC_PHYS_PAGES));
-    rlimit files{};
-    if (getrlimit(RLIMIT_NOFILE, &files) == 0) status.maxFiles = static_cast<std::int64_t>(files.rlim_cur);
-    status.openFiles = openFiles();
+    status.maxFiles = net::openFileLimit().value_or(status.maxFiles);
+    status.openFiles = net::openFileCount();
 }
 
 } // namespace zk::host

@@ -1,6 +1,8 @@
 #include "host/quit.h"
 
 #include <condition_variable>
+#include <cstdio>
+#include <cstdlib>
 #include <mutex>
 
 namespace zk::host {
@@ -15,10 +17,8 @@ Quit::Quit() : impl_(std::make_unique<Impl>()) {}
 Quit::~Quit() = default;
 
 void Quit::request() {
-    {
-        const std::lock_guard lock(impl_->mutex);
-        impl_->requested = true;
-    }
+    const std::lock_guard lock(impl_->mutex); // The waiter may destroy this as soon as it is released.
+    impl_->requested = true;
     impl_->changed.notify_all();
 }
 
@@ -30,6 +30,20 @@ void Quit::wait() {
 bool Quit::wait(std::chrono::milliseconds most) {
     std::unique_lock lock(impl_->mutex);
     return impl_->changed.wait_for(lock, most, [this] { return impl_->requested; });
+}
+
+StopDeadline::StopDeadline(Quit& quit, std::chrono::milliseconds limit)
+    : quit_(quit), thread_([this, limit] {
+          quit_.wait();
+          if (stopped_.wait(limit)) return;
+          std::fputs("The servers did not stop in time. Exiting without waiting for them.\n", stderr);
+          std::_Exit(1);
+      }) {}
+
+StopDeadline::~StopDeadline() {
+    stopped_.request();
+    quit_.request();
+    thread_.join();
 }
 
 } // namespace zk::host

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <thread>
 
 namespace zk::host {
 
@@ -21,6 +22,20 @@ class Quit {
   private:
     struct Impl;
     std::unique_ptr<Impl> impl_;
+};
+
+// Guarantees that a program ends once it has been asked to. If this object still exists `limit` after the
+// request, it prints a message and ends the process with status 1. Acknowledged writes are already on the
+// disk. Create it directly after the Quit, so that it outlives everything that has to stop.
+class StopDeadline {
+  public:
+    explicit StopDeadline(Quit& quit, std::chrono::milliseconds limit = std::chrono::seconds(25));
+    ~StopDeadline();
+
+  private:
+    Quit& quit_;
+    Quit stopped_;
+    std::thread thread_;
 };
 
 // While it lives, the first of SIGINT and SIGTERM calls `arrived` with its number, on a thread of its own;

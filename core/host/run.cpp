@@ -11,6 +11,8 @@ namespace zk::host {
 
 namespace {
 
+constexpr std::uint64_t kPrefillBytes = 1024 * 1024;
+
 storage::Compression compressionOf(const config::ServerConfig& config) {
     switch (config.snapshotCompression) {
     case config::Compression::Gz: return storage::Compression::Gz;
@@ -39,6 +41,7 @@ storage::StoreOptions storeOptions(const config::ServerConfig& config) {
     options.dataLogDir = config.dataLogDir;
     options.preallocateBytes = config.preallocateKilobytes * 1024;
     options.forceSync = config.forceSync;
+    options.prefillBytes = config.keepsHistory ? kPrefillBytes : 0; // Files in memory gain nothing.
     options.serializeLastProcessedZxid = config.serializeLastProcessedZxid;
     options.createDirectories = config.dataDirAutocreate;
     options.alone = config.standalone();
@@ -169,9 +172,13 @@ bool Run::collect() {
     if (!finished.empty())
         for (Sentence& warning : disk_.takeSlowSyncs())
             log(trace::Severity::Warning, std::move(warning));
-    if (!finished.empty()) sync_.came(net::now());
     for (DiskQueue::Done& done : finished) {
         if (!done.performed.result) fault_ = done.performed.result.error().sentence();
+        if (done.batches.empty()) {
+            node().snapshotStored(std::move(done.performed));
+            continue;
+        }
+        sync_.came(net::now());
         for (std::size_t index = 0; index + 1 < done.batches.size(); ++index)
             node().stored(done.batches[index], {});
         node().stored(done.batches.back(), std::move(done.performed));

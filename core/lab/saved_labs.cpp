@@ -264,8 +264,13 @@ std::uint16_t SavedLabs::findClientPorts(std::uint16_t from, int count) const {
 
 ensemble::LabOptions SavedLabs::withPorts(ensemble::LabOptions options, const std::string& directory) const {
     if (options.clientPort) return options;
-    if (const auto there = readLayout(*disk_, directory); there && there->empty())
-        options.clientPort = findClientPorts(kClientPort, options.servers + options.observers);
+    if (const auto there = readLayout(*disk_, directory); !there || !there->empty()) return options;
+    // Scripts rely on 2181 for a lab that is not saved by name, so only a listener makes such a lab move.
+    const bool saved = options.data == ensemble::LabOptions::Data::Kept &&
+                       (options.directory.empty() || !options.name.empty());
+    const int count = options.servers + options.observers;
+    options.clientPort =
+        saved ? findClientPorts(kClientPort, count) : freeRow(isFree_, kClientPort, count, {});
     return options;
 }
 

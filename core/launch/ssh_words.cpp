@@ -63,12 +63,32 @@ std::string destination(const TunnelOptions& options) {
     return (options.user.empty() ? "" : options.user + "@") + options.host;
 }
 
-TunnelQuestion questionOf(const std::string& prompt, const std::string& host) {
+int sshVersionOf(const std::string& printed) {
+    std::smatch match;
+    if (!std::regex_search(printed, match, std::regex(R"(OpenSSH_\D*(\d{1,3})\.(\d{1,2}))"))) return 0;
+    return 100 * std::stoi(match[1]) + std::stoi(match[2]);
+}
+
+TunnelQuestion questionOf(const std::string& prompt, const std::string& host, int version) {
+    // From this version on, ssh puts "(user@host) " before every prompt that the server wrote.
+    constexpr int kMarksPromptsSince = 805;
+    constexpr std::size_t kLongestPrompt = 2048;
     TunnelQuestion question;
     question.host = host;
     question.prompt = prompt;
-    if (!contains(prompt, "authenticity of host")) return question;
+    if (prompt.size() > kLongestPrompt) return question;
+    const std::string named = group(prompt, R"(^The authenticity of host '([^' ]+))");
+    if (named.empty() && version >= kMarksPromptsSince) {
+        question.keyFile = group(prompt, R"(^Enter passphrase for key '(.+)': ?$)");
+        question.account = group(prompt, R"(^([^\s(]\S*@\S+)'s password: ?$)");
+        const std::string asking = group(prompt, R"(^\(([^\s)]+@[^\s)]+)\) )");
+        if (!group(prompt, R"(^\([^\s)]+\) ([Pp]assword)( for \S+)?: ?$)").empty()) question.account = asking;
+        if (!asking.empty() || !question.account.empty())
+            question.host = asking.empty() ? question.account : asking;
+    }
+    if (named.empty()) return question;
     question.kind = TunnelQuestion::Kind::UnknownHost;
+    question.host = named;
     question.algorithm = group(prompt, "([A-Za-z0-9-]+) key fingerprint is");
     question.fingerprint = group(prompt, "key fingerprint is:?\\s*(\\S+?)\\.?(\\s|$)");
     return question;

@@ -10,8 +10,12 @@
 
 namespace zk::launch {
 
-// The question behind a prompt that ssh gives to its askpass program.
-TunnelQuestion questionOf(const std::string& prompt, const std::string& host);
+// Returns the version in the output of "ssh -V" as 100 * major + minor, or 0 if it is not OpenSSH.
+int sshVersionOf(const std::string& printed);
+
+// Returns the question behind a prompt that ssh gives to its askpass program. `host` is the destination; the
+// question names the jump host instead if the prompt does. `version` is from sshVersionOf().
+TunnelQuestion questionOf(const std::string& prompt, const std::string& host, int version);
 
 struct Ending {
     enum class Kind {

@@ -14,6 +14,7 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/read.hpp>
 
 #include <algorithm>
 #include <array>
@@ -47,6 +48,23 @@ std::string placeForSockets() {
     std::error_code error;
     const std::string usual = std::filesystem::temp_directory_path(error).generic_string();
     return error || usual.size() > kLongest ? "/tmp" : usual;
+}
+
+// Runs "ssh -V", which takes a few milliseconds and reads no configuration.
+int askVersion(const std::string& program) {
+    asio::io_context context;
+    process::async_pipe pipe(context);
+    std::error_code error;
+    process::child child(process::exe = program, process::args = "-V",
+                         process::std_in<process::null, process::std_out> process::null,
+                         process::std_err > pipe, kUnseen, error);
+    if (error) return 0;
+    std::array<char, 256> printed{};
+    asio::async_read(pipe, asio::buffer(printed.data(), printed.size() - 1),
+                     [](const error_code&, std::size_t) {});
+    context.run_for(std::chrono::seconds(2));
+    child.terminate(error);
+    return sshVersionOf(printed.data());
 }
 
 // One ssh that runs.
@@ -129,8 +147,10 @@ class Tunnel : public net::Route {
         option("UpdateHostKeys=no");
         option("ControlMaster=no");
         option("ControlPath=none");
-        option("IgnoreUnknown=ForkAfterAuthentication"); // which ssh has since 8.7
-        option("ForkAfterAuthentication=no");
+        // Older versions reject this option. IgnoreUnknown is no way out, because it would replace the user's
+        // own.
+        if (version_ >= 807) option("ForkAfterAuthentication=no");
+        option("ClearAllForwardings=no");
         option("PermitLocalCommand=yes");
         option("LocalCommand=echo " + std::string(kOpen));
         if (!options_.knownHosts.empty()) option("UserKnownHostsFile=\"" + options_.knownHosts + "\"");
@@ -158,7 +178,7 @@ class Tunnel : public net::Route {
     }
 
     void asked(const std::string& prompt, AskpassDesk::Answer answer) {
-        options_.ask(questionOf(prompt, destination(options_)),
+        options_.ask(questionOf(prompt, destination(options_), version_),
                      [&loop = loop_, alive = std::weak_ptr(alive_), this,
                       answer = std::move(answer)](std::optional<std::string> text) {
                          if (alive.expired()) return;
@@ -181,6 +201,7 @@ class Tunnel : public net::Route {
             return fail(Core::tr("there is no program ssh on this machine: install OpenSSH's client, or "
                                  "connect without a tunnel"));
         if (const auto made = makeEnds(); !made) return fail(made.error().sentence());
+        if (version_ == 0) version_ = askVersion(path);
         process::environment environment = boost::this_process::environment();
         environment["LC_ALL"] = "C";
         if (desk_)
@@ -278,7 +299,7 @@ class Tunnel : public net::Route {
     std::unique_ptr<AskpassDesk> desk_;
     std::shared_ptr<Run> run_;
     bool open_ = false, refused_ = false;
-    int attempts_ = 0;
+    int attempts_ = 0, version_ = 0;
     Sentence trouble_, final_;
     std::deque<std::pair<std::size_t, Found>> waiting_;
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);

@@ -185,14 +185,16 @@ Instant Player::now() const {
 void Player::pass() {
     Timeline* const timeline = on_.ensemble->timeline();
     if (timeline == nullptr) return watch_->glance();
-    const auto seen = waitFor<std::optional<Znodes>>([&](const auto& done) {
+    auto seen = waitFor<std::optional<Znodes>>([&](const auto& done) {
         timeline->runTo(timeline->now() + kMoment, [] {});
         timeline->znodes([done, watch = watch_](const Timeline::Znodes& all) {
             if (!all) return done(std::nullopt);
             done(watch->withHoldings([&](const Holdings& held) { return held.on(*all); }));
         });
     });
-    if (seen && *seen != znodes_.back().second) znodes_.emplace_back(now(), *seen);
+    if (!seen || *seen == znodes_) return;
+    znodeChanges_.push_back(changeBetween(znodes_, *seen, now()));
+    znodes_ = std::move(*seen);
 }
 
 // --- Acts ---
@@ -286,7 +288,6 @@ Played Player::play(const Step& step) {
     Played played;
     played.from = now();
     watch_->beginStep();
-    znodes_ = {{played.from, znodes_.back().second}};
     for (const Act& act : step.acts) {
         if (watch_->givenUp) break; // the ensemble is somebody else's by now
         watch_->beginAct(step.until);
@@ -299,7 +300,7 @@ Played Player::play(const Step& step) {
     if (!played.problem) played.problem = await(step);
     played.until = now();
     played.said = watch_->saidInStep();
-    played.znodes = znodes_;
+    played.znodeChanges = std::exchange(znodeChanges_, {});
     return played;
 }
 

@@ -20,8 +20,8 @@ namespace zk::lesson {
 struct Played {
     Instant from{}, until{};
     std::vector<Said> said; // by and to clients
-    // As the step began, and whenever they changed. Of a simulated ensemble only.
-    std::vector<std::pair<Instant, Znodes>> znodes;
+    // The changes since the previous step ended, in order. Only a simulated ensemble reports them.
+    std::vector<ZnodeChange> znodeChanges;
     struct Link {
         Instant at{};
         ensemble::Link link;
@@ -61,7 +61,8 @@ class Player {
     const std::shared_ptr<Watch> watch_;
     ensemble::Subscription events_, transactions_;
     std::map<std::string, std::shared_ptr<ensemble::Dialer::Connection>> clients_;
-    std::vector<std::pair<Instant, Znodes>> znodes_{1}; // of this step
+    Znodes znodes_;                                     // As last seen.
+    std::vector<ZnodeChange> znodeChanges_;             // Not yet returned with a step.
     bool hasPlayed_ = false;                            // a step
 };
 

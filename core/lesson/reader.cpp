@@ -1,13 +1,11 @@
 #include "lesson/reader.h"
 
-#include "base/path.h"
-#include "config/plain_text.h"
+#include "base/text_file.h"
 #include "lesson/yaml_tree.h"
 
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
-#include <fstream>
 #include <functional>
 #include <iterator>
 #include <map>
@@ -187,26 +185,19 @@ class Reader {
 
 } // namespace
 
-Read read(std::string_view text, const std::string& file) {
-    if (text.size() > kMostBytes)
+Read read(std::string_view text) {
+    const std::string plain = decodeText(text);
+    if (plain.size() > kMostBytes)
         return {{}, {{0, Core::tr("This is larger than any lesson: more than %1 bytes.", kMostBytes)}}};
-    const auto plain = config::plainText(text, file);
-    if (!plain) return {{}, {{0, plain.error().sentence()}}};
-    const auto yaml = YamlTree::parse(*plain);
+    const auto yaml = YamlTree::parse(plain);
     if (const auto* const fault = std::get_if<Fault>(&yaml)) return {{}, {*fault}};
     return Reader().read(std::get<YamlTree>(yaml).root());
 }
 
 Read readFile(const std::string& file) {
-    std::ifstream in(pathOf(file), std::ios::binary);
-    std::string text(kMostBytes + 1, '\0');
-    in.read(text.data(), std::ssize(text));
-    if (!in.eof() && in.fail())
-        return {
-            {},
-            {{0, Core::tr("%1 cannot be read: %2.", file, std::error_code(errno, std::generic_category()))}}};
-    text.resize(static_cast<std::size_t>(in.gcount()));
-    return read(text, file);
+    const auto text = readTextFile(file, 2 * kMostBytes); // UTF-16 takes twice the space.
+    if (!text) return {{}, {{0, text.error().sentence()}}};
+    return read(*text);
 }
 
 } // namespace zk::lesson

@@ -19,8 +19,8 @@ struct Read {
 
 inline constexpr std::size_t kMostBytes = 256 * 1024;
 
-// `file`: its name, for sentences.
-Read read(std::string_view text, const std::string& file);
+// Reads a lesson from its text, in any encoding that decodeText() accepts.
+Read read(std::string_view text);
 // The same of a file on the disk.
 Read readFile(const std::string& file);
 

@@ -1,6 +1,6 @@
 #include "lesson/yaml_tree.h"
 
-#include "config/plain_text.h"
+#include "base/characters.h"
 
 #include <yaml.h>
 
@@ -41,7 +41,7 @@ Fault faultOf(const yaml_parser_t& parser, std::string_view text) {
         return {0, Core::tr("This is no text in UTF-8. Save the file as UTF-8.")};
     const std::size_t began = (parser.context != nullptr ? parser.context_mark : parser.problem_mark).line;
     for (const std::size_t line : {began, parser.problem_mark.line})
-        if (const auto odd = config::lookAlikeAtName(lineOf(text, line)))
+        if (const auto odd = lookAlikeAtName(lineOf(text, line)))
             return {static_cast<int>(line) + 1, Core::tr("This is not YAML: %1.", *odd)};
     return {static_cast<int>(began) + 1,
             Core::tr("This is not YAML: %1. Look at the colons, the quotation marks and the blanks at the "

@@ -6,6 +6,37 @@
 
 namespace zk::lesson {
 
+ZnodeChange changeBetween(const Znodes& before, const Znodes& after, Instant at) {
+    ZnodeChange change{at, {}, {}};
+    auto old = before.begin();
+    for (const Znode& znode : after) {
+        for (; old != before.end() && tree::inTreeOrder(old->path, znode.path); ++old)
+            change.removed.push_back(old->path);
+        const bool existed = old != before.end() && old->path == znode.path;
+        if (!existed || *old != znode) change.written.push_back(znode);
+        if (existed) ++old;
+    }
+    for (; old != before.end(); ++old)
+        change.removed.push_back(old->path);
+    return change;
+}
+
+void applyChange(Znodes& znodes, const ZnodeChange& change) {
+    const auto placeOf = [&](const std::string& path) {
+        return std::ranges::lower_bound(znodes, path, tree::inTreeOrder, &Znode::path);
+    };
+    for (const std::string& path : change.removed)
+        if (const auto place = placeOf(path); place != znodes.end() && place->path == path)
+            znodes.erase(place);
+    for (const Znode& znode : change.written) {
+        const auto place = placeOf(znode.path);
+        if (place != znodes.end() && place->path == znode.path)
+            *place = znode;
+        else
+            znodes.insert(place, znode);
+    }
+}
+
 void Holdings::name(SessionId session, const std::string& client) {
     names_[session] = client;
 }

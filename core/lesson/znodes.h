@@ -22,6 +22,17 @@ struct Znode {
 };
 using Znodes = std::vector<Znode>; // a parent before its children
 
+// How the znodes changed at one moment. A lesson stores these instead of a copy of all znodes per step.
+struct ZnodeChange {
+    Instant at{};
+    Znodes written; // Created or modified.
+    std::vector<std::string> removed;
+};
+// Returns the change from one state to the next. Both are in tree order.
+ZnodeChange changeBetween(const Znodes& before, const Znodes& after, Instant at);
+// Applies a change, and keeps the znodes in tree order.
+void applyChange(Znodes& znodes, const ZnodeChange& change);
+
 // Which session is whose, and which watches there are. One thread at a time.
 class Holdings {
   public:

@@ -4,6 +4,7 @@
 #include "base/path.h"
 #include "lab/files.h"
 #include "lab/members.h"
+#include "local/file_budget.h"
 #include "net/sockets.h"
 
 #include <filesystem>
@@ -118,6 +119,10 @@ void EmbeddedEnsemble::take(const Servers& servers) {
 Sentence EmbeddedEnsemble::add(bool observer) {
     const auto before = lab::readLayout(*disk_, directory_);
     if (!before) return before.error().sentence();
+    if (const auto fits =
+            checkFileBudget(before->size() + 1, rollout_.running().size(), makeMember_ && !memory_);
+        !fits)
+        return fits.error().sentence();
     const auto after = lab::withAnother(directory_, *before, observer, net::portIsFree);
     if (!after) return after.error().sentence();
     if (Sentence problem = hindrance(*before, *after); !problem.empty()) return problem;

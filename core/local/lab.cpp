@@ -11,6 +11,7 @@
 #include "lab/temporary.h"
 #include "local/ask_and_wait.h"
 #include "local/embedded.h"
+#include "local/file_budget.h"
 #include "net/clock.h"
 #include "net/dialer.h"
 
@@ -72,6 +73,17 @@ auto soon(Open open) {
     return opened;
 }
 
+Result<void> checkFits(storage::Disk& disk, const std::string& directory, const ensemble::LabOptions& options,
+                       bool ownProcesses) {
+    const auto existing = lab::readLayout(disk, directory);
+    const std::size_t count =
+        existing && !existing->empty()
+            ? existing->size()
+            : static_cast<std::size_t>(std::max(1, options.servers + options.observers));
+    if (count > lab::kMostServers) return {}; // openLayout() refuses this with a better message.
+    return checkFileBudget(count, 0, ownProcesses);
+}
+
 Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::DirectoryLock> lock,
                        const ensemble::LabOptions& options, const lab::SavedLabs& others,
                        std::function<void()> onShutDown, const MakeMember& makeMember) {
@@ -82,6 +94,8 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
     hosted->lock = std::move(lock);
     std::error_code ignored; // what older versions made could be read by everybody
     fs::permissions(pathOf(directory), fs::perms::others_all, fs::perm_options::remove, ignored);
+    if (auto fits = checkFits(*hosted->disk, directory, options, makeMember != nullptr); !fits)
+        return fits.error();
     auto ports = std::make_unique<HeldPorts>();
     auto servers =
         lab::openLayout(*hosted->disk, directory, others.withPorts(options, directory), ports->finder());
@@ -103,6 +117,7 @@ Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::S
                                config::ElectionWay election = config::ElectionWay::Prompt) {
     const std::string directory = "/memory";
     host::VolatileDisk disk;
+    if (auto fits = checkFits(disk, directory, options, false); !fits) return fits.error();
     auto ports = std::make_unique<HeldPorts>();
     auto servers = lab::openLayout(disk, directory, others.withPorts(options, directory), ports->finder());
     if (!servers) return servers.error();

@@ -206,7 +206,7 @@ HttpServer::HttpServer(Loop& loop, std::unique_ptr<Listener> listener, Duration 
                        Trouble trouble)
     : loop_(loop), listener_(std::move(listener)), idleTimeout_(idleTimeout), handler_(std::move(handler)) {
     listener_->accept([this](std::unique_ptr<Stream> stream) { accepted(std::move(stream)); },
-                      std::move(trouble));
+                      std::move(trouble), Listener::Callers::Clients);
 }
 
 HttpServer::~HttpServer() {

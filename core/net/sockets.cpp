@@ -1,6 +1,7 @@
 #include "net/sockets.h"
 
 #include "net/clock.h"
+#include "net/open_files.h"
 #include "net/port_holder.h"
 #include "net/port_overlap.h"
 #include "net/resolver.h"
@@ -26,6 +27,7 @@ using boost::system::error_code;
 namespace {
 
 constexpr auto kAcceptPause = std::chrono::milliseconds(200); // after a failed accept
+constexpr auto kRefusalReportInterval = std::chrono::seconds(10);
 
 std::chrono::steady_clock::time_point steady(Instant when) {
     return std::chrono::steady_clock::time_point(
@@ -121,6 +123,7 @@ struct Listener::Impl : std::enable_shared_from_this<Impl> {
     void next() {
         acceptor.async_accept([self = shared_from_this()](const error_code& error, tcp::socket socket) {
             if (!self->acceptor.is_open()) return;
+            if (!error && self->refuses(socket)) return self->next();
             if (!error) {
                 self->accepted(
                     std::make_unique<Stream>(std::make_shared<Stream::Impl>(self->loop, std::move(socket))));
@@ -133,8 +136,27 @@ struct Listener::Impl : std::enable_shared_from_this<Impl> {
         });
     }
 
+    // The system hands out the lowest free descriptor, so a high one means that all below it are in use.
+    bool refuses(tcp::socket& socket) {
+        const auto limit = openFileLimit();
+        if (!limit) return false;
+        const std::int64_t reserved =
+            std::min(kReservedFiles, *limit / 4) / (callers == Callers::Peers ? 2 : 1);
+        if (static_cast<std::int64_t>(socket.native_handle()) < *limit - reserved) return false;
+        if (now() >= nextReport) {
+            nextReport = now() + kRefusalReportInterval;
+            trouble(
+                Core::tr("refusing connections to port %1: the process is near its limit of %2 open files. "
+                         "Raise the hard limit (ulimit -Hn, or LimitNOFILE in systemd)",
+                         port, *limit));
+        }
+        return true;
+    }
+
     Loop& loop;
     tcp::acceptor acceptor;
+    Callers callers = Callers::Peers;
+    Instant nextReport{};
     Timer pause;
     Accepted accepted;
     Trouble trouble;
@@ -241,7 +263,8 @@ Listener::~Listener() {
     impl_->pause.cancel();
 }
 
-void Listener::accept(Accepted accepted, Trouble trouble) {
+void Listener::accept(Accepted accepted, Trouble trouble, Callers callers) {
+    impl_->callers = callers;
     impl_->accepted = std::move(accepted);
     impl_->trouble = std::move(trouble);
     impl_->next();

@@ -141,7 +141,11 @@ class Listener {
     static Result<std::unique_ptr<Listener>> open(Loop& loop, const std::string& host, std::uint16_t port,
                                                   int backlog, const Sentence& purpose);
     ~Listener(); // closes
-    void accept(Accepted accepted, Trouble trouble);
+    // Starts accepting. When the process nears its limit of open files (net/open_files.h), new connections
+    // are closed at once: first those of clients, and last those of peers, which are other servers and our
+    // own tools.
+    enum class Callers { Clients, Peers };
+    void accept(Accepted accepted, Trouble trouble, Callers callers = Callers::Peers);
     std::uint16_t port() const;
 
     struct Impl;

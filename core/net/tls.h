@@ -18,6 +18,9 @@
 
 namespace zk::net {
 
+// The largest key store, trust store or password file that is read, in bytes.
+inline constexpr std::uint64_t kKeyStoreLimit = 16 * 1024 * 1024;
+
 class TlsContext {
   public:
     enum class Side { Server, Client };

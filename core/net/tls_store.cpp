@@ -1,5 +1,8 @@
 #include "net/tls_store.h"
 
+#include "base/text_file.h"
+#include "net/tls.h"
+
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/pkcs12.h>
@@ -7,37 +10,35 @@
 
 #include <algorithm>
 #include <array>
-#include <fstream>
-#include <sstream>
 
 namespace zk::net {
 
 namespace {
-
-constexpr std::size_t kStoreMax = 16 * 1024 * 1024; // bytes of a key store
 
 Error refusal(const std::string& purpose, const std::string& file, const Sentence& what) {
     return {Errc::Malformed, Core::tr("%1.location %2 %3", purpose, file, what)};
 }
 
 Result<std::string> content(const std::string& file, const std::string& key) {
-    std::ifstream in(file, std::ios::binary);
-    std::ostringstream text;
-    if (in) text << in.rdbuf();
-    if (!in)
-        return Error{Errc::Malformed,
-                     Core::tr("%1 %2 cannot be read; check its path and its permissions", key, file)};
-    if (text.view().size() > kStoreMax)
-        return Error{Errc::Malformed, Core::tr("%1 %2 is too large to be a key store", key, file)};
-    return text.str();
+    auto bytes = readBytes(file, kKeyStoreLimit);
+    if (!bytes) return Error{Errc::Malformed, Core::tr("%1: %2", key, bytes.error())};
+    return bytes;
+}
+
+// Decodes a PEM file and removes indentation, which OpenSSL does not accept.
+std::string pemText(std::string_view bytes) {
+    std::string text;
+    for (const char c : decodeText(bytes))
+        if ((c != ' ' && c != '\t') || (!text.empty() && text.back() != '\n')) text += c;
+    return text;
 }
 
 // As Apache reads it: the whole file, without the end of its line.
 Result<std::string> passwordOf(const KeyStore& store, const std::string& purpose) {
     if (store.passwordPath.empty()) return store.password;
     auto text = content(store.passwordPath, purpose + ".passwordPath");
+    if (text) *text = decodeText(*text);
     if (text && text->ends_with('\n')) text->pop_back();
-    if (text && text->ends_with('\r')) text->pop_back();
     return text;
 }
 
@@ -48,7 +49,7 @@ Format formatOf(const KeyStore& store, std::string_view bytes) {
     if (bytes.starts_with(kJks) || bytes.starts_with(kJceks)) return Format::Java;
     if (store.type == "PEM") return Format::Pem;
     if (store.type == "PKCS12") return Format::Pkcs12;
-    return bytes.find("-----BEGIN ") != std::string_view::npos ? Format::Pem : Format::Pkcs12;
+    return decodeText(bytes).find("-----BEGIN ") != std::string::npos ? Format::Pem : Format::Pkcs12;
 }
 
 int givePassword(char* to, int room, int, void* password) {
@@ -83,6 +84,7 @@ Result<Store> readPem(const KeyStore& from, const std::string& bytes, std::strin
     Result<std::string> apart = bytes;
     if (!from.keyLocation.empty()) apart = content(from.keyLocation, purpose + "'s key");
     if (!apart) return apart.error();
+    *apart = pemText(*apart);
     const Owned<BIO> in = reader(*apart);
     store.key.reset(PEM_read_bio_PrivateKey(in.get(), nullptr, givePassword, &password));
     if (!store.key && apart->find("PRIVATE KEY-----") != std::string::npos)
@@ -254,7 +256,7 @@ Result<Store> readStore(const KeyStore& from, const std::string& purpose) {
     if (!password) return password.error();
     Result<Store> store = [&]() -> Result<Store> {
         switch (formatOf(from, *bytes)) {
-        case Format::Pem: return readPem(from, *bytes, *password, purpose);
+        case Format::Pem: return readPem(from, pemText(*bytes), *password, purpose);
         case Format::Pkcs12: return readPkcs12(from, *bytes, *password, purpose);
         case Format::Java: break;
         }

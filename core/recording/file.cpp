@@ -1,5 +1,6 @@
 #include "recording/file.h"
 
+#include "base/text_file.h"
 #include "recording/event_json.h"
 #include "storage/compression.h"
 #include "storage/disk.h"
@@ -48,7 +49,8 @@ struct Server {
 };
 
 constexpr std::string_view kSign = "vivarium", kRecording = "recording", kGzip = "\x1f\x8b";
-constexpr std::size_t kPiece = 64 * 1024; // of a packed file, unpacked at once
+constexpr std::size_t kPiece = 4 * 1024;                                // of a packed file, unpacked at once
+constexpr std::size_t kLongestLine = 16 * kMiB, kMostEmptyLines = 1000; // The latter in a row.
 // Whatever moments are added up, they stay within what an Instant holds.
 constexpr Duration kLongest = std::chrono::hours(24 * 365 * 100);
 
@@ -102,14 +104,29 @@ class Parser {
   public:
     explicit Parser(const std::string& file) : file_(file) {}
 
-    Result<Recorded> read(std::string_view text) {
-        for (std::size_t at = 0; at < text.size() && !ended_ && !wrong_;) {
-            const std::size_t end = std::min(text.find('\n', at), text.size());
-            ++line_;
-            take(text.substr(at, end - at));
+    // Takes the next bytes of the file. Returns false if no more are needed.
+    bool add(std::string_view bytes) {
+        const std::size_t searched = text_.size();
+        if (!ended_) decoder_.add(bytes, text_);
+        std::size_t at = 0;
+        for (std::size_t end = text_.find('\n', searched); end != std::string::npos && !ended_ && !wrong_;
+             end = text_.find('\n', at)) {
+            take(std::string_view(text_).substr(at, end - at));
             at = end + 1;
         }
-        if (!wrong_ && line_ == 0) isNone();
+        text_.erase(0, at);
+        if (text_.size() > kLongestLine && !ended_ && !wrong_)
+            begun_ ? damaged(Core::tr("the next line is longer than %1 MiB", kLongestLine / kMiB)) : isNone();
+        if ((bytes_ += bytes.size()) > kMostBytes && !wrong_) wrong_ = tooLargeError(file_, kMostBytes);
+        return !ended_ && !wrong_;
+    }
+
+    bool failed() const { return wrong_.has_value(); }
+
+    Result<Recorded> finish() {
+        decoder_.finish(text_);
+        if (!text_.empty() && !ended_ && !wrong_) take(text_);
+        if (!wrong_ && !begun_) isNone();
         if (!wrong_ && !ended_)
             refuse(
                 Core::tr("%1 is cut short: it has %2 lines, and no last one. Copy it again from where it was "
@@ -137,11 +154,17 @@ class Parser {
     void lacks(std::string_view field) { damaged(Core::tr("it lacks %1", field)); }
 
     void take(std::string_view text) {
+        ++line_;
+        if (text.find_first_not_of(" \t") == std::string_view::npos) {
+            if (++emptyLines_ > kMostEmptyLines) isNone();
+            return;
+        }
+        emptyLines_ = 0;
         json::parse_options options;
         options.allow_invalid_utf8 = true; // what clients have said
         boost::system::error_code wrong;
         const json::value value = json::parse(text, wrong, {}, options);
-        const bool isFirst = line_ == 1;
+        const bool isFirst = !std::exchange(begun_, true);
         if (wrong || !value.is_object())
             return isFirst ? isNone() : damaged(Core::tr("it is no JSON object"));
         isFirst ? takeHead(value.get_object()) : takeLine(value.get_object());
@@ -256,30 +279,15 @@ class Parser {
 
     const std::string& file_;
     Recorded made_;
-    std::size_t line_ = 0;
-    bool ended_ = false;
+    TextDecoder decoder_;
+    std::string text_; // The start of a line whose end has not been read yet.
+    std::size_t line_ = 0, bytes_ = 0, emptyLines_ = 0;
+    bool begun_ = false, ended_ = false;
     std::optional<Error> wrong_;
 };
 
-Error tooMuch(const std::string& file) {
-    return {Errc::Malformed, Core::tr("%1 is damaged: %2", file, Core::tr("it holds more than it can"))};
-}
 Error withAdvice(const Error& error) {
     return {error.code, Core::tr("%1. Take another copy of it.", error.sentence())};
-}
-
-// What a file holds, packed or as it is.
-Result<std::string> unpacked(std::string bytes, const std::string& file) {
-    if (!bytes.starts_with(kGzip)) return bytes;
-    const auto unpacker = storage::decompressorFor(Compression::Gz, file);
-    if (!unpacker) return unpacker.error();
-    std::string text;
-    for (std::string_view left = bytes; !left.empty(); left.remove_prefix(std::min(kPiece, left.size()))) {
-        if (const auto added = (*unpacker)->add(left.substr(0, kPiece), text); !added) return added.error();
-        if (text.size() > kMostBytes) return tooMuch(file);
-    }
-    if (const auto whole = (*unpacker)->finish(); !whole) return whole.error();
-    return text;
 }
 
 } // namespace
@@ -304,7 +312,9 @@ std::string write(const Recorded& recorded) {
 }
 
 Result<Recorded> read(std::string_view text, const std::string& file) {
-    return Parser(file).read(text);
+    Parser parser(file);
+    parser.add(text);
+    return parser.finish();
 }
 
 Result<void> save(const Recorded& recorded, const std::string& file) {
@@ -324,17 +334,27 @@ Result<void> save(const Recorded& recorded, const std::string& file) {
 }
 
 Result<Recorded> open(const std::string& file) {
-    const auto disk = storage::systemDisk();
-    const auto opened = disk->openToRead(file);
-    if (!opened) return opened.error();
-    const auto size = (*opened)->size();
-    if (!size) return size.error();
-    if (*size > kMostBytes) return withAdvice(tooMuch(file));
-    auto bytes = (*opened)->read(0, static_cast<std::size_t>(*size));
-    if (!bytes) return bytes.error();
-    const auto text = unpacked(std::move(*bytes), file);
-    if (!text) return withAdvice(text.error());
-    return read(*text, file);
+    Parser parser(file);
+    std::unique_ptr<storage::Decompressor> gzip;
+    Result<void> intact;
+    bool first = true;
+    const auto done = readPieces(file, kMostBytes, [&](std::string_view bytes) {
+        if (std::exchange(first, false) && bytes.starts_with(kGzip))
+            gzip = *storage::decompressorFor(Compression::Gz, file);
+        if (!gzip) return parser.add(bytes);
+        // The stream is read to its end, because the checksum is there.
+        for (; !bytes.empty() && intact && !parser.failed();
+             bytes.remove_prefix(std::min(kPiece, bytes.size()))) {
+            std::string text;
+            intact = gzip->add(bytes.substr(0, kPiece), text);
+            if (intact) parser.add(text);
+        }
+        return intact && !parser.failed();
+    });
+    if (!done) return done.error();
+    if (gzip && intact && !parser.failed()) intact = gzip->finish();
+    if (!intact) return withAdvice(intact.error());
+    return parser.finish();
 }
 
 } // namespace zk::recording

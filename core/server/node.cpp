@@ -121,6 +121,9 @@ void Node::quorumClosed(LinkId link, const Sentence& why) {
 void Node::stored(std::uint64_t batch, Performed performed) {
     impl_->role.stored(batch, std::move(performed));
 }
+void Node::snapshotStored(Performed performed) {
+    impl_->role.snapshotStored(std::move(performed));
+}
 void Node::stop() {
     impl_->role.stop();
 }

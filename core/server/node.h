@@ -72,6 +72,8 @@ struct WriteCurrentEpoch {
 };
 struct BeginSnapshot {
     Zxid zxid;
+    // True if nothing in the log depends on this snapshot, so the driver may write it in the background.
+    bool routine = false;
 };
 struct SnapshotPiece {
     std::string body;
@@ -112,8 +114,13 @@ struct Performed {
     std::optional<Error> notTruncated; // the log does not hold where it was to end, and is as it was
     std::vector<LogPiece> read;
     std::vector<Sentence> warnings; // what the store mended or could not clean up
+    // True if the batch's snapshot duties were handed to another thread. Node::snapshotStored() follows.
+    bool snapshotPending = false;
 };
 Performed perform(storage::Store& store, const config::ServerConfig& config, std::vector<StoreDuty>& duties);
+// Carries out snapshot and purge duties. It may run on a second thread, within the limits that Store
+// documents.
+Performed performInBackground(storage::Store& store, std::vector<StoreDuty>& duties);
 
 struct ElectionMessage {
     Sid to = 0;
@@ -190,6 +197,9 @@ class Node {
 
     // --- Disk ---
     void stored(std::uint64_t batch, Performed performed);
+    // Reports the duties that a batch with Performed::snapshotPending left unfinished, once for each such
+    // batch.
+    void snapshotStored(Performed performed);
 
     // Says goodbye in an orderly way: no more requests, a last snapshot is not taken. Then the driver drops
     // the node.

@@ -67,7 +67,7 @@ void Node::Impl::describeConfiguration(admin::NodeStatus& status) const {
 
 admin::NodeStatus Node::Impl::status(admin::Parts parts) const {
     admin::NodeStatus status;
-    status.version = "3.9.3-vivarium-" VIV_VERSION ", built on " VIV_BUILT;
+    status.version = "3.9.5-vivarium-" VIV_VERSION ", built on " VIV_BUILT;
     status.environment["zookeeper.version"] = status.version;
     status.sid = common.sid;
     status.uptimeMs =

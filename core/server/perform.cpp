@@ -124,4 +124,12 @@ Performed perform(storage::Store& store, const config::ServerConfig& config, std
     return performed;
 }
 
+Performed performInBackground(storage::Store& store, std::vector<StoreDuty>& duties) {
+    Performed performed;
+    Performer performer(store, performed);
+    for (StoreDuty& duty : duties)
+        if (performed.result) performed.result = performer.carryOut(duty);
+    return performed;
+}
+
 } // namespace zk::server

@@ -278,12 +278,23 @@ void Role::install(Zxid zxid) {
     });
 }
 
-void Role::stored(std::uint64_t batch, Performed performed) {
+// Logs the disk's warnings and crashes if it failed. Returns true if the server is still alive.
+bool Role::survives(Performed& performed) {
     for (Sentence& warning : performed.warnings)
         common_.tracer.log(trace::Severity::Warning, std::move(warning));
-    if (state() == ServerState::Crashed) return;
+    if (state() == ServerState::Crashed) return false;
     if (!performed.result)
-        return crash(Core::tr("the disk failed, so this server stops: %1", performed.result.error()));
+        crash(Core::tr("the disk failed, so this server stops: %1", performed.result.error()));
+    return performed.result.has_value();
+}
+
+void Role::snapshotStored(Performed performed) {
+    if (survives(performed)) snapshots_.backgroundDone();
+}
+
+void Role::stored(std::uint64_t batch, Performed performed) {
+    if (!survives(performed)) return;
+    if (performed.snapshotPending) snapshots_.backgroundBegun();
     common_.measures.batchStored();
     const bool truncated = performed.recovered != nullptr;
     const bool wasToBeCut = truncated || performed.notTruncated;

@@ -29,6 +29,7 @@ class Role final : public Requests {
     void pump();
     // A batch of duties is durable, or has failed.
     void stored(std::uint64_t batch, Performed performed);
+    void snapshotStored(Performed performed);
     // A server that stands alone commits what is durable, a bounded number at a time. `hands`: a batch goes
     // to the disk in this turn.
     void commitAlone(bool hands);
@@ -100,6 +101,7 @@ class Role final : public Requests {
     void lookForLeader(Sentence why);
     void leave();
     void end(trace::ServerState state, Sentence why);
+    bool survives(Performed& performed);
     void crash(Sentence why);
     void serve();
     void serveReaders();

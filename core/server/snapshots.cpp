@@ -28,7 +28,9 @@ void Snapshots::chooseThreshold() {
 
 void Snapshots::beginIfDue() {
     const History::Volume& since = history_.sinceSnapshot();
-    if (view_ || (since.transactions < threshold_.transactions && since.bytes < threshold_.bytes)) return;
+    if (view_ || inBackground_ > 0 ||
+        (since.transactions < threshold_.transactions && since.bytes < threshold_.bytes))
+        return;
     begin();
 }
 
@@ -61,8 +63,20 @@ void Snapshots::begin() {
     chooseThreshold();
     view_ = history_.view();
     common_.store.push(RollLog{});
-    common_.store.push(BeginSnapshot{view_->zxid()});
+    common_.store.push(BeginSnapshot{view_->zxid(), true});
     writePiece();
+}
+
+void Snapshots::afterWritten(std::function<void()> then) {
+    common_.store.after([this, then = std::move(then)]() mutable {
+        inBackground_ > 0 ? afterBackground_.push_back(std::move(then)) : then();
+    });
+}
+
+void Snapshots::backgroundDone() {
+    if (--inBackground_ > 0) return;
+    for (const auto& then : std::exchange(afterBackground_, {}))
+        then();
 }
 
 // One piece is on its way to the disk at a time, so that transactions pass between two of them.
@@ -72,7 +86,7 @@ void Snapshots::writePiece() {
     const bool more = view_->next(piece, kSnapshotPieceBytes);
     if (!piece.empty()) common_.store.push(SnapshotPiece{std::move(piece)});
     if (more) {
-        common_.store.after([this, view = view_] {
+        afterWritten([this, view = view_] {
             if (view == view_) writePiece();
         });
         return;
@@ -80,7 +94,7 @@ void Snapshots::writePiece() {
     common_.store.push(
         FinishSnapshot{common_.config.digestEnabled ? std::optional(view_->digest()) : std::nullopt});
     if (!common_.config.keepsHistory) common_.store.push(Purge{1});
-    common_.store.after(
+    afterWritten(
         [this, zxid = view_->zxid(), since = since_, waiting = std::exchange(waiting_, {})]() mutable {
             common_.measures.add(Summary::Snapshottime, common_.now - since);
             tell(std::move(waiting), zxid);

@@ -1,7 +1,7 @@
 // Snapshots: when a server writes one of its tree, the one that is being written, and who waits for it.
 //
-// A snapshot is written while the server serves on, a piece at a time between the transactions that go to the
-// log.
+// A snapshot is written while the server serves on, a piece at a time. The driver may write the pieces in
+// the background, so that the log does not wait for them.
 #pragma once
 
 #include "server/history.h"
@@ -30,10 +30,15 @@ class Snapshots {
     void stopBeginning();
     // The tree goes: what is being written of it is given up.
     void abandon();
+    // The driver has moved duties to the background, or has finished them. See Performed::snapshotPending.
+    void backgroundBegun() { ++inBackground_; }
+    void backgroundDone();
 
   private:
     void begin();
     void writePiece();
+    // Runs `then` once everything that is queued now has been written, in the background too.
+    void afterWritten(std::function<void()> then);
     void chooseThreshold();
     static void tell(std::vector<Told> whom, std::optional<Zxid> zxid);
 
@@ -42,6 +47,8 @@ class Snapshots {
     std::shared_ptr<tree::View> view_; // being written; null: none is
     Instant since_{};                  // when that was begun
     std::vector<Told> waiting_, next_; // for that one, and for the one after it
+    std::size_t inBackground_ = 0;
+    std::vector<std::function<void()>> afterBackground_;
     History::Volume threshold_;
     Instant purgeAt_ = kNever;
 };

@@ -1,10 +1,11 @@
 // config and reconfig: the ensemble's configuration, which is the data of /zookeeper/config whatever the
 // session's chroot.
+#include "base/text_file.h"
 #include "shell/print.h"
 #include "shell/task.h"
 
 #include <charconv>
-#include <fstream>
+#include <sstream>
 
 namespace zk::shell {
 
@@ -36,10 +37,9 @@ void printConfig(const Task& task, const Buffer& data, const jute::Stat& stat) {
 
 // The servers' lines of a file, with commas between them.
 Result<std::string> membersOf(const std::string& file) {
-    std::ifstream in(file);
-    if (!in)
-        return Error{make_error_code(boost::system::errc::no_such_file_or_directory),
-                     Core::tr("There is no file %1", file)};
+    const auto text = readTextFile(file, kSmallFileLimit);
+    if (!text) return text.error();
+    std::istringstream in(*text);
     std::string members;
     for (std::string line; std::getline(in, line);) {
         while (!line.empty() && (line.back() == '\r' || line.back() == ' '))

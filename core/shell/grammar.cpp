@@ -49,7 +49,7 @@ constexpr Spec kSpecs[] = {
      "list a znode's children; -s its stat too, -w leave a watch, -R the whole subtree", "s w R", 1, 1, true},
     {Verb::PrintWatches, "printwatches", "on|off",
      "print watch events as they come, or not; tells which without a word", "", 0, 1, false},
-    {Verb::Quit, "quit", "", "close the session and leave", "", 0, 0, false},
+    {Verb::Quit, "quit", "", "close the session and leave; exit does the same", "", 0, 0, false},
     {Verb::Reconfig, "reconfig",
      "[-s] [-v version] [[-file path] | [-members serverID=host:port1:port2;port3[,...]*]] | "
      "[-add serverId=host:port1:port2;port3[,...]]* [-remove serverId[,...]*]",
@@ -191,6 +191,7 @@ std::span<const Spec> specs() {
 }
 
 const Spec* findSpec(std::string_view name) {
+    if (name == "exit") name = "quit";
     const auto* const found = std::ranges::find(kSpecs, name, &Spec::name);
     return found == std::end(kSpecs) ? nullptr : found;
 }

@@ -17,6 +17,9 @@ constexpr std::size_t kHistoryShown = 11;
 } // namespace
 
 Interpreter::Step Interpreter::read(const std::string& line) {
+    if (const std::size_t first = line.find_first_not_of(" \t");
+        first != std::string::npos && line[first] == '#')
+        return Outcome();
     const auto words = splitWords(line);
     if (!words) return misunderstood(words.error(), json_);
     if (words->empty()) return Outcome();

@@ -1,5 +1,6 @@
 #include "shell/words.h"
 
+#include "base/characters.h"
 #include "shell/grammar.h"
 
 #include <algorithm>
@@ -71,13 +72,21 @@ Result<std::vector<std::string>> splitWords(std::string_view line) {
         const char quote = line[at];
         if (!readWord(line, at, words.emplace_back()))
             return Error{Errc::Malformed, Core::tr("A quote is not closed: end the word with %1", quote)};
+        // Only commands and unquoted paths are checked. A value may contain any character.
+        const auto character = words.size() == 1 ? lookAlike(words.back())
+                               : quote == '/'    ? invisibleCharacter(words.back())
+                                                 : std::nullopt;
+        if (character)
+            return Error{Errc::Malformed,
+                         Core::tr("\"%1\": %2. If it belongs to a path, put the path in quotation marks",
+                                  words.back(), *character)};
     }
     return words;
 }
 
 std::string asWord(const std::string& path) {
     if (path.find_first_of("\n\r") != std::string::npos) return {};
-    if (path.find_first_of(" \t\"'\\") == std::string::npos) return path;
+    if (path.find_first_of(" \t\"'\\") == std::string::npos && !invisibleCharacter(path)) return path;
     std::string word = "\"";
     for (const char letter : path) {
         if (letter == '"' || letter == '\\') word += '\\';

@@ -10,7 +10,8 @@
 namespace zk::shell {
 
 // Words are separated by spaces and tabs. A word may be quoted, wholly, with ' or "; within "..." a backslash
-// makes the next letter a plain one. Errors: Errc::Malformed for a quote that is not closed.
+// makes the next letter a plain one. Errors: Errc::Malformed for a quote that is not closed, or an
+// invisible character in the command or in an unquoted path.
 Result<std::vector<std::string>> splitWords(std::string_view line);
 
 // The path as a word that splitWords() reads as it is; empty where it has a line break, which no line can

@@ -1,5 +1,7 @@
 #include "storage/disk.h"
 
+#include "base/text_file.h"
+
 namespace zk::storage {
 
 namespace {
@@ -36,19 +38,28 @@ Result<std::string> readFile(Disk& disk, const std::string& path) {
     if (!file) return file.error();
     const auto size = (*file)->size();
     if (!size) return size.error();
+    if (*size > kSmallFileLimit) return tooLargeError(path, kSmallFileLimit);
     return (*file)->read(0, static_cast<std::size_t>(*size));
 }
 
-Result<void> replaceFile(Disk& disk, const std::string& path, std::string_view bytes) {
+static Result<void> replaceWith(Disk& disk, const std::string& path, std::string_view bytes, bool isPrivate) {
     const std::string temporary = path + ".tmp";
     {
-        auto file = disk.createInPlaceOf(temporary, path);
+        auto file = isPrivate ? disk.createPrivate(temporary) : disk.createInPlaceOf(temporary, path);
         if (!file) return file.error();
         if (auto done = (*file)->write(0, bytes); !done) return done;
         if (auto done = (*file)->sync(); !done) return done;
     } // closed: some systems do not rename an open file
     if (auto done = disk.rename(temporary, path); !done) return done;
     return disk.syncDirectory(parentOf(path));
+}
+
+Result<void> replaceFile(Disk& disk, const std::string& path, std::string_view bytes) {
+    return replaceWith(disk, path, bytes, false);
+}
+
+Result<void> replaceFilePrivately(Disk& disk, const std::string& path, std::string_view bytes) {
+    return replaceWith(disk, path, bytes, true);
 }
 
 } // namespace zk::storage

@@ -96,11 +96,13 @@ std::optional<long> lockOwner(const std::string& directory);
 // The directory of a path: "a/b" of "a/b/c", "." of a bare name.
 std::string parentOf(const std::string& path);
 
-// The whole of a small file (epochs, myid).
+// Returns the contents of a small file, such as an epoch or myid. Fails if it exceeds kSmallFileLimit.
 Result<std::string> readFile(Disk& disk, const std::string& path);
 // Replaces a file so that a crash leaves the old or the new one, whole: .tmp, sync, rename, sync of the
 // directory. Who may read the old one may read the new one.
 Result<void> replaceFile(Disk& disk, const std::string& path, std::string_view bytes);
+// Like replaceFile(), but only this user can read the new file.
+Result<void> replaceFilePrivately(Disk& disk, const std::string& path, std::string_view bytes);
 
 } // namespace zk::storage
 

@@ -5,6 +5,7 @@
 #include "storage/txn_log.h"
 
 #include <algorithm>
+#include <atomic>
 
 namespace zk::storage {
 
@@ -25,6 +26,22 @@ StoreOptions withWholePaths(StoreOptions options) {
     options.dataLogDir = withoutTrailingSlash(options.dataLogDir);
     return options;
 }
+
+// Keeps the first error that it is given. The log's thread and the snapshot's thread share it.
+class FirstError {
+  public:
+    void set(Error error) {
+        if (claimed_.exchange(true)) return;
+        error_ = std::move(error);
+        isSet_ = true;
+    }
+    explicit operator bool() const { return isSet_; }
+    const Error& operator*() const { return error_; }
+
+  private:
+    std::atomic<bool> claimed_ = false, isSet_ = false;
+    Error error_;
+};
 
 class DiskStore : public Store {
   public:
@@ -101,10 +118,10 @@ class DiskStore : public Store {
 
     // A failed write leaves nobody knowing what is on the disk: from then on nothing is written any more.
     Result<void> fatal(Result<void> done) {
-        if (!done && !broken_)
-            broken_ =
-                Error{done.error().code,
-                      Core::tr("%1; nothing more is written until the server starts again", done.error())};
+        if (!done)
+            broken_.set(
+                {done.error().code,
+                 Core::tr("%1; nothing more is written until the server starts again", done.error())});
         return done;
     }
 
@@ -119,11 +136,12 @@ class DiskStore : public Store {
     std::vector<Zxid> damaged_;         // newer snapshots; the logs must lead through each of them
     bool snapshotsRead_ = false;
     std::vector<Sentence> warnings_;
-    std::optional<Error> broken_;
+    FirstError broken_;
 };
 
 Result<void> DiskStore::prepare() {
     log_.limitSize(options_.logSizeLimit);
+    log_.prefill(options_.prefillBytes);
     if (!isBuilt(options_.compression))
         return Error{Errc::Missing, Core::tr("snapshots cannot be compressed with snappy: this build has no "
                                              "snappy; write gz, or nothing")};

@@ -4,8 +4,9 @@
 // Layout: <dataDir>/myid, <dataDir>/version-2/snapshot.<zxid>, currentEpoch, acceptedEpoch;
 // <dataLogDir>/version-2/log.<zxid>, <dataLogDir>/initialize. Always true: what sync() has returned for
 // survives a crash at any moment; a torn tail of the last log is cut when the store is opened; any other
-// damage is an error that names file and offset. A store belongs to one thread at a time; every call may
-// block.
+// damage is an error that names file and offset. Every call may block. A store belongs to one thread at a
+// time, with one exception: a second thread may write snapshots and purge, as long as the first one only
+// appends, syncs, rolls, reads on in the log and sets epochs.
 #pragma once
 
 #include "base/ids.h"
@@ -26,6 +27,9 @@ struct StoreOptions {
     std::uint64_t logSizeLimit = 0;              // bytes of one log file; 0: no limit
     Compression compression = Compression::None; // of the snapshots that are written; every kind is read
     bool createDirectories = true;               // else dataDir and dataLogDir must be there
+    // How far the log is filled with zeros ahead of the last record, at most. Syncing blocks that have been
+    // written before is faster, because the file system has no allocation to record. 0 turns this off.
+    std::uint64_t prefillBytes = 0;
     // No leader has ever filled it: the snapshot of an epoch's begin holds nothing that the logs do not.
     bool alone = false;
 };

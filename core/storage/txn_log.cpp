@@ -359,7 +359,7 @@ Result<void> LogWriter::append(Zxid zxid, std::string_view txn) {
 void LogWriter::close() {
     file_.reset();
     pending_.clear();
-    end_ = reserved_ = 0;
+    end_ = filled_ = reserved_ = 0;
     rollAsked_ = false;
 }
 
@@ -371,6 +371,7 @@ Result<void> LogWriter::sync() {
     if (auto done = reserve(end_ + pending_.size()); !done) return done;
     if (auto done = file_->write(end_, pending_); !done) return done;
     if (forceSync_) {
+        fillAhead(end_ + pending_.size());
         if (auto done = file_->sync(); !done) return done;
         if (starts)
             if (auto done = disk_.syncDirectory(directory_); !done) return done;
@@ -392,6 +393,16 @@ Result<void> LogWriter::startFile() {
     reserved_ = kLogHeader;
     pending_.insert(0, fileHeader());
     return {};
+}
+
+// The amount grows with the log, so that a log with few records stays small. Large writes gain nothing, and
+// would be written twice.
+void LogWriter::fillAhead(std::uint64_t end) {
+    constexpr std::uint64_t kLeast = 32 * 1024;
+    if (end < filled_ || pending_.size() > prefillLimit_ / 4) return;
+    filled_ = std::min(end + std::min(std::max(end, kLeast), prefillLimit_), reserved_);
+    // If the disk is full, the write that really needs the space reports it.
+    if (filled_ > end) (void)file_->write(end, std::string(static_cast<std::size_t>(filled_ - end), '\0'));
 }
 
 // Apache's steps: a file is 16 bytes and whole steps long. What is not written yet takes no room on the disk.

@@ -64,6 +64,8 @@ class LogWriter {
     Result<void> sync();
     // A file that has grown beyond this many bytes is followed by a new one; 0: never for its size.
     void limitSize(std::uint64_t bytes) { sizeLimit_ = bytes; }
+    // Sets StoreOptions::prefillBytes.
+    void prefill(std::uint64_t bytes) { prefillLimit_ = bytes; }
     // The next append starts a new file.
     void roll() { rollAsked_ = true; }
     // Closes the file and forgets what was not synced. The next append starts a new file.
@@ -73,13 +75,14 @@ class LogWriter {
   private:
     Result<void> startFile();
     Result<void> reserve(std::uint64_t end);
+    void fillAhead(std::uint64_t end);
 
     Disk& disk_;
     std::string directory_;
-    std::uint64_t preallocateBytes_, sizeLimit_ = 0;
+    std::uint64_t preallocateBytes_, sizeLimit_ = 0, prefillLimit_ = 0;
     bool forceSync_;
     std::unique_ptr<File> file_;
-    std::uint64_t end_ = 0, reserved_ = 0; // offsets in the file
+    std::uint64_t end_ = 0, filled_ = 0, reserved_ = 0; // offsets in the file
     std::string pending_;                  // appended, not yet written
     Zxid firstPending_;
     bool rollAsked_ = false;

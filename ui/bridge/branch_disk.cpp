@@ -4,7 +4,6 @@
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/written_file.h"
 
-#include <QFile>
 #include <QThreadPool>
 
 namespace viv {
@@ -22,17 +21,8 @@ void saveBranch(const QString& file, Images znodes, QObject* receiver,
 }
 
 void openBranch(const QString& file, QObject* receiver, std::function<void(const BranchFile& file)> done) {
-    QThreadPool::globalInstance()->start([file, back = guarded(receiver, std::move(done))] {
-        QFile from(file);
-        const std::string name = file.toStdString();
-        if (!from.open(QIODevice::ReadOnly))
-            return back(BranchFile{
-                {}, zk::Core::tr("%1 could not be read: %2.", name, from.errorString().toStdString())});
-        const QByteArray text = from.readAll();
-        BranchFile read = readBranchFile({text.data(), std::size_t(text.size())});
-        if (read.problem) read.problem = zk::Core::tr("%1 was not imported. %2", name, read.problem);
-        back(std::move(read));
-    });
+    QThreadPool::globalInstance()->start(
+        [file, back = guarded(receiver, std::move(done))] { back(openBranchFile(file.toStdString())); });
 }
 
 } // namespace viv

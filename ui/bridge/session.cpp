@@ -78,6 +78,11 @@ void Session::goTo(std::vector<zk::client::Address> servers) {
     Q_EMIT statusChanged();
 }
 
+QString Session::describe(const QString& path) const {
+    if (name_.isEmpty()) return path;
+    return (production_ ? tr("%1 (production): %2") : tr("%1: %2")).arg(name_, path);
+}
+
 void Session::setAbsence(const Absence& absence) {
     if (absence == absence_) return;
     absence_ = absence;

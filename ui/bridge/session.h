@@ -37,6 +37,13 @@ class Session : public QObject {
     const zk::client::Status& status() const { return status_; }
     bool connected() const { return status_.state == zk::client::SessionState::Connected; }
     bool readOnly() const { return options_.readOnly; }
+    // Sets the name by which the user knows the connection, and whether it is marked as production.
+    void setLabel(const QString& name, bool production) { name_ = name, production_ = production; }
+    const QString& name() const { return name_; }
+    bool isProduction() const { return production_; }
+    // Returns the path with the connection's name, for confirmations and plans: "Shop (production): /config".
+    // Without a name it returns only the path.
+    QString describe(const QString& path) const;
     // The ensemble is to be found there now. Another session takes the place of the one that was.
     void goTo(std::vector<zk::client::Address> servers);
 
@@ -134,6 +141,8 @@ class Session : public QObject {
     std::vector<Work> early_; // before there is a connection
     zk::client::Status status_;
     Absence absence_;
+    QString name_;
+    bool production_ = false;
     int generation_ = 0; // of the connection; what an older one still tells is not heard
     std::set<std::string> watchedData_, watchedChildren_; // paths with a watch that has not fired
     std::shared_ptr<Follower> follower_;

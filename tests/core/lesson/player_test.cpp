@@ -9,7 +9,7 @@ namespace zk::lesson {
 namespace {
 
 Lesson lessonOf(const std::string& steps) {
-    Read made = read("title: T\nsteps:\n" + steps, "a.yaml");
+    Read made = read("title: T\nsteps:\n" + steps);
     for (const Fault& fault : made.faults)
         ADD_FAILURE() << fault.line << ": " << fault.what;
     return std::move(made.lesson);

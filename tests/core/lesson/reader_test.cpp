@@ -21,7 +21,7 @@ const std::string kGood = "title: {en: Two, zh: 两台}\n"
 // "4: It is wrong."
 std::vector<std::string> faultsOf(const std::string& text) {
     std::vector<std::string> all;
-    for (const Fault& fault : read(text, "a.yaml").faults)
+    for (const Fault& fault : read(text).faults)
         all.push_back(std::to_string(fault.line) + ": " + fault.what.english());
     return all;
 }
@@ -34,7 +34,7 @@ std::string with(const std::string& text, const std::string& instead) {
 using Faults = std::vector<std::string>;
 
 TEST(Reader, ReadsALesson) {
-    const Read made = read(kGood, "a.yaml");
+    const Read made = read(kGood);
     ASSERT_TRUE(made.faults.empty()) << made.faults[0].what;
     const Lesson& lesson = made.lesson;
     EXPECT_EQ(lesson.title.in(true), "两台");
@@ -55,7 +55,7 @@ TEST(Reader, TakesFilesAsEditorsSaveThem) {
     std::string windows = "\xEF\xBB\xBF";
     for (const char each : kGood)
         windows += each == '\n' ? std::string("\r\n") : std::string(1, each);
-    const Read made = read(windows, "a.yaml");
+    const Read made = read(windows);
     EXPECT_TRUE(made.faults.empty());
     EXPECT_EQ(made.lesson.title.en, "Two");
     EXPECT_EQ(made.lesson.steps.at(0).acts.at(0).line, "start all");
@@ -84,9 +84,9 @@ TEST(Reader, FindsEverythingThatIsWrong) {
 }
 
 TEST(Reader, ReadsHowTheServersElect) {
-    EXPECT_FALSE(read(kGood, "a.yaml").lesson.simulation().olderElection);
-    EXPECT_FALSE(read("election: fast\n" + kGood, "a.yaml").lesson.olderElection);
-    const Read older = read("election: older\n" + kGood, "a.yaml");
+    EXPECT_FALSE(read(kGood).lesson.simulation().olderElection);
+    EXPECT_FALSE(read("election: fast\n" + kGood).lesson.olderElection);
+    const Read older = read("election: older\n" + kGood);
     EXPECT_TRUE(older.faults.empty());
     EXPECT_TRUE(older.lesson.simulation().olderElection);
     EXPECT_EQ(older.lesson.simulation().servers, 2);

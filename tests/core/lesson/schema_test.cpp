@@ -19,7 +19,7 @@ boost::json::value schema() {
 
 // "It has: title, text ...": what the reader says of a word that it does not know.
 std::string wordsAt(const std::string& lesson) {
-    for (const Fault& fault : read(lesson, "a.yaml").faults) {
+    for (const Fault& fault : read(lesson).faults) {
         const std::string said = fault.what.english();
         if (const auto at = said.find("It has: "); at != std::string::npos) return said.substr(at + 8);
     }

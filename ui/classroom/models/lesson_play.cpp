@@ -92,7 +92,7 @@ void LessonPlay::follow() {
         step_ = std::size_t(std::min(other, played_.end() - 1) - played_.begin());
     }
     if (isOver()) done_ = std::max(done_, step_ + 1);
-    const Shown shown{step_, said().size(), isOver(), &znodes()};
+    const Shown shown{step_, said().size(), isOver(), znodeChangesShown()};
     if (shown != std::exchange(shownLast_, shown)) Q_EMIT changed();
 }
 
@@ -120,13 +120,29 @@ std::vector<Said> LessonPlay::said() const {
     return all;
 }
 
-const zk::lesson::Znodes& LessonPlay::znodes() const {
-    static const zk::lesson::Znodes none;
-    if (isLeft() || played_.empty()) return none;
-    const auto& all = played_[std::min(step_, played_.size() - 1)].znodes;
-    const auto next = std::ranges::upper_bound(all, staged_.playback().moment(), {},
-                                               [](const auto& each) { return each.first; });
-    return (next == all.begin() ? next : std::prev(next))->second;
+std::size_t LessonPlay::znodeChangesShown() const {
+    std::size_t count = 0;
+    for (std::size_t step = 0; !isLeft() && step <= step_ && step < played_.size(); ++step) {
+        const auto& changes = played_[step].znodeChanges;
+        const auto moment = std::max(staged_.playback().moment(), played_[step].from);
+        count +=
+            step < step_
+                ? changes.size()
+                : std::size_t(std::ranges::upper_bound(changes, moment, {}, &zk::lesson::ZnodeChange::at) -
+                              changes.begin());
+    }
+    return count;
+}
+
+zk::lesson::Znodes LessonPlay::znodes() const {
+    zk::lesson::Znodes all;
+    std::size_t left = znodeChangesShown();
+    for (const Played& played : played_)
+        for (const zk::lesson::ZnodeChange& change : played.znodeChanges) {
+            if (left-- == 0) return all;
+            zk::lesson::applyChange(all, change);
+        }
+    return all;
 }
 
 void LessonPlay::goOn() {

@@ -43,7 +43,7 @@ class LessonPlay : public QObject {
     // By and to clients in this step, up to the moment that is shown.
     std::vector<zk::lesson::Said> said() const;
     // At the moment that is shown; none once the lesson is left.
-    const zk::lesson::Znodes& znodes() const;
+    zk::lesson::Znodes znodes() const;
 
     // To the end of the step, then to the next one. A question is answered first.
     void goOn();
@@ -72,6 +72,8 @@ class LessonPlay : public QObject {
     void changed();
 
   private:
+    // Returns how many of the znode changes have happened at the moment that is shown.
+    std::size_t znodeChangesShown() const;
     void enter(std::size_t step);
     void take(zk::lesson::Played played);
     void play();
@@ -88,7 +90,7 @@ class LessonPlay : public QObject {
     struct Shown {          // when changed() was told last
         std::size_t step = 0, said = 0;
         bool over = false;
-        const zk::lesson::Znodes* znodes = nullptr; // only compared
+        std::size_t znodeChanges = 0;
         bool operator==(const Shown&) const = default;
     } shownLast_;
 };

@@ -36,7 +36,7 @@ void LessonMenu::fill() {
     const auto all = zk::lesson::shipped();
     for (std::size_t each = 0; each < all.size(); ++each)
         menu()->addAction(tr("%1. %2").arg(each + 1).arg(
-                              withoutKeys(textOf(zk::lesson::read(all[each].text, {}).lesson.title))),
+                              withoutKeys(textOf(zk::lesson::read(all[each].text).lesson.title))),
                           this, [this, each] { open(each); });
     menu()->addSeparator();
     menu()->addAction(tr("&Open a lesson…"), this, &LessonMenu::askForFile);
@@ -45,7 +45,7 @@ void LessonMenu::fill() {
 void LessonMenu::open(std::size_t number) {
     const auto all = zk::lesson::shipped();
     latest_ = number % all.size();
-    Q_EMIT chosen(zk::lesson::read(all[latest_].text, {}).lesson,
+    Q_EMIT chosen(zk::lesson::read(all[latest_].text).lesson,
                   tr("Lesson %1 of %2").arg(latest_ + 1).arg(all.size()));
 }
 

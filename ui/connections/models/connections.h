@@ -25,6 +25,7 @@ struct Connection {
     int timeoutSeconds = 30;
     bool readOnly = false;
     bool keepSecrets = false; // its passwords, in the system's keychain
+    bool keepHistory = true;  // If false, the undo history is not written to disk.
 
     // Files are PEM, or PKCS12.
     struct Tls {

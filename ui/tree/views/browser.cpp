@@ -139,7 +139,9 @@ void Browser::lookForChroot() {
 void Browser::judgeCare() {
     tree_->setCareful(production_ || (settings_ != nullptr &&
                                       settings_->value(Choice::TypedName) == QLatin1String("always")));
-    if (session_) Journal::of(*session_).setCareful(tree_->isCareful());
+    if (!session_) return;
+    session_->setLabel(name_, production_);
+    Journal::of(*session_).setCareful(tree_->isCareful());
 }
 
 void Browser::follow(Settings& settings) {

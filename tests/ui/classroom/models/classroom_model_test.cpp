@@ -37,7 +37,7 @@ TEST_F(ClassroomModelTest, PlaysUntilTheLastViewerIsGone) {
 
 TEST_F(ClassroomModelTest, TheLatestChoiceWins) {
     model.choose(0);
-    model.teach(zk::lesson::read(zk::lesson::shipped().front().text, {}).lesson, QStringLiteral("first"));
+    model.teach(zk::lesson::read(zk::lesson::shipped().front().text).lesson, QStringLiteral("first"));
     ASSERT_TRUE(waitForEnsemble());
     ASSERT_NE(model.lesson(), nullptr);
     EXPECT_EQ(model.lessonPlace(), QStringLiteral("first"));

@@ -27,7 +27,7 @@ class LessonPlayTest : public testing::Test {
     LessonPlayTest()
         : opened(*zk::sim::openSimulation({})), live(opened.ensemble, false),
           staged(live, opened.dialer, StagedEnsemble::Time::Led),
-          play(zk::lesson::read(kLesson, {}).lesson, staged, opened) {}
+          play(zk::lesson::read(kLesson).lesson, staged, opened) {}
 
     bool wait(const std::function<bool()>& condition) { return QTest::qWaitFor(condition, kPatienceMs); }
     // Goes on, to the end of that step.

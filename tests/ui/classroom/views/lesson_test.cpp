@@ -34,8 +34,7 @@ class LessonTest : public testing::Test {
   protected:
     LessonTest()
         : five(5, 0, StagedEnsemble::Time::Led),
-          play(zk::lesson::read(zk::lesson::shipped()[kFiveServers].text, {}).lesson, five.staged,
-               five.opened) {
+          play(zk::lesson::read(zk::lesson::shipped()[kFiveServers].text).lesson, five.staged, five.opened) {
         auto* row = new QHBoxLayout(&page);
         row->setContentsMargins(0, 0, 0, 0);
         row->setSpacing(0);
@@ -209,7 +208,7 @@ TEST(LessonPanel, ManyStepsLeaveRoomForTheRest) {
     for (int each = 0; each < 100; ++each)
         text += "  - title: S\n";
     Staging three(3, 0, StagedEnsemble::Time::Led);
-    LessonPlay play(zk::lesson::read(text, {}).lesson, three.staged, three.opened);
+    LessonPlay play(zk::lesson::read(text).lesson, three.staged, three.opened);
     QWidget page;
     LessonPanel panel(page);
     panel.follow(&play, QStringLiteral("mine.yaml"));
@@ -226,7 +225,7 @@ TEST(LessonForAnAudience, IsLedByAClicker) {
     column->addWidget(theatre);
     window.show();
     const auto text = zk::lesson::shipped()[kFiveServers].text;
-    theatre->model().teach(zk::lesson::read(text, {}).lesson, QStringLiteral("Lesson 2 of 29"));
+    theatre->model().teach(zk::lesson::read(text).lesson, QStringLiteral("Lesson 2 of 29"));
     ASSERT_TRUE(QTest::qWaitFor([&] { return theatre->lesson() != nullptr; }, kPatienceMs));
     const LessonPlay& lesson = *theatre->lesson();
     theatre->view().setFocus();

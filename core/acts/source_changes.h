@@ -1,0 +1,24 @@
+// How the source of a copy or move differs from what was read earlier: before the plan runs, and after a move
+// that could not delete everything.
+#pragma once
+
+#include "acts/image.h"
+
+namespace zk::acts {
+
+// Returns the paths that were added, removed, or given another value or ACL, in tree order. Both lists are in
+// tree order. May be called on any thread.
+std::vector<std::string> changedPaths(const Images& before, const Images& now);
+
+// What remains at the source of a move. The paths are in tree order.
+struct Remainder {
+    std::size_t znodes = 0;
+    std::vector<std::string> onlyAtSource; // Never copied: new, ephemeral or unreadable.
+    std::vector<std::string> modified;     // Changed after the copy was made.
+};
+// Lists the roots again and compares them with the znodes that were copied. Runs on the client's thread. It
+// fails if a znode cannot be listed for another reason than its ACL.
+void findRemainder(client::Client& client, const std::vector<std::string>& roots,
+                   std::shared_ptr<const Images> copied, client::Callback<Remainder> done);
+
+} // namespace zk::acts

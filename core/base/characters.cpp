@@ -1,0 +1,125 @@
+#include "base/characters.h"
+
+#include <algorithm>
+#include <cstdio>
+
+namespace zk {
+
+namespace {
+
+constexpr char32_t kFullWidthSpace = 0x3000, kFullWidthOffset = 0xFEE0;
+
+struct Character {
+    char32_t code = 0;
+    std::size_t bytes = 1;
+    bool valid = false;
+};
+
+// Decodes the first character of a text that is not empty.
+Character firstCharacter(std::string_view text) {
+    const auto byte = [&](std::size_t index) { return static_cast<unsigned char>(text[index]); };
+    if (byte(0) < 0x80) return {byte(0), 1, true};
+    const std::size_t size = byte(0) >= 0xF0 ? 4 : byte(0) >= 0xE0 ? 3 : 2;
+    if (byte(0) < 0xC2 || byte(0) > 0xF4 || size > text.size()) return {};
+    char32_t code = byte(0) & (0x7FU >> size);
+    for (std::size_t index = 1; index < size; ++index) {
+        if ((byte(index) & 0xC0) != 0x80) return {};
+        code = code << 6 | (byte(index) & 0x3FU);
+    }
+    const bool overlong = (size == 3 && code < 0x800) || (size == 4 && code < 0x10000);
+    if (overlong || code > 0x10FFFF || (code >= 0xD800 && code < 0xE000)) return {};
+    return {code, size, true};
+}
+
+bool isQuote(char32_t code) {
+    return code >= 0x2018 && code <= 0x201F;
+}
+
+bool isInvisible(char32_t code) {
+    return code == kFullWidthSpace || code == 0xA0 || code == 0xAD || (code >= 0x2000 && code <= 0x200B) ||
+           code == 0x200E || code == 0x200F || (code >= 0x2028 && code <= 0x202F) || code == 0x2060 ||
+           code == 0xFEFF;
+}
+
+bool isLookAlike(char32_t code) {
+    return isQuote(code) || isInvisible(code) || (code >= 0xFF01 && code <= 0xFF5E) || code == 0x3002;
+}
+
+bool isOfName(char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' ||
+           c == '_' || c == '-';
+}
+
+Sentence describe(char32_t code) {
+    std::string shown;
+    appendUtf8(shown, code);
+    if (isQuote(code)) return Core::tr("%1 is a typographic quotation mark; remove it", shown);
+    if (!isInvisible(code))
+        return Core::tr("%1 is a full-width character; write %2", shown,
+                        code == 0x3002 ? '.' : static_cast<char>(code - kFullWidthOffset));
+    char number[16];
+    std::snprintf(number, sizeof number, "U+%04X", static_cast<unsigned>(code));
+    const Sentence kind = code == kFullWidthSpace ? Core::tr("a full-width space")
+                          : code == 0xA0          ? Core::tr("a no-break space")
+                                                  : Core::tr("an invisible character");
+    return Core::tr("the text contains %1 (%2); remove it or type a normal space", kind,
+                    std::string_view(number));
+}
+
+// Describes the first character for which `matches(code, isAtAnEnd)` is true.
+template <class Matches>
+std::optional<Sentence> describeFirst(std::string_view text, const Matches& matches) {
+    for (std::size_t at = 0; at < text.size();) {
+        const Character one = firstCharacter(text.substr(at));
+        if (matches(one.code, at == 0 || at + one.bytes == text.size())) return describe(one.code);
+        at += one.bytes;
+    }
+    return {};
+}
+
+} // namespace
+
+void appendUtf8(std::string& out, char32_t code) {
+    if (code < 0x80) return out.push_back(static_cast<char>(code));
+    const int following = code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
+    out.push_back(static_cast<char>((0xFF80U >> following) | code >> 6 * following));
+    for (int index = following - 1; index >= 0; --index)
+        out.push_back(static_cast<char>(0x80 | (code >> 6 * index & 0x3F)));
+}
+
+bool isUtf8(std::string_view text) {
+    while (!text.empty()) {
+        const Character one = firstCharacter(text);
+        if (!one.valid) return false;
+        text.remove_prefix(one.bytes);
+    }
+    return true;
+}
+
+std::optional<Sentence> lookAlike(std::string_view text) {
+    return describeFirst(text, [](char32_t code, bool) { return isLookAlike(code); });
+}
+
+std::optional<Sentence> lookAlikeAtName(std::string_view key) {
+    std::string_view name = key;
+    while (!name.empty() && isInvisible(firstCharacter(name).code))
+        name.remove_prefix(firstCharacter(name).bytes);
+    const auto end = std::find_if_not(name.begin(), name.end(), isOfName);
+    const bool before = name.size() < key.size();
+    const bool after = end != name.end() && isLookAlike(firstCharacter({end, name.end()}).code);
+    if (end == name.begin() || (!before && !after)) return {};
+    return lookAlike(key);
+}
+
+std::optional<Sentence> lookAlikeAround(std::string_view value) {
+    return describeFirst(
+        value, [](char32_t code, bool atAnEnd) { return atAnEnd && (isQuote(code) || isInvisible(code)); });
+}
+
+std::optional<Sentence> invisibleCharacter(std::string_view text) {
+    return describeFirst(text, [](char32_t code, bool atAnEnd) {
+        return isInvisible(code) && (atAnEnd || code != kFullWidthSpace);
+    });
+}
+
+} // namespace zk

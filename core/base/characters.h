@@ -1,0 +1,32 @@
+// UTF-8, and the characters that are easily mistaken for ASCII: invisible spaces, typographic quotation
+// marks, and the full-width forms that a Chinese keyboard types. The functions may be called on any thread.
+#pragma once
+
+#include "base/sentence.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace zk {
+
+// Appends a Unicode code point as UTF-8.
+void appendUtf8(std::string& out, char32_t code);
+// Returns true if the text is valid UTF-8.
+bool isUtf8(std::string_view text);
+
+// Each of the next four functions returns the end of an error message, such as "＝ is a full-width character;
+// write =", or nothing if it finds no such character.
+
+// Describes the first character that only looks like ASCII.
+std::optional<Sentence> lookAlike(std::string_view text);
+// Describes such a character directly after a setting's name, as in "dataDir＝/data", or an invisible one
+// before the name.
+std::optional<Sentence> lookAlikeAtName(std::string_view key);
+// Describes an invisible character or a typographic quotation mark at either end of the value. In the middle
+// of a value they may be intended.
+std::optional<Sentence> lookAlikeAround(std::string_view value);
+// Describes the first invisible character. A full-width space counts only at either end.
+std::optional<Sentence> invisibleCharacter(std::string_view text);
+
+} // namespace zk

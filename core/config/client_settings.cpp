@@ -1,0 +1,207 @@
+#include "config/client_settings.h"
+
+#include "base/characters.h"
+#include "config/keys.h"
+#include "config/protection.h"
+
+#include <algorithm>
+
+namespace zk::config {
+
+namespace {
+
+// Kafka's and Java's own names, in lower case. Kafka's other names differ from Apache's only in case.
+constexpr std::pair<std::string_view, std::string_view> kAliases[] = {
+    {"ssl.client.enable", "client.secure"},
+    {"ssl.enabled.protocols", "ssl.enabledProtocols"},
+    {"ssl.cipher.suites", "ssl.ciphersuites"},
+    {"ssl.crl.enable", "ssl.crl"},
+    {"ssl.ocsp.enable", "ssl.ocsp"},
+    {"javax.net.ssl.truststore", "ssl.trustStore.location"},
+    {"javax.net.ssl.truststorepassword", "ssl.trustStore.password"},
+};
+constexpr std::string_view kEndpointCheck = "ssl.endpoint.identification.algorithm";
+// Apache's client reads these, and none of them protects anything that is supported here.
+constexpr std::string_view kHarmless[] = {"clientCnxnSocket",
+                                          "request.timeout",
+                                          "disableAutoWatchReset",
+                                          "jute.maxbuffer",
+                                          "sasl.clientconfig",
+                                          "sasl.client.username",
+                                          "sasl.client.canonicalize.hostname",
+                                          "server.principal",
+                                          "server.realm",
+                                          "kinit",
+                                          "fips-mode",
+                                          "ssl.sslProvider",
+                                          "ssl.authProvider",
+                                          "ssl.allowReverseDnsLookup",
+                                          "ssl.clientHostnameVerification",
+                                          "sun.security.jgss.native"};
+
+const std::vector<std::string_view>& clientKeys() {
+    static const std::vector<std::string_view> kNames = [] {
+        std::vector<std::string_view> names{"client.secure", "client.certReload", "sasl.client",
+                                            kEndpointCheck, kJaasProperty};
+        names.insert(names.end(), std::begin(kHarmless), std::end(kHarmless));
+        for (const Key& key : keys())
+            if (key.name.starts_with("ssl.") && !key.name.ends_with('*')) names.push_back(key.name);
+        return names;
+    }();
+    return kNames;
+}
+
+// Returns Apache's name for a key in any case or under an alias, or an empty text if the key is unknown.
+std::string_view canonicalName(const std::string& key) {
+    const std::string lower = lowered(key);
+    const std::string_view name = withoutPrefix(lower);
+    for (const auto& [alias, known] : kAliases)
+        if (name == alias) return known;
+    for (const std::string_view known : clientKeys())
+        if (name == lowered(std::string(known))) return known;
+    return {};
+}
+
+std::string placeOf(const Property& property) {
+    return property.line == 0 ? property.file : property.file + ":" + std::to_string(property.line);
+}
+
+// Returns true if the setting can only be meant for a client. Servers read JVMFLAGS and the JVM's variables
+// too.
+bool isForClient(const Property& property) {
+    return property.line != 0 || property.file == "CLIENT_JVMFLAGS";
+}
+
+class ClientReader {
+  public:
+    // Later properties override earlier ones.
+    Result<void> add(const Property& property) {
+        const std::string_view name = canonicalName(property.key);
+        if (name.empty()) return addUnknown(property);
+        // Java's own trust store is only the fallback.
+        if (!property.key.starts_with("javax.") || !set_.contains(name)) set_[name] = property;
+        return {};
+    }
+
+    Result<ClientSettings> finish(const std::vector<Property>& unread, bool forceTls) {
+        bool secure = false;
+        if (auto done = readSwitch("client.secure", secure); !done) return done.error();
+        if (secure) settings_.tlsOrigin = placeOf(set_.at("client.secure"));
+        if (auto done = checkSasl(); !done) return done.error();
+        if (auto done = secure || forceTls ? readTls() : checkPlain(unread); !done) return done.error();
+        return std::move(settings_);
+    }
+
+  private:
+    static Error refusal(const Property& property, const Sentence& what) {
+        return {zk::Errc::Malformed, Core::tr("%1: %2 %3", placeOf(property), property.key, what)};
+    }
+
+    Result<void> addUnknown(const Property& property) {
+        const std::string_view name = withoutPrefix(property.key);
+        if (const auto character = lookAlikeAtName(property.key))
+            return Error{zk::Errc::Malformed, Core::tr("%1: %2", placeOf(property), *character)};
+        const bool isServerKey = findKey(name) != nullptr && name != "secureClientPort";
+        if (property.key.starts_with("javax.") || (findKey(name) != nullptr && property.line == 0)) return {};
+        const auto nearest = nearestName(name, clientKeys());
+        const Sentence unknown = Core::tr("%1: unknown key %2%3", placeOf(property), property.key,
+                                          nearest ? Core::tr("; write zookeeper.%1", *nearest) : Sentence());
+        const bool protects = nearest ? *nearest == "client.secure" : suggestsProtection(name);
+        if (protects && !isServerKey && !meansOff(property.value)) withoutTls_.push_back(unknown);
+        if (protectedBy(nearest ? *nearest : lowered(std::string(name))) == Protects::Tls &&
+            !meansOff(property.value))
+            withTls_.push_back(unknown);
+        if (isForClient(property))
+            settings_.warnings.push_back(Core::tr("%1. The setting is ignored", unknown));
+        return {};
+    }
+
+    Result<void> readSwitch(std::string_view name, bool& to) const {
+        const auto found = set_.find(name);
+        if (found == set_.end()) return {};
+        const auto value = truth(found->second.value);
+        if (!value) return refusal(found->second, Core::tr("is neither true nor false; write one of them"));
+        to = *value;
+        return {};
+    }
+
+    Result<void> checkSasl() {
+        const auto enabled = set_.find("sasl.client"), jaas = set_.find(kJaasProperty);
+        if (enabled != set_.end() && meansOff(enabled->second.value)) return {};
+        const Sentence why = Core::tr(
+            "asks for SASL, which is not supported. To connect without it, set zookeeper.sasl.client=false");
+        if (jaas != set_.end() && isForClient(jaas->second)) return refusal(jaas->second, why);
+        if (const auto asking = jaas != set_.end() ? jaas : enabled; asking != set_.end())
+            settings_.warnings.push_back(Core::tr(
+                "%1: SASL is not supported, so the connection does not use it", placeOf(asking->second)));
+        return {};
+    }
+
+    Result<void> checkPlain(const std::vector<Property>& unread) {
+        if (set_.contains("client.secure")) return {}; // The user has turned TLS off explicitly.
+        if (!withoutTls_.empty()) return unprotected(withoutTls_.front());
+        for (const Property& property : unread)
+            if (canonicalName(property.key) == "client.secure" && !meansOff(property.value))
+                return unprotected(Core::tr("%1 asks for TLS, but viv does not apply the settings there; use "
+                                            "--tls or --client-configuration",
+                                            property.file));
+        for (const char* name : {"ssl.trustStore.location", "ssl.keyStore.location"}) {
+            const auto store = set_.find(name);
+            if (store == set_.end() || !isForClient(store->second) || store->second.key.starts_with("javax."))
+                continue;
+            settings_.warnings.push_back(Core::tr(
+                "%1: %2 is set, but the connection is not encrypted; add zookeeper.client.secure=true",
+                placeOf(store->second), store->second.key));
+            break;
+        }
+        return {};
+    }
+
+    static Error unprotected(const Sentence& what) {
+        return {zk::Errc::Malformed,
+                Core::tr("%1. No connection is made without the protection that was requested", what)};
+    }
+
+    Result<void> readTls() {
+        if (!withTls_.empty()) return unprotected(withTls_.front());
+        ServerConfig server; // A client's TLS keys are the same as a server's.
+        for (const auto& [name, property] : set_) {
+            const Key* const key = name.starts_with("ssl.") ? findKey(name) : nullptr;
+            if (key == nullptr || std::ranges::find(kHarmless, name) != std::end(kHarmless)) continue;
+            if (const auto* const row = std::get_if<Text>(&key->value))
+                if (const auto wrong = row->read(property.value, server)) return refusal(property, *wrong);
+            if (const auto* const row = std::get_if<Unused>(&key->value);
+                row != nullptr && row->refused && !meansOff(property.value))
+                return refusal(property, Core::tr("cannot be honoured: %1", key->help));
+        }
+        if (const auto check = set_.find(kEndpointCheck); check != set_.end())
+            server.tls.hostnameVerification = !check->second.value.empty();
+        if (auto done = readSwitch("ssl.hostnameVerification", server.tls.hostnameVerification); !done)
+            return done;
+        if (auto done = readSwitch("client.certReload", server.tls.reload); !done) return done;
+        settings_.tls = std::move(server.tls);
+        return {};
+    }
+
+    std::map<std::string_view, Property> set_;
+    // Unknown keys that prevent a connection without TLS, and those that prevent one with TLS.
+    std::vector<Sentence> withoutTls_, withTls_;
+    ClientSettings settings_;
+};
+
+} // namespace
+
+Result<ClientSettings> readClientSettings(std::string_view text, const std::string& file,
+                                          const Outside& outside, bool forceTls) {
+    auto properties = readProperties(text, file);
+    if (!properties) return Error{zk::Errc::Malformed, properties.error().sentence()};
+    for (Property& property : *properties)
+        property.file = file;
+    properties->insert(properties->begin(), outside.definitions.begin(), outside.definitions.end());
+    ClientReader reader;
+    for (const Property& property : *properties)
+        if (auto done = reader.add(property); !done) return done.error();
+    return reader.finish(outside.unread, forceTls);
+}
+
+} // namespace zk::config

@@ -1,0 +1,138 @@
+#include "config/environment.h"
+
+#include "base/text_file.h"
+#include "config/keys.h"
+#include "config/protection.h"
+
+#include <cstdlib>
+#include <sstream>
+
+namespace zk::config {
+
+namespace {
+
+struct ImageVariable {
+    const char* variable;
+    const char* key;
+};
+// The variables with which the images of Bitnami and Confluent turn on protection.
+constexpr ImageVariable kServerVariables[] = {
+    {"ZOO_TLS_CLIENT_ENABLE", "secureClientPort"},
+    {"ZOO_TLS_QUORUM_ENABLE", "sslQuorum"},
+    {"ZOO_ENABLE_AUTH", "sessionRequireClientSASLAuth"},
+    {"ZOO_ENABLE_QUORUM_AUTH", "quorum.auth.enableSasl"},
+    {"ZOOKEEPER_SECURE_CLIENT_PORT", "secureClientPort"},
+    {"ZOOKEEPER_SSL_QUORUM", "sslQuorum"},
+    {"ZOOKEEPER_REQUIRE_CLIENT_AUTH_SCHEME", "requireClientAuthScheme"},
+    {"ZOOKEEPER_ENFORCE_AUTH_ENABLED", "enforce.auth.enabled"},
+};
+constexpr ImageVariable kClientVariables[] = {
+    {"KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE", "zookeeper.client.secure"},
+    {"ZOOKEEPER_CLIENT_SECURE", "zookeeper.client.secure"},
+};
+// The start scripts of Kafka and of Debian's package read these.
+constexpr const char* kOtherLaunchers[] = {"KAFKA_OPTS", "EXTRA_ARGS", "JAVA_OPTS"};
+
+std::vector<std::string> optionWords(std::string_view text) {
+    std::vector<std::string> words(1);
+    char quote = 0;
+    for (const char c : text) {
+        if (quote != 0 ? c == quote : c == '"' || c == '\'')
+            quote = quote != 0 ? '\0' : c;
+        else if (quote == 0 && (c == ' ' || c == '\t' || c == '\n' || c == '\r'))
+            words.emplace_back();
+        else
+            words.back() += c;
+    }
+    std::erase(words, std::string());
+    return words;
+}
+
+bool concernsZooKeeper(const Property& property) {
+    return lowered(property.key).starts_with("zookeeper.") || isUnprefixed(property.key) ||
+           property.key.starts_with("javax.net.ssl.") || protectedBy(property.key) != Protects::Nothing ||
+           property.key == "client.secure";
+}
+
+void addOptions(std::vector<Property>& to, std::string_view options, const std::string& origin) {
+    for (Property& property : definitionsIn(options, origin))
+        if (concernsZooKeeper(property)) to.push_back(std::move(property));
+}
+
+// Collects the -D options of a shell script without running it. Assignments to the variable `others` are
+// meant for the other side, and are skipped.
+void addScript(std::vector<Property>& to, const std::string& file, std::string_view others) {
+    auto text = readTextFile(file, kSmallFileLimit);
+    if (!text) return;
+    std::istringstream lines(*text);
+    bool skipping = false;
+    for (std::string line; std::getline(lines, line);) {
+        line.erase(0, line.find_first_not_of(" \t"));
+        if (line.starts_with('#')) continue;
+        if (const std::size_t equals = line.find("FLAGS="); equals != std::string::npos)
+            skipping = std::string_view(line).substr(0, equals + 5).ends_with(others);
+        for (std::size_t at = 0; at < line.size(); ++at)
+            if (line[at] == '"' || line[at] == '\'' || line[at] == '\\') line[at] = ' ';
+        if (!skipping) addOptions(to, line, file);
+    }
+}
+
+// `own` is the variable of zkServer.sh or zkCli.sh. Later options override earlier ones, as in a JVM.
+Outside fromVariables(const char* own, const Environment& variable) {
+    Outside outside;
+    for (const char* name : {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", own, "JVMFLAGS", "_JAVA_OPTIONS"})
+        addOptions(outside.definitions, variable(name), name);
+    for (const char* name : kOtherLaunchers)
+        addOptions(outside.unread, variable(name), name);
+    return outside;
+}
+
+void addScripts(Outside& outside, const std::string& folder, std::string_view others) {
+    for (const char* script : {"/zookeeper-env.sh", "/java.env"})
+        addScript(outside.unread, folder + script, others);
+}
+
+} // namespace
+
+std::string processVariable(const char* name) {
+    const char* const value = std::getenv(name);
+    return value != nullptr ? value : "";
+}
+
+std::vector<Property> definitionsIn(std::string_view options, const std::string& origin) {
+    std::vector<Property> found;
+    for (const std::string& word : optionWords(options))
+        if (word.starts_with("-D")) found.push_back(definition(word.substr(2), origin));
+    return found;
+}
+
+Outside serverEnvironment(const std::string& configFile, const Environment& variable) {
+    Outside outside = fromVariables("SERVER_JVMFLAGS", variable);
+    // These are for clients. They often share JVMFLAGS with the server's settings.
+    std::erase_if(outside.definitions, [](const Property& each) {
+        return each.key.starts_with("javax.") || each.key == "zookeeper.client.secure" ||
+               each.key == "zookeeper.clientCnxnSocket";
+    });
+    if (!variable("ZOO_DATADIR_AUTOCREATE_DISABLE").empty())
+        outside.definitions.insert(
+            outside.definitions.begin(),
+            definition("zookeeper.datadir.autocreate=false", "ZOO_DATADIR_AUTOCREATE_DISABLE"));
+    for (const auto& [name, key] : kServerVariables)
+        outside.unread.push_back({key, variable(name), 0, name});
+    for (const std::string& word : optionWords(variable("ZOO_CFG_EXTRA")))
+        outside.unread.push_back(definition(word, "ZOO_CFG_EXTRA"));
+    const std::size_t slash = configFile.find_last_of("/\\");
+    addScripts(outside, slash == std::string::npos ? "." : configFile.substr(0, slash), "CLIENT_JVMFLAGS");
+    return outside;
+}
+
+Outside clientEnvironment(const Environment& variable) {
+    Outside outside = fromVariables("CLIENT_JVMFLAGS", variable);
+    for (const auto& [name, key] : kClientVariables)
+        outside.unread.push_back({key, variable(name), 0, name});
+    if (const std::string folder = variable("ZOOCFGDIR"); !folder.empty())
+        addScripts(outside, folder, "SERVER_JVMFLAGS");
+    return outside;
+}
+
+} // namespace zk::config

@@ -1,0 +1,24 @@
+// The settings that reach Apache ZooKeeper from outside its configuration file: -D options in environment
+// variables and in the scripts next to a zoo.cfg, and the variables of container images. The functions keep
+// no state, but they read the environment and files, and may block.
+#pragma once
+
+#include "config/config.h"
+
+namespace zk::config {
+
+// Returns the value of an environment variable, or an empty text if it is not set.
+using Environment = std::function<std::string(const char* name)>;
+// The environment of this process.
+std::string processVariable(const char* name);
+
+// Returns the -D options in a list of JVM options. Quotation marks group words. `origin` is used in messages.
+std::vector<Property> definitionsIn(std::string_view options, const std::string& origin);
+
+// Returns what the environment sets for a server. Properties that are meant for Java itself are left out.
+// `configFile` is the zoo.cfg, whose folder may contain java.env and zookeeper-env.sh.
+Outside serverEnvironment(const std::string& configFile, const Environment& variable = processVariable);
+// Returns what the environment sets for a command-line client.
+Outside clientEnvironment(const Environment& variable = processVariable);
+
+} // namespace zk::config

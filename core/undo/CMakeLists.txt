@@ -1,0 +1,4 @@
+# The undo history and the log of bulk operations, on disk.
+zk_module(undo
+  SOURCES history.cpp operation.cpp record_file.cpp recovery.cpp
+  DEPENDS acts storage)

@@ -1,0 +1,149 @@
+#include "undo/history.h"
+
+#include "base/digest.h"
+#include "base/path.h"
+#include "undo/record_file.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace zk::undo {
+
+namespace {
+
+constexpr std::string_view kChangeSuffix = ".change";
+
+void writeMark(jute::Writer& out, const Change::Mark& mark) {
+    out.i64(mark.czxid.value);
+    out.i32(mark.version);
+}
+
+Change::Mark readMark(jute::Reader& in) {
+    return {Zxid(in.i64()), in.i32()};
+}
+
+std::optional<acts::QuotaLimits> readLimits(jute::Reader& in) {
+    const auto text = in.buffer();
+    return text ? std::optional(acts::parseQuota(*text)) : std::nullopt;
+}
+
+std::string encodeChange(const Change& change) {
+    std::string bytes;
+    jute::Writer out(bytes);
+    out.i32(static_cast<std::int32_t>(change.kind));
+    out.i32(static_cast<std::int32_t>(change.stage == Change::Stage::UnderWay ? Change::Stage::Done
+                                                                              : change.stage));
+    out.i64(change.atMs);
+    jute::write(out, change.roots);
+    out.i64(static_cast<std::int64_t>(change.count));
+    writeMark(out, change.left);
+    writeMark(out, change.stoodOn);
+    for (const auto& limits : {change.quotaBefore, change.quotaAfter})
+        jute::write(out, limits ? Buffer(acts::toText(*limits)) : Buffer());
+    out.bytes(change.movedTo);
+    out.bytes(change.copy);
+    out.boolean(change.reverts);
+    if (change.before)
+        writeImages(out, *change.before);
+    else
+        out.i32(0);
+    return bytes;
+}
+
+std::optional<Change> decodeChange(std::string_view bytes) {
+    jute::Reader in(bytes);
+    Change change;
+    const std::int32_t kind = in.i32(), stage = in.i32();
+    change.atMs = in.i64();
+    jute::read(in, change.roots);
+    change.count = static_cast<std::size_t>(in.i64());
+    change.left = readMark(in);
+    change.stoodOn = readMark(in);
+    change.quotaBefore = readLimits(in);
+    change.quotaAfter = readLimits(in);
+    change.movedTo = in.ustring();
+    change.copy = in.ustring();
+    change.reverts = in.boolean();
+    if (acts::Images images = readStoredImages(in); !images.empty())
+        change.before = std::make_shared<acts::Images>(std::move(images));
+    if (!in.ok() || change.roots.empty() || kind < 0 || kind > static_cast<int>(Change::Kind::Write) ||
+        stage < 0 || stage > static_cast<int>(Change::Stage::InPart))
+        return {};
+    change.kind = static_cast<Change::Kind>(kind);
+    change.stage = static_cast<Change::Stage>(stage);
+    return change;
+}
+
+std::vector<std::string> namesIn(const std::string& folder) {
+    auto names = storage::systemDisk()->list(folder);
+    return names ? std::move(*names) : std::vector<std::string>();
+}
+
+void prune(const std::string& folder, std::int64_t oldestMs) {
+    std::size_t count = 0;
+    std::uint64_t bytes = 0;
+    std::error_code ignored;
+    std::vector<std::string> names = namesIn(folder);
+    std::ranges::reverse(names);
+    for (const std::string& name : names) {
+        std::int64_t atMs = 0;
+        if (std::from_chars(name.data(), name.data() + name.size(), atMs).ec != std::errc()) continue;
+        const std::filesystem::path path = pathOf(folder + "/" + name);
+        bool excess = false;
+        if (name.ends_with(kChangeSuffix)) {
+            if (const auto size = std::filesystem::file_size(path, ignored); !ignored) bytes += size;
+            excess = ++count > kMostChanges || bytes > kMostHistoryBytes;
+        }
+        if (excess || atMs < oldestMs) std::filesystem::remove_all(path, ignored);
+    }
+    if (names.empty()) std::filesystem::remove(pathOf(folder), ignored);
+}
+
+} // namespace
+
+History::History(const std::string& home, const std::string& key)
+    : folder_(home + "/" + toHex(messageDigest("SHA-256", key)).substr(0, 32)) {}
+
+std::vector<Change> History::load() const {
+    std::vector<Change> changes;
+    for (const std::string& name : namesIn(folder_)) {
+        if (!name.ends_with(kChangeSuffix)) continue;
+        const auto records = readRecords(folder_ + "/" + name, 1);
+        auto change = records && !records->empty() ? decodeChange(records->front()) : std::nullopt;
+        if (!change) continue;
+        change->name = name.substr(0, name.size() - kChangeSuffix.size());
+        changes.push_back(std::move(*change));
+    }
+    return changes;
+}
+
+Result<void> History::save(const Change& change) const {
+    const auto disk = storage::privateDisk();
+    const std::string path = folder_ + "/" + change.name + std::string(kChangeSuffix),
+                      temporary = path + ".tmp";
+    if (auto made = disk->makeDirectories(folder_); !made) return made;
+    const auto written = [&]() -> Result<void> {
+        auto file = RecordWriter::create(temporary);
+        return file ? file->add(encodeChange(change)) : file.error();
+    }();
+    if (written) return disk->rename(temporary, path);
+    (void)disk->remove(temporary);
+    return written;
+}
+
+void History::remove(const Change& change) const {
+    (void)storage::systemDisk()->remove(folder_ + "/" + change.name + std::string(kChangeSuffix));
+}
+
+void History::erase() const {
+    std::error_code ignored;
+    std::filesystem::remove_all(pathOf(folder_), ignored);
+}
+
+void pruneHistories(const std::string& home, std::int64_t nowMs) {
+    for (const std::string& name : namesIn(home))
+        if (name.size() == 32 && fromHex(name))
+            prune(home + "/" + name, nowMs - std::chrono::milliseconds(kLongestAge).count());
+}
+
+} // namespace zk::undo

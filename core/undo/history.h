@@ -1,0 +1,66 @@
+// The undo history of one connection on disk: a private folder with one file per change (undo/record_file.h).
+// Several windows can therefore share a history without overwriting each other's changes.
+//
+// All calls block. Use each object on one thread at a time.
+#pragma once
+
+#include "acts/image.h"
+#include "acts/quota.h"
+
+#include <chrono>
+
+namespace zk::undo {
+
+// One change, with what it takes to undo it. The numbers of the enumerators are part of the file format.
+struct Change {
+    enum class Kind { Set, Create, Acl, Delete, PutBack, Quota, Write };
+    enum class Stage { Done, UnderWay, Undone, InPart };
+    // One version of a znode's value or ACL. The czxid distinguishes znodes that had the same path.
+    struct Mark {
+        Zxid czxid;
+        std::int32_t version = -1;
+        bool operator==(const Mark&) const = default;
+    };
+
+    Kind kind = Kind::Set;
+    std::vector<std::string> roots;
+    std::size_t count = 1;                  // The number of znodes.
+    std::shared_ptr<acts::Images> before{}; // Null if there was nothing, or if it is not kept.
+    Mark left{}, stoodOn{};                 // The value after and before a Set, or after a Create.
+    std::optional<acts::QuotaLimits> quotaBefore{}, quotaAfter{};
+    std::string movedTo{}; // For the deletion that ends a move: the target.
+    std::string copy{};    // For the same: the name of the change that wrote the target.
+    Stage stage = Stage::Done;
+    bool reverts = false;  // True if it undid another change.
+    std::int64_t atMs = 0; // Milliseconds since 1970.
+    std::string name{};    // From uniqueName(). It names the file.
+};
+
+// The limits of each connection's history. The oldest changes are deleted first.
+inline constexpr std::size_t kMostChanges = 1000;
+inline constexpr std::uint64_t kMostHistoryBytes = 128 * 1024 * 1024;
+inline constexpr std::chrono::days kLongestAge{30};
+
+class History {
+  public:
+    // `home` holds the histories of all connections. `key` identifies the connection's servers.
+    History(const std::string& home, const std::string& key);
+
+    // Returns the changes, oldest first. Files that cannot be read are skipped and left as they are.
+    std::vector<Change> load() const;
+    // Writes a change, or replaces its earlier file. A crash leaves the old file or the new one.
+    Result<void> save(const Change& change) const;
+    void remove(const Change& change) const;
+    // Deletes all changes and operation logs.
+    void erase() const;
+    const std::string& folder() const { return folder_; }
+
+  private:
+    std::string folder_;
+};
+
+// Applies the limits to every history below `home`, including those of connections that are no longer used.
+// Operation logs expire too. `nowMs` is in milliseconds since 1970.
+void pruneHistories(const std::string& home, std::int64_t nowMs);
+
+} // namespace zk::undo

@@ -1,0 +1,65 @@
+// The write-ahead log of one bulk operation. Before a znode is changed, its previous state is appended to the
+// log. If the process ends in the middle, the log remains, and undo/recovery.h finds out what was done.
+//
+// A log is a folder within the connection's history, which its process keeps locked. All calls block. Use
+// each object on one thread at a time.
+#pragma once
+
+#include "undo/history.h"
+#include "undo/record_file.h"
+
+namespace zk::undo {
+
+// What an operation was meant to do. The numbers of the enumerators are part of the file format.
+struct Operation {
+    // A move has two operations: Move writes the target, and then DeleteSource deletes the source.
+    enum class Kind { Delete, Import, Copy, Move, DeleteSource, SetAcl };
+
+    Kind kind = Kind::Delete;
+    std::vector<std::string> roots; // The subtrees that it changes.
+    // For the two parts of a move, the subtrees of the other part. For Move it is empty if they are on
+    // another connection.
+    std::vector<std::string> others = {};
+    bool sameConnection = false; // True for a move within one connection.
+    std::string connection = {}; // The connection's name.
+    std::string place = {};      // How to open the connection: its hosts, or "lab:" and the lab's place.
+    std::int64_t atMs = 0;       // Milliseconds since 1970.
+};
+
+class OperationLog {
+  public:
+    // Starts the log of a new operation.
+    static Result<std::unique_ptr<OperationLog>> begin(const History& history, Operation operation);
+    // Locks and returns the log of the oldest operation whose process has ended, or null if there is none.
+    static std::unique_ptr<OperationLog> takeInterrupted(const History& history);
+    // Returns the interrupted operations of all connections, without locking them.
+    static std::vector<Operation> findInterrupted(const std::string& home);
+
+    const Operation& operation() const { return operation_; }
+
+    // Records the znodes that are to be written. Call it once, before announce(), and only for Import, Copy
+    // and Move. If this or announce() cannot write, the operation goes on, and only recovery after a crash is
+    // incomplete.
+    void plan(const acts::Images& wanted);
+    // Records a znode's state before it is changed. See acts::Kept::beforeChange.
+    void announce(const acts::Image& before);
+
+    struct Contents {
+        acts::Images wanted, announced;
+    };
+    // Reads what plan() and announce() have recorded.
+    Contents read() const;
+
+    // Deletes the log. If the object is destroyed without this call, the operation counts as interrupted.
+    void finish();
+
+  private:
+    static std::unique_ptr<OperationLog> openInterrupted(const std::string& folder);
+
+    Operation operation_;
+    std::string folder_;
+    std::unique_ptr<storage::DirectoryLock> lock_;
+    std::optional<RecordWriter> writer_;
+};
+
+} // namespace zk::undo

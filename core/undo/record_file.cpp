@@ -1,0 +1,109 @@
+#include "undo/record_file.h"
+
+#include "base/checksum.h"
+#include "base/text_file.h"
+
+#include <atomic>
+#include <cstdio>
+#include <random>
+
+namespace zk::undo {
+
+namespace {
+constexpr std::string_view kFileMagic = "VIVUNDO\n";
+}
+
+Result<RecordWriter> RecordWriter::create(const std::string& path) {
+    auto file = storage::privateDisk()->createPrivate(path);
+    if (!file) return file.error();
+    std::string header(kFileMagic);
+    jute::Writer(header).i32(kFileVersion);
+    if (auto written = (*file)->write(0, header); !written) return written.error();
+    RecordWriter writer(std::move(*file));
+    writer.size_ = header.size();
+    return writer;
+}
+
+Result<void> RecordWriter::add(std::string_view record) {
+    std::string framed;
+    jute::Writer out(framed);
+    out.i32(static_cast<std::int32_t>(record.size()));
+    out.i32(static_cast<std::int32_t>(adler32(record)));
+    out.raw(record);
+    if (state_) state_ = file_->write(size_, framed);
+    size_ += framed.size();
+    return state_;
+}
+
+Result<std::vector<std::string>> readRecords(const std::string& path, std::size_t most) {
+    const auto file = storage::systemDisk()->openToRead(path);
+    if (!file) return file.error();
+    const auto size = (*file)->size();
+    if (!size) return size.error();
+    if (*size > kLargestFile) return tooLargeError(path, kLargestFile);
+    std::uint64_t offset = kFileMagic.size() + sizeof kFileVersion;
+    const auto header = (*file)->read(0, offset);
+    if (!header) return header.error();
+    if (header->size() < offset || !header->starts_with(kFileMagic) ||
+        loadBigEndian<std::int32_t>(header->data() + kFileMagic.size()) != kFileVersion)
+        return Error{
+            Errc::Malformed,
+            Core::tr("%1 is not an undo file of version %2. It may be from a newer version of Vivarium.",
+                     path, kFileVersion)};
+    constexpr std::size_t kFrameBytes = 8;
+    std::vector<std::string> records;
+    while (records.size() < most) {
+        const auto frame = (*file)->read(offset, kFrameBytes);
+        if (!frame) return frame.error();
+        if (frame->size() < kFrameBytes) break;
+        const auto length = loadBigEndian<std::uint32_t>(frame->data());
+        if (length > *size - offset - kFrameBytes) break;
+        auto record = (*file)->read(offset + kFrameBytes, length);
+        if (!record) return record.error();
+        if (adler32(*record) != loadBigEndian<std::uint32_t>(frame->data() + 4)) break;
+        offset += kFrameBytes + length;
+        records.push_back(std::move(*record));
+    }
+    return records;
+}
+
+void writeImage(jute::Writer& out, const acts::Image& image) {
+    out.bytes(image.path);
+    jute::write(out, image.bytes);
+    jute::write(out, image.acl);
+    jute::write(out, image.stat);
+    out.boolean(image.deleted);
+}
+
+acts::Image readStoredImage(jute::Reader& in) {
+    acts::Image image;
+    jute::read(in, image.path);
+    jute::read(in, image.bytes);
+    jute::read(in, image.acl);
+    jute::read(in, image.stat);
+    image.deleted = in.boolean();
+    return image;
+}
+
+void writeImages(jute::Writer& out, const acts::Images& images) {
+    out.i32(static_cast<std::int32_t>(images.size()));
+    for (const acts::Image& image : images)
+        writeImage(out, image);
+}
+
+acts::Images readStoredImages(jute::Reader& in) {
+    acts::Images images;
+    for (std::int32_t left = in.count(); left > 0 && in.ok(); --left)
+        images.push_back(readStoredImage(in));
+    return images;
+}
+
+std::string uniqueName(std::int64_t atMs) {
+    static const unsigned kProcess = std::random_device()();
+    static std::atomic<unsigned> count = 0;
+    char name[64];
+    std::snprintf(name, sizeof name, "%015lld-%08x-%08x", static_cast<long long>(atMs), kProcess, count++);
+    return name;
+}
+
+} // namespace zk::undo

@@ -1,0 +1,50 @@
+// The file format of the undo history and of operation logs.
+//
+// A file starts with the eight bytes "VIVUNDO\n" and a version number. Records follow, each with its length
+// and the Adler-32 of its contents. Numbers are 32 bits and big-endian, and the contents are in ZooKeeper's
+// jute encoding. A record that is cut short or damaged ends the file. Only the owner can read a file.
+//
+// All calls block. Use each object on one thread at a time.
+#pragma once
+
+#include "acts/image.h"
+#include "jute/archive.h"
+#include "storage/disk.h"
+
+namespace zk::undo {
+
+inline constexpr std::int32_t kFileVersion = 1;
+inline constexpr std::uint64_t kLargestFile = std::uint64_t{1} << 30; // In bytes.
+
+// Writes a new file. The records survive the end of the process as soon as add() returns, but they are not
+// synced.
+class RecordWriter {
+  public:
+    // Replaces any file at the path.
+    static Result<RecordWriter> create(const std::string& path);
+    // After one call has failed, all later ones fail too.
+    Result<void> add(std::string_view record);
+
+  private:
+    explicit RecordWriter(std::unique_ptr<storage::File> file) : file_(std::move(file)) {}
+
+    std::unique_ptr<storage::File> file_;
+    std::uint64_t size_ = 0;
+    Result<void> state_;
+};
+
+// Returns a file's intact records, up to `most`. Fails if the file cannot be read, is too large or has
+// another format or version.
+Result<std::vector<std::string>> readRecords(const std::string& path, std::size_t most = SIZE_MAX);
+
+// Encode and decode the images of znodes. After malformed input, the reader's ok() is false.
+void writeImage(jute::Writer& out, const acts::Image& image);
+acts::Image readStoredImage(jute::Reader& in);
+void writeImages(jute::Writer& out, const acts::Images& images);
+acts::Images readStoredImages(jute::Reader& in);
+
+// Returns a file name that is unique across processes, and that sorts by the time, which is in milliseconds
+// since 1970.
+std::string uniqueName(std::int64_t atMs);
+
+} // namespace zk::undo

@@ -1,0 +1,88 @@
+#include "undo/recovery.h"
+
+#include "acts/subtree.h"
+
+#include <unordered_map>
+
+namespace zk::undo {
+
+namespace {
+
+using acts::Image;
+using Kind = Operation::Kind;
+
+struct Comparison {
+    OperationLog::Contents contents;
+    std::unordered_map<std::string_view, const Image*> wanted, before;
+    acts::Images done;
+
+    // `now` is null if the znode does not exist.
+    void add(const Image& was, const Image* now) {
+        if (was.deleted) {
+            if (now == nullptr || now->stat.czxid != was.stat.czxid) done.push_back(was);
+            return;
+        }
+        const auto planned = wanted.find(was.path);
+        if (now == nullptr || !wasWritten(was, *now, planned == wanted.end() ? nullptr : planned->second))
+            return;
+        done.push_back(was);
+        done.back().stat = now->stat;
+    }
+
+    // `planned` is null for a change of the ACL alone.
+    static bool wasWritten(const Image& was, const Image& now, const Image* planned) {
+        if (was.isAbsent()) return planned != nullptr && now.stat.version == 0 && now.bytes == planned->bytes;
+        if (now.stat.czxid != was.stat.czxid) return false;
+        const int values = now.stat.version - was.stat.version, acls = now.stat.aversion - was.stat.aversion;
+        if (planned == nullptr) return acls == 1;
+        return values + acls > 0 && (values == 0 || (values == 1 && now.bytes == planned->bytes)) &&
+               (acls == 0 || (acls == 1 && now.acl == planned->acl));
+    }
+};
+
+Change changeOf(const Operation& operation, acts::Images images) {
+    acts::sortParentsFirst(images);
+    const bool deletes = operation.kind == Kind::Delete || operation.kind == Kind::DeleteSource;
+    Change change{.kind = deletes                          ? Change::Kind::Delete
+                          : operation.kind == Kind::SetAcl ? Change::Kind::Acl
+                                                           : Change::Kind::Write,
+                  .roots = operation.roots,
+                  .count = images.size()};
+    if (!images.empty()) change.before = std::make_shared<acts::Images>(std::move(images));
+    return change;
+}
+
+} // namespace
+
+void findWhatWasDone(client::Client& client, const Operation& operation, OperationLog::Contents contents,
+                     client::Callback<Change> done) {
+    const auto state = std::make_shared<Comparison>();
+    state->contents = std::move(contents);
+    for (const Image& image : state->contents.wanted)
+        state->wanted.emplace(image.path, &image);
+    std::vector<std::string> paths;
+    // A retry announces a znode again. The first announcement has its original state.
+    for (const Image& image : state->contents.announced)
+        if (state->before.emplace(image.path, &image).second) paths.push_back(image.path);
+    const auto compare = [&client, state](const std::string& path, const client::Callback<void>& next) {
+        acts::readImage(client, path, [state, path, next](const Result<Image>& now) {
+            const auto failedWith = [&](jute::ErrorCode code) {
+                return !now && client::is(now.error(), code);
+            };
+            // Such a znode exists, but it cannot be read or is being changed by someone else.
+            if (failedWith(jute::ErrorCode::NoAuth) || failedWith(jute::ErrorCode::BadVersion))
+                return next({});
+            if (!now && !failedWith(jute::ErrorCode::NoNode)) return next(now.error());
+            state->add(*state->before.at(path), now ? &*now : nullptr);
+            next({});
+        });
+    };
+    client.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.
+    acts::forEach(std::move(paths), acts::Subtree::kUnderWay, {}, compare,
+                  [state, operation, done = std::move(done)](const Result<bool>& finished) {
+                      if (!finished) return done(finished.error());
+                      done(changeOf(operation, std::move(state->done)));
+                  });
+}
+
+} // namespace zk::undo

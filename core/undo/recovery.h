@@ -1,0 +1,15 @@
+// Finds out which changes of an interrupted operation were made, by comparing its log with the server. The
+// result is an ordinary entry for the undo history, so rolling back is the same as undoing.
+#pragma once
+
+#include "undo/operation.h"
+
+namespace zk::undo {
+
+// Calls `done` with the change that the operation made. Its `before` is null if it changed nothing. A znode
+// that was created or overwritten counts only while it still has what the operation wrote. Runs on the
+// client's thread, and writes nothing. It fails if the connection is lost.
+void findWhatWasDone(client::Client& client, const Operation& operation, OperationLog::Contents contents,
+                     client::Callback<Change> done);
+
+} // namespace zk::undo
