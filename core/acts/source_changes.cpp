@@ -28,36 +28,36 @@ std::vector<std::string> changedPaths(const Images& before, const Images& now) {
 
 void findRemainder(client::Client& client, const std::vector<std::string>& roots,
                    std::shared_ptr<const Images> copied, client::Callback<Remainder> done) {
-    struct Search {
+    struct Tally {
         std::shared_ptr<const Images> copied;
         std::unordered_map<std::string_view, const jute::Stat*> stats;
         Remainder remainder;
         std::optional<Error> error;
     };
-    const auto search = std::make_shared<Search>();
-    search->copied = std::move(copied);
-    for (const Image& image : *search->copied)
-        search->stats[image.path] = &image.stat;
-    const auto listed = [search](const std::string& path, const Result<client::Children>& children) {
+    const auto tally = std::make_shared<Tally>();
+    tally->copied = std::move(copied);
+    for (const Image& image : *tally->copied)
+        tally->stats[image.path] = &image.stat;
+    const auto listed = [tally](const std::string& path, const Result<client::Children>& children) {
         if (!children && client::is(children.error(), jute::ErrorCode::NoNode)) return;
         if (!children && !client::is(children.error(), jute::ErrorCode::NoAuth))
-            search->error = children.error();
-        ++search->remainder.znodes;
-        const auto read = search->stats.find(path);
-        if (read == search->stats.end())
-            search->remainder.onlyAtSource.push_back(path);
+            tally->error = children.error();
+        ++tally->remainder.znodes;
+        const auto read = tally->stats.find(path);
+        if (read == tally->stats.end())
+            tally->remainder.onlyAtSource.push_back(path);
         else if (children && !isUnchanged(children->stat, *read->second))
-            search->remainder.modified.push_back(path);
+            tally->remainder.modified.push_back(path);
     };
-    const auto over = [search, done = std::move(done)](bool) {
-        if (search->error) return done(*search->error);
-        std::ranges::sort(search->remainder.onlyAtSource, tree::inTreeOrder);
-        std::ranges::sort(search->remainder.modified, tree::inTreeOrder);
-        done(std::move(search->remainder));
+    const auto over = [tally, done = std::move(done)](bool) {
+        if (tally->error) return done(*tally->error);
+        std::ranges::sort(tally->remainder.onlyAtSource, tree::inTreeOrder);
+        std::ranges::sort(tally->remainder.modified, tree::inTreeOrder);
+        done(std::move(tally->remainder));
     };
     walk(client, roots,
          {.window = Subtree::kUnderWay,
-          .stopped = [search] { return search->error.has_value(); },
+          .stopped = [tally] { return tally->error.has_value(); },
           .listed = listed,
           .over = over,
           .retries = Subtree::kRetries});

@@ -20,7 +20,7 @@ target_compile_definitions(c_recipes PRIVATE THREADED)
 # Our own recipes as a program that the tests drive line by line.
 zk_program(recipes_client SOURCES recipes_client.cpp DEPENDS net)
 
-set(suites histories configuration reconfig returning older names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data bad_input mixed znodes differential words)
+set(suites limits histories configuration reconfig returning older names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data bad_input mixed znodes differential words)
 if(TARGET vivarium_console)
   list(APPEND suites console)
   set(window_test "WINDOW_TEST=$<TARGET_FILE:window_test>;")

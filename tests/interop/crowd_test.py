@@ -13,7 +13,7 @@ import peers
 from raw import RawClient, text
 
 OPEN_FILES = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
-FULL = os.environ.get("CROWD") != "small" and OPEN_FILES >= 10_100
+FULL = os.environ.get("CROWD") != "small" and OPEN_FILES >= 10_200
 CONNECTIONS = 10_000 if FULL else 400
 WATCHES = 1_000_000 if FULL else 20_000
 HELLO = struct.pack(">iqiqi", 0, 0, 60000, 0, 16) + bytes(16) + b"\0"

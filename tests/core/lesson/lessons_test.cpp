@@ -15,7 +15,7 @@ namespace zk::lesson {
 namespace {
 
 Lesson lessonOf(const Shipped& shipped) {
-    Read made = read(shipped.text, std::string(shipped.name));
+    Read made = read(shipped.text);
     for (const Fault& fault : made.faults)
         ADD_FAILURE() << shipped.name << ":" << fault.line << ": " << fault.what;
     return std::move(made.lesson);

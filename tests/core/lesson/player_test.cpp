@@ -22,6 +22,14 @@ Story storyOf(const std::string& steps) {
 
 const std::string kStart = "- {title: S, do: start all, until: all serve}\n";
 
+Znodes znodesAfter(const Story& story, std::size_t lastStep) {
+    Znodes znodes;
+    for (std::size_t step = 0; step <= lastStep; ++step)
+        for (const ZnodeChange& change : story.steps[step].znodeChanges)
+            applyChange(znodes, change);
+    return znodes;
+}
+
 std::vector<std::string> toldTo(const std::string& client, const Played& step) {
     std::vector<std::string> all;
     for (const Said& said : step.said)
@@ -71,10 +79,9 @@ TEST(Player, SeesTheZnodesWithTheirOwnersAndWatches) {
     const Znode later{"/later", "", false, false, "", {"C"}};
     const Znodes held{
         later, {"/locks", "all", true, false, "", {"C"}}, {"/locks/a", "", true, true, "A", {"B"}}};
-    EXPECT_EQ(story.steps[1].znodes.front(), std::pair(story.steps[1].from, Znodes()));
-    EXPECT_EQ(story.steps[1].znodes.back().second, held);
-    EXPECT_EQ(story.steps[2].znodes.front().second, held);
-    EXPECT_EQ(story.steps[2].znodes.back().second, (Znodes{later, {"/locks", "all", true, false, "", {}}}));
+    EXPECT_EQ(znodesAfter(story, 0), Znodes());
+    EXPECT_EQ(znodesAfter(story, 1), held);
+    EXPECT_EQ(znodesAfter(story, 2), (Znodes{later, {"/locks", "all", true, false, "", {}}}));
 }
 
 TEST(Player, SeesNoZnodeThatIsNotCommitted) {
@@ -82,8 +89,8 @@ TEST(Player, SeesNoZnodeThatIsNotCommitted) {
         kStart +
         "- {title: W, do: [A@3: ls /, split 3, A: create /half], until: 3 is LOOKING, within: 60 s}\n");
     ASSERT_FALSE(story.problem) << story.problem;
-    EXPECT_EQ(story.steps[1].znodes.size(), 1U);
-    EXPECT_EQ(story.steps[1].znodes.back().second, Znodes());
+    EXPECT_TRUE(story.steps[1].znodeChanges.empty());
+    EXPECT_EQ(znodesAfter(story, 1), Znodes());
 }
 
 // The stage shows the same, and a class is asked who will lead with it.

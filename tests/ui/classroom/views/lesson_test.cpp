@@ -76,8 +76,7 @@ class LessonTest : public testing::Test {
 
 TEST(LessonZnodes, AreThoseOfTheMomentThatIsShown) {
     const auto read = zk::lesson::read("title: T\nsteps:\n- {title: S, do: start all, until: all serve}\n"
-                                       "- {title: L, do: [A: create -e /lock mine, B: stat -w /lock]}\n",
-                                       {});
+                                       "- {title: L, do: [A: create -e /lock mine, B: stat -w /lock]}\n");
     Staging three(3, 0, StagedEnsemble::Time::Led);
     LessonPlay play(read.lesson, three.staged, three.opened);
     QWidget page;
