@@ -111,7 +111,9 @@ TEST(Reader, SaysWhereATextIsNoYaml) {
 TEST(Reader, SaysWhatIsWrongWithAFile) {
     const Read made = readFile("/nowhere/a.yaml");
     ASSERT_EQ(made.faults.size(), 1U);
-    EXPECT_EQ(made.faults[0].what, "/nowhere/a.yaml cannot be read: No such file or directory.");
+    EXPECT_EQ(
+        made.faults[0].what,
+        "Cannot read /nowhere/a.yaml: No such file or directory. Check the path and the file's permissions.");
 }
 
 } // namespace
