@@ -116,8 +116,13 @@ std::vector<MonitorValue> monitorCounters(const NodeStatus& status) {
     return values;
 }
 
-std::vector<MonitorValue> monitorCounterSets(const NodeStatus& status) {
+std::vector<MonitorValue> monitorKeyedValues(const NodeStatus& status) {
     std::vector<MonitorValue> values;
+    if (status.state == ServerState::Observing)
+        values.push_back({"observer_master_id", static_cast<std::int64_t>(status.leader.value_or(-1))});
+    for (const auto& [metric, gauges] : status.gaugeSets)
+        for (const auto& [name, value] : gauges)
+            values.push_back({name + "_" + metric, value});
     for (const auto& [name, count] : status.quotaRefusals)
         values.push_back({name + "_quota_exceeded_error_per_namespace", count});
     return values;
@@ -145,7 +150,7 @@ std::string monitorText(const NodeStatus& status) {
     if (inEnsemble(status)) values.push_back({"peer_state", peerStateOf(status)});
     std::string lines;
     for (const auto& more : {values, monitorGauges(status), monitorCounters(status),
-                             monitorCounterSets(status), monitorSummaries(status)})
+                             monitorKeyedValues(status), monitorSummaries(status)})
         for (const MonitorValue& value : more)
             lines += "zk_" + value.name + '\t' + text(value) + '\n';
     return lines;

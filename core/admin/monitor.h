@@ -22,8 +22,9 @@ struct MonitorValue {
 // p999_ of the advanced ones.
 std::vector<MonitorValue> monitorGauges(const NodeStatus& status);
 std::vector<MonitorValue> monitorCounters(const NodeStatus& status);
-// The counters that are kept by top-level znode: a_quota_exceeded_error_per_namespace.
-std::vector<MonitorValue> monitorCounterSets(const NodeStatus& status);
+// Returns the values that Prometheus does not print in this form: an observer's observer_master_id, and the
+// quota metrics of each top-level znode, such as a_quota_exceeded_error_per_namespace.
+std::vector<MonitorValue> monitorKeyedValues(const NodeStatus& status);
 std::vector<MonitorValue> monitorSummaries(const NodeStatus& status);
 
 std::string monitorText(const NodeStatus& status);

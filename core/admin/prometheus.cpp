@@ -56,6 +56,11 @@ std::string prometheusText(const NodeStatus& status) {
             describe(text, value.name, type);
             text += value.name + ' ' + number(value) + '\n';
         }
+    for (const auto& [metric, gauges] : status.gaugeSets) {
+        describe(text, metric, "gauge");
+        for (const auto& [name, value] : gauges)
+            text += metric + "{key=\"" + escaped(name) + "\",} " + std::to_string(value) + ".0\n";
+    }
     const std::string quotas = "quota_exceeded_error_per_namespace";
     describe(text, quotas, "counter");
     for (const auto& [name, count] : status.quotaRefusals)

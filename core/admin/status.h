@@ -99,6 +99,8 @@ struct NodeStatus {
     std::map<std::string, Distribution> summaries;
     std::map<std::string, std::map<std::string, Distribution>> summarySets;
     std::map<std::string, std::int64_t> quotaRefusals; // by top-level znode
+    // The limits and the usage of quotas, by the metric's name and then by top-level znode.
+    std::map<std::string, std::map<std::string, std::int64_t>> gaugeSets;
 
     // --- For the words and commands that ask for it alone ---
     std::map<SessionId, std::set<std::string>> watchesBySession;

@@ -17,11 +17,13 @@ Parser::Done Parser::checkRequired() {
         if (!has("clientPort")) goWithoutClientPort();
         return {};
     }
-    for (const char* key : {"initLimit", "syncLimit"})
+    for (const char* key : {"initLimit", "syncLimit"}) {
+        if (!has(key) && invalid_.contains(key)) return invalid_.at(key).first;
         if (!has(key))
             return missing(
                 Core::tr("%1 is missing, which servers that stand together need; add a line such as %1%2",
                          key, key[0] == 'i' ? "=10" : "=5"));
+    }
     return {};
 }
 
@@ -205,8 +207,9 @@ Parser::Done Parser::checkSelf() {
 Parser::Done Parser::checkProtection() {
     const ServerConfig& config = parsed_.config;
     const auto whyUnused = [&](Protects part) -> Sentence {
-        if (part == Protects::Tls && !config.secureClient && !config.portUnification)
-            return Core::tr("no port uses TLS");
+        const bool usesTls = config.secureClient || config.portUnification;
+        if (part == Protects::Tls && !usesTls) return Core::tr("no port uses TLS");
+        if (part == Protects::Plaintext && usesTls) return Core::tr("a port already uses TLS");
         if (part == Protects::Admin && !config.admin.enabled) return Core::tr("the AdminServer is off");
         if (part == Protects::Metrics && !config.prometheus.enabled)
             return Core::tr("the Prometheus metrics provider is off");

@@ -78,6 +78,10 @@ class ClientReader {
     Result<void> add(const Property& property) {
         const std::string_view name = canonicalName(property.key);
         if (name.empty()) return addUnknown(property);
+        if (const auto before = set_.find(name); name == "client.secure" && before != set_.end() &&
+                                                 !meansOff(before->second.value) && meansOff(property.value))
+            settings_.warnings.push_back(
+                Core::tr("%1 turns TLS off, which overrides %2", placeOf(property), placeOf(before->second)));
         // Java's own trust store is only the fallback.
         if (!property.key.starts_with("javax.") || !set_.contains(name)) set_[name] = property;
         return {};
@@ -87,6 +91,7 @@ class ClientReader {
         bool secure = false;
         if (auto done = readSwitch("client.secure", secure); !done) return done.error();
         if (secure) settings_.tlsOrigin = placeOf(set_.at("client.secure"));
+        chooseJavaTrustStore(secure);
         if (auto done = checkSasl(); !done) return done.error();
         if (auto done = secure || forceTls ? readTls() : checkPlain(unread); !done) return done.error();
         return std::move(settings_);
@@ -98,22 +103,41 @@ class ClientReader {
     }
 
     Result<void> addUnknown(const Property& property) {
-        const std::string_view name = withoutPrefix(property.key);
+        const std::string_view name = withoutPrefixInAnyCase(property.key);
         if (const auto character = lookAlikeAtName(property.key))
             return Error{zk::Errc::Malformed, Core::tr("%1: %2", placeOf(property), *character)};
-        const bool isServerKey = findKey(name) != nullptr && name != "secureClientPort";
-        if (property.key.starts_with("javax.") || (findKey(name) != nullptr && property.line == 0)) return {};
-        const auto nearest = nearestName(name, clientKeys());
+        const bool isOfServerOrJava = findKey(name) != nullptr || property.key.starts_with("javax.");
+        if (isOfServerOrJava && !isForClient(property)) return {};
+        const auto nearest = isOfServerOrJava ? std::nullopt : nearestName(name, clientKeys());
         const Sentence unknown = Core::tr("%1: unknown key %2%3", placeOf(property), property.key,
                                           nearest ? Core::tr("; write zookeeper.%1", *nearest) : Sentence());
-        const bool protects = nearest ? *nearest == "client.secure" : suggestsProtection(name);
-        if (protects && !isServerKey && !meansOff(property.value)) withoutTls_.push_back(unknown);
-        if (protectedBy(nearest ? *nearest : lowered(std::string(name))) == Protects::Tls &&
-            !meansOff(property.value))
-            withTls_.push_back(unknown);
+        Protects part = nearest ? weakenedWithout(*nearest) : suggestedProtection(name);
+        if (nearest == "client.secure") part = Protects::Plaintext;
+        if (meansOff(property.value) || isCommentedOut(property.key)) part = Protects::Nothing;
+        if (part == Protects::Tls) withTls_.push_back(unknown);
+        if (part == Protects::Plaintext || (part == Protects::Server && !isOfServerOrJava))
+            withoutTls_.push_back(unknown);
         if (isForClient(property))
             settings_.warnings.push_back(Core::tr("%1. The setting is ignored", unknown));
         return {};
+    }
+
+    // Java's trust store is often set for every Java program on a machine, and is usually a JKS file. It
+    // applies only if it is meant for this client, or if a variable also turns TLS on.
+    void chooseJavaTrustStore(bool secure) {
+        const auto isOfJava = [&](const char* name) {
+            return set_.contains(name) && set_.at(name).key.starts_with("javax.");
+        };
+        const char *const location = "ssl.trustStore.location", *const password = "ssl.trustStore.password";
+        if (isOfJava(location) && !isForClient(set_.at(location)) &&
+            !(secure && set_.at("client.secure").line == 0)) {
+            if (secure)
+                settings_.warnings.push_back(
+                    Core::tr("%1: %2 is ignored; set zookeeper.ssl.trustStore.location instead",
+                             placeOf(set_.at(location)), set_.at(location).key));
+            set_.erase(location);
+        }
+        if (isOfJava(password) && !isOfJava(location)) set_.erase(password);
     }
 
     Result<void> readSwitch(std::string_view name, bool& to) const {
@@ -145,13 +169,12 @@ class ClientReader {
                 return unprotected(Core::tr("%1 asks for TLS, but viv does not apply the settings there; use "
                                             "--tls or --client-configuration",
                                             property.file));
-        for (const char* name : {"ssl.trustStore.location", "ssl.keyStore.location"}) {
-            const auto store = set_.find(name);
-            if (store == set_.end() || !isForClient(store->second) || store->second.key.starts_with("javax."))
+        for (const auto& [name, property] : set_) {
+            if (!name.starts_with("ssl.") || !isForClient(property) || property.key.starts_with("javax."))
                 continue;
             settings_.warnings.push_back(Core::tr(
                 "%1: %2 is set, but the connection is not encrypted; add zookeeper.client.secure=true",
-                placeOf(store->second), store->second.key));
+                placeOf(property), property.key));
             break;
         }
         return {};
@@ -170,6 +193,8 @@ class ClientReader {
             if (key == nullptr || std::ranges::find(kHarmless, name) != std::end(kHarmless)) continue;
             if (const auto* const row = std::get_if<Text>(&key->value))
                 if (const auto wrong = row->read(property.value, server)) return refusal(property, *wrong);
+            if (const auto warning = obsoleteProtocolWarning(name, property.value))
+                settings_.warnings.push_back(Core::tr("%1: %2", placeOf(property), *warning));
             if (const auto* const row = std::get_if<Unused>(&key->value);
                 row != nullptr && row->refused && !meansOff(property.value))
                 return refusal(property, Core::tr("cannot be honoured: %1", key->help));

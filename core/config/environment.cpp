@@ -4,6 +4,7 @@
 #include "config/keys.h"
 #include "config/protection.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <sstream>
 
@@ -33,25 +34,39 @@ constexpr ImageVariable kClientVariables[] = {
 // The start scripts of Kafka and of Debian's package read these.
 constexpr const char* kOtherLaunchers[] = {"KAFKA_OPTS", "EXTRA_ARGS", "JAVA_OPTS"};
 
+constexpr std::string_view kSpaces = " \t\r\n";
+
+// Splits at spaces. Quotation marks group only a whole word or a whole value, so that an apostrophe in a
+// password does not swallow the options after it.
 std::vector<std::string> optionWords(std::string_view text) {
-    std::vector<std::string> words(1);
-    char quote = 0;
-    for (const char c : text) {
-        if (quote != 0 ? c == quote : c == '"' || c == '\'')
-            quote = quote != 0 ? '\0' : c;
-        else if (quote == 0 && (c == ' ' || c == '\t' || c == '\n' || c == '\r'))
-            words.emplace_back();
-        else
-            words.back() += c;
+    std::vector<std::string> words;
+    for (std::size_t at = text.find_first_not_of(kSpaces); at != std::string_view::npos;) {
+        std::size_t end = std::min(text.find_first_of(kSpaces, at), text.size());
+        std::string word(text.substr(at, end - at));
+        const std::size_t quote = word.find_first_of("\"'");
+        if (quote != std::string::npos && (quote == 0 || quote - 1 == word.find('='))) {
+            const std::size_t start = at + quote + 1, close = text.find(word[quote], start);
+            if (close != std::string_view::npos &&
+                (close + 1 == text.size() || kSpaces.find(text[close + 1]) != std::string_view::npos)) {
+                word = word.substr(0, quote) + std::string(text.substr(start, close - start));
+                end = close + 1;
+            }
+        }
+        words.push_back(std::move(word));
+        at = text.find_first_not_of(kSpaces, end);
     }
-    std::erase(words, std::string());
     return words;
 }
 
+// Returns false for the options of Java itself and of other libraries.
 bool concernsZooKeeper(const Property& property) {
-    return lowered(property.key).starts_with("zookeeper.") || isUnprefixed(property.key) ||
-           property.key.starts_with("javax.net.ssl.") || protectedBy(property.key) != Protects::Nothing ||
-           property.key == "client.secure";
+    const std::string key = lowered(property.key);
+    for (const char* start : {"zookeeper.", "jute.", "ssl.", "javax.net.ssl.", "client.secure"})
+        if (key.starts_with(start)) return true;
+    const bool ofOtherProduct = key.find(".zookeeper.") != std::string::npos ||
+                                key.find(".zk.") != std::string::npos || key.starts_with("zk.");
+    return isUnprefixed(property.key) || findNearest(key) != nullptr ||
+           (ofOtherProduct && suggestedProtection(property.key) != Protects::Nothing);
 }
 
 void addOptions(std::vector<Property>& to, std::string_view options, const std::string& origin) {
@@ -69,10 +84,12 @@ void addScript(std::vector<Property>& to, const std::string& file, std::string_v
     for (std::string line; std::getline(lines, line);) {
         line.erase(0, line.find_first_not_of(" \t"));
         if (line.starts_with('#')) continue;
-        if (const std::size_t equals = line.find("FLAGS="); equals != std::string::npos)
-            skipping = std::string_view(line).substr(0, equals + 5).ends_with(others);
+        if (const std::size_t name = std::min(line.find("FLAGS="), line.find("OPTS="));
+            name != std::string::npos)
+            skipping = std::string_view(line).substr(0, line.find('=', name)).ends_with(others);
         for (std::size_t at = 0; at < line.size(); ++at)
-            if (line[at] == '"' || line[at] == '\'' || line[at] == '\\') line[at] = ' ';
+            if (line[at] == '"' || line[at] == '\'' || line[at] == '\\' || line.compare(at, 3, "=-D") == 0)
+                line[at] = ' ';
         if (!skipping) addOptions(to, line, file);
     }
 }
@@ -88,7 +105,7 @@ Outside fromVariables(const char* own, const Environment& variable) {
 }
 
 void addScripts(Outside& outside, const std::string& folder, std::string_view others) {
-    for (const char* script : {"/zookeeper-env.sh", "/java.env"})
+    for (const char* script : {"/zookeeper-env.sh", "/java.env", "/environment"})
         addScript(outside.unread, folder + script, others);
 }
 
@@ -110,8 +127,9 @@ Outside serverEnvironment(const std::string& configFile, const Environment& vari
     Outside outside = fromVariables("SERVER_JVMFLAGS", variable);
     // These are for clients. They often share JVMFLAGS with the server's settings.
     std::erase_if(outside.definitions, [](const Property& each) {
-        return each.key.starts_with("javax.") || each.key == "zookeeper.client.secure" ||
-               each.key == "zookeeper.clientCnxnSocket";
+        const std::string_view name = withoutPrefix(each.key);
+        return each.file != "SERVER_JVMFLAGS" && (name.starts_with("javax.") || name == "client.secure" ||
+                                                  name == "ssl.client.enable" || name == "clientCnxnSocket");
     });
     if (!variable("ZOO_DATADIR_AUTOCREATE_DISABLE").empty())
         outside.definitions.insert(

@@ -16,7 +16,7 @@ std::string processVariable(const char* name);
 std::vector<Property> definitionsIn(std::string_view options, const std::string& origin);
 
 // Returns what the environment sets for a server. Properties that are meant for Java itself are left out.
-// `configFile` is the zoo.cfg, whose folder may contain java.env and zookeeper-env.sh.
+// `configFile` is the zoo.cfg, whose folder may contain java.env and similar scripts.
 Outside serverEnvironment(const std::string& configFile, const Environment& variable = processVariable);
 // Returns what the environment sets for a command-line client.
 Outside clientEnvironment(const Environment& variable = processVariable);

@@ -2,7 +2,6 @@
 #include "config/keys.h"
 
 #include "config/fields.h"
-#include "config/protection.h"
 
 #include <algorithm>
 #include <climits>
@@ -455,47 +454,6 @@ const Key* findKey(std::string_view name) {
     const auto family =
         std::find_if(all.begin(), all.end(), [&](const Key& key) { return matches(key, name); });
     return family == all.end() ? nullptr : &*family;
-}
-
-const Key* findNearest(std::string_view name) {
-    static const std::vector<std::string_view> kNames = [] {
-        std::vector<std::string_view> names;
-        for (const Key& key : keys())
-            if (!key.name.ends_with('*')) names.push_back(key.name);
-        return names;
-    }();
-    const auto nearest = nearestName(name, kNames);
-    return nearest ? findKey(*nearest) : nullptr;
-}
-
-// From QuorumPeerConfig.parseProperties().
-bool isStrict(std::string_view name) {
-    constexpr std::string_view kStrict[] = {"dataDir",
-                                            "clientPort",
-                                            "secureClientPort",
-                                            "clientPortListenBacklog",
-                                            "tickTime",
-                                            "maxClientCnxns",
-                                            "minSessionTimeout",
-                                            "maxSessionTimeout",
-                                            "initLimit",
-                                            "syncLimit",
-                                            "connectToLearnerMasterLimit",
-                                            "electionAlg",
-                                            "quorumListenOnAllIPs",
-                                            "peerType",
-                                            "syncEnabled",
-                                            "autopurge.snapRetainCount",
-                                            "autopurge.purgeInterval",
-                                            "standaloneEnabled",
-                                            "version"};
-    return isOfMembers(name) || std::ranges::find(kStrict, name) != std::end(kStrict);
-}
-
-bool isUnprefixed(std::string_view name) {
-    return name == "jute.maxbuffer" || name == "readonlymode.enabled" || name == "fsync.warningthresholdms" ||
-           name == "leader.nodelay" || name == "follower.nodelay" || name == kJaasProperty ||
-           name.starts_with("znode.container.");
 }
 
 } // namespace zk::config

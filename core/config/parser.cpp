@@ -3,6 +3,9 @@
 #include "base/characters.h"
 #include "config/plain_text.h"
 
+#include <algorithm>
+#include <utility>
+
 namespace zk::config {
 
 namespace {
@@ -27,6 +30,25 @@ bool saysTheUsual(const Key& key, const Unused& row, const std::string& value) {
     if (key.usual.empty() || key.name.ends_with('*')) return false;
     if (row.onlyTrue) return truth(value) != std::optional(true);
     return lowered(value) == lowered(std::string(key.usual));
+}
+
+// Returns what would be weaker if this unknown key were ignored. `meant` is the key that it resembles.
+Protects requestedBy(const Property& property, std::string_view name, const Key* meant) {
+    if (isCommentedOut(property.key)) return Protects::Nothing;
+    // After a full-width equals sign, the value is part of the key.
+    const bool hasValue = !lookAlikeAtName(property.key) || !property.value.empty();
+    if (hasValue && (meansOff(property.value) || property.value == "0.0.0.0")) return Protects::Nothing;
+    if (meant == nullptr) return suggestedProtection(name);
+    const bool isDefault = hasValue && lowered(property.value) == lowered(std::string(defaultOf(*meant)));
+    return isDefault ? Protects::Nothing : weakenedWithout(meant->name);
+}
+
+// Returns true if a name in a family of keys, such as quorum.auth.*, is a misspelt request for protection.
+bool isMisspeltRequest(const Key& family, std::string_view name) {
+    const Key* const meant = family.name.ends_with('*') && std::holds_alternative<Unused>(family.value)
+                                 ? findNearest(name)
+                                 : nullptr;
+    return meant != nullptr && meant->name.starts_with("quorum.auth.");
 }
 
 } // namespace
@@ -94,13 +116,7 @@ Parser::Done Parser::read(const Key&, const Switch& row, const Property& propert
 
 Parser::Done Parser::read(const Key& key, const Text& row, const Property& property) {
     if (const auto wrong = row.read(property.value, parsed_.config)) return bad(property, *wrong);
-    std::vector<std::string> protocols;
-    if (key.name == "ssl.protocol" || key.name == "ssl.enabledProtocols")
-        (void)readNames(property.value, protocols);
-    for (const std::string& name : protocols)
-        if (isObsoleteProtocol(name))
-            warn(property,
-                 Core::tr("%1 is obsolete and is not offered; only TLSv1.2 and TLSv1.3 are supported", name));
+    if (const auto warning = obsoleteProtocolWarning(key.name, property.value)) warn(property, *warning);
     return {};
 }
 
@@ -128,26 +144,22 @@ Parser::Done Parser::read(const Key& key, const Unused& row, const Property& pro
 
 void Parser::reportUnknown(const Property& property, const std::string& name) {
     const auto character = lookAlike(property.key);
-    const Key* const meant = findNearest(name);
+    const Key* const meant = findNearest(withoutPrefixInAnyCase(name));
+    Protects part = requestedBy(property, withoutPrefixInAnyCase(name), meant);
+    if (meant != nullptr && has(std::string(meant->name))) part = Protects::Nothing;
     const Sentence advice =
-        character ? Core::tr(": %1", *character)
+        character                     ? Core::tr(": %1", *character)
+        : part == Protects::Plaintext ? Core::tr("; TLS is enabled by secureClientPort")
         : meant != nullptr
             ? Core::tr("; write %1%2",
                        std::string_view(property.line == 0 && !isUnprefixed(meant->name) ? "zookeeper." : ""),
                        meant->name)
             : Sentence();
     // A full-width equals sign makes the value part of the key.
-    const bool hidesValue =
-        property.key.find("＝") != std::string::npos || property.key.find("：") != std::string::npos;
     const std::string shown =
         property.key.substr(0, std::min(property.key.find("＝"), property.key.find("：")));
     const Sentence unknown = Core::tr("%1: unknown key %2%3", where(property), shown, advice);
     if (meant != nullptr && meant->name == "dataDir") misspeltDataDir_ = Error{Errc::Contradiction, unknown};
-    Protects part = meant != nullptr           ? protectedBy(meant->name)
-                    : suggestsProtection(name) ? Protects::Server
-                                               : protectedBy(lowered(name));
-    if ((meant != nullptr && has(std::string(meant->name))) || (meansOff(property.value) && !hidesValue))
-        part = Protects::Nothing;
     if (part == Protects::Nothing)
         parsed_.warnings.push_back(Core::tr("%1. The setting is ignored", unknown));
     else
@@ -156,13 +168,15 @@ void Parser::reportUnknown(const Property& property, const std::string& name) {
 
 Parser::Done Parser::handleInvalid(const Key& key, const Property& property, const Error& error) {
     const std::string name(withoutPrefix(property.key));
+    // Apache ZooKeeper checks these keys only in the file, and only without the prefix.
+    const bool strict = property.line != 0 && property.key == name && isStrict(name);
+    if (strict && !apacheAccepts(key, property.value)) return error;
     if (const Protects part = protectedBy(name); part != Protects::Nothing) {
-        if (property.line != 0 && isStrict(name)) return error;
         cannotHonour(part, error.sentence());
         return {};
     }
-    if (property.line != 0 && isStrict(name) && !apacheAccepts(key, property.value)) return error;
     lines_.erase(name);
+    invalid_.insert_or_assign(name, std::pair(error, parsed_.warnings.size()));
     const std::string_view usual = defaultOf(key);
     parsed_.warnings.push_back(usual.empty() ? Core::tr("%1. The setting is ignored", error)
                                              : Core::tr("%1. Using the default: %2=%3", error, name, usual));
@@ -170,15 +184,18 @@ Parser::Done Parser::handleInvalid(const Key& key, const Property& property, con
 }
 
 Parser::Done Parser::read(Property property, std::string_view name) {
-    const Key* const key = findKey(name);
-    if (key != nullptr && !isUtf8(property.value)) {
+    const Key* key = findKey(name);
+    if (key != nullptr && isMisspeltRequest(*key, name)) key = nullptr;
+    const bool namesTlsFile = name.starts_with("ssl.") && disk_.exists && !isSecret(name);
+    if (key != nullptr && !isUtf8(property.value) && !(namesTlsFile && disk_.exists(property.value))) {
         property.notUtf8 = std::exchange(property.value, readAsLatin1(property.value));
         warn(property,
              Core::tr("the value of %1 is not valid UTF-8. It is read as ISO 8859-1, as Apache ZooKeeper "
                       "does: %2. Save the file as UTF-8",
                       property.key, isSecret(name) ? std::string("***") : property.value));
     }
-    if (key == nullptr || property.key.starts_with("zookeeper.") || property.line == 0)
+    // A key with a full-width equals sign contains its value, which may be a password.
+    if ((key == nullptr || property.key.starts_with("zookeeper.") || property.line == 0) && !lookAlike(name))
         parsed_.config.properties[std::string(name)] = property.value;
     if (key == nullptr) return reportUnknown(property, std::string(name)), Done();
     const Done done = std::visit([&](const auto& row) { return read(*key, row, property); }, key->value);
@@ -219,14 +236,18 @@ Result<void> Parser::take(const std::vector<Property>& properties) {
 }
 
 void Parser::define(const std::vector<Property>& definitions) {
+    const auto isRead = [](const Property& each) {
+        return each.key.starts_with("zookeeper.") || isUnprefixed(each.key);
+    };
+    std::map<std::string_view, const Property*> last;
+    for (const Property& property : definitions)
+        if (isRead(property)) last[withoutPrefix(property.key)] = &property;
     for (const Property& property : definitions) {
         const std::string key(withoutPrefix(property.key));
-        if (key == property.key && !isUnprefixed(key)) {
-            reportUnknown(property, key);
-            continue;
-        }
+        if (!isRead(property)) reportUnknown(property, key);
+        if (!isRead(property) || last.at(key) != &property) continue;
         const auto [before, isNew] = lines_.emplace(key, property);
-        if (!isNew && before->second.line != 0) {
+        if (!isNew) {
             const std::string given = "-D" + property.key, there = where(before->second);
             if (key.ends_with(".password") || key.ends_with(".superDigest"))
                 parsed_.warnings.push_back(Core::tr("%1 does not count: %2 has it too", given, there));
@@ -235,19 +256,25 @@ void Parser::define(const std::vector<Property>& definitions) {
                                                     there, before->second.value));
             continue;
         }
-        before->second = property;
         (void)read(property, key); // An invalid option is reported by handleInvalid().
+        if (const auto invalid = invalid_.find(key); invalid != invalid_.end() && has(key))
+            parsed_.warnings[invalid->second.second] =
+                Core::tr("%1. Using -D%2=%3 instead", invalid->second.first, property.key,
+                         isSecret(key) ? std::string("***") : property.value);
     }
 }
 
 void Parser::reportUnread(const std::vector<Property>& unread) {
     for (const Property& property : unread) {
         const std::string name(withoutPrefix(property.key));
-        if (findKey(name) == nullptr || has(name) || meansOff(property.value)) continue;
+        const Key* const key = findKey(name);
+        if (key == nullptr || has(name) || property.value.empty()) continue;
+        if (meansOff(property.value) && meansOff(defaultOf(*key))) continue;
         const Sentence what = Core::tr(
             "%1 sets %2, but viv does not apply the settings there; add the setting to %3, or remove it",
             property.file, name, file_);
-        if (const Protects part = protectedBy(name); part != Protects::Nothing)
+        if (const Protects part = weakenedWithout(name);
+            part != Protects::Nothing && !meansOff(property.value))
             cannotHonour(part, what);
         else
             parsed_.warnings.push_back(what);

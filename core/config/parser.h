@@ -113,6 +113,8 @@ class Parser {
     Parsed parsed_;
     std::map<std::string, Property> lines_; // by key without "zookeeper."
     std::vector<std::pair<Protects, Sentence>> unhonoured_;
+    // The settings that were ignored because of an invalid value, with the index of the warning about it.
+    std::map<std::string, std::pair<Error, std::size_t>> invalid_;
     std::optional<Error> repeatedServer_, misspeltDataDir_;
     bool standaloneEnabled_ = true;
     std::optional<Role> peerType_;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <utility>
 
 namespace zk::config {
 
@@ -43,6 +44,37 @@ std::string lettersAndDigits(std::string_view name) {
     return kept;
 }
 
+bool containsAny(std::string_view text, std::initializer_list<std::string_view> words) {
+    return std::ranges::any_of(words, [&](auto word) { return text.find(word) != std::string_view::npos; });
+}
+
+// Returns the words of a name in lower case, each between two spaces: " use ssl " for useSSL.
+std::string wordsOf(std::string_view name) {
+    std::string words = " ";
+    bool afterLowerCase = false;
+    for (const char c : name.substr(0, std::min(name.find("＝"), name.find("：")))) {
+        const bool isUpperCase = c >= 'A' && c <= 'Z', isLowerCase = c >= 'a' && c <= 'z';
+        if (isUpperCase && afterLowerCase) words += ' ';
+        words += isUpperCase || isLowerCase ? c : ' ';
+        afterLowerCase = isLowerCase;
+    }
+    return lowered(words) + ' ';
+}
+
+bool asksForProtection(std::string_view name) {
+    const std::string letters = lettersAndDigits(name), words = wordsOf(name);
+    if (containsAny(letters, {"insecure", "securerandom", "disable", "skip", "user", "usex", "jmx"}))
+        return false;
+    if (containsAny(letters, {"secure", "securityprotocol", "encrypt"})) return true;
+    const bool turnsOn = containsAny(letters, {"enable", "require", "force", "use", "only", "port", "mode"});
+    // Letters in the middle of a word do not count: accessLog has nothing to do with SSL.
+    for (const char* word : {"ssl", "tls", "https", "sasl", "auth", "authentication", "kerberos"})
+        if (letters.ends_with(word) ||
+            (turnsOn && containsAny(words, {std::string(" ") + word, std::string(word) + " "})))
+            return true;
+    return false;
+}
+
 std::size_t editDistance(std::string_view from, std::string_view to) {
     std::vector<std::size_t> row(to.size() + 1);
     std::iota(row.begin(), row.end(), std::size_t{0});
@@ -63,21 +95,37 @@ Protects protectedBy(std::string_view name) {
     return Protects::Nothing;
 }
 
-bool suggestsProtection(std::string_view name) {
+Protects weakenedWithout(std::string_view name) {
+    const Protects part = protectedBy(name);
+    const bool restricts = containsAny(
+        lettersAndDigits(name), {"cipher", "protocol", "crl", "ocsp", "revo", "location", "clienthostname"});
+    return part == Protects::Tls && !restricts ? Protects::Nothing : part;
+}
+
+Protects suggestedProtection(std::string_view name) {
     const std::string letters = lettersAndDigits(name);
-    const auto hasAny = [&](std::initializer_list<std::string_view> words) {
-        return std::ranges::any_of(words, [&](auto word) { return letters.find(word) != std::string::npos; });
-    };
-    if (hasAny({"insecure", "disable", "skip"})) return false;
-    return hasAny({"secure"}) ||
-           (hasAny({"ssl", "tls", "https", "sasl", "auth", "kerberos"}) &&
-            (letters.size() <= 8 || hasAny({"enable", "require", "force", "use", "only"})) &&
-            !hasAny({"user", "usex"}));
+    const Protects known = weakenedWithout(lowered(std::string(name)));
+    if (known != Protects::Nothing || !asksForProtection(name)) return known;
+    if (containsAny(letters, {"quorum", "peer", "raft"})) return Protects::Ensemble;
+    if (containsAny(letters, {"admin"})) return Protects::Admin;
+    if (containsAny(letters, {"metrics"})) return Protects::Metrics;
+    return containsAny(letters, {"sasl", "auth", "kerberos"}) ? Protects::Server : Protects::Plaintext;
 }
 
 bool meansOff(std::string_view value) {
+    constexpr std::string_view kOff[] = {"",   "false", "no",       "off",      "0",
+                                         "-1", "none",  "disabled", "plaintext"};
     const std::string word = lowered(std::string(value));
-    return word.empty() || word == "false" || word == "no" || word == "off" || word == "0" || word == "none";
+    return std::ranges::find(kOff, std::string_view(word)) != std::end(kOff);
+}
+
+bool isCommentedOut(std::string_view key) {
+    return key.starts_with("＃") || key.starts_with(';') || key.starts_with("//");
+}
+
+std::string_view withoutPrefixInAnyCase(std::string_view key) {
+    const std::string lower = lowered(std::string(key));
+    return key.substr(key.size() - withoutPrefix(lower).size());
 }
 
 std::optional<std::string_view> nearestName(std::string_view name,

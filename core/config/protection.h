@@ -9,16 +9,25 @@
 
 namespace zk::config {
 
-// The part of a server that a setting protects. The setting matters only if that part is in use.
-enum class Protects { Nothing, Server, Tls, Admin, Metrics, Ensemble };
+// The part of a server that a setting protects. The setting matters only if that part is in use. Plaintext
+// stands for a request for TLS in general, which matters only if no port uses TLS.
+enum class Protects { Nothing, Server, Tls, Plaintext, Admin, Metrics, Ensemble };
 
 // Returns what a known key protects. `name` has no "zookeeper." prefix.
 Protects protectedBy(std::string_view name);
-// Returns true if the name of an unknown key suggests that it turns on encryption or authentication.
-bool suggestsProtection(std::string_view name);
-// Returns true if the value is empty or turns something off: false, no, off, 0 or none, in any case.
+// Returns what would be weaker if a key, known or not, were ignored. Unlike protectedBy(), it returns Nothing
+// for a TLS key whose default is the strictest choice, such as ssl.clientAuth.
+Protects weakenedWithout(std::string_view name);
+// Returns what an unknown key seems to protect, if its name suggests that it turns on encryption or
+// authentication.
+Protects suggestedProtection(std::string_view name);
+// Returns true if the value is empty or turns something off, such as false, no, off or 0, in any case.
 bool meansOff(std::string_view value);
+// Returns true if the key starts with the comment marker of another file format, or with a full-width #.
+bool isCommentedOut(std::string_view key);
 
+// Returns the key without a leading "zookeeper.", which may be miscased.
+std::string_view withoutPrefixInAnyCase(std::string_view key);
 // Returns the known name that is most similar to `name`, or nothing if none is similar enough. Case and
 // punctuation are ignored, and so is everything from a full-width equals sign or colon on.
 std::optional<std::string_view> nearestName(std::string_view name,

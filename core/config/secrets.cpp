@@ -42,7 +42,11 @@ std::string withoutSecrets(std::string_view text) {
             const std::size_t behind = std::min(line.find_first_of(kBehindKey, key), line.size());
             const std::size_t value = std::min(line.find_first_not_of(kBehindKey, behind), line.size());
             hidden = isSecret(line.substr(key, behind - key));
-            if (hidden) (shown += line.substr(0, value)) += kHidden;
+            // After a full-width equals sign or colon, the value is part of what Java takes for the key.
+            const std::size_t fullWidth = std::min(line.find("＝", key), line.find("：", key));
+            const bool mistyped = fullWidth < behind && isSecret(line.substr(key, fullWidth - key));
+            hidden = hidden || mistyped;
+            if (hidden) (shown += line.substr(0, mistyped ? fullWidth : value)) += kHidden;
         }
         if (inside) continue;
         if (!hidden) shown += line;

@@ -21,6 +21,10 @@ constexpr std::int64_t kHourMs = 3'600'000;
 constexpr std::pair<std::string_view, std::int64_t> kTimeUnits[] = {
     {"", kHourMs}, {"h", kHourMs}, {"m", 60'000}, {"s", 1000}, {"ms", 1}, {"d", 24 * kHourMs}};
 
+bool isObsoleteProtocol(std::string_view name) {
+    return name == "SSL" || name == "SSLv2Hello" || name == "SSLv3" || name == "TLSv1" || name == "TLSv1.1";
+}
+
 std::string uppered(std::string text) {
     for (char& c : text)
         if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 32);
@@ -120,8 +124,13 @@ std::string intervalText(std::chrono::milliseconds interval) {
     return std::to_string(interval.count() / unit->second) + std::string(unit->first);
 }
 
-bool isObsoleteProtocol(std::string_view name) {
-    return name == "SSL" || name == "SSLv2Hello" || name == "SSLv3" || name == "TLSv1" || name == "TLSv1.1";
+std::optional<Sentence> obsoleteProtocolWarning(std::string_view key, const std::string& value) {
+    std::vector<std::string> names;
+    if (key == "ssl.protocol" || key == "ssl.enabledProtocols") (void)readNames(value, names);
+    std::erase_if(names, [](const std::string& name) { return !isObsoleteProtocol(name); });
+    if (names.empty()) return std::nullopt;
+    return Core::tr("obsolete protocols are not offered (%1); only TLSv1.2 and TLSv1.3 are supported",
+                    text(names));
 }
 
 Wrong readSuperDigest(const std::string& value, std::string& to) {
@@ -143,15 +152,16 @@ Wrong readDigestAlgorithm(const std::string& value, std::string& to) {
 }
 
 Wrong readStoreType(const std::string& value, std::string& to) {
-    to = uppered(value);
+    std::string type = uppered(value);
     // keytool writes PKCS12 into files that are called JKS; whoever opens the file looks at its bytes.
-    if (to == "JKS") to.clear();
-    if (to == "BCFKS")
+    if (type == "JKS") type.clear();
+    if (type == "BCFKS")
         return Core::tr("is a format of Java's own, which is not read here; convert the file with keytool "
                         "-importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12, and "
                         "name that one");
-    if (to != "PEM" && to != "PKCS12" && !to.empty())
+    if (type != "PEM" && type != "PKCS12" && !type.empty())
         return Core::tr("is no format of key stores; write PEM or PKCS12");
+    to = type;
     return std::nullopt;
 }
 

@@ -23,8 +23,9 @@ Wrong readVersion(const std::string& value, std::uint64_t& to); // hexadecimal
 Wrong readInterval(const std::string& value, std::chrono::milliseconds& to);
 // Writes whole hours without a unit, as Apache ZooKeeper 3.9 requires.
 std::string intervalText(std::chrono::milliseconds interval);
-// Returns true for the names of SSL and of TLS before 1.2. They are accepted in a list, but never offered.
-bool isObsoleteProtocol(std::string_view name);
+// Returns a warning if `key` lists protocols and `value` names SSL, or TLS before 1.2. Those are accepted,
+// but never offered.
+std::optional<Sentence> obsoleteProtocolWarning(std::string_view key, const std::string& value);
 
 Wrong readSuperDigest(const std::string& value, std::string& to);
 Wrong readDigestAlgorithm(const std::string& value, std::string& to);

@@ -2,6 +2,8 @@
 // describes what is its own.
 #include "server/node_impl.h"
 
+#include "tree/quota.h"
+
 namespace zk::server {
 
 namespace {
@@ -37,6 +39,39 @@ std::vector<std::pair<std::string, std::string>> configuration(const config::Ser
     return lines;
 }
 
+// Adds up the quotas below each top-level znode, as Apache's QuotaMetricsUtils does: a hard limit overrides
+// the soft one, and a limit that is not set counts as -1.
+void addQuotaGauges(admin::NodeStatus& status, const tree::DataTree& tree) {
+    auto& countLimits = status.gaugeSets["quota_count_limit_per_namespace"];
+    auto& byteLimits = status.gaugeSets["quota_bytes_limit_per_namespace"];
+    auto& counts = status.gaugeSets["quota_count_usage_per_namespace"];
+    auto& bytes = status.gaugeSets["quota_bytes_usage_per_namespace"];
+    // Clients choose the limits, so a sum may overflow. It wraps, as in Java.
+    const auto add = [](std::int64_t& sum, std::int64_t value) {
+        sum = static_cast<std::int64_t>(static_cast<std::uint64_t>(sum) + static_cast<std::uint64_t>(value));
+    };
+    std::vector<std::string> waiting{std::string(tree::kQuotaRoot)};
+    while (!waiting.empty()) {
+        const std::string path = std::move(waiting.back());
+        waiting.pop_back();
+        const tree::Znode* const node = tree.find(path);
+        if (node == nullptr) continue;
+        for (const std::string_view child : node->children())
+            waiting.push_back(path + "/" + std::string(child));
+        const auto subject = tree::quotaSubject(path);
+        if (!subject || subject->empty() || node->childCount() > 0) continue;
+        const std::string top(subject->substr(1, subject->find('/', 1) - 1));
+        const tree::QuotaNumbers numbers = tree.quotaNumbers(path);
+        if (path.ends_with(tree::kQuotaLimits)) {
+            add(countLimits[top], numbers.countHardLimit() > -1 ? numbers.countHardLimit() : numbers.count());
+            add(byteLimits[top], numbers.byteHardLimit() > -1 ? numbers.byteHardLimit() : numbers.bytes());
+        } else {
+            add(counts[top], numbers.count());
+            add(bytes[top], numbers.bytes());
+        }
+    }
+}
+
 } // namespace
 
 void Node::Impl::describeCounters(admin::NodeStatus& status) const {
@@ -51,6 +86,7 @@ void Node::Impl::describeCounters(admin::NodeStatus& status) const {
     status.summarySets["read_per_namespace"].insert(measures.reads().begin(), measures.reads().end());
     status.summarySets["write_per_namespace"].insert(measures.writes().begin(), measures.writes().end());
     status.summarySets["ack_latency"].insert(measures.acks().begin(), measures.acks().end());
+    addQuotaGauges(status, history.tree());
     status.digests.assign(measures.digests().begin(), measures.digests().end());
 }
 

@@ -114,6 +114,13 @@ class Tls(unittest.TestCase):
         _, port = self.server("vivarium")
         self.check_shell(port)
 
+    def test_our_shell_takes_tls_from_client_jvmflags(self):
+        _, port = self.server("vivarium")
+        flags = " ".join(f"-Dzookeeper.{key}={value}" for key, value in self.configuration().items())
+        shell = subprocess.run([VIV, "shell", "-server", f"127.0.0.1:{port}", "whoami"], capture_output=True, text=True,
+                               timeout=60, env={**os.environ, "CLIENT_JVMFLAGS": flags})
+        self.assertIn("x509", shell.stdout, shell.stderr)
+
     def test_the_status_of_a_server_that_speaks_nothing_but_tls(self):
         ensemble, port = self.server("vivarium")
         server = ensemble.servers[0]

@@ -4,6 +4,7 @@ Two servers alone and two ensembles of three, one of each kind, given the same t
 reads the answers can rely on: keys, their order, types, wording; numbers may differ. What may differ else stands in
 EXCEPTIONS, each with its reason.
 """
+import fnmatch
 import json
 import os
 import re
@@ -22,7 +23,6 @@ OURS = os.environ.get("INTEROP_SERVERS", "vivarium")
 
 # Where an answer may differ from Apache's: (word or command, key) -> why. Keys are regular expressions.
 EXCEPTIONS = {
-    ("mntr", r"\d+_learner_handler_qp_.*"): "a packet for a learner waits in no queue",
     ("mntr", r"\d+_ack_latency"): "whether one of these few writes is timed hangs on the epoch",
     ("mntr", r"zookeeper_(read|write)_per_namespace"): "Apache writes /zookeeper/config itself, where its 3.8 does",
     ("envi", r"java\..*"): "a JVM's own",
@@ -30,9 +30,16 @@ EXCEPTIONS = {
 if peers.APACHE < (3, 9):
     EXCEPTIONS["mntr", r"(snapshot|restore)_(error|rate_limited)_count|((avg|min|max|cnt|sum)_)?restore_time"] = "3.9's"
 
+MANUAL = (peers.pathlib.Path(__file__).parents[2] / "resources/help/commands.md").read_text()
+# The patterns in the first column of the manual's table of metrics that are not printed. Each row needs a reason.
+OMITTED = [pattern for names in re.findall(r"(?m)^\| (`.*`) \| \w.* \|$", MANUAL.split("<!-- omitted -->")[1].split("<!--")[0])
+           for pattern in re.findall(r"`(.+?)`", names)]
+
 
 def excepted(word, key):
-    key = re.sub(r"^(zk_)?(avg|min|max|cnt|sum|p50|p95|p99|p999)_(?=.*(_qp_|\d_ack_latency|per_namespace))", "", key)
+    if word == "mntr" and any(fnmatch.fnmatchcase(key.removeprefix("zk_"), pattern) for pattern in OMITTED):
+        return True
+    key = re.sub(r"^(zk_)?(avg|min|max|cnt|sum|p50|p95|p99|p999)_(?=.*(\d_ack_latency|per_namespace))", "", key)
     return any(name == word and re.fullmatch(pattern, re.sub("^zk_", "", key)) for name, pattern in EXCEPTIONS)
 
 
@@ -68,6 +75,11 @@ def raw(port, request):
         return answer
 
 
+def set_quota(client, path, limits):
+    client.create(f"/zookeeper/quota{path}/zookeeper_limits", limits, makepath=True)
+    client.create(f"/zookeeper/quota{path}/zookeeper_stats", b"count=0,bytes=0")
+
+
 SUPER = "DigestAuthenticationProvider.superDigest=super:lK75jTNcA+U9vtVEw5vB51mj/w4="  # super:secret
 
 
@@ -99,6 +111,9 @@ class Kind:
             for _ in range(200):
                 client.set(path, b"other")
             client.create(path + "/e", b"", ephemeral=True)
+            client.create(path + "/limited", b"abc")
+            set_quota(client, path + "/e", b"count=4,bytes=-1")
+            set_quota(client, path + "/limited", b"count=7,bytes=50=;byteHardLimit=100;countHardLimit=-1")
             client.get(path, watch=print)
             client.get_children(path, watch=print)
 
@@ -176,11 +191,22 @@ class Words(unittest.TestCase):
             self.assertEqual([line.split(":")[0][-2:] for line in ours.splitlines()],
                              [line.split(":")[0][-2:] for line in theirs.splitlines()])
 
+    def assert_same_metrics(self, ours, theirs):
+        self.assertGreater(len(theirs), 400)
+        self.assertEqual({key for key in set(ours) ^ set(theirs) if not excepted("mntr", key)}, set())
+
+    def test_quota_gauges_have_the_same_values(self):
+        for name in self.each():
+            theirs, ours = ({key: value for key, value in peers.mntr(kind.servers[name].client_port).items()
+                             if key.startswith(f"zk_words-{name}_quota_")} for kind in (self.apache, self.ours))
+            self.assertEqual(len(theirs), 4)
+            self.assertEqual(ours, theirs, name)
+
     def test_mntr_has_the_same_keys_and_types(self):
         for name in self.each():
             theirs, ours = (dict(line.split("\t", 1) for line in text.splitlines()) for text in self.both(name, "mntr"))
             with self.subTest(server=name):
-                self.assertEqual({key for key in set(ours) ^ set(theirs) if not excepted("mntr", key)}, set())
+                self.assert_same_metrics(ours, theirs)
                 for key in set(ours) & set(theirs):
                     if key in ("zk_version", "zk_server_state", "zk_peer_state"):
                         continue
@@ -190,8 +216,7 @@ class Words(unittest.TestCase):
 
     def test_what_apache_has_measured_we_have_measured(self):
         """A summary with values in Apache after this traffic has values in ours, unless its row says it has none."""
-        page = (peers.pathlib.Path(__file__).parents[2] / "resources/help/commands.md").read_text()
-        absent = set(re.findall(r"^\| `(\w+)` \|[^|]*\| no \|", page, re.M))
+        absent = set(re.findall(r"^\| `(\w+)` \|[^|]*\| no \|", MANUAL, re.M))
         self.assertGreater(len(absent), 20)
         # Apache counts each answer of its caches, queues and threads; what depends on how fast the disk is may be 0.
         # So may what ours counts only of requests that had to wait.
@@ -246,7 +271,7 @@ class Words(unittest.TestCase):
                     self.assertEqual(list(ours), list(theirs))
             theirs, ours = (kind.json(name, "monitor") for kind in (self.apache, self.ours))
             with self.subTest(server=name, command="monitor"):
-                self.assertEqual({key for key in set(ours) ^ set(theirs) if not excepted("mntr", key)}, set())
+                self.assert_same_metrics(ours, theirs)
                 for key in set(ours) & set(theirs):
                     self.assertEqual(type(ours[key]), type(theirs[key]), key)
 
@@ -270,22 +295,26 @@ class Words(unittest.TestCase):
         newer = [] if peers.APACHE >= (3, 9) or OURS == "apache" else ["restore", "snapshot"]
         self.assertEqual(sorted(re.findall(r">(\w+)<", "".join(ours - theirs))), newer)
 
-    def test_a_leader_tells_the_same_of_its_observer(self):
-        answers = {}
+    def test_observers_and_read_only_servers_report_the_same(self):
+        answers, metrics = {}, {}
         for kind in ("apache", OURS):
-            with peers.Ensemble([kind] * 3, observers=1) as ensemble:
+            with peers.Ensemble([kind] * 3, observers=1, extra="readonlymode.enabled=true\n",
+                                java=["-Dreadonlymode.enabled=true"]) as ensemble:
                 ports = dict(zip(ensemble.servers, peers.free_ports(3)))
                 for server, port in ports.items():
                     server.config.write_text(server.config.read_text().replace(
                         "admin.enableServer=false",
                         f"admin.enableServer=true\nadmin.serverAddress=127.0.0.1\nadmin.serverPort={port}"))
                 leader = ensemble.start()
+                # A server that starts early may be read-only until it has found the leader.
+                peers.wait_for("the roles", lambda: sorted(str(server.mode()) for server in ensemble.servers)
+                               == ["follower", "leader", "observer"])
                 client = KazooClient(ensemble[3].address)
                 client.start()
                 client.create("/a")
 
-                def ask(command):
-                    with urllib.request.urlopen(f"http://127.0.0.1:{ports[leader]}/commands/{command}") as answer:
+                def ask(command, server=leader):
+                    with urllib.request.urlopen(f"http://127.0.0.1:{ports[server]}/commands/{command}") as answer:
                         return json.loads(answer.read())
                 told = ask("observers")
                 one, = told["observers"]
@@ -300,7 +329,17 @@ class Words(unittest.TestCase):
                 client.stop()
                 client.close()
                 answers[kind] = json.dumps(types(told))
+                metrics[kind] = {"observer": (peers.mntr(ensemble[3].client_port), ask("monitor", ensemble[3]))}
+                self.assertEqual(metrics[kind]["observer"][0]["zk_observer_master_id"], str(leader.sid), kind)
+                follower = ensemble.follower()
+                leader.kill()
+                peers.wait_for("read-only mode", lambda: follower.mode() == "read-only")
+                metrics[kind]["read-only"] = peers.mntr(follower.client_port), ask("monitor", follower)
         self.assertEqual(answers[OURS], answers["apache"])
+        for role in ("observer", "read-only"):
+            for source, ours, theirs in zip(("mntr", "monitor"), metrics[OURS][role], metrics["apache"][role]):
+                with self.subTest(server=role, source=source):
+                    self.assert_same_metrics(ours, theirs)
 
     def test_a_snapshot_that_was_streamed_is_apaches_to_read(self):
         if OURS != "vivarium":

@@ -43,8 +43,9 @@ class Program : public testing::Test {
 };
 
 TEST_F(Program, APropertyOfTheCommandLineIsAKeyOfTheFile) {
-    const Ran ran = runViv({"server", "start", "-Dzookeeper.snapCount=none", "-Djute.maxbuffer=5", config()});
-    EXPECT_EQ(ran.status, 1);
+    const Ran ran = runViv({"server", "check", "-Dzookeeper.snapCount=none", "-Djute.maxbuffer=5", config()});
+    EXPECT_EQ(ran.status, 0);
+    EXPECT_NE(ran.out.find("jute.maxbuffer=5\n"), std::string::npos) << ran.out;
     EXPECT_NE(ran.err.find("-D: zookeeper.snapCount=none is not possible"), std::string::npos) << ran.err;
 }
 

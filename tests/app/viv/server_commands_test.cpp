@@ -148,6 +148,47 @@ TEST_F(ServerCommands, PropertiesOfTheEnvironmentCount) {
     EXPECT_TRUE(has(runViv({"server", "check", "-Dzookeeper.snapCount=3333", file}).out, "snapCount=3333\n"));
 }
 
+TEST_F(ServerCommands, StatusAndStopWorkWhateverTheJvmOptionsAre) {
+    const std::string file = alone("a");
+    for (const char* options :
+         {"-Dzookeeper.sessionRequireClientSASLAuth=true", "-Dzookeeper.secureClientPort=1",
+          "-Dzookeeper.dynamicConfigFile=/none", "-Dzookeeper.server.1=a -Dzookeeper.dataDir=/none",
+          "-Dzookeeper.minSessionTimeout=999999999 -D -D= \""}) {
+        ASSERT_EQ(start(file).status, 0);
+        const Variable flags("JVMFLAGS", options);
+        const Ran status = runViv({"server", "status", file});
+        EXPECT_TRUE(has(status.out, "Mode: standalone\n")) << options << status.err;
+        EXPECT_EQ(runViv({"server", "stop", file}).out, "STOPPED\n") << options;
+    }
+}
+
+TEST_F(ServerCommands, RestartLeavesAServerRunningThatCouldNotStartAgain) {
+    const std::string file = alone("a");
+    ASSERT_EQ(start(file).status, 0);
+    const Variable flags("JVMFLAGS", "-Dzookeeper.sessionRequireClientSASLAuth=true");
+    const Ran restart = runViv({"server", "restart", file});
+    EXPECT_EQ(restart.status, 1);
+    EXPECT_TRUE(restart.err.starts_with("JVMFLAGS: ")) << restart.err;
+    EXPECT_EQ(runViv({"server", "status", file}).status, 0);
+}
+
+TEST_F(ServerCommands, TheShellDoesNotConnectInPlainTextIfTlsWasRequested) {
+    ASSERT_EQ(start(alone("a")).status, 0);
+    const std::string server = "127.0.0.1:" + std::to_string(port);
+    const auto create = [&](const std::string& flag, const std::string& file) {
+        return runViv({"shell", "-server", server, flag, file, "create", "/plain"});
+    };
+    const Ran misspelt =
+        create("-client-configuration", write("c.properties", "zookeeper.client.secur=true\n"));
+    EXPECT_TRUE(has(misspelt.err, "write zookeeper.client.secure")) << misspelt.err;
+    const Ran directory = create("-client-configuration", folder.string());
+    EXPECT_TRUE(has(directory.err, "--client-configuration: ")) << directory.err;
+    const Ran missing = create("--trust", data("none.pem"));
+    EXPECT_TRUE(has(missing.err, "--trust: ")) << missing.err;
+    EXPECT_TRUE(misspelt.status != 0 && directory.status != 0 && missing.status != 0);
+    EXPECT_EQ(runViv({"shell", "-server", server, "ls", "/"}).out, "[zookeeper]\n");
+}
+
 TEST_F(ServerCommands, ListTellsWhoRunsAndForgetsWhoCrashed) {
     EXPECT_TRUE(has(runViv({"server", "list"}).out, "No server")) << "none yet";
     const std::string file = alone("a");

@@ -197,6 +197,26 @@ TEST(Words, QuotaRefusalsAreToldByTopLevelZnode) {
               std::string::npos);
 }
 
+TEST(Words, QuotaGaugesArePrintedByTopLevelZnode) {
+    NodeStatus status = leader();
+    status.gaugeSets["quota_bytes_limit_per_namespace"] = {{"a", 3}, {"app", -1}};
+    const auto values = parseMntr(answer("mntr", status, kAll));
+    EXPECT_EQ(values.at("zk_a_quota_bytes_limit_per_namespace"), "3");
+    EXPECT_EQ(values.at("zk_app_quota_bytes_limit_per_namespace"), "-1");
+    EXPECT_NE(prometheusText(status).find("# TYPE quota_bytes_limit_per_namespace gauge\n"
+                                          "quota_bytes_limit_per_namespace{key=\"a\",} 3.0\n"
+                                          "quota_bytes_limit_per_namespace{key=\"app\",} -1.0\n"),
+              std::string::npos);
+}
+
+TEST(Words, OnlyAnObserverPrintsTheServerThatItFollows) {
+    NodeStatus status = leader();
+    EXPECT_FALSE(parseMntr(answer("mntr", status, kAll)).contains("zk_observer_master_id"));
+    status.state = trace::ServerState::Observing;
+    status.leader = 5;
+    EXPECT_EQ(parseMntr(answer("mntr", status, kAll)).at("zk_observer_master_id"), "5");
+}
+
 TEST(Words, AServerThatDoesNotServeSaysSo) {
     NodeStatus status = leader();
     status.serving = false;

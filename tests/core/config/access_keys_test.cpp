@@ -129,33 +129,41 @@ TEST(AccessKeys, TlsNeedsItsStores) {
     refused("dataDir=/d\nclientPort=2281\n" + kTls, {"zoo.cfg:3:", "client.portUnification=true"});
 }
 
-TEST(AccessKeys, BadValues) {
-    for (const std::string line : {"secureClientPort=65536",
-                                   "ssl.keyStore.type=tar",
-                                   "ssl.protocol=SSLv3",
-                                   "ssl.enabledProtocols=TLSv1.1",
-                                   "ssl.enabledProtocols=",
-                                   "ssl.clientAuth=maybe",
-                                   "ssl.crl=true",
-                                   "ssl.ocsp=true",
-                                   "ssl.handshakeDetectionTimeoutMillis=0",
-                                   "ssl.context.supplier.class=a.B",
-                                   "ssl.authProvider=own",
-                                   "authProvider.x509=own.Provider",
-                                   "DigestAuthenticationProvider.digestAlg=MD2",
-                                   "nio.sessionlessCnxnTimeout=0",
-                                   "largeRequestMaxBytes=0",
-                                   "largeRequestThreshold=0",
-                                   "largeRequestThreshold=-2",
-                                   "connection_throttle_tokens=-1",
-                                   "connection_throttle_fill_time=0",
-                                   "connection_throttle_drop_increase=1.5",
-                                   "connection_throttle_drop_decrease=x",
-                                   "connection_throttle_decrease_ratio=",
-                                   "connection_throttle_global_session_weight=0",
-                                   "ssl.clientHostnameVerification=true"})
+TEST(AccessKeys, InvalidTlsSettingsAreRefusedOnlyIfTlsIsUsed) {
+    for (const std::string line : {"ssl.keyStore.type=tar", "ssl.keyStore.type=BCFKS", "ssl.protocol=TLSv9",
+                                   "ssl.enabledProtocols=", "ssl.clientAuth=maybe", "ssl.crl=true",
+                                   "ssl.ocsp=true", "ssl.context.supplier.class=a.B", "ssl.authProvider=own",
+                                   "authProvider.x509=own.Provider", "ssl.clientHostnameVerification=true"}) {
+        refused(kAlone + line + "\n" + kTls, {"zoo.cfg:3:", line});
+        const auto plain = parsed(kAlone + line + "\n");
+        ASSERT_TRUE(plain) << plain.error().message();
+        EXPECT_TRUE(plain->warnings.at(0).english().ends_with("ignored, because no port uses TLS")) << line;
+        EXPECT_EQ(plain->config.tls, TlsOptions()) << line;
+    }
+    refused(kAlone + kTls + "ssl.keyStore.type=BCFKS\n", {"keytool -importkeystore"});
+    for (const std::string line : {"secureClientPort=65536", "DigestAuthenticationProvider.digestAlg=MD2"})
         refused(kAlone + line + "\n", {"zoo.cfg:3:", line});
-    refused(kAlone + "ssl.keyStore.type=BCFKS\n", {"keytool -importkeystore"});
+}
+
+TEST(AccessKeys, ObsoleteProtocolsAreNotOffered) {
+    const auto result = parsed(kAlone + kTls + "ssl.enabledProtocols=TLSv1,TLSv1.1,TLSv1.2\n");
+    ASSERT_TRUE(result) << result.error().message();
+    EXPECT_EQ(result->config.tls.protocols, std::vector<std::string>{"TLSv1.2"});
+    EXPECT_EQ(result->warnings.at(0), "zoo.cfg:6: obsolete protocols are not offered (TLSv1,TLSv1.1); only "
+                                      "TLSv1.2 and TLSv1.3 are supported");
+}
+
+TEST(AccessKeys, InvalidLimitsKeepTheirDefaults) {
+    for (const std::string line :
+         {"largeRequestMaxBytes=0", "largeRequestThreshold=0", "largeRequestThreshold=-2",
+          "connection_throttle_tokens=-1", "connection_throttle_fill_time=0",
+          "connection_throttle_drop_increase=1.5", "connection_throttle_drop_decrease=x",
+          "connection_throttle_decrease_ratio=", "connection_throttle_global_session_weight=0"}) {
+        const auto result = parsed(kAlone + line + "\n");
+        ASSERT_TRUE(result) << result.error().message();
+        EXPECT_TRUE(result->warnings.at(0).english().starts_with("zoo.cfg:3: " + line)) << line;
+        EXPECT_EQ(result->config.limits, Limits()) << line;
+    }
 }
 
 // keytool of Java 9 and later writes PKCS12 into it; what the file is, its bytes say.

@@ -33,8 +33,14 @@ TEST(ConnectStringOf, WhatIsWrongIsNamedWithItsPlace) {
     EXPECT_NE(of("server.1=zk1:2888:3888\n").find("no clientPort is named"), std::string::npos);
     EXPECT_EQ(of("clientPort=2181\ndynamicConfigFile=/conf/zoo.cfg.dynamic\n"),
               "error: zoo.cfg: its servers stand in /conf/zoo.cfg.dynamic; choose that file");
-    EXPECT_EQ(of(std::string_view("c\0l\0", 4)),
-              "error: zoo.cfg is saved as UTF-16; save it as plain text (UTF-8)");
+    EXPECT_EQ(of("clientPort＝2181\n"), "error: zoo.cfg:1: ＝ is a full-width character; write =");
+}
+
+TEST(ConnectStringOf, ReadsUtf16) {
+    std::string text = "\xFF\xFE";
+    for (const char c : std::string("clientPort=2182\r\n"))
+        text += {c, '\0'};
+    EXPECT_EQ(of(text), "127.0.0.1:2182");
 }
 
 TEST(ConnectStringOf, AnotherKindOfFileIsSaidToBeNone) {

@@ -33,6 +33,7 @@ std::string valueOf(const Switch& row) {
     switch (row.words) {
     case Switch::Words::TrueOrFalse: return "true or false";
     case Switch::Words::True: return "true; all else is false";
+    case Switch::Words::False: return "false; all else is true";
     case Switch::Words::Yes: return "yes; all else is no";
     case Switch::Words::No: return "no; all else is yes";
     }
@@ -57,7 +58,7 @@ std::string table(bool unused) {
         text += "| `" + std::string(key.name) + "` | " +
                 (key.usual.empty() ? "unset" : std::string(key.usual)) + " | " +
                 (idle == nullptr ? value
-                 : idle->refused ? "the server does not start"
+                 : idle->refused ? "refused if that part is in use"
                                  : "a warning") +
                 " | " + key.help.english() + " |\n";
     }

@@ -1,6 +1,7 @@
 // Every key does what its row says: it is read into its field, refused with what to write, and written so
 // that it reads the same again.
 #include "config/keys.h"
+#include "config/protection.h"
 #include "tests/sentences.h"
 
 #include <gtest/gtest.h>
@@ -29,14 +30,15 @@ const std::map<std::string_view, Example> kExamples{
     {"ssl.trustStore.password", {"p"}},
     {"ssl.trustStore.passwordPath", {"/p"}},
     {"ssl.trustStore.type", {"PEM", "tar"}},
-    {"ssl.enabledProtocols", {"TLSv1.3", "SSLv3"}},
-    {"ssl.protocol", {"TLSv1.2", "SSLv3", "ssl.enabledProtocols=TLSv1.2"}},
+    {"ssl.enabledProtocols", {"TLSv1.3", "TLSv9"}},
+    {"ssl.protocol", {"TLSv1.2", "TLSv9", "ssl.enabledProtocols=TLSv1.2"}},
     {"ssl.ciphersuites", {"A,B"}},
     {"ssl.clientAuth", {"want", "maybe"}},
     {"ssl.handshakeDetectionTimeoutMillis", {"7", "0"}},
     {"connection_throttle_drop_increase", {"0.25", "1.5"}},
     {"connection_throttle_drop_decrease", {"1", "-0.1"}},
     {"connection_throttle_decrease_ratio", {"0.5", "half"}},
+    {"autopurge.purgeInterval", {"30m", "soon"}},
     {"snapshotSizeFactor", {"-1", "half"}},
     {"4lw.commands.whitelist", {"stat, ruok"}},
     {"DigestAuthenticationProvider.superDigest", {"super:abc=", "super"}},
@@ -66,7 +68,8 @@ std::string fileWith(const std::string& name, const std::string& value) {
           "server.1=a:1:2", "server.2=b:1:2", "server.3=c:1:2", "group.1=1:2:3", "ssl.keyStore.location=/k",
           "ssl.trustStore.location=/t"})
         // With a secure port, x509 goes without saying.
-        if (!line.starts_with(name + "=") && !(name == "authProvider.x509" && line.starts_with("secure")))
+        if (!line.starts_with(name + "=") && !(name == "authProvider.x509" && value.starts_with("org.") &&
+                                               (line.starts_with("secure") || line.starts_with("ssl."))))
             text += line + "\n";
     return text;
 }
@@ -78,6 +81,30 @@ Result<Parsed> parsed(const std::string& text) {
 std::string refusal(const std::string& name, const std::string& value) {
     const auto result = parsed(fileWith(name, value));
     return result ? "" : result.error().message();
+}
+
+const std::string kUnprotected = ". The server does not start without the protection that was requested";
+
+// Checks that an invalid value is reported with `problem`. It prevents the start only if Apache ZooKeeper
+// would not start either, or if it protects something. Otherwise the warning names the value in effect.
+void expectInvalid(const Key& key, const std::string& value, const std::string& problem) {
+    const std::string name(key.name), report = "zoo.cfg:1: " + name + "=" + value + problem;
+    const auto number = value.empty() || value == "x" ? INT64_MAX : std::stoll(value);
+    const bool apacheStarts = std::holds_alternative<Number>(key.value) && number <= INT32_MAX &&
+                              !name.ends_with("Port") && name != "initLimit" && name != "syncLimit" &&
+                              !(name == "tickTime" && number == 0);
+    if (isStrict(name) && !apacheStarts) {
+        EXPECT_EQ(refusal(name, value), report);
+    } else if (protectedBy(name) != Protects::Nothing) {
+        EXPECT_EQ(refusal(name, value), report + kUnprotected);
+    } else {
+        const auto result = parsed(fileWith(name, value)), without = parsed(fileWith("#" + name, value));
+        ASSERT_TRUE(result && without) << report;
+        ASSERT_EQ(result->warnings.size(), 1U) << report;
+        EXPECT_TRUE(result->warnings[0].english().starts_with(report + ". Using the default: " + name + "="))
+            << result->warnings[0];
+        EXPECT_EQ(write(result->config), write(without->config));
+    }
 }
 
 // `name` with an id where the row is of a family.
@@ -109,7 +136,7 @@ std::vector<Key> rowsOf() {
     return rows;
 }
 
-TEST(Keys, ANumberIsTakenWithinItsBoundsAndRefusedBeyondThem) {
+TEST(Keys, ANumberIsTakenWithinItsBoundsAndReportedBeyondThem) {
     for (const Key& key : rowsOf<Number>()) {
         const std::string name(key.name);
         SCOPED_TRACE(name);
@@ -120,9 +147,9 @@ TEST(Keys, ANumberIsTakenWithinItsBoundsAndRefusedBeyondThem) {
         const std::string least = std::to_string(bounds.least), most = std::to_string(bounds.most);
         const std::string below = std::to_string(bounds.least - 1), above = std::to_string(bounds.most + 1);
         for (const std::string& value : {above, std::string("x"), std::string()})
-            EXPECT_EQ(refusal(name, value), "zoo.cfg:1: " + name + "=" + value + range);
+            expectInvalid(key, value, range);
         if (bounds.below == Bounds::Below::Refused) {
-            EXPECT_EQ(refusal(name, below), "zoo.cfg:1: " + name + "=" + below + range);
+            expectInvalid(key, below, range);
         } else {
             const auto raised = parsed(fileWith(name, below));
             ASSERT_TRUE(raised) << raised.error().message();
@@ -132,7 +159,7 @@ TEST(Keys, ANumberIsTakenWithinItsBoundsAndRefusedBeyondThem) {
             EXPECT_EQ(isSaid, bounds.least > 0) << "0 and -1 say what was meant";
         }
         if (bounds.zero) {
-            EXPECT_EQ(refusal(name, "0"), "zoo.cfg:1: " + name + "=0 " + bounds.zero.english());
+            expectInvalid(key, "0", " " + bounds.zero.english());
         }
         if (name.ends_with("SessionTimeout")) continue; // the two are also held against one another
         ServerConfig config;
@@ -142,7 +169,8 @@ TEST(Keys, ANumberIsTakenWithinItsBoundsAndRefusedBeyondThem) {
             EXPECT_EQ(refusal(name, std::to_string(value)), "");
         }
         comesBack(name, "2345", name + "=2345");
-        EXPECT_EQ(refusal(name, "0x10").empty(), bounds.digits == Bounds::Digits::Decoded);
+        const auto hexadecimal = parsed(fileWith(name, "0x10"));
+        EXPECT_EQ(hexadecimal && hexadecimal->warnings.empty(), bounds.digits == Bounds::Digits::Decoded);
     }
 }
 
@@ -183,7 +211,7 @@ TEST(Keys, WordsAreReadRefusedAndWritten) {
         SCOPED_TRACE(name);
         if (const auto* only = std::get_if<Only>(&key.value)) {
             comesBack(name, std::string(only->value), "");
-            EXPECT_EQ(refusal(name, "17"), "zoo.cfg:1: " + name + "=17 " + only->otherwise.english());
+            expectInvalid(key, "17", " " + only->otherwise.english());
             continue;
         }
         const auto example = kExamples.find(key.name);
@@ -191,7 +219,10 @@ TEST(Keys, WordsAreReadRefusedAndWritten) {
         const auto& [good, bad, written] = example->second;
         comesBack(name, good, written.value_or(name + "=" + good));
         if (!bad.empty()) {
-            EXPECT_NE(refusal(name, bad).find("zoo.cfg:1: " + name), std::string::npos) << refusal(name, bad);
+            const auto result = parsed(fileWith(name, bad));
+            EXPECT_EQ(!result, isStrict(name) || protectedBy(name) != Protects::Nothing) << bad;
+            const std::string report = result ? result->warnings.at(0).english() : result.error().message();
+            EXPECT_TRUE(report.starts_with("zoo.cfg:1: " + name)) << report;
         }
         ++tried;
     }
@@ -231,8 +262,12 @@ TEST(Keys, OneThatWouldBeUnsafeToPassOverIsRefused) {
         const Unused& row = std::get<Unused>(key.value);
         if (!row.refused) continue;
         const std::string name = "zookeeper." + nameOf(key), value = row.onlyTrue ? "TRUE" : "17";
-        EXPECT_EQ(refusal(name, value),
-                  "zoo.cfg:1: " + name + "=" + value + " cannot be: " + key.help.english());
+        const auto result =
+            parsed(fileWith(name, value) + "admin.enableServer=true\nmetricsProvider.className=" +
+                   kExamples.at("metricsProvider.className").good + "\n");
+        ASSERT_FALSE(result) << name;
+        EXPECT_EQ(result.error().message(), "zoo.cfg:1: " + name + "=" + value +
+                                                " cannot be honoured: " + key.help.english() + kUnprotected);
         if (key.usual.empty()) continue;
         const auto usual = parsed(fileWith(name, std::string(key.usual)));
         EXPECT_TRUE(usual && usual->warnings.empty()) << "it says what this server does anyway: " << name;

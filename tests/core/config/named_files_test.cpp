@@ -109,6 +109,14 @@ TEST(Directories, DataThatApacheLeftUnderAnotherNameIsUsed) {
     EXPECT_EQ(both->warnings.size(), 1U);
 }
 
+TEST(Directories, ExistingFilesWhoseNamesAreNotUtf8AreStillUsed) {
+    const auto result = read("clientPort=2181\ndataDir=/donn\351es\nssl.keyStore.location=/cl\351.pem\n",
+                             {{"/donn\351es/version-2", ""}, {"/cl\351.pem", ""}});
+    ASSERT_TRUE(result) << result.error().message();
+    EXPECT_EQ(result->config.dataDir, "/donn\351es");
+    EXPECT_EQ(result->config.tls.keyStore.location, "/cl\351.pem");
+}
+
 TEST(Directories, DataThatApacheLeftWithoutTheBackslashesIsUsed) {
     const std::string text = "clientPort=2181\ndataDir=D:\\zk\\data\n";
     EXPECT_EQ(read(text, {})->config.dataDir, "D:\\zk\\data");

@@ -1,6 +1,7 @@
 #include "config/config.h"
 #include "tests/sentences.h"
 
+#include <algorithm>
 #include <gtest/gtest.h>
 
 namespace zk::config {
@@ -29,6 +30,19 @@ void refused(const std::string& text, Errc code, const std::vector<std::string>&
     for (const std::string& word : words)
         EXPECT_NE(result.error().message().find(word), std::string::npos)
             << "\"" << word << "\" is not in \"" << result.error().message() << '"';
+}
+
+// Checks that `text` is accepted with a warning that contains every one of `words`.
+Parsed warned(const std::string& text, const std::vector<std::string>& words) {
+    const Parsed result = good(text);
+    const auto hasAll = [&](const Sentence& warning) {
+        return std::ranges::all_of(words, [&](const std::string& word) {
+            return warning.english().find(word) != std::string::npos;
+        });
+    };
+    EXPECT_TRUE(std::ranges::any_of(result.warnings, hasAll))
+        << text << testing::PrintToString(test::english(result.warnings));
+    return result;
 }
 
 const std::string kAlone = "dataDir=/data\nclientPort=2181\n";
@@ -129,37 +143,48 @@ TEST(Parse, BadServerLines) {
 }
 
 TEST(Parse, BadValues) {
-    for (const std::string line : {"tickTime=0",
-                                   "tickTime=2s",
-                                   "tickTime=",
-                                   "tickTime=99999999999999999999",
-                                   "initLimit=0",
-                                   "syncLimit=-1",
-                                   "minSessionTimeout=-2",
-                                   "autopurge.snapRetainCount=many",
-                                   "preAllocSize=-1",
-                                   "syncEnabled=1",
-                                   "quorumListenOnAllIPs=",
-                                   "peerType=leader",
-                                   "electionAlg=1",
-                                   "jute.maxbuffer=0",
-                                   "dataLogDir=",
-                                   "standaloneEnabled=maybe",
-                                   "weight.1=-1",
-                                   "weight.x=1",
-                                   "group.1=1:x",
-                                   "group.1=",
-                                   "group.x=1"})
+    for (const std::string line : {"tickTime=0", "tickTime=2s", "tickTime=", "tickTime=99999999999999999999",
+                                   "autopurge.snapRetainCount=many", "syncEnabled=1", "quorumListenOnAllIPs=",
+                                   "peerType=leader", "electionAlg=1", "standaloneEnabled=maybe",
+                                   "weight.1=-1", "weight.x=1", "group.1=1:x", "group.1=", "group.x=1"})
         refused(kAlone + line + "\n", Errc::BadValue, {"zoo.cfg:3:", line});
     refused("dataDir=/data\nclientPort=65536\n", Errc::BadValue, {"zoo.cfg:2:", "65535"});
     refused("dataDir=\n", Errc::BadValue, {"zoo.cfg:1:"});
 }
 
+TEST(Parse, ValuesOnWhichApacheStartsGiveAWarningAndTheDefault) {
+    const std::string defaults = write(good(kAlone).config);
+    for (const auto& [line, inEffect] : std::initializer_list<std::pair<std::string, std::string>>{
+             {"preAllocSize=64M", "Using the default: preAllocSize=65536"},
+             {"jute.maxbuffer=4M", "Using the default: jute.maxbuffer=1048575"},
+             {"snapCount=", "Using the default: snapCount=100000"},
+             {"minSessionTimeout=-2", "Using the default: minSessionTimeout=-1"},
+             {"zookeeper.tickTime=2s", "Using the default: tickTime=3000"},
+             {"dataLogDir=", "Using the default: dataLogDir=dataDir"},
+             {"initLimit=0", "The setting is ignored"},
+             {"zookeeper.server.principal=zk/host", "The setting is ignored"}})
+        EXPECT_EQ(write(warned(kAlone + line + "\n", {"zoo.cfg:3: " + line, inEffect}).config), defaults);
+    refused(kThree + "initLimit=0\n", Errc::BadValue, {"zoo.cfg:9: initLimit=0"});
+}
+
+TEST(Parse, ThePurgeIntervalTakesAUnit) {
+    using namespace std::chrono_literals;
+    for (const auto& [value, interval] :
+         std::initializer_list<std::pair<std::string, std::chrono::milliseconds>>{
+             {"2", 2h}, {"2h", 2h}, {"30m", 30min}, {"45S", 45s}, {"1500ms", 1500ms}, {"1d", 24h}}) {
+        const ServerConfig config = good(kAlone + "autopurge.purgeInterval=" + value + "\n").config;
+        EXPECT_EQ(config.purgeInterval, interval) << value;
+        EXPECT_EQ(good(write(config)).config.purgeInterval, interval) << value;
+    }
+    refused(kAlone + "autopurge.purgeInterval=1w\n", Errc::BadValue, {"zoo.cfg:3:", "30m"});
+}
+
 TEST(Parse, BadSuperDigestIsNotPrinted) {
     for (const std::string value : {"secret", ":secret", "secret:"}) {
-        const auto result = parsed(kAlone + "DigestAuthenticationProvider.superDigest=" + value + "\n");
-        ASSERT_FALSE(result);
-        EXPECT_EQ(result.error().message().find("secret"), std::string::npos);
+        const Parsed result =
+            warned(kAlone + "DigestAuthenticationProvider.superDigest=" + value + "\n", {"user:digest"});
+        EXPECT_EQ(result.warnings.at(0).english().find("secret"), std::string::npos);
+        EXPECT_EQ(result.config.superDigest, "");
     }
 }
 
@@ -203,7 +228,7 @@ TEST(Parse, TheServerLineSaysWhoObserves) {
     EXPECT_EQ(test::english(result.warnings),
               std::vector<std::string>{"zoo.cfg:9: peerType does not count: the line of server 1 "
                                        "makes it a participant"});
-    refused(kAlone + "peerType=observer\n", Errc::Contradiction, {"zoo.cfg:3:", "observer"});
+    warned(kAlone + "peerType=observer\n", {"zoo.cfg:3:", "runs standalone"});
     const std::string observed = kThree + "server.4=d:2888:3888:observer\n";
     EXPECT_EQ(good(observed + "peerType=participant\n", "4").config.role(), Role::Observer);
     EXPECT_TRUE(good(observed + "peerType=observer\n", "4").warnings.empty());
@@ -220,12 +245,11 @@ TEST(Parse, TimeoutsMustLeaveRoom) {
 
 TEST(Parse, PortsMustDiffer) {
     const std::string limits = kAlone + "initLimit=1\nsyncLimit=1\n";
-    refused(limits + "server.1=h:1:2\nserver.2=h:2:3\nserver.3=h:4:5\n", Errc::Contradiction,
-            {"zoo.cfg:6:", "port 2 of h", "election port of server 1", "quorum port of server 2"});
+    warned(limits + "server.1=h:1:2\nserver.2=h:2:3\nserver.3=h:4:5\n",
+           {"zoo.cfg:6:", "port 2 of h", "election port of server 1", "quorum port of server 2"});
     refused(limits + "server.1=h:1:1\nserver.2=i:1:2\nserver.3=j:1:2\n", Errc::Contradiction,
             {"zoo.cfg:5:", "server 1"});
-    refused(limits + "server.1=localhost:1:2\nserver.2=127.0.0.1:1:3\nserver.3=j:1:2\n", Errc::Contradiction,
-            {"zoo.cfg:6:"});
+    warned(limits + "server.1=localhost:1:2\nserver.2=127.0.0.1:1:3\nserver.3=j:1:2\n", {"zoo.cfg:6:"});
     refused(limits + "server.1=h:2181:2\nserver.2=i:1:2\nserver.3=j:1:2\n", Errc::Contradiction,
             {"zoo.cfg:5:", "client port of server 1"});
     EXPECT_EQ(good(limits + "server.1=h:1:2\nserver.2=h:3:4\nserver.3=i:1:2\n").config.servers.size(), 3u);
@@ -252,7 +276,7 @@ TEST(Parse, GroupsAndWeights) {
     refused(kThree + "group.1=1:2\ngroup.2=2:3\n", Errc::Contradiction, {"zoo.cfg:10:", "server 2"});
     refused(kThree + "group.1=1:2\n", Errc::Contradiction, {"zoo.cfg:8:", "server 3"});
     refused(kThree + "group.1=1:2:3:4\n", Errc::Contradiction, {"zoo.cfg:9:", "server 4"});
-    refused(kThree + "group.1=1:2:3\nweight.4=1\n", Errc::Contradiction, {"zoo.cfg:10:", "server 4"});
+    warned(kThree + "group.1=1:2:3\nweight.4=1\n", {"zoo.cfg:10:", "server 4"});
     refused(kThree + "weight.1=2\n", Errc::Contradiction, {"zoo.cfg:9:", "group"});
 }
 
@@ -296,13 +320,18 @@ TEST(Parse, OfTwoEqualKeysTheLastCounts) {
 TEST(Parse, TwoServersWithOneNumberAreASlip) {
     refused(kAlone + "server.1=a:1:2\nserver.1=b:1:2\nserver.1=c:1:2\n", Errc::Contradiction,
             {"zoo.cfg:4:", "server.1", "line 3", "a number of its own"});
+    EXPECT_EQ(warned(kThree + "server.3=d:1:2\n", {"zoo.cfg:9:", "line 8"}).config.servers.at(3).quorum.host,
+              "d");
     refused(kThree + "server.01=z:1:2\n", Errc::Contradiction, {"zoo.cfg:9:", "server 1"});
 }
 
 TEST(Parse, PropertiesOfTheCommandLine) {
-    const auto with = [](const std::string& text, std::vector<std::string> definitions) {
+    const auto with = [](const std::string& text, const std::vector<std::string>& definitions) {
+        Outside outside;
+        for (const std::string& each : definitions)
+            outside.definitions.push_back(definition(each));
         return parse(
-            text, "zoo.cfg", [](const std::string&) { return std::optional<std::string>("1"); }, definitions);
+            text, "zoo.cfg", [](const std::string&) { return std::optional<std::string>("1"); }, outside);
     };
     auto result =
         with(kAlone, {"zookeeper.snapCount=500", "jute.maxbuffer=77", "zookeeper.4lw.commands.whitelist=*"});
@@ -326,17 +355,27 @@ TEST(Parse, PropertiesOfTheCommandLine) {
     result = with(kAlone, {"zookeeper.snapCount=1000", "zookeeper.snapCount=2000"});
     ASSERT_TRUE(result);
     EXPECT_EQ(result->config.snapCount, 2000u);
-    result = with(kAlone, {"zookeeper.snapCount=none"});
-    ASSERT_FALSE(result);
-    EXPECT_EQ(result.error().message().substr(0, 29), "-D: zookeeper.snapCount=none ");
+    result = with(kAlone, {"zookeeper.snapCount=1000", "zookeeper.snapCount=none"});
+    ASSERT_TRUE(result);
+    EXPECT_EQ(result->config.snapCount, 100000u);
+    EXPECT_TRUE(result->warnings.at(0).english().starts_with("-D: zookeeper.snapCount=none "));
+    result = with(kAlone + "jute.maxbuffer=4M\n", {"jute.maxbuffer=4194304"});
+    ASSERT_TRUE(result);
+    EXPECT_EQ(result->config.jutemaxbuffer, 4194304u);
+    EXPECT_TRUE(result->warnings.at(0).english().ends_with("Using -Djute.maxbuffer=4194304 instead"));
+    EXPECT_TRUE(
+        with(kAlone, {"zookeeper.enforce.auth.enabled=true", "zookeeper.enforce.auth.enabled=false"}));
 }
 
-TEST(Parse, UnknownKeysAreWarnedOfWithTheirLine) {
-    const Parsed result = good(kAlone + "\ntickTme=2000\n");
-    ASSERT_EQ(result.warnings.size(), 1u);
-    EXPECT_EQ(result.warnings[0].english().substr(0, 18), "zoo.cfg:4: tickTme");
-    EXPECT_TRUE(good(kAlone + "TickTime=2000\n").warnings.at(0).english().ends_with("; write tickTime"));
-    refused("clientPort=2181\ndatadir=/data\n", Errc::Contradiction, {"zoo.cfg:2: datadir", "write dataDir"});
+TEST(Parse, UnknownKeysAreWarnedOfWithTheNearestKey) {
+    for (const std::string key : {"tickTme", "TickTime", "tick_time", "Zookeeper.tickTime"})
+        EXPECT_EQ(test::english(good(kAlone + "\n" + key + "=2000\n").warnings),
+                  std::vector<std::string>{"zoo.cfg:4: unknown key " + key +
+                                           "; write tickTime. The setting is ignored"});
+    EXPECT_EQ(good(kAlone + "colour=red\n").warnings.at(0),
+              "zoo.cfg:3: unknown key colour. The setting is ignored");
+    refused("clientPort=2181\ndatadir=/data\n", Errc::Contradiction,
+            {"zoo.cfg:2: unknown key datadir", "write dataDir"});
 }
 
 TEST(Parse, WordsThatAreNoneAreWarnedOf) {
@@ -362,9 +401,8 @@ TEST(Parse, KindsOfZnodes) {
     EXPECT_EQ(result.config.containerCheckInterval, std::chrono::milliseconds(500));
     EXPECT_EQ(result.config.containersPerMinute, 60);
     EXPECT_EQ(result.config.containerNeverUsed, std::chrono::seconds(7));
-    refused(kAlone + "znode.container.maxPerMinute=0\n", Errc::BadValue,
-            {"zoo.cfg:3", "maxPerMinute", "from 1"});
-    refused(kAlone + "znode.container.checkIntervalMs=0\n", Errc::BadValue, {"zoo.cfg:3", "checkIntervalMs"});
+    warned(kAlone + "znode.container.maxPerMinute=0\n", {"zoo.cfg:3", "maxPerMinute", "from 1"});
+    warned(kAlone + "znode.container.checkIntervalMs=0\n", {"zoo.cfg:3", "checkIntervalMs"});
 }
 
 TEST(Parse, ExtendedTypesLeaveNoRoomForServer255) {

@@ -18,6 +18,14 @@ std::string refusal(const std::string& text, const std::string& myid = "1") {
     return result ? "" : result.error().message();
 }
 
+// Returns the only warning about a file that is accepted.
+std::string warning(const std::string& text) {
+    const auto result = read(text);
+    if (!result) return "refused: " + result.error().message();
+    EXPECT_EQ(result->warnings.size(), 1U) << text;
+    return result->warnings.empty() ? "" : result->warnings[0].english();
+}
+
 // As Windows saves "Unicode", with a byte-order mark or without.
 std::string utf16(const std::string& text, bool marked, bool bigEndian) {
     std::string out = !marked ? "" : bigEndian ? "\xFE\xFF" : "\xFF\xFE";
@@ -40,13 +48,13 @@ TEST(PlainText, AByteOrderMarkIsNoPartOfTheFirstKey) {
     EXPECT_TRUE(result->warnings.empty());
 }
 
-TEST(PlainText, Utf16IsNamed) {
+TEST(PlainText, Utf16IsRead) {
     for (const bool marked : {true, false})
         for (const bool bigEndian : {true, false}) {
-            EXPECT_EQ(refusal(utf16(kAlone, marked, bigEndian)),
-                      "zoo.cfg is saved as UTF-16; save it as plain text (UTF-8)");
-            EXPECT_EQ(refusal(kThree, utf16("1\r\n", marked, bigEndian)),
-                      "/data/myid is saved as UTF-16; save it as plain text (UTF-8)");
+            const auto result = read(utf16(kThree, marked, bigEndian), utf16("2\r\n", marked, bigEndian));
+            ASSERT_TRUE(result) << result.error().message();
+            EXPECT_EQ(result->config.text, kThree);
+            EXPECT_EQ(result->config.self, 2);
         }
 }
 
@@ -59,24 +67,44 @@ TEST(PlainText, MyIdMayHaveAByteOrderMark) {
 }
 
 TEST(PlainText, FullWidthSignsAreNamedWithWhatToWrite) {
-    EXPECT_EQ(refusal(kAlone + "tickTime＝2000\n"), "zoo.cfg:3: ＝ is a full-width character; write =");
-    EXPECT_EQ(refusal(kAlone + "tickTime：2000\n"), "zoo.cfg:3: ： is a full-width character; write :");
-    EXPECT_EQ(refusal(kAlone + "tickTime　= 2000\n"),
-              "zoo.cfg:3: a blank here is a full-width or non-breaking "
-              "one; write a plain blank, or none");
-    EXPECT_EQ(refusal(kAlone + "\u00A0\u3000tickTime=2000\n"),
-              "zoo.cfg:3: a blank here is a full-width or non-breaking one; write a plain blank, or none");
-    EXPECT_EQ(refusal(kAlone + "tickTime=2000　\n"),
-              "zoo.cfg:3: tickTime=2000　: a blank here is a full-width or "
-              "non-breaking one; write a plain blank, or none");
+    const std::string unknown = "zoo.cfg:3: unknown key tickTime", ignored = ". The setting is ignored";
+    const std::string space =
+        "the text contains a full-width space (U+3000); remove it or type a normal space";
+    EXPECT_EQ(warning(kAlone + "tickTime＝2000\n"),
+              unknown + ": ＝ is a full-width character; write =" + ignored);
+    EXPECT_EQ(warning(kAlone + "tickTime：2000\n"),
+              unknown + ": ： is a full-width character; write :" + ignored);
+    EXPECT_EQ(warning(kAlone + "tickTime　= 2000\n"), unknown + "　: " + space + ignored);
+    EXPECT_NE(warning(kAlone + "\u00A0tickTime=2000\n").find("a no-break space (U+00A0)"), std::string::npos);
+    EXPECT_EQ(refusal(kAlone + "tickTime=2000　\n"), "zoo.cfg:3: tickTime=2000　: " + space);
     EXPECT_EQ(refusal(kAlone + "tickTime=“2000”\n"),
-              "zoo.cfg:3: tickTime=“2000”: “ is a quotation mark; write the value without");
-    EXPECT_EQ(refusal("dataDir=“/data”\nclientPort=2181\n"),
-              "zoo.cfg:1: dataDir=“/data”: “ is a quotation mark; write the value without");
+              "zoo.cfg:3: tickTime=“2000”: “ is a typographic quotation mark; remove it");
     EXPECT_EQ(refusal(kAlone + "tickTime=\"2000\"\n"),
               "zoo.cfg:3: tickTime=\"2000\": write the value without quotation marks");
-    EXPECT_EQ(refusal("dataDir=\"/data\"\nclientPort=2181\n"),
-              "zoo.cfg:1: dataDir=\"/data\": write the name without quotation marks");
+    EXPECT_EQ(refusal("dataDir＝/data\n"),
+              "zoo.cfg:1: unknown key dataDir: ＝ is a full-width character; write =");
+}
+
+TEST(PlainText, ADirectoryNameThatLooksLikeAMistakeIsUsedWithAWarning) {
+    for (const auto& [name, cause] :
+         std::initializer_list<std::pair<std::string, std::string>>{{"~/zk/data", "are not expanded"},
+                                                                    {"$HOME/zk/data", "are not expanded"},
+                                                                    {"/srv/${USER}", "are not expanded"},
+                                                                    {"%APPDATA%/zk", "are not expanded"},
+                                                                    {"“/data”", "typographic quotation mark"},
+                                                                    {"\"/data\"", "without quotation marks"},
+                                                                    {"/data  # old", "a line of its own"}}) {
+        const std::string text = "dataDir=" + name + "\nclientPort=2181\n", printed = warning(text);
+        EXPECT_NE(printed.find(cause), std::string::npos) << printed;
+        EXPECT_TRUE(printed.ends_with("Using a directory with the literal name \"" + name + "\"")) << printed;
+        EXPECT_EQ(read(text)->config.dataDir, name);
+    }
+}
+
+TEST(PlainText, AValueThatIsNotUtf8IsReadAsApacheReadsIt) {
+    const std::string text = "dataDir=/donn\351es\nclientPort=2181\n";
+    EXPECT_NE(warning(text).find("dataDir is not valid UTF-8"), std::string::npos);
+    EXPECT_EQ(read(text)->config.dataDir, "/données");
 }
 
 TEST(PlainText, ARemarkBehindAFullWidthSignIsPassedOver) {
@@ -88,10 +116,6 @@ TEST(PlainText, ARemarkBehindAFullWidthSignIsPassedOver) {
 }
 
 TEST(PlainText, RemarksBehindValuesAreNamed) {
-    EXPECT_EQ(refusal("dataDir=/data  # remark\nclientPort=2181\n"),
-              "zoo.cfg:1: dataDir=/data  # remark: a remark stands on a line of its own, which begins with "
-              "#; write "
-              "/data");
     for (const std::string line : {"tickTime=2000 # ms", "server.1=a:2888:3888 (主机名,心跳端口、数据端口)"})
         EXPECT_TRUE(refusal(kAlone + line + "\n")
                         .ends_with("; a remark stands on a line of its own, which begins "

@@ -21,6 +21,7 @@ TEST(Secrets, PasswordsAndTheSuperDigestAreHidden) {
               "# ssl.trustStore.password: ***\n"
               "DigestAuthenticationProvider.superDigest ***\n"
               "tickTime=2000");
+    EXPECT_EQ(withoutSecrets("ssl.keyStore.password＝one\n"), "ssl.keyStore.password***\n");
     EXPECT_EQ(withoutSecrets(""), "");
 }
 

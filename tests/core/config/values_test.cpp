@@ -72,7 +72,8 @@ TEST(Values, SystemPropertiesMayBeHexadecimal) {
     EXPECT_EQ(withLine("tickTime=010").config.tickTime.count(), 10);
     EXPECT_EQ(withLine("tickTime=+500").config.tickTime.count(), 500);
     EXPECT_NE(refusal("tickTime=0x10").find("tickTime=0x10 is not possible"), std::string::npos);
-    EXPECT_NE(refusal("snapCount=0x").find("snapCount=0x is not possible"), std::string::npos);
+    EXPECT_NE(withLine("snapCount=0x").warnings.at(0).english().find("snapCount=0x is not possible"),
+              std::string::npos);
 }
 
 TEST(Values, NumbersAreDecodedAsJavaDoes) {

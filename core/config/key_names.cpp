@@ -1,0 +1,52 @@
+// What follows from the name of a key: how Apache ZooKeeper reads it, and which key an unknown name
+// resembles.
+#include "config/keys.h"
+#include "config/parser.h"
+#include "config/protection.h"
+
+#include <algorithm>
+
+namespace zk::config {
+
+const Key* findNearest(std::string_view name) {
+    static const std::vector<std::string_view> kNames = [] {
+        std::vector<std::string_view> names;
+        for (const Key& key : keys())
+            if (!key.name.ends_with('*')) names.push_back(key.name);
+        return names;
+    }();
+    const auto nearest = nearestName(name, kNames);
+    return nearest ? findKey(*nearest) : nullptr;
+}
+
+// From QuorumPeerConfig.parseProperties().
+bool isStrict(std::string_view name) {
+    constexpr std::string_view kStrict[] = {"dataDir",
+                                            "clientPort",
+                                            "secureClientPort",
+                                            "clientPortListenBacklog",
+                                            "tickTime",
+                                            "maxClientCnxns",
+                                            "minSessionTimeout",
+                                            "maxSessionTimeout",
+                                            "initLimit",
+                                            "syncLimit",
+                                            "connectToLearnerMasterLimit",
+                                            "electionAlg",
+                                            "quorumListenOnAllIPs",
+                                            "peerType",
+                                            "syncEnabled",
+                                            "autopurge.snapRetainCount",
+                                            "autopurge.purgeInterval",
+                                            "standaloneEnabled",
+                                            "version"};
+    return isOfMembers(name) || std::ranges::find(kStrict, name) != std::end(kStrict);
+}
+
+bool isUnprefixed(std::string_view name) {
+    return name == "jute.maxbuffer" || name == "readonlymode.enabled" || name == "fsync.warningthresholdms" ||
+           name == "leader.nodelay" || name == "follower.nodelay" || name == kJaasProperty ||
+           name.starts_with("znode.container.");
+}
+
+} // namespace zk::config

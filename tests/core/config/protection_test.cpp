@@ -1,0 +1,99 @@
+// A request for protection in a zoo.cfg is honoured or refused, however it is spelt. A line that only looks
+// like one does not prevent the start.
+#include "config/config.h"
+
+#include <gtest/gtest.h>
+
+namespace zk::config {
+namespace {
+
+const std::string kAlone = "dataDir=/data\nclientPort=2181\n";
+const std::string kTls =
+    kAlone + "secureClientPort=2281\nssl.keyStore.location=/k\nssl.trustStore.location=/t\n";
+const std::string kThree =
+    kAlone + "initLimit=10\nsyncLimit=5\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
+
+Result<Parsed> parsed(const std::string& text, const Outside& outside = {}) {
+    return parse(
+        text, "zoo.cfg", [](const std::string&) { return std::optional<std::string>("1"); }, outside);
+}
+
+void expectRefused(const std::string& base, const std::string& line) {
+    const auto result = parsed(line + "\n" + base);
+    ASSERT_FALSE(result) << line;
+    const std::string message = result.error().message();
+    EXPECT_TRUE(message.starts_with("zoo.cfg:1: ") && message.ends_with("protection that was requested"))
+        << message;
+    const auto toStop = parsed(line + "\n" + base, {.starts = false});
+    EXPECT_TRUE(toStop) << "stop and status still find the server: " << line;
+}
+
+void expectWarning(const std::string& base, const std::string& line) {
+    const auto result = parsed(line + "\n" + base);
+    ASSERT_TRUE(result) << result.error().message();
+    ASSERT_EQ(result->warnings.size(), 1U) << line;
+    EXPECT_TRUE(result->warnings[0].english().starts_with("zoo.cfg:1: ")) << result->warnings[0];
+}
+
+TEST(Protection, AMisspeltRequestIsRefused) {
+    for (const char* line :
+         {"secureclientport=2281", "secureClientProt=2281", "secure_client_port=2281",
+          "secureClientPort＝2281", "Zookeeper.secureClientPort=2281", "clientportaddress=127.0.0.1",
+          "client.portunification=true", "sessionRequireClientSaslAuth=true", "enforce.auth.enable=true",
+          "enforce.auth.enabled=yes", "requireClientAuthScheme=sasl"})
+        expectRefused(kAlone, line);
+    EXPECT_NE(parsed(kAlone + "secureclientport=2281\n").error().message().find("write secureClientPort"),
+              std::string::npos);
+}
+
+TEST(Protection, AGeneralRequestForTlsIsRefusedUnlessAPortUsesTls) {
+    for (const char* line :
+         {"ssl=true", "useSSL=true", "tls.enabled=true", "sslPort=2281", "client.secure=true",
+          "zookeeper.ssl.client.enable=true", "tcp_port_secure=9281", "security.protocol=SSL"}) {
+        expectRefused(kAlone, line);
+        expectWarning(kTls, line);
+    }
+    expectRefused(kTls, "authentication.enabled=true");
+}
+
+TEST(Protection, ARequestIsRefusedOnlyIfItsPartIsInUse) {
+    const std::string admin = kAlone + "admin.enableServer=true\n";
+    const std::string metrics = kAlone + "metricsProvider.className=PrometheusMetricsProvider\n";
+    for (const auto& [base, line] : std::initializer_list<std::pair<std::string, std::string>>{
+             {kThree, "sslQuorum=true"},
+             {kThree, "sslquorum=true"},
+             {kThree, "quorum.auth.enablesasl=true"},
+             {kThree, "quorum.tls.enabled=true"},
+             {kTls, "ssl.enabled.protocols=TLSv1.3"},
+             {kTls, "ssl.cipherSuites=TLS_AES_256_GCM_SHA384"},
+             {kTls, "ssl.crl.enable=true"},
+             {admin, "admin.forceHttps=true"},
+             {admin, "admin.forcehttps=true"},
+             {metrics, "metricsProvider.httpsPort=7001"}}) {
+        expectRefused(base, line);
+        expectWarning(kAlone, line);
+    }
+}
+
+TEST(Protection, LinesThatAskForNothingOnlyGiveAWarning) {
+    for (const char* line : {"author=me", "accessLog.enabled=true", "httpServerPort=8080", "ssl=false",
+                             "secureclientport=", "security.protocol=PLAINTEXT", "＃secureClientPort=2281",
+                             ";secureClientPort=2281", "//secureClientPort=2281", "clientportaddress=0.0.0.0",
+                             "digestAuthenticationProvider.digestAlg=SHA1"})
+        expectWarning(kAlone, line);
+    for (const char* line : {"ssl.clientauth=need", "ssl.key.password=a", "ssl.keystore.type=PEM",
+                             "ssl.x509.clientCertIdType=SAN", "ssl.keystore.location=/other"})
+        expectWarning(kTls, line);
+    for (const char* line : {"ssl.quorum.crl=true", "ssl.quorum.enabledProtocols=TLSv1.2"})
+        expectWarning(kThree, line);
+}
+
+TEST(Protection, APasswordAfterAFullWidthEqualsSignIsNotKept) {
+    const auto result = parsed(kAlone + "ssl.keyStore.password＝hush\n");
+    ASSERT_TRUE(result) << result.error().message();
+    EXPECT_EQ(result->warnings.at(0).english().find("hush"), std::string::npos);
+    EXPECT_TRUE(result->config.properties.empty());
+}
+
+} // namespace
+} // namespace zk::config
