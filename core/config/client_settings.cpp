@@ -83,7 +83,9 @@ class ClientReader {
             settings_.warnings.push_back(
                 Core::tr("%1 turns TLS off, which overrides %2", placeOf(property), placeOf(before->second)));
         // Java's own trust store is only the fallback.
-        if (!property.key.starts_with("javax.") || !set_.contains(name)) set_[name] = property;
+        if (!property.key.starts_with("javax.") || !set_.contains(name) ||
+            set_[name].key.starts_with("javax."))
+            set_[name] = property;
         return {};
     }
 
