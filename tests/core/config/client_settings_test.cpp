@@ -76,7 +76,8 @@ TEST(ClientSettingsTest, ARequestThatIsNotUnderstoodPreventsAPlainConnection) {
                                    "zookeeper.client.secure＝true", "ssl=true", "ssl.enabled=true",
                                    "security.protocol=SSL", "hbase.zookeeper.property.client.secure=true"}) {
         EXPECT_TRUE(refusal(line).starts_with("client.properties:1: ")) << line;
-        EXPECT_FALSE(read("", {{"CLIENT_JVMFLAGS", "-Dzookeeper." + line}})) << line;
+        EXPECT_FALSE(read("", {{"CLIENT_JVMFLAGS", "-Dzookeeper." + std::string(withoutPrefix(line))}}))
+            << line;
     }
     for (const auto& [name, value] : Variables{{"KAFKA_OPTS", "-Dzookeeper.ssl.client.enable=true"},
                                                {"KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE", "true"},

@@ -133,10 +133,14 @@ TEST(Parse, ServerLines) {
     EXPECT_EQ(config.quorum().voters(), (std::set<Sid>{0, 1, 7}));
 }
 
+TEST(Parse, AServerLineMayEndInASemicolon) {
+    EXPECT_FALSE(good(kThree + "server.4=d:1:2:observer;\n").config.servers.at(4).client);
+}
+
 TEST(Parse, BadServerLines) {
     for (const std::string value :
-         {"a", "a:1", "a:1:x", "a:0:2", "a:1:65536", ":1:2", "a:1:2:leader", "a:1:2:observer:3", "a:1:2;",
-          "a:1:2;x", "a:1:2;h:0", "a:1:2;h:1:2", "[::1:1:2", "x[::1]:1:2", "::1:2:3", "a:1:2|b:1:2"})
+         {"a", "a:1", "a:1:x", "a:0:2", "a:1:65536", ":1:2", "a:1:2:leader", "a:1:2:observer:3", "a:1:2;x",
+          "a:1:2;h:0", "a:1:2;h:1:2", "[::1:1:2", "x[::1]:1:2", "::1:2:3", "a:1:2|b:1:2"})
         refused(kAlone + "server.1=" + value + "\n", Errc::BadValue, {"zoo.cfg:3:", "server.1=" + value});
     for (const std::string key : {"server.x", "server.-1", "server."})
         refused(kAlone + key + "=a:1:2\n", Errc::BadValue, {"zoo.cfg:3:", "server.N"});
