@@ -143,7 +143,7 @@ class Parts {
     unsigned bits_ = 0;
 };
 
-// What the window and the metrics show: everything but the watches.
+// What the window shows: everything but the watches.
 inline constexpr Parts kUsualParts{Part::Connections, Part::Sessions, Part::Ephemerals, Part::Configuration,
                                    Part::Measures,    Part::Files,    Part::Process};
 

@@ -286,7 +286,7 @@ void Host::cutOff(CutPeers peers, Done done) {
 void Host::status(std::function<void(std::optional<admin::NodeStatus>)> done) {
     impl_->request([impl = impl_.get(), done = std::move(done)] {
         if (impl->run && !impl->paused)
-            done(impl->run->peek().status());
+            done(impl->run->peek().status(admin::kUsualParts));
         else
             done(std::nullopt);
     });

@@ -212,7 +212,7 @@ class Node {
     Zxid lastZxid() const;
     std::int64_t epoch() const;
     // What the words, the admin commands and the window tell. Not for each turn: most parts walk tables.
-    admin::NodeStatus status(admin::Parts parts = admin::kUsualParts) const;
+    admin::NodeStatus status(admin::Parts parts) const;
     // An AdminServer's command, with what it changes. Of `snapshot` it answers nothing but a refusal:
     // Granted, the driver calls takeSnapshot() and streams the file.
     struct Commanded {

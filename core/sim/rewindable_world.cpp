@@ -149,7 +149,7 @@ void RewindableWorld::cut(const ensemble::Links& links) {
 std::optional<admin::NodeStatus> RewindableWorld::status(Sid sid) const {
     const server::Node* const node = world_->node(sid);
     if (node == nullptr || world_->isPaused(sid)) return std::nullopt;
-    return node->status();
+    return node->status(admin::kUsualParts);
 }
 
 // Of the server that is furthest among those that serve: the others may hold what is never committed.

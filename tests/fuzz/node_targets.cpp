@@ -109,8 +109,8 @@ class Stage {
 
     // It has not given up, it tells about itself, and what its disk holds is what it has logged.
     void end() {
-        (void)admin::answer("mntr", node().status(), {"*"});
-        (void)admin::answer("cons", node().status(), {"*"});
+        (void)admin::answer("mntr", node().status(admin::kUsualParts), {"*"});
+        (void)admin::answer("cons", node().status(admin::kUsualParts), {"*"});
         for (const Client& client : clients_)
             world_.closeClient(client.id);
         pass();

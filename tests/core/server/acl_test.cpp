@@ -84,11 +84,11 @@ TEST_F(AccessControl, WatchEventsGoOnlyToThoseWhoMayRead) {
     EXPECT_EQ(owner.events().size(), 1U);
     EXPECT_TRUE(stranger.events().empty());
     watchAgain();
-    EXPECT_EQ(world.node().status().watches, 2U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).watches, 2U);
     owner.remove("/parent/secret");
     EXPECT_EQ(owner.events().size(), 1U);
     EXPECT_TRUE(stranger.events().empty());
-    EXPECT_EQ(world.node().status().watches, 0U)
+    EXPECT_EQ(world.node().status(admin::kUsualParts).watches, 0U)
         << "a watch is used up whether its client may hear of it or not";
 }
 
@@ -151,7 +151,7 @@ TEST_F(AccessControl, TheSuperUserMayDoEverything) {
 TEST_F(AccessControl, AnUnknownSchemeEndsTheConnection) {
     EXPECT_EQ(stranger.auth("kerberos", "x").err, ErrorCode::AuthFailed);
     EXPECT_FALSE(stranger.open);
-    EXPECT_EQ(world.node().status().authFailures, 1);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).authFailures, 1);
 }
 
 // Otherwise a few requests would push everything else out of the log.

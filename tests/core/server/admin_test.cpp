@@ -47,7 +47,7 @@ TEST(Admin, WatchesAreToldBySessionAndByPath) {
 TEST(Admin, TheVersionTellsApachesItsOwnAndTheDayOfTheBuild) {
     World world;
     const std::regex form(R"(3\.9\.3-vivarium-[\d.]+, built on 20\d\d-\d\d-\d\d \d\d:\d\d UTC)");
-    const std::string version = world.node().status().version;
+    const std::string version = world.node().status(admin::kUsualParts).version;
     EXPECT_TRUE(std::regex_match(version, form)) << version;
     EXPECT_NE(word(world, "srvr").find("Zookeeper version: " + version + "\n"), std::string::npos);
 }
@@ -58,7 +58,7 @@ TEST(Admin, CrstForgetsWhatConnectionsDid) {
     EXPECT_TRUE(client.connect());
     client.create("/a");
     EXPECT_EQ(word(world, "crst"), "Connection stats reset.\n");
-    const admin::NodeStatus status = world.node().status();
+    const admin::NodeStatus status = world.node().status(admin::kUsualParts);
     ASSERT_EQ(status.connections.size(), 1U);
     EXPECT_EQ(status.connections[0].received, 0);
     EXPECT_EQ(status.connections[0].lastOperation, "NA");
@@ -291,7 +291,7 @@ TEST(Admin, ALeaderCountsWhatItsObserversSayAndHear) {
     const Sid leads = world.awaitLeader();
     ASSERT_TRUE(leads != 3 && world.awaitServing(3));
     const auto observer = [&] {
-        const admin::NodeStatus status = world.node(leads).status();
+        const admin::NodeStatus status = world.node(leads).status(admin::kUsualParts);
         EXPECT_EQ(status.observers.size(), 1U);
         return status.observers.empty() ? admin::ObserverStatus() : status.observers.front();
     };
@@ -320,7 +320,7 @@ TEST(Admin, ASnapshotThatIsNotToBeHadIsCounted) {
     std::optional<Zxid> told = Zxid(1);
     world.node().takeSnapshot([&](std::optional<Zxid> zxid) { told = zxid; });
     EXPECT_FALSE(told);
-    EXPECT_EQ(world.node().status().counters[admin::Counter::SnapshotErrorCount], 1);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).counters[admin::Counter::SnapshotErrorCount], 1);
 }
 
 // A snapshot holds what ACLs keep from everybody else.

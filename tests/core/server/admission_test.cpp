@@ -22,7 +22,7 @@ TEST(Admission, SoManyConnectionsInAllAndNoMore) {
     two.reset();
     TestClient again{world, 1, "10.0.0.3"};
     EXPECT_TRUE(again.connect());
-    EXPECT_EQ(world.node().status().counters[admin::Counter::ConnectionRejected], 1);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).counters[admin::Counter::ConnectionRejected], 1);
     EXPECT_TRUE(world.trace().says<trace::Log>("maxCnxns is 2"));
 }
 
@@ -75,7 +75,7 @@ TEST(Admission, LargeRequestsShareTheirBytes) {
     EXPECT_TRUE(sent(one, 600));
     EXPECT_TRUE(sent(small, 100)) << "not a large one";
     EXPECT_FALSE(sent(two, 401));
-    EXPECT_EQ(world.node().status().counters[admin::Counter::LargeRequestsRejected], 1);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).counters[admin::Counter::LargeRequestsRejected], 1);
     EXPECT_TRUE(sent(three, 400)) << "exactly what there is";
     world.releaseDisk(1);
     EXPECT_TRUE(sent(one, 1000)) << "all of it is free again";
@@ -90,7 +90,7 @@ TEST(Admission, SessionsCostTokensThatComeBackWithTime) {
     EXPECT_TRUE(one.connect() && two.connect());
     EXPECT_FALSE(three.connect());
     EXPECT_FALSE(three.open);
-    EXPECT_EQ(world.node().status().counters[admin::Counter::ConnectionDropCount], 1);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).counters[admin::Counter::ConnectionDropCount], 1);
     world.pass(100ms);
     TestClient early{world, 1};
     EXPECT_FALSE(early.connect()) << "the bucket fills when more than the time is over";
@@ -112,7 +112,7 @@ TEST(Admission, RequestsWaitAtTheDoorInTheirOrder) {
     const std::int32_t first = make(one), second = make(two), third = make(three), fourth = make(one),
                        fifth = make(two);
     world.settle();
-    EXPECT_EQ(world.node().status().outstanding, 1);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).outstanding, 1);
     EXPECT_EQ(reader.get("/s").err, ErrorCode::Ok) << "who only reads waits for nobody";
     const auto pathOf = [&](TestClient& client, std::int32_t xid) {
         world.settle();
@@ -126,8 +126,8 @@ TEST(Admission, RequestsWaitAtTheDoorInTheirOrder) {
     EXPECT_EQ(pathOf(three, third), "/s/n-0000000002");
     EXPECT_EQ(pathOf(one, fourth), "/s/n-0000000003");
     EXPECT_EQ(pathOf(two, fifth), "/s/n-0000000004");
-    EXPECT_EQ(world.node().status().outstanding, 0);
-    EXPECT_EQ(world.node().status().counters[admin::Counter::RequestThrottleWaitCount], 4);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).outstanding, 0);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).counters[admin::Counter::RequestThrottleWaitCount], 4);
 }
 
 TEST(Admission, TheDoorOpensByItselfOnceThereIsRoom) {

@@ -114,16 +114,17 @@ TEST(Connections, StatusCountsEventsAndRenewals) {
     client.call(OpCode::Ping, "", jute::kXidPing);
     client.get("/a", true);
     client.call(OpCode::Ping, "", jute::kXidPing);
-    const admin::NodeStatus before = world.node().status();
+    const admin::NodeStatus before = world.node().status(admin::kUsualParts);
     ASSERT_EQ(before.connections.size(), 1U);
     EXPECT_EQ(before.connections[0].sent, 7) << "the session, five answers and an event";
     EXPECT_EQ(before.connections[0].lastCxid, last + 2) << "pings do not count";
     client.set("/a", "x");
     constexpr std::int64_t header = 16, event = 4 + 4 + 4;
-    EXPECT_EQ(world.node().status().counters[admin::Counter::WatchBytes], 2 * (header + event) + 5 + 2);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).counters[admin::Counter::WatchBytes],
+              2 * (header + event) + 5 + 2);
     TestClient again{world, 1};
     EXPECT_TRUE(again.connect(10000, client.session, client.password));
-    EXPECT_EQ(world.node().status().counters[admin::Counter::ConnectionRevalidateCount], 1);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).counters[admin::Counter::ConnectionRevalidateCount], 1);
 }
 
 TEST(Connections, StatusTellsWhatHappened) {
@@ -132,7 +133,7 @@ TEST(Connections, StatusTellsWhatHappened) {
     EXPECT_TRUE(client.connect());
     client.create("/e", "data", 1);
     client.get("/e", true);
-    const admin::NodeStatus status = world.node().status();
+    const admin::NodeStatus status = world.node().status(admin::kUsualParts);
     EXPECT_TRUE(status.serving);
     EXPECT_EQ(status.state, trace::ServerState::Standalone);
     EXPECT_EQ(status.zxid, Zxid(2));

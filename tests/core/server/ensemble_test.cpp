@@ -41,10 +41,10 @@ TEST_F(Ensemble, OneLeadsAndAllServe) {
     EXPECT_EQ(world.node(2).state(), trace::ServerState::Following);
     for (Sid sid = 1; sid <= 3; ++sid)
         EXPECT_EQ(world.node(sid).epoch(), 1);
-    const admin::NodeStatus status = world.node(leader).status();
+    const admin::NodeStatus status = world.node(leader).status(admin::kUsualParts);
     EXPECT_EQ(status.followers, 2U);
     EXPECT_EQ(status.syncedFollowers, 2U);
-    EXPECT_EQ(world.node(1).status().leader, leader);
+    EXPECT_EQ(world.node(1).status(admin::kUsualParts).leader, leader);
 }
 
 TEST_F(Ensemble, WritesThroughEveryMemberReachAll) {
@@ -205,7 +205,7 @@ TEST_F(Ensemble, ALostLeaderIsReplacedAndNothingIsLost) {
     awaitAll();
     EXPECT_NE(leader, old);
     EXPECT_EQ(world.node(leader).epoch(), 2);
-    EXPECT_EQ(world.node(leader).status().zxid, Zxid(2, 0)) << "as srvr tells it";
+    EXPECT_EQ(world.node(leader).status(admin::kUsualParts).zxid, Zxid(2, 0)) << "as srvr tells it";
     TestClient again{world, follower};
     ASSERT_TRUE(again.connect(40000, client.session, client.password));
     EXPECT_EQ(again.exists("/before").err, ErrorCode::Ok);
@@ -367,8 +367,8 @@ TEST(Observers, ServeAndForwardAndNeverVote) {
     EXPECT_EQ(client.events().size(), 1U);
     EXPECT_EQ(client.call(OpCode::Sync, jute::PathRecord{"/"}).err, ErrorCode::Ok);
     EXPECT_EQ(world.node(3).tree().digest(), world.node(leader).tree().digest());
-    EXPECT_EQ(world.node(leader).status().syncedObservers, 1U);
-    EXPECT_EQ(world.node(leader).status().followers, 1U);
+    EXPECT_EQ(world.node(leader).status(admin::kUsualParts).syncedObservers, 1U);
+    EXPECT_EQ(world.node(leader).status(admin::kUsualParts).followers, 1U);
     world.crash(1);
     world.pass(std::chrono::seconds(30));
     EXPECT_FALSE(world.node(leader).serving()) << "an observer makes no quorum";

@@ -157,7 +157,7 @@ TEST(Limits, NoTransactionIsLargerThanServersTakeFromOneAnother) {
     for (const char letter : {'a', 'b', 'c'})
         EXPECT_EQ(client.create("/" + std::string(800, letter), "", 1).err, ErrorCode::Ok);
     EXPECT_EQ(client.call(OpCode::CloseSession).err, ErrorCode::Ok);
-    EXPECT_EQ(world.node().status().ephemerals, 0U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).ephemerals, 0U);
     EXPECT_EQ(world.trace().count<trace::DigestMismatch>(), 0U);
     world.server().node.reset();
     EXPECT_TRUE(world.server().store->replay(Zxid(), [&](Zxid, std::string_view txn) -> Result<void> {
@@ -347,7 +347,7 @@ TEST(Limits, WithoutDigestsNoneIsMadeAndNoneIsWritten) {
         client.create("/a");
         while (world.node().lastZxid().value < 130)
             client.set("/a", "x");
-        EXPECT_EQ(world.node().status().digests.size(), wanted ? 1U : 0U);
+        EXPECT_EQ(world.node().status(admin::kUsualParts).digests.size(), wanted ? 1U : 0U);
         world.node().takeSnapshot([](std::optional<Zxid>) {});
         world.settle();
         world.server().node.reset();

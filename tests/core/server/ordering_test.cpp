@@ -190,7 +190,7 @@ TEST_F(Ordering, TooManyUnansweredRequestsPauseTheConnection) {
         client.send(OpCode::Create, body);
     world.settle();
     EXPECT_TRUE(client.link().paused);
-    EXPECT_EQ(world.node().status().outstanding, 1000);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).outstanding, 1000);
     world.releaseDisk(1);
     EXPECT_FALSE(client.link().paused);
     EXPECT_EQ(client.frames.size(), 1500U);

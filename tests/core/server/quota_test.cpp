@@ -36,7 +36,7 @@ TEST_F(Quotas, AHardCountIsKept) {
     EXPECT_EQ(client.remove("/a/2").err, ErrorCode::Ok);
     EXPECT_EQ(client.create("/a/3").err, ErrorCode::Ok);
     EXPECT_TRUE(warned("the quota of /a is exceeded: 4 znodes, the hard limit is 3"));
-    EXPECT_EQ(world.node().status().quotaRefusals.at("a"), 2);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).quotaRefusals.at("a"), 2);
 }
 
 TEST_F(Quotas, HardBytesAreKept) {
@@ -59,7 +59,7 @@ TEST_F(Quotas, ASoftOneIsOnlyTold) {
     world.pass(std::chrono::seconds(2));
     EXPECT_EQ(client.set("/a/1", "xyz").err, ErrorCode::Ok);
     EXPECT_TRUE(warned("the quota of /a is exceeded: 4 bytes, the soft limit is 1"));
-    EXPECT_TRUE(world.node().status().quotaRefusals.empty());
+    EXPECT_TRUE(world.node().status(admin::kUsualParts).quotaRefusals.empty());
 }
 
 TEST_F(Quotas, AHardLimitStandsInForTheSoftOne) {

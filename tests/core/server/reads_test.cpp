@@ -72,7 +72,7 @@ TEST_F(Reads, AllChildrenNumberCountsEveryDepth) {
 TEST_F(Reads, ExistsNeedsReadAndSetsNoWatchWithoutIt) {
     client.create("/closed", "", 0, kNobodyReads);
     EXPECT_EQ(client.exists("/closed", true).err, ErrorCode::NoAuth);
-    EXPECT_EQ(world.node().status().watches, 0U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).watches, 0U);
 }
 
 TEST_F(Reads, MultiReadAnswersEachPartByItself) {
@@ -96,7 +96,7 @@ TEST_F(Reads, MultiReadAnswersEachPartByItself) {
 TEST_F(Reads, MultiReadSetsNoWatch) {
     client.create("/a");
     EXPECT_EQ(multiRead({{OpCode::GetData, jute::encode(jute::ReadRequest{"/a", true})}}).err, ErrorCode::Ok);
-    EXPECT_EQ(world.node().status().watches, 0U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).watches, 0U);
 }
 
 TEST_F(Reads, MultiReadHoldsReadsOnly) {

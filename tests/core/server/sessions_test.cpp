@@ -73,7 +73,7 @@ TEST_F(SessionsTest, EphemeralsGoWhenTheSessionIsClosed) {
     EXPECT_FALSE(client.open);
     EXPECT_EQ(other.exists("/e").err, ErrorCode::NoNode);
     EXPECT_EQ(other.events().size(), 1U);
-    EXPECT_EQ(world.node().status().sessions, 1U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).sessions, 1U);
 }
 
 TEST_F(SessionsTest, EphemeralsOnTheirWayGoToo) {
@@ -86,7 +86,7 @@ TEST_F(SessionsTest, EphemeralsOnTheirWayGoToo) {
     client.send(OpCode::CloseSession);
     world.settle();
     world.releaseDisk(1);
-    EXPECT_EQ(world.node().status().ephemerals, 0U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).ephemerals, 0U);
     EXPECT_EQ(world.node().tree().find("/new"), nullptr);
     EXPECT_EQ(world.trace().count<trace::DigestMismatch>(), 0U);
 }
@@ -106,7 +106,7 @@ TEST_F(SessionsTest, ASilentSessionExpiresAndALivelyOneStays) {
     EXPECT_EQ(lively.exists("/e").err, ErrorCode::NoNode);
     EXPECT_FALSE(silent.open);
     EXPECT_TRUE(lively.open);
-    EXPECT_EQ(world.node().status().sessionExpiries.size(), 1U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).sessionExpiries.size(), 1U);
 }
 
 TEST_F(SessionsTest, ALostConnectionsSessionComesBackWithItsPassword) {

@@ -108,7 +108,7 @@ TEST_F(WatchRequests, AnothersWatchIsNotOnesOwn) {
     other.get("/a", true);
     EXPECT_EQ(check("/a", WatcherType::Any), ErrorCode::NoWatcher);
     EXPECT_EQ(remove("/a", WatcherType::Any), ErrorCode::NoWatcher);
-    EXPECT_EQ(world.node().status().watches, 1U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).watches, 1U);
 }
 
 TEST_F(WatchRequests, RemovedByKindWithoutAnEventFromTheServer) {
@@ -129,7 +129,7 @@ TEST_F(WatchRequests, RemovedByKindWithoutAnEventFromTheServer) {
     other.set("/a", "x");
     other.remove("/a");
     EXPECT_EQ(told(), Told());
-    EXPECT_EQ(world.node().status().watches, 0U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).watches, 0U);
 }
 
 TEST_F(WatchRequests, NumbersThatMeanNothing) {
@@ -148,11 +148,11 @@ TEST_F(WatchRequests, AnyTextIsAPathToWatch) {
 
 TEST_F(WatchRequests, CountedOnceForTheDataAndOnceForTheChildren) {
     add("/p", AddWatchMode::Persistent);
-    EXPECT_EQ(world.node().status().watches, 2U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).watches, 2U);
     add("/r", AddWatchMode::PersistentRecursive);
-    EXPECT_EQ(world.node().status().watches, 3U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).watches, 3U);
     add("/r", AddWatchMode::Persistent);
-    EXPECT_EQ(world.node().status().watches, 4U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).watches, 4U);
 }
 
 TEST_F(WatchRequests, TheSummaryLeavesOutThoseOfGetChildren) {
@@ -178,7 +178,7 @@ TEST_F(WatchRequests, NobodyHearsOfWhatHeMayNotRead) {
 TEST_F(WatchRequests, GoneWithTheConnection) {
     add("/a", AddWatchMode::PersistentRecursive);
     client.call(OpCode::CloseSession);
-    EXPECT_EQ(world.node().status().watches, 0U);
+    EXPECT_EQ(world.node().status(admin::kUsualParts).watches, 0U);
 }
 
 TEST_F(WatchRequests, SetAgainAfterAReconnectWithWhatWasMissed) {
@@ -202,7 +202,7 @@ TEST_F(WatchRequests, SetAgainAfterAReconnectWithWhatWasMissed) {
     other.set("/same", "z");
     other.create("/same/child");
     EXPECT_EQ(told(), (Told{"1/unborn", "1/deep", "1/deep/x", "3/changed", "3/same", "4/same"}));
-    EXPECT_EQ(world.node().status().watches, 3U); // the persistent one counts twice
+    EXPECT_EQ(world.node().status(admin::kUsualParts).watches, 3U); // the persistent one counts twice
 }
 
 } // namespace zk::server::testing
