@@ -50,7 +50,9 @@ bool isSameJson(ValueText one, ValueText other) {
 
 struct ObjectText {
     struct Member {
-        std::string_view indent, key, colon, value;
+        std::string_view
+            before; // The spacing before the key, with the comma unless this is the first member.
+        std::string_view key, colon, value;
     };
     std::vector<Member> members;
     std::unordered_map<std::string_view, ValueText> values;
@@ -60,7 +62,6 @@ struct ObjectText {
         std::size_t at = 1;
         for (std::size_t next = text.find_first_not_of(kJsonSpace, at); text[next] != '}';
              next = text.find_first_not_of(kJsonSpace, at)) {
-            if (text[next] == ',') at = next + 1;
             const std::size_t key = text.find('"', at), colon = endOfString(text, key);
             const std::size_t value = text.find_first_not_of(": \t\r\n", colon),
                               after = endOfValue(text, value);
@@ -78,65 +79,116 @@ struct ObjectText {
     bool repeatsKeys() const { return values.size() != members.size(); }
 };
 
+std::vector<ValueText> elementsOf(ValueText array) {
+    std::vector<ValueText> elements;
+    for (std::size_t at = 1; array[at = array.find_first_not_of(", \t\r\n", at)] != ']';
+         at += elements.back().size())
+        elements.push_back(array.substr(at, endOfValue(array, at) - at));
+    return elements;
+}
+
+// Returns the comma and spacing to put before a member that is added to `theirs`.
+std::string separatorFor(const ObjectText& mine, const ObjectText& theirs) {
+    for (const ObjectText* object : {&theirs, &mine})
+        if (object->members.size() > 1) return std::string(object->members[1].before);
+    if (theirs.members.empty()) return ",";
+    const ObjectText::Member& only = theirs.members.front();
+    return "," + std::string(only.before.empty() && only.colon.ends_with(' ') ? " " : only.before);
+}
+
 struct Versions {
     ValueText base, mine, theirs;
+    bool allStartWith(char bracket) const {
+        return base.starts_with(bracket) && mine.starts_with(bracket) && theirs.starts_with(bracket);
+    }
 };
 
-std::string mergeValue(const Versions& value, ValueText Versions::* preferred);
-
-std::optional<std::string> mergeObjects(const Versions& value, ValueText Versions::* preferred) {
-    if (!value.base.starts_with('{') || !value.mine.starts_with('{') || !value.theirs.starts_with('{'))
-        return {};
-    const ObjectText base(value.base), mine(value.mine), theirs(value.theirs);
-    if (base.repeatsKeys() || mine.repeatsKeys() || theirs.repeatsKeys()) return {};
-    std::vector<ObjectText::Member> members = theirs.members;
-    for (const ObjectText::Member& member : mine.members)
-        if (theirs[member.key].empty()) members.push_back(member);
-    // The first member often has less spacing than the others, whichever key ends up there.
-    const auto& layout = theirs.members.size() > 1 || mine.members.size() < 2 ? members : mine.members;
-    std::string out = "{";
-    for (std::size_t index = 0; index < members.size(); ++index) {
-        const ObjectText::Member& member = members[index];
-        const std::string merged =
-            mergeValue({base[member.key], mine[member.key], theirs[member.key]}, preferred);
-        if (merged.empty()) continue;
-        const bool first = out.size() == 1;
-        if (!first) out += ',';
-        const bool added = index >= theirs.members.size() && layout.size() > 1;
-        out += first ? members.front().indent : added ? layout[1].indent : member.indent;
-        out.append(member.key).append(member.colon).append(merged);
+std::optional<std::string> mergeArrays(const Versions& value) {
+    if (!value.allStartWith('[')) return {};
+    const auto base = elementsOf(value.base), mine = elementsOf(value.mine),
+               theirs = elementsOf(value.theirs);
+    if (mine.size() != base.size() || theirs.size() != base.size()) return {};
+    std::string out;
+    const char* copied = value.theirs.data();
+    for (std::size_t index = 0; index < base.size(); ++index) {
+        if (isSameJson(mine[index], base[index])) continue;
+        if (!isSameJson(theirs[index], base[index])) return {};
+        out.append(copied, theirs[index].data()).append(mine[index]);
+        copied = theirs[index].data() + theirs[index].size();
     }
-    return out.append(theirs.end);
+    return out.append(copied, value.theirs.data() + value.theirs.size());
 }
 
-std::string mergeValue(const Versions& value, ValueText Versions::* preferred) {
-    if (isSameJson(value.mine, value.base) || isSameJson(value.mine, value.theirs))
-        return std::string(value.theirs);
-    if (value.theirs == value.base) return std::string(value.mine);
-    if (auto merged = mergeObjects(value, preferred)) return std::move(*merged);
-    return std::string(isSameJson(value.theirs, value.base) ? value.mine : value.*preferred);
-}
+struct JsonMerger {
+    std::span<const JsonSide> choices;
+    std::vector<std::string> collisions;
 
-// Returns the object without the spacing around it, or an empty text if this is not a JSON object.
-ValueText objectIn(std::string_view text) {
+    // Returns nothing if the versions collide. `prefix` is the path of the value's keys, as "db.".
+    std::optional<std::string> mergeValue(const Versions& value, const std::string& prefix) {
+        if (isSameJson(value.mine, value.base) || isSameJson(value.mine, value.theirs))
+            return std::string(value.theirs);
+        if (auto merged = mergeObjects(value, prefix)) return merged;
+        if (auto merged = mergeArrays(value)) return merged;
+        if (isSameJson(value.theirs, value.base)) return std::string(value.mine);
+        return {};
+    }
+
+    std::string mergeMember(const Versions& value, const std::string& path) {
+        if (auto merged = mergeValue(value, path + '.')) return std::move(*merged);
+        const JsonSide side =
+            collisions.size() < choices.size() ? choices[collisions.size()] : JsonSide::Mine;
+        collisions.push_back(path);
+        return std::string(side == JsonSide::Base   ? value.base
+                           : side == JsonSide::Mine ? value.mine
+                                                    : value.theirs);
+    }
+
+    std::optional<std::string> mergeObjects(const Versions& value, const std::string& prefix) {
+        if (!value.allStartWith('{')) return {};
+        const ObjectText base(value.base), mine(value.mine), theirs(value.theirs);
+        if (base.repeatsKeys() || mine.repeatsKeys() || theirs.repeatsKeys()) return {};
+        std::vector<ObjectText::Member> members = theirs.members;
+        for (const ObjectText::Member& member : mine.members)
+            if (theirs[member.key].empty()) members.push_back(member);
+        const std::string separator = separatorFor(mine, theirs);
+        std::string out = "{";
+        for (std::size_t index = 0; index < members.size(); ++index) {
+            const auto& [before, key, colon, text] = members[index];
+            const std::string merged = mergeMember({base[key], mine[key], theirs[key]},
+                                                   prefix + std::string(key.substr(1, key.size() - 2)));
+            if (merged.empty()) continue;
+            if (out.size() == 1)
+                out += members.front().before;
+            else
+                out += index < theirs.members.size() ? before : std::string_view(separator);
+            out.append(key).append(colon).append(merged);
+        }
+        return out.append(theirs.members.empty() && out.size() > 1 ? mine.end : theirs.end);
+    }
+};
+
+// Returns the object or array without the spacing around it, or an empty text if this is neither.
+ValueText containerIn(std::string_view text) {
     boost::json::parse_options options;
     options.max_depth = kDeepestJson;
     boost::system::error_code error;
-    if (!boost::json::parse(text, error, {}, options).is_object()) return {};
-    text.remove_prefix(text.find('{'));
-    return text.substr(0, text.rfind('}') + 1);
+    if (!boost::json::parse(text, error, {}, options).is_structured()) return {};
+    text.remove_prefix(text.find_first_not_of(kJsonSpace));
+    return text.substr(0, text.find_last_not_of(kJsonSpace) + 1);
 }
 
 } // namespace
 
-std::optional<JsonMerge> mergeJson(std::string_view base, std::string_view mine, std::string_view theirs) {
-    const Versions objects{objectIn(base), objectIn(mine), objectIn(theirs)};
-    if (objects.base.empty() || objects.mine.empty() || objects.theirs.empty()) return {};
-    const auto merged = [&](ValueText Versions::* preferred) {
-        return std::string(theirs.substr(0, theirs.find('{'))) + mergeValue(objects, preferred) +
-               std::string(theirs.substr(theirs.rfind('}') + 1));
-    };
-    return JsonMerge{merged(&Versions::base), merged(&Versions::mine), merged(&Versions::theirs)};
+std::optional<JsonMerge> mergeJson(std::string_view base, std::string_view mine, std::string_view theirs,
+                                   std::span<const JsonSide> choices) {
+    const Versions value{containerIn(base), containerIn(mine), containerIn(theirs)};
+    if (value.base.empty() || value.mine.empty() || value.theirs.empty()) return {};
+    JsonMerger merger{choices, {}};
+    const auto merged = merger.mergeValue(value, {});
+    if (!merged) return {};
+    std::string text(theirs);
+    text.replace(theirs.find_first_not_of(kJsonSpace), value.theirs.size(), *merged);
+    return JsonMerge{std::move(text), std::move(merger.collisions)};
 }
 
 } // namespace zk::formats

@@ -4,20 +4,30 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace zk::formats {
 
-// Three versions of the merged text. They contain all changes that do not collide, and differ only where both
-// sides changed the same key differently: there each has the value from the text of the same name.
+// The version that a colliding key takes its value from.
+enum class JsonSide { Base, Mine, Theirs };
+
+// The result of mergeJson().
 struct JsonMerge {
-    std::string base, mine, theirs;
-    bool collides() const { return mine != theirs; }
+    std::string text;
+    std::vector<std::string> collisions; // The keys that both sides changed differently, as "db.pool".
 };
 
-// Merges two texts that were both derived from `base`. Objects are merged by key at every depth; an array
-// counts as one value. Returns nothing unless all three are JSON objects.
-std::optional<JsonMerge> mergeJson(std::string_view base, std::string_view mine, std::string_view theirs);
+// Merges two texts that were both derived from `base`. The result has the layout of `theirs`.
+//
+// Objects are merged by key at every depth. Arrays are merged only if their length is unchanged and no
+// element was changed by both sides, because an index does not identify an element. `choices` resolves the
+// collisions in order; a collision without a choice takes the value of `mine`.
+//
+// Returns nothing if a text is not a JSON object or array, or if the texts collide as a whole.
+std::optional<JsonMerge> mergeJson(std::string_view base, std::string_view mine, std::string_view theirs,
+                                   std::span<const JsonSide> choices = {});
 
 } // namespace zk::formats

@@ -1,1 +1,1 @@
-zk_test(formats SOURCES branch_file_test.cpp packing_test.cpp DEPENDS formats)
+zk_test(formats SOURCES branch_file_test.cpp json_merge_test.cpp packing_test.cpp DEPENDS formats EXTERNAL ZLIB::ZLIB)

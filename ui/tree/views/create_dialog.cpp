@@ -5,20 +5,26 @@
 #include "ui/changes/models/pending_changes.h"
 #include "ui/common/views/style.h"
 #include "ui/znode/models/acl_model.h"
+#include "ui/znode/models/inherited_acl.h"
+#include "ui/znode/views/write_confirmation.h"
 
 #include <QButtonGroup>
+#include <QCloseEvent>
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QGridLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRadioButton>
+#include <QShortcut>
 #include <QSpinBox>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <limits>
 
 namespace viv {
@@ -37,12 +43,16 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     name_->setPlaceholderText(tr("name, or a/b/name to create its parents too"));
     value_->setFont(fixedFont());
     value_->setTabChangesFocus(true);
-    value_->setMinimumHeight(110);
+    value_->setMinimumHeight(60);
     value_->setAccessibleName(tr("Value"));
     value_->setObjectName(QStringLiteral("newValue"));
     preview_->setFont(fixedFont());
     preview_->setWordWrap(true);
-    makeQuiet(*preview_);
+    preview_->setMinimumWidth(200); // A long name must not widen the dialog.
+    preview_->setObjectName(QStringLiteral("writeTarget"));
+    preview_->setProperty(session.isProduction() ? "problem" : "quiet", true);
+    problem_->setObjectName(QStringLiteral("createProblem"));
+    problem_->setMinimumWidth(200);
     problem_->setWordWrap(true);
     problem_->setProperty("problem", true);
     ttl_->setRange(1, std::numeric_limits<int>::max());
@@ -51,6 +61,8 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     ttl_->setButtonSymbols(QAbstractSpinBox::NoButtons);
     ttl_->setObjectName(QStringLiteral("ttl"));
     ttl_->setToolTip(tr("It is deleted when it has had no children and no change for this long"));
+    acl_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    acl_->addItem(tr("Same as the parent"));
     for (const AclPreset& preset : aclPresets())
         acl_->addItem(preset.name);
     acl_->setObjectName(QStringLiteral("newAcl"));
@@ -65,6 +77,18 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     form->addRow(tr("&ACL"), acl_);
     form->addRow(tr("&Value"), value_);
 
+    auto* column = makeDialogColumn(*this);
+    column->addLayout(form);
+    column->addWidget(problem_);
+    column->addWidget(makeButtons());
+    connect(name_, &QLineEdit::textChanged, this, &CreateDialog::judge);
+    connect(modes_, &QButtonGroup::idToggled, this, &CreateDialog::judge);
+    name_->setFocus();
+    judge();
+    resize(640, 460);
+}
+
+QWidget* CreateDialog::makeButtons() {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     keep_ = buttons->addButton(tr("Add to pending &changes"), QDialogButtonBox::ActionRole);
     keep_->setObjectName(QStringLiteral("keepCreation"));
@@ -74,18 +98,14 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     create_->setObjectName(QStringLiteral("create"));
     create_->setDefault(true);
     makePrimary(*create_);
-    connect(create_, &QPushButton::clicked, this, &CreateDialog::create);
-    connect(keep_, &QPushButton::clicked, this, &CreateDialog::keep);
+    create_->setToolTip(tr("Create the znode (Ctrl+Enter)"));
+    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
+        connect(new QShortcut(QKeySequence(Qt::CTRL | key), this), &QShortcut::activated, create_,
+                &QPushButton::click);
+    connect(create_, &QPushButton::clicked, this, [this] { submit(&CreateDialog::create); });
+    connect(keep_, &QPushButton::clicked, this, [this] { submit(&CreateDialog::keep); });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(name_, &QLineEdit::textChanged, this, &CreateDialog::judge);
-    connect(modes_, &QButtonGroup::idToggled, this, &CreateDialog::judge);
-
-    auto* column = makeDialogColumn(*this);
-    column->addLayout(form);
-    column->addWidget(problem_);
-    column->addWidget(buttons);
-    name_->setFocus();
-    judge();
+    return buttons;
 }
 
 QGridLayout* CreateDialog::makeModes() {
@@ -119,8 +139,65 @@ std::string CreateDialog::path() const {
 
 zk::client::CreateOp CreateDialog::op() const {
     const bool lives = mode() == CreateMode::Ttl || mode() == CreateMode::TtlSequential;
-    return {path(), value_->toPlainText().toStdString(), aclPresets()[std::size_t(acl_->currentIndex())].acl,
+    // toPlainText() would turn no-break spaces into spaces.
+    const QString value =
+        value_->document()->toRawText().replace(QChar(QChar::ParagraphSeparator), QLatin1Char('\n'));
+    const int preset = acl_->currentIndex() - 1;
+    return {path(), value.toStdString(), preset < 0 ? inheritedAcl_ : aclPresets()[std::size_t(preset)].acl,
             mode(), std::chrono::milliseconds(lives ? ttl_->value() : 0)};
+}
+
+std::string CreateDialog::directParent() const {
+    if (!name_->text().contains(QLatin1Char('/'))) return parentPath_;
+    const std::string whole = path();
+    return whole.substr(0, std::max<std::size_t>(1, whole.rfind('/')));
+}
+
+void CreateDialog::showInheritedAcl() {
+    if (!session_ || aclParent_ == directParent()) return;
+    aclParent_ = directParent();
+    inheritedAcl_.clear();
+    acl_->setItemText(0, tr("Same as the parent"));
+    readInheritedAcl(*session_, aclParent_, this, [this, parent = aclParent_](const auto& acl) {
+        if (!acl || parent != aclParent_) return; // submit() tries again and reports the error.
+        inheritedAcl_ = *acl;
+        acl_->setItemText(0, tr("Same as the parent: %1").arg(aclText(*acl)));
+    });
+}
+
+void CreateDialog::submit(void (CreateDialog::*then)(const zk::client::CreateOp&)) {
+    if (!session_) return reject();
+    create_->setEnabled(false);
+    keep_->setEnabled(false);
+    if (!op().acl.empty()) return (this->*then)(op());
+    readInheritedAcl(*session_, directParent(), this, [this, then, wanted = op()](const auto& acl) {
+        if (!session_) return reject();
+        if (!acl && zk::client::is(acl.error(), zk::jute::ErrorCode::NoAuth))
+            return refuse(
+                tr("%1 was not created. The parent's ACL cannot be copied without the admin permission "
+                   "on the parent. Choose another ACL, or authenticate as a user who has that permission.")
+                    .arg(fromUtf8(wanted.path)));
+        if (!acl) return refuse(failureSentence(Deed::Create, wanted.path, acl.error()));
+        zk::client::CreateOp complete = wanted;
+        complete.acl = *acl;
+        (this->*then)(complete);
+    });
+}
+
+void CreateDialog::confirmDiscard() {
+    openConfirmation(*this, tr("The znode has not been created. Discard the value that you typed?"),
+                     tr("Discard value"), [this] { reject(); });
+}
+
+void CreateDialog::keyPressEvent(QKeyEvent* event) {
+    if (event->matches(QKeySequence::Cancel) && !value_->document()->isEmpty()) return confirmDiscard();
+    QDialog::keyPressEvent(event);
+}
+
+void CreateDialog::closeEvent(QCloseEvent* event) {
+    if (!event->spontaneous() || value_->document()->isEmpty()) return QDialog::closeEvent(event);
+    event->ignore();
+    confirmDiscard();
 }
 
 void CreateDialog::judge() {
@@ -133,7 +210,8 @@ void CreateDialog::judge() {
     const bool below = name.contains(QLatin1Char('/'));
     if (below && fault.isEmpty())
         preview += tr("\nMissing parents are created as persistent znodes with this ACL.");
-    preview_->setText(preview);
+    preview_->setText(session_ ? session_->describe(preview) : preview);
+    if (fault.isEmpty()) showInheritedAcl();
     problem_->setText(fault);
     problem_->setVisible(!fault.isEmpty());
     ttl_->setEnabled(mode() == CreateMode::Ttl || mode() == CreateMode::TtlSequential);
@@ -143,15 +221,13 @@ void CreateDialog::judge() {
 }
 
 void CreateDialog::refuse(const QString& sentence) {
-    create_->setEnabled(true);
+    judge();
     problem_->setText(sentence);
     problem_->show();
 }
 
-void CreateDialog::create() {
-    if (!session_) return reject();
-    create_->setEnabled(false);
-    createWithParents(*session_, op(), this, [this, path = path()](const auto& result) {
+void CreateDialog::create(const zk::client::CreateOp& op) {
+    createWithParents(*session_, op, this, [this, path = op.path](const auto& result) {
         if (!session_) return reject(); // its tab has been closed
         if (!result && ttl_->isEnabled() &&
             zk::client::toErrorCode(result.error()) == zk::jute::ErrorCode::Unimplemented)
@@ -168,9 +244,8 @@ void CreateDialog::create() {
     });
 }
 
-void CreateDialog::keep() {
-    if (!session_) return reject();
-    const QString why = PendingChanges::of(*session_).add(op(), {});
+void CreateDialog::keep(const zk::client::CreateOp& op) {
+    const QString why = PendingChanges::of(*session_).add(op, {});
     if (!why.isEmpty()) return refuse(why);
     accept();
 }

@@ -1,6 +1,6 @@
 // CreateDialog: a new znode below another: its name, mode, value and ACL. A name with slashes makes the
 // parents that are missing. Stays open until the server has said yes; what the server says against it is
-// shown in place.
+// shown in place. The default ACL is the parent's.
 #pragma once
 
 #include <QDialog>
@@ -28,18 +28,31 @@ class CreateDialog : public QDialog {
   Q_SIGNALS:
     void created(const std::string& path);
 
+  protected:
+    // Escape and the window's close button ask before they discard a value.
+    void keyPressEvent(QKeyEvent* event) override;
+    void closeEvent(QCloseEvent* event) override;
+
   private:
     zk::jute::CreateMode mode() const;
     std::string path() const;
     zk::client::CreateOp op() const;
     QGridLayout* makeModes();
+    QWidget* makeButtons();
+    std::string directParent() const;
+    void showInheritedAcl();
+    // Calls `then` with the operation that the form describes, once its ACL is known.
+    void submit(void (CreateDialog::*then)(const zk::client::CreateOp&));
+    void confirmDiscard();
     void judge();
-    void create();
-    void keep();
+    void create(const zk::client::CreateOp& op);
+    void keep(const zk::client::CreateOp& op);
     void refuse(const QString& sentence);
 
     QPointer<Session> session_;
     const std::string parentPath_;
+    std::string aclParent_;                   // The path whose ACL was requested last.
+    std::vector<zk::jute::Acl> inheritedAcl_; // Its ACL, or empty if that is not known.
     QLineEdit* name_;
     QButtonGroup* modes_;
     QSpinBox* ttl_;

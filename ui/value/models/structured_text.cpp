@@ -114,6 +114,15 @@ bool looksLikeYaml(std::string_view text) {
     return marked >= 2 && !faultOfYaml(text);
 }
 
+std::string withCrLf(std::string_view text) {
+    std::string out;
+    for (const char c : text) {
+        if (c == '\n' && !out.ends_with('\r')) out += '\r';
+        out += c;
+    }
+    return out;
+}
+
 } // namespace
 
 QString sentenceOf(const Fault& fault) {
@@ -173,10 +182,9 @@ std::size_t longestLineOf(std::string_view text) {
 
 std::optional<std::string> laidOut(std::string_view text, Syntax syntax, Layout layout) {
     if (!hasLayout(syntax) || faultOf(text, syntax)) return {};
-    if (syntax == Syntax::Xml) return layOutXml(text, layout);
-    std::string out = walkJson(text, layout).out;
-    if (layout == Layout::Indented) out += '\n';
-    return out;
+    std::string out = syntax == Syntax::Xml ? layOutXml(text, layout) : walkJson(text, layout).out;
+    if (syntax == Syntax::Json && layout == Layout::Indented) out += '\n';
+    return text.find("\r\n") == std::string_view::npos ? out : withCrLf(out);
 }
 
 } // namespace viv

@@ -68,12 +68,15 @@ static QString wordsOf(const Reading& reading, std::string_view content) {
 
 ValueDocument::ValueDocument(zk::Buffer raw, Reading reading)
     : raw_(std::move(raw)), reading_(std::move(reading)) {
-    auto content = unpacked(raw_ ? std::string_view(*raw_) : std::string_view(), reading_.packing);
+    const std::string_view stored = raw_ ? std::string_view(*raw_) : std::string_view();
+    auto content = unpacked(stored, reading_.packing);
     if (!content) {
         unpackProblem_ = ValueText::tr("It cannot be read as %1: %2")
                              .arg(fromCore(nameOf(reading_.packing)), fromCore(content.error().sentence()));
         textProblem_ = unpackProblem_;
-        words_ = wordsOf(reading_, content_);
+        isDecompressed_ = false;
+        content_ = stored;
+        words_ = ValueText::tr("not valid %1").arg(fromCore(nameOf(reading_.packing)));
         return;
     }
     content_ = std::move(*content);
@@ -84,6 +87,12 @@ ValueDocument::ValueDocument(zk::Buffer raw, Reading reading)
         textProblem_ = ValueText::tr("These bytes cannot be shown as %1 without a loss. Choose another "
                                      "encoding, or edit them in hex.")
                            .arg(fromUtf8(reading_.encoding));
+    if (const std::size_t trailer = unknownTrailerBytes(stored, reading_.packing); trailer > 0)
+        textProblem_ = unpackProblem_ =
+            ValueText::tr(
+                "Read-only: the %1 stream is followed by unknown data (%2 B), which saving would lose or "
+                "invalidate. To edit the stored bytes, choose Read as, Compression, not compressed.")
+                .arg(fromCore(nameOf(reading_.packing)), countText(trailer));
     words_ = wordsOf(reading_, content_);
     isImage_ = viv::isImage(content_);
     isJava_ = isJavaStream(content_);
@@ -117,28 +126,27 @@ void ValueDocument::keepLayout(std::string text) {
 BytesOrWhy ValueDocument::ofText(std::string_view text) const {
     if (text == this->text()) return {raw_ ? raw_ : zk::Buffer(std::string()), {}};
     if (!textProblem_.isEmpty()) return {{}, textProblem_};
-    std::string line;
-    if (line_)
-        if (const JsonWalk walk = walkJson(text, *line_);
-            !walk.faultAt) { // with a fault it is kept as it stands
-            line = walk.out + lineEnd_;
-            text = line;
-        }
-    BytesOrWhy bytes = encoded(text, text_.mark, reading_.encoding);
+    BytesOrWhy bytes = encoded(storedText(text), text_.mark, reading_.encoding);
     if (bytes) bytes.bytes = ofContent(*bytes.bytes);
     return bytes;
 }
 
 zk::Buffer ValueDocument::ofContent(std::string_view content) const {
     if (content == content_) return raw_;
-    return packed(content, reading_.packing);
+    return packed(content, reading_.packing, raw_ ? std::string_view(*raw_) : std::string_view());
+}
+
+std::string ValueDocument::storedText(std::string_view text) const {
+    if (!line_) return std::string(text);
+    const JsonWalk walk = walkJson(text, *line_);
+    return walk.faultAt ? std::string(text) : walk.out + lineEnd_; // Invalid JSON is stored as it was typed.
 }
 
 ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path,
                          const std::optional<Reading>& chosen) {
     const std::string_view view = bytes ? std::string_view(*bytes) : std::string_view();
     if (chosen)
-        if (ValueDocument document(bytes, *chosen); document.bytesLockedBecause().isEmpty()) return document;
+        if (ValueDocument document(bytes, *chosen); document.isDecompressed()) return document;
     return {bytes, readingOf(view, path)};
 }
 

@@ -38,8 +38,10 @@ class ValueDocument {
 
     const zk::Buffer& raw() const { return raw_; }
     const Reading& reading() const { return reading_; }
-    // Unpacked. Empty where that fails.
+    // Returns the decompressed bytes, or the stored ones if they cannot be decompressed.
     const std::string& content() const { return content_; }
+    // Returns false if the bytes are not valid in the compression that the reading names.
+    bool isDecompressed() const { return isDecompressed_; }
     // In UTF-8, without a byte order mark.
     const std::string& text() const { return line_ ? laidOut_ : text_.text; }
     bool isLaidOut() const { return line_.has_value(); }
@@ -58,6 +60,8 @@ class ValueDocument {
     // What to write where this is the text, or these are the unpacked bytes. Unedited: raw().
     BytesOrWhy ofText(std::string_view text) const;
     zk::Buffer ofContent(std::string_view content) const;
+    // Returns the text in the layout in which it would be stored: on one line if isLaidOut().
+    std::string storedText(std::string_view text) const;
 
   private:
     void layOut();
@@ -73,7 +77,7 @@ class ValueDocument {
     // Found once, by whoever makes it: of a large value it takes long.
     QString words_;
     std::size_t longestLine_ = 0;
-    bool isImage_ = false, isJava_ = false;
+    bool isImage_ = false, isJava_ = false, isDecompressed_ = true;
 };
 
 // As it was chosen for these bytes before, where that fits them, and otherwise as they look. Any thread.

@@ -1,5 +1,6 @@
 #include "ui/value/models/znode_edit.h"
 
+#include "formats/json_merge.h"
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
@@ -53,7 +54,7 @@ void ZnodeEdit::reload() {
     readAcl(); // answers come in order: where the value stands, its ACL does, too
     session_.data(path_, true, this, [this](zk::Result<zk::client::Data> result) {
         if (result) return take(std::move(*result));
-        comparing_ = false;
+        if (std::exchange(comparing_, false)) stopMerging();
         lost_ = zk::client::toErrorCode(result.error()) == ErrorCode::ConnectionLoss;
         Q_EMIT unreadable(result.error());
     });
@@ -78,6 +79,7 @@ void ZnodeEdit::take(zk::client::Data read) {
         outdated_ = true;
         if (comparing) lookAt(read);
     } else {
+        if (comparing) stopMerging();
         const bool isNew = !std::exchange(isRead_, true) || read.bytes != base_.bytes;
         if (!isSameValue(now, base_.stat)) ++count_.bases;
         base_ = std::move(read);
@@ -120,6 +122,7 @@ void ZnodeEdit::setDocument(Document document) {
 }
 
 void ZnodeEdit::type(std::string now) {
+    stopMerging();
     const bool before = modified();
     typed_ = nullptr;
     if (now != *shown()) typed_ = std::make_shared<const std::string>(std::move(now));
@@ -154,6 +157,7 @@ void ZnodeEdit::discard() {
 
 void ZnodeEdit::giveUp() {
     ++count_.edits;
+    mergesLeft_ = 0;
     next_ = nullptr;
     typed_ = accepted_ = nullptr;
     isOfBase_ = true;
@@ -228,10 +232,17 @@ void ZnodeEdit::write(const Ready& ready) {
 void ZnodeEdit::answered(const zk::Result<zk::jute::Stat>& result) {
     const auto writing = std::exchange(writing_, nullptr);
     const bool noticed = std::exchange(noticed_, false);
+    const bool conflict = !result && zk::client::is(result.error(), ErrorCode::BadVersion);
+    const bool wasMerging = isMerging();
+    mergesLeft_ = conflict && wasMerging ? mergesLeft_ - 1 : 0;
     if (!result) {
         next_ = nullptr;
         Q_EMIT changed();
-        if (zk::client::toErrorCode(result.error()) == ErrorCode::BadVersion) return Q_EMIT overtaken();
+        if (isMerging()) return compare();
+        if (conflict && wasMerging)
+            Q_EMIT refused(tr("%1 was not saved: another client changed it during each of %2 attempts.")
+                               .arg(fromUtf8(path_), QString::number(kMergeAttempts)));
+        if (conflict) return Q_EMIT overtaken();
         if (noticed) reload();
         return Q_EMIT refused(
             failureSentence(Deed::Write, path_, result.error(), writing->ready->bytes->size()));
@@ -294,17 +305,23 @@ void ZnodeEdit::lookAt(const zk::client::Data& theirs) {
         [document = document_, typed = typed_, isText = isText(), base = base_.bytes, theirs]() -> Conflict {
             const Reading& reading = document->reading();
             const ValueDocument other(theirs.bytes, reading);
-            if (isText && other.textLockedBecause().isEmpty())
-                return {theirs, true, ValueDocument(base, reading).text(), typed ? *typed : document->text(),
-                        other.text()};
+            if (isText && other.textLockedBecause().isEmpty()) {
+                const ValueDocument old(base, reading);
+                const std::string& mine = typed ? *typed : document->text();
+                Conflict stored{theirs, true, old.storedText(old.text()), document->storedText(mine),
+                                other.storedText(other.text())};
+                if (zk::formats::mergeJson(stored.baseText, stored.mineText, stored.theirText)) return stored;
+                return {theirs, true, old.text(), mine, other.text()};
+            }
             const auto dump = [](const zk::Buffer& bytes) {
                 return hexDump(bytes.value_or("")).toStdString();
             };
             return {theirs, false, dump(base), dump(bytesOf(*document, typed).bytes), dump(theirs.bytes)};
         },
         [this, now = shown()](const Conflict& conflict) {
-            if (!modified()) return;
-            now == shown() ? Q_EMIT conflicted(conflict) : lookAt(conflict.theirs);
+            if (!modified()) return stopMerging();
+            if (now != shown()) return lookAt(conflict.theirs);
+            isMerging() ? mergeAgain(conflict) : Q_EMIT conflicted(conflict);
         });
 }
 

@@ -3,6 +3,7 @@
 //
 // What is always true: a value is written over base() and nothing else, and base() is what somebody has had
 // before their eyes. Where something else stands there by now, nothing is written, and overtaken() is told.
+// Only mergeAndSave() advances base() to versions that the user has not seen, and it keeps their changes.
 //
 // Small values are decoded, checked and encoded at once, large ones beside the GUI thread; an outcome counts
 // only while what it was made of still stands. GUI thread only.
@@ -92,13 +93,25 @@ class ZnodeEdit : public QObject {
     struct Conflict {
         zk::client::Data theirs;
         bool isText = false; // the three can be brought together
-        std::string baseText, mineText, theirText;
+        std::string baseText, mineText, theirText; // JSON that can be merged by key has its stored layout.
     };
     // Reads what has come in between: conflicted() follows.
     void compare();
     // It has been looked at: the edit stands on it from now on, or gives way to it.
     void standOn(const zk::client::Data& theirs);
     void giveWayTo(const zk::client::Data& theirs);
+    // Replaces the edit with the merged text. It is based on `theirs`, and has its compression header, byte
+    // order mark and layout.
+    void takeMerged(const zk::client::Data& theirs, std::string text);
+    // Like takeMerged(), and saves the result. If the value has changed again, it is merged and saved again,
+    // up to kMergeAttempts times in all. A conflict or the last failed attempt emits overtaken().
+    void mergeAndSave(const zk::client::Data& theirs, std::string text);
+    static constexpr int kMergeAttempts = 50;
+    // Returns true while mergeAndSave() is in progress.
+    bool isMerging() const { return mergesLeft_ > 0; }
+    // Prevents further attempts, and keeps the edit. A write that is in flight may still succeed. Typing and
+    // discarding stop the attempts too.
+    void stopMerging();
 
     // Makes any bytes text, as this value is read, for comparing. On any thread.
     std::function<std::string(const zk::Buffer&)> wording() const;
@@ -118,7 +131,7 @@ class ZnodeEdit : public QObject {
     void came(const zk::jute::Stat& now); // that of base(), unless the edit is outdated
     void unreadable(const zk::Error& error);
     void documentChanged(); // another text, or other bytes, are to be shown
-    void changed();         // modified(), outdated(), underWay(), isWriting() or base()
+    void changed();         // modified(), outdated(), underWay(), isWriting(), isMerging() or base()
     void notReadSo(const QString& why);
     void faulty(const viv::Fault& fault);
     void refused(const QString& sentence);
@@ -145,6 +158,10 @@ class ZnodeEdit : public QObject {
     void settle();
     void leaveWatch();
     void lookAt(const zk::client::Data& theirs);
+    void mergeAgain(const Conflict& conflict);
+    // `merge` runs on any thread. It returns nothing if there is a conflict.
+    void applyMerge(const zk::client::Data& theirs, std::function<std::optional<std::string>()> merge);
+    void abandonMerge();
     std::size_t size() const;
 
     Session& session_;
@@ -157,6 +174,7 @@ class ZnodeEdit : public QObject {
     bool isRead_ = false, isOfBase_ = true, outdated_ = false, underWay_ = false, lost_ = false;
     bool comparing_ = false, noticed_ = false;
     int decoding_ = 0; // the newest one
+    int mergesLeft_ = 0; // The attempts of mergeAndSave(), including the one in progress.
     Count count_;
     std::shared_ptr<Writing> writing_, written_; // written_: until what is shown counts as read
     Ready next_;                                 // what was saved while another write was under way

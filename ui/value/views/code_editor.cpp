@@ -4,6 +4,7 @@
 
 #include <QAccessibleWidget>
 #include <QEvent>
+#include <QKeyEvent>
 #include <QVBoxLayout>
 
 // QScintilla's headers are written with the keywords that our code does without.
@@ -102,6 +103,16 @@ class TextView : public QsciScintilla {
         if (afterEvent_) afterEvent_();
         return taken;
     }
+    // Alt with a letter or digit is a shortcut, even while its button is disabled or hidden. Keys that
+    // compose another character, as Option does on macOS, still type it.
+    void keyPressEvent(QKeyEvent* event) override {
+        const int key = event->key();
+        const bool letterOrDigit =
+            (key >= Qt::Key_A && key <= Qt::Key_Z) || (key >= Qt::Key_0 && key <= Qt::Key_9);
+        if (event->modifiers() == Qt::AltModifier && letterOrDigit && event->text().toUpper() == QChar(key))
+            return event->ignore();
+        QsciScintilla::keyPressEvent(event);
+    }
 
   private:
     // For screen readers QScintilla counts all letters before the cursor whenever that moves, even where
@@ -133,6 +144,7 @@ CodeEditor::CodeEditor(const QString& accessibleName, QWidget* parent)
     sci_->SendScintilla(QsciScintilla::SCI_SETSCROLLWIDTHTRACKING, 1UL);
     sci_->indicatorDefine(QsciScintilla::SquiggleIndicator, kFaultIndicator);
     sci_->indicatorDefine(QsciScintilla::StraightBoxIndicator, kFoundIndicator);
+    sci_->setIndicatorDrawUnder(true, kFoundIndicator);
     for (int mark = 0; mark < 3; ++mark)
         sci_->markerDefine(QsciScintilla::Background, mark);
     freeKeys();
@@ -194,7 +206,11 @@ void CodeEditor::setText(std::string_view utf8) {
         sci_->setReadOnly(true);
     }
     const bool windows = utf8.find("\r\n") != std::string_view::npos;
-    sci_->setEolMode(windows ? QsciScintilla::EolWindows : QsciScintilla::EolUnix);
+    const bool onlyCr =
+        utf8.find('\n') == std::string_view::npos && utf8.find('\r') != std::string_view::npos;
+    sci_->setEolMode(windows  ? QsciScintilla::EolWindows
+                     : onlyCr ? QsciScintilla::EolMac
+                              : QsciScintilla::EolUnix);
     markFault({});
     const bool plain = utf8.size() > kColouredBytes || longestLineOf(utf8) > kColouredLine;
     const bool wraps = !plain && utf8.size() <= kWrappedBytes;
@@ -441,7 +457,10 @@ void CodeEditor::colour() {
     sci_->setUnmatchedBraceForegroundColor(theme.crashed);
     sci_->setUnmatchedBraceBackgroundColor(theme.ground);
     sci_->setIndicatorForegroundColor(theme.crashed, kFaultIndicator);
-    sci_->setIndicatorForegroundColor(theme.looking, kFoundIndicator);
+    QColor match = theme.looking;
+    match.setAlpha(64); // QScintilla fills the box with the colour's own opacity.
+    sci_->setIndicatorForegroundColor(match, kFoundIndicator);
+    sci_->setIndicatorOutlineColor(theme.looking, kFoundIndicator);
     sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.leading, 0.18), int(Mark::Added));
     sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.crashed, 0.18), int(Mark::Removed));
     sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.looking, 0.18), int(Mark::Conflict));

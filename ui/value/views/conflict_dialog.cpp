@@ -13,6 +13,7 @@
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScreen>
 #include <QScrollArea>
 #include <QTextBlock>
 #include <QVBoxLayout>
@@ -28,7 +29,8 @@ struct ComparedSides {
         std::vector<int> changed; // lines that stand otherwise than in what both began with
     };
     Side base, mine, theirs;
-    std::optional<LineMerge> merge; // of texts with as many conflicts as somebody would go through
+    std::optional<ValueMerge> merge; // of texts with as many conflicts as somebody would go through
+    std::string merged;              // The merged text as it is displayed.
 };
 
 namespace {
@@ -38,6 +40,9 @@ constexpr std::size_t kShownWhole = 256 * 1024; // bytes of a text; of a larger 
 constexpr std::size_t kShownAround = 3;         // lines of what is the same, beside each change
 
 void fill(QPlainTextEdit& box, const ComparedSides::Side& side) {
+    // Wrapping keeps a change at the end of a long line visible, but is slow for a large text.
+    constexpr qsizetype kLargestWrapped = 16 * 1024;
+    if (side.text.size() <= kLargestWrapped) box.setLineWrapMode(QPlainTextEdit::WidgetWidth);
     box.setPlainText(side.text);
     QList<QTextEdit::ExtraSelection> marks;
     for (const int line : side.changed) {
@@ -45,6 +50,7 @@ void fill(QPlainTextEdit& box, const ComparedSides::Side& side) {
         if (!block.isValid()) break;
         QTextEdit::ExtraSelection mark;
         mark.cursor = QTextCursor(block);
+        mark.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
         mark.format.setProperty(QTextFormat::FullWidthSelection, true);
         const Theme& theme = themeOf(box);
         mark.format.setBackground(mixed(theme.ground, theme.looking, 0.25));
@@ -52,7 +58,7 @@ void fill(QPlainTextEdit& box, const ComparedSides::Side& side) {
     }
     box.setExtraSelections(marks);
     if (marks.isEmpty()) return;
-    box.setTextCursor(marks.constFirst().cursor);
+    box.setTextCursor(QTextCursor(marks.constFirst().cursor.block()));
     box.centerCursor();
 }
 
@@ -81,7 +87,14 @@ ComparedSides::Side excerpt(const Lines& lines, const std::vector<Change>& chang
 }
 
 // On any thread.
-ComparedSides compared(const ConflictDialog::Sides& sides) {
+ComparedSides compared(ConflictDialog::Sides sides) {
+    std::optional<ValueMerge> merge;
+    if (sides.isText) {
+        merge.emplace(sides.base, sides.mine, sides.theirs);
+        for (std::string* text : {&sides.base, &sides.mine, &sides.theirs})
+            *text = merge->displayed(*text);
+        if (merge->conflicts() > kAskedAtMost) merge.reset();
+    }
     const Lines base = linesOf(sides.base), mine = linesOf(sides.mine), theirs = linesOf(sides.theirs);
     const auto ours = changesBetween(base, mine), others = changesBetween(base, theirs);
     std::vector<MergePlace::Lines> shown[3] = {{{0, base.size()}}, {{0, mine.size()}}, {{0, theirs.size()}}};
@@ -100,21 +113,19 @@ ComparedSides compared(const ConflictDialog::Sides& sides) {
             shown[2].push_back({place.theirs.from - before, place.theirs.to + behind});
         }
     }
-    ComparedSides all{
-        excerpt(base, {}, shown[0]), excerpt(mine, ours, shown[1]), excerpt(theirs, others, shown[2]), {}};
-    if (sides.isText) all.merge.emplace(sides.base, sides.mine, sides.theirs);
-    if (all.merge && all.merge->conflicts() > kAskedAtMost) all.merge.reset();
-    return all;
+    std::string merged = merge ? merge->displayed(merge->text()) : std::string();
+    return {excerpt(base, {}, shown[0]), excerpt(mine, ours, shown[1]), excerpt(theirs, others, shown[2]),
+            std::move(merge), std::move(merged)};
 }
 
 } // namespace
 
 ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute::Stat& read,
                                const zk::jute::Stat& theirs, QWidget* parent)
-    : QDialog(parent), column_(makeDialogColumn(*this)), buttons_(new QHBoxLayout) {
+    : QDialog(parent), column_(makeDialogColumn(*this)), buttons_(new QHBoxLayout), isAcl_(sides.isAcl) {
     setWindowTitle(tr("%1 was changed by somebody else").arg(path));
     setAttribute(Qt::WA_DeleteOnClose);
-    resize(900, 620);
+    resize(QSize(900, 620).boundedTo(screen()->availableSize() - QSize(20, 40)));
     const auto versionOf = [&sides](const zk::jute::Stat& stat) {
         return QString::number(sides.isAcl ? stat.aversion : stat.version);
     };
@@ -134,6 +145,7 @@ ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute:
                        QDateTime::fromMSecsSinceEpoch(theirs.mtime).toString(QStringLiteral("HH:mm:ss"))),
         this);
     what->setWordWrap(true);
+    what->setMinimumWidth(200); // A long name must not widen the dialog.
     what->setObjectName(QStringLiteral("what"));
     column_->addWidget(what);
     column_->addWidget(makeSides(anew ? tr("Version %1 of the deleted znode").arg(mine)
@@ -180,10 +192,18 @@ void ConflictDialog::display(ComparedSides found) {
     if (!merge_) return makePrimary(*keep_);
     decided_.assign(merge_->conflicts(), false);
     take_ = makeButton(tr("Edit the &merged text"), Choice::TakeMerged, QStringLiteral("merge"));
+    if (isAcl_) {
+        take_->setDefault(true);
+    } else {
+        // This is not the default button: the dialog can open while the user is typing, and Enter must not
+        // write.
+        save_ = makeButton(tr("Merge and &save"), Choice::SaveMerged, QStringLiteral("mergeAndSave"));
+        save_->setToolTip(
+            tr("Save the merged value. If it changes again without a conflict, merge and retry."));
+    }
     column_->insertWidget(column_->count() - 1, makeMerge(), 1);
-    showMerge();
-    take_->setDefault(true);
-    makePrimary(*take_);
+    showMerge(found.merged);
+    makePrimary(isAcl_ ? *take_ : *save_);
 }
 
 QWidget* ConflictDialog::makeSides(const QString& baseTitle, const QString& theirVersion) {
@@ -218,33 +238,13 @@ QWidget* ConflictDialog::makeMerge() {
     auto* label = new QLabel(place);
     makeCaption(*label);
     label->setText(merge_->conflicts() == 0 ? tr("Merged, without a conflict")
-                                            : tr("Merged; choose where both changed the same lines"));
+                   : merge_->isByKey() ? tr("Merged; choose a value for each key that both sides changed")
+                                       : tr("Merged; choose where both changed the same lines"));
     result_ = new CodeEditor(tr("The merged text"), place);
     result_->setReadOnly(true);
-    auto* asked = new QWidget(place);
-    auto* form = new QFormLayout(asked);
-    form->setContentsMargins(0, 0, 0, 0);
-    for (std::size_t i = 0; i < merge_->conflicts(); ++i) {
-        auto* side = new QComboBox(asked);
-        side->setObjectName(QStringLiteral("conflict%1").arg(i));
-        side->addItem(tr("Choose\u2026"));
-        side->addItem(tr("Mine"), int(Side::Mine));
-        side->addItem(tr("Theirs"), int(Side::Theirs));
-        side->addItem(tr("Mine, then theirs"), int(Side::MineThenTheirs));
-        side->addItem(tr("As it was"), int(Side::Base));
-        const QString name = tr("Conflict &%1").arg(i + 1);
-        side->setAccessibleName(tr("What to take for conflict %1").arg(i + 1));
-        connect(side, &QComboBox::currentIndexChanged, this, [this, side, i](int index) {
-            decided_[i] = index > 0;
-            if (index > 0) merge_->choose(i, static_cast<Side>(side->currentData().toInt()));
-            showMerge();
-            result_->goTo(merge_->lineOf(i) + 1, 1);
-            side->setFocus();
-        });
-        form->addRow(name, side);
-    }
+    if (merge_->isByKey()) result_->setSyntax(Syntax::Json);
     auto* scroll = new QScrollArea(place);
-    scroll->setWidget(asked);
+    scroll->setWidget(makeChoices(scroll));
     scroll->setWidgetResizable(true);
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setFocusPolicy(Qt::NoFocus);
@@ -262,16 +262,44 @@ QWidget* ConflictDialog::makeMerge() {
     return place;
 }
 
-void ConflictDialog::showMerge() {
-    result_->setText(merge_->text());
+QWidget* ConflictDialog::makeChoices(QWidget* parent) {
+    constexpr int kWidestKey = 130; // pixels
+    auto* choices = new QWidget(parent);
+    auto* form = new QFormLayout(choices);
+    form->setContentsMargins(0, 0, 0, 0);
     for (std::size_t i = 0; i < merge_->conflicts(); ++i) {
-        const std::string text = merge_->conflict(i).text();
-        const auto lines = std::max<std::ptrdiff_t>(1, std::count(text.begin(), text.end(), '\n'));
-        for (int line = 0; line < int(lines); ++line)
-            result_->markLine(merge_->lineOf(i) + line, CodeEditor::Mark::Conflict);
+        auto* side = new QComboBox(choices);
+        side->setObjectName(QStringLiteral("conflict%1").arg(i));
+        side->addItem(tr("Choose\u2026"));
+        side->addItem(tr("Mine"), int(Side::Mine));
+        side->addItem(tr("Theirs"), int(Side::Theirs));
+        if (!merge_->isByKey()) side->addItem(tr("Mine, then theirs"), int(Side::MineThenTheirs));
+        side->addItem(tr("As it was"), int(Side::Base));
+        const QString key = merge_->isByKey() ? fromUtf8(merge_->keyOf(i)) : QString();
+        side->setToolTip(key);
+        side->setAccessibleName(
+            tr("What to take for conflict %1").arg(key.isEmpty() ? QString::number(i + 1) : key));
+        connect(side, &QComboBox::currentIndexChanged, this, [this, side, i](int index) {
+            decided_[i] = index > 0;
+            if (index > 0) merge_->choose(i, static_cast<Side>(side->currentData().toInt()));
+            showMerge(merge_->displayed(merge_->text()));
+            result_->goTo(merge_->lineOf(i) + 1, 1);
+            side->setFocus();
+        });
+        form->addRow(key.isEmpty() ? tr("Conflict &%1").arg(i + 1)
+                                   : withoutKeys(fontMetrics().elidedText(key, Qt::ElideLeft, kWidestKey)),
+                     side);
     }
+    return choices;
+}
+
+void ConflictDialog::showMerge(const std::string& text) {
+    result_->setText(text);
+    for (const int line : merge_->conflictLines())
+        result_->markLine(line, CodeEditor::Mark::Conflict);
     const auto open = std::count(decided_.begin(), decided_.end(), false);
     take_->setEnabled(open == 0);
+    if (save_ != nullptr) save_->setEnabled(open == 0);
     take_->setToolTip(open == 0 ? QString() : tr("Conflicts left: %1").arg(open));
 }
 

@@ -8,7 +8,7 @@
 #include <QDialog>
 
 #include "client/client.h"
-#include "ui/value/models/line_merge.h"
+#include "ui/value/models/value_merge.h"
 
 class QHBoxLayout;
 class QPlainTextEdit;
@@ -26,6 +26,7 @@ class ConflictDialog : public QDialog {
   public:
     enum class Choice {
         TakeMerged, // merged() goes into the editor, based on their version
+        SaveMerged, // merged() is saved; not offered for an ACL
         Overwrite,  // save mine over the shown version
         Discard,    // take theirs
     };
@@ -41,7 +42,7 @@ class ConflictDialog : public QDialog {
     ConflictDialog(const QString& path, Sides sides, const zk::jute::Stat& read, const zk::jute::Stat& theirs,
                    QWidget* parent = nullptr);
 
-    std::string merged() const { return merge_->text(); }
+    std::string merged() const { return merge_ ? merge_->text() : std::string(); }
 
   Q_SIGNALS:
     void chosen(viv::ConflictDialog::Choice choice);
@@ -52,16 +53,18 @@ class ConflictDialog : public QDialog {
     QWidget* makeSides(const QString& baseTitle, const QString& theirVersion);
     void display(ComparedSides found);
     QWidget* makeMerge();
-    void showMerge();
+    QWidget* makeChoices(QWidget* parent);
+    void showMerge(const std::string& text);
 
     QVBoxLayout* column_;
     QHBoxLayout* buttons_;
     QPlainTextEdit *base_, *mine_, *theirs_;
     QPushButton *discard_, *overwrite_, *keep_;
-    std::optional<LineMerge> merge_; // of texts, once they are compared
+    std::optional<ValueMerge> merge_; // of texts, once they are compared
     std::vector<bool> decided_;      // of each conflict
     CodeEditor* result_ = nullptr;
-    QPushButton* take_ = nullptr;
+    QPushButton *take_ = nullptr, *save_ = nullptr;
+    const bool isAcl_;
 };
 
 } // namespace viv

@@ -16,7 +16,7 @@ namespace viv {
 
 FindBar::FindBar(CodeEditor& editor, QWidget* parent)
     : QWidget(parent), editor_(editor), words_(new QLineEdit(this)),
-      exact_(new QCheckBox(tr("&Match case"), this)), count_(new QLabel(this)) {
+      exact_(new QCheckBox(tr("Match cas&e"), this)), count_(new QLabel(this)) {
     words_->setObjectName(QStringLiteral("findWords"));
     words_->setPlaceholderText(tr("Find in this value"));
     words_->setAccessibleName(words_->placeholderText());

@@ -10,6 +10,7 @@
 #include "ui/value/views/hex_view.h"
 #include "ui/value/views/image_view.h"
 #include "ui/znode/models/stat_model.h"
+#include "ui/znode/views/page_layout.h"
 
 #include <QActionGroup>
 #include <QButtonGroup>
@@ -79,7 +80,8 @@ ValueEditor::ValueEditor(QWidget* parent)
     notes->setSpacing(8);
     notes->addWidget(note_, 1);
     notes->addWidget(showWhole_);
-    auto* column = new QVBoxLayout(this);
+    shrinkBeforePageScrolls(*stack_, 56);
+    auto* column = makeScrollingColumn(*this);
     column->setContentsMargins(12, 8, 12, 12);
     column->setSpacing(8);
     column->addWidget(bar_);
@@ -136,12 +138,14 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
     connect(&edit, &ZnodeEdit::saved, this, &ValueEditor::forgetFault);
     connect(&edit, &ZnodeEdit::notReadSo, this, [this](const QString& why) {
         said_ = why;
+        saidIsProblem_ = true;
         refresh();
     });
     connect(&edit, &ZnodeEdit::faulty, this, [this](const Fault& fault) {
-        showFault(fault,
-                  tr("Not saved: this was valid %1, and is not any more. %2 Save again to write it anyway.")
-                      .arg(nameOf(reading().syntax), sentenceOf(fault)));
+        pause_.stop(); // The pending check would replace this message.
+        showFault(fault, tr("Not saved: this was valid %1, and your edit makes it invalid. %2 Save again to "
+                            "write it anyway.")
+                             .arg(nameOf(reading().syntax), sentenceOf(fault)));
     });
     showDocument();
 }
@@ -214,6 +218,10 @@ void ValueEditor::arrange() {
     refresh();
 }
 
+void ValueEditor::focusValue() {
+    stack_->currentWidget()->setFocus();
+}
+
 QString ValueEditor::note() const {
     return note_->text();
 }
@@ -239,6 +247,7 @@ void ValueEditor::lookForFaults() {
         [this](const std::optional<Fault>& fault) {
             text_->markFault(fault);
             said_ = fault ? sentenceOf(*fault) : QString();
+            saidIsProblem_ = true;
             refresh();
         });
 }
@@ -247,6 +256,7 @@ void ValueEditor::showFault(const std::optional<Fault>& fault, const QString& no
     text_->markFault(fault);
     if (fault) text_->goTo(fault->line, fault->column);
     said_ = note;
+    saidIsProblem_ = fault.has_value();
     refresh();
 }
 

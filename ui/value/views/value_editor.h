@@ -58,6 +58,8 @@ class ValueEditor : public QWidget {
     HexView& hex() { return *hex_; }
     QString note() const;
     void addToBar(QWidget* widget);
+    // Moves the keyboard focus to the view that shows the value.
+    void focusValue();
 
   public Q_SLOTS:
     // Reads the same bytes otherwise, and remembers it.
@@ -74,6 +76,7 @@ class ValueEditor : public QWidget {
         1024 * 1024; // bytes; a text view measures each line as a whole
 
     void makeBar();
+    QWidget* makeViewModes();
     void fillReadingMenu();
     void showDocument();
     void arrange();
@@ -91,6 +94,7 @@ class ValueEditor : public QWidget {
     ViewChoices* choices_ = nullptr;
     QString lock_, said_;
     bool whole_ = false;
+    bool saidIsProblem_ = true; // Whether said_ reports an error.
     CodeEditor* text_;
     HexView* hex_;
     ImageView* image_;
@@ -103,6 +107,7 @@ class ValueEditor : public QWidget {
     FindBar* find_;
     QTimer pause_; // in the typing, to look for faults
     QWidget* bar_;
+    QHBoxLayout* actions_ = nullptr; // The right part of the bar.
     std::size_t shownAtOnce_; // bytes of the text
 };
 

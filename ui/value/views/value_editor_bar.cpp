@@ -6,6 +6,7 @@
 #include "ui/value/views/find_bar.h"
 #include "ui/value/views/hex_view.h"
 #include "ui/znode/models/stat_model.h"
+#include "ui/znode/views/page_layout.h"
 
 #include <QActionGroup>
 #include <QButtonGroup>
@@ -13,21 +14,27 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
+#include <QStyle>
 #include <QToolButton>
 
 namespace viv {
 
-void ValueEditor::makeBar() {
-    auto* row = new QHBoxLayout(bar_);
+// The frame marks the buttons as one choice, unlike the menus next to them.
+QWidget* ValueEditor::makeViewModes() {
+    auto* frame = new QFrame(bar_);
+    frame->setObjectName(QStringLiteral("viewModes"));
+    frame->setStyleSheet(
+        QStringLiteral("#viewModes { border: 1px solid palette(mid); border-radius: 7px; }"));
+    auto* row = new QHBoxLayout(frame);
     row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    row->setSpacing(0);
     const std::tuple<Face, QString, QString> faces[] = {
         {Face::Text, tr("Text"), tr("Show the value as text (Alt+1)")},
         {Face::Hex, tr("Hex"), tr("Show the value's bytes in hex (Alt+2)")},
         {Face::Image, tr("Image"), tr("Show the value as a picture (Alt+3)")},
         {Face::Java, tr("Java"), tr("Show the Java objects in the value (Alt+4)")}};
     for (const auto& [face, name, tip] : faces) {
-        auto* button = new QToolButton(bar_);
+        auto* button = new QToolButton(frame);
         button->setText(name);
         button->setToolTip(tip);
         button->setAccessibleName(tip);
@@ -36,7 +43,17 @@ void ValueEditor::makeBar() {
         faces_->addButton(button, int(face));
         row->addWidget(button);
     }
+    return frame;
+}
+
+void ValueEditor::makeBar() {
+    const QString arrow = QStringLiteral(" \u25be");
+    auto* row = new PageRow(PageRow::Last::AtRightEdge, bar_);
+    row->setSpacing(4);
+    row->addWidget(makeViewModes());
     reading_->setObjectName(QStringLiteral("reading"));
+    reading_->setText(tr("Read as") +
+                      arrow); // setText() clears the shortcut, so the label must not change later.
     reading_->setToolTip(tr("How the bytes are read: syntax, encoding, compression (Alt+R)"));
     reading_->setAccessibleName(tr("How the bytes are read"));
     reading_->setPopupMode(QToolButton::InstantPopup);
@@ -45,7 +62,7 @@ void ValueEditor::makeBar() {
     reading_->setMenu(menu);
     connect(menu, &QMenu::aboutToShow, this, &ValueEditor::fillReadingMenu);
     format_->setObjectName(QStringLiteral("format"));
-    format_->setText(tr("Format"));
+    format_->setText(tr("Format") + arrow);
     format_->setToolTip(tr("Format the text, or check it (Alt+F)"));
     format_->setAccessibleName(tr("Format the text, or check it"));
     format_->setPopupMode(QToolButton::InstantPopup);
@@ -69,12 +86,16 @@ void ValueEditor::makeBar() {
     format_->setMenu(layouts);
     row->addWidget(reading_);
     row->addWidget(format_);
-    row->addStretch(1);
+    auto* actions = new QWidget(bar_);
+    actions_ = new QHBoxLayout(actions);
+    actions_->setContentsMargins(0, 0, 0, 0);
+    actions_->setSpacing(4);
+    row->addWidget(actions);
     connect(faces_, &QButtonGroup::idClicked, this, &ValueEditor::showFace);
 }
 
 void ValueEditor::addToBar(QWidget* widget) {
-    static_cast<QHBoxLayout*>(bar_->layout())->addWidget(widget);
+    actions_->addWidget(widget);
 }
 
 void ValueEditor::fillReadingMenu() {
@@ -126,7 +147,6 @@ void ValueEditor::fillReadingMenu() {
 }
 
 void ValueEditor::refresh() {
-    reading_->setText(words().isEmpty() ? tr("Read as") : words());
     const bool textFace = reading().face == Face::Text;
     format_->setEnabled(textFace && reading().syntax != Syntax::Plain);
     for (QAction* action : format_->menu()->actions()) {
@@ -140,6 +160,13 @@ void ValueEditor::refresh() {
     showWhole_->setVisible(textFace && large() && !whole_ && !unbroken());
     QString note = said_.isEmpty() ? lockedBecause() : said_;
     if (reading().face == Face::Hex && note.isEmpty()) note = hex_->place();
+    if (const bool problem = !said_.isEmpty() && saidIsProblem_;
+        problem != note_->property("problem").toBool()) {
+        note_->setProperty("problem", problem);
+        note_->setProperty("quiet", !problem);
+        note_->style()->unpolish(note_);
+        note_->style()->polish(note_);
+    }
     note_->setText(note);
     note_->setVisible(!note.isEmpty());
 }
@@ -170,6 +197,7 @@ void ValueEditor::layOut(Layout layout) {
             if (longest <= kLongestLine) return text_->replaceText(*laid);
             said_ = tr("Left as it is: it would have a line of %1, too long to be shown.")
                         .arg(sizeText(qint64(longest)));
+            saidIsProblem_ = true;
             refresh();
         });
 }

@@ -9,6 +9,8 @@
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/value/models/znode_edits.h"
+#include "ui/znode/views/page_layout.h"
+#include "ui/znode/views/write_confirmation.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -38,15 +40,17 @@ AclPage::AclPage(QWidget* parent)
       table_(new Table(tr("ACL"), {AclModel::Id, AclModel::Letters}, this)), mine_(new QLabel(this)),
       problem_(new QLabel(this)) {
     table_->setModel(model_);
-    for (const auto& [column, width] : {std::pair(0, 70), std::pair(1, 160), std::pair(2, 90)})
-        table_->header()->resizeSection(column, width);
+    table_->header()->setSectionResizeMode(AclModel::Scheme, QHeaderView::ResizeToContents);
+    table_->header()->resizeSection(AclModel::Id, 160);
+    table_->header()->setSectionResizeMode(AclModel::Letters, QHeaderView::ResizeToContents);
+    shrinkBeforePageScrolls(*table_, 88);
     makeQuiet(*mine_);
     mine_->setWordWrap(true);
     mine_->setObjectName(QStringLiteral("mayDo"));
     problem_->setWordWrap(true);
     problem_->setProperty("problem", true);
     problem_->hide();
-    auto* column = new QVBoxLayout(this);
+    auto* column = makeScrollingColumn(*this);
     column->setContentsMargins(12, 8, 12, 12);
     column->setSpacing(8);
     column->addWidget(mine_);
@@ -80,7 +84,7 @@ QWidget* AclPage::makeForm() {
     row->setSpacing(8);
     row->addWidget(scheme_);
     row->addWidget(id_, 1);
-    auto* boxes = new QHBoxLayout;
+    auto* boxes = new PageRow;
     boxes->setSpacing(12);
     for (const std::int32_t bit : {zk::jute::kPermCreate, zk::jute::kPermDelete, zk::jute::kPermRead,
                                    zk::jute::kPermWrite, zk::jute::kPermAdmin}) {
@@ -89,9 +93,7 @@ QWidget* AclPage::makeForm() {
         permissions_.emplace_back(box, bit);
         boxes->addWidget(box);
     }
-    boxes->addStretch(1);
-    auto* buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
+    auto* buttons = new PageRow;
     const auto button = [&](const QString& text, const char* name, auto slot) {
         auto* made = new QPushButton(text, place);
         made->setObjectName(QString::fromLatin1(name));
@@ -109,7 +111,7 @@ QWidget* AclPage::makeForm() {
                      [this] { take({}, [this] { model_->remove(table_->currentIndex().row()); }); });
     generate_ = button(tr("Make a di&gest\u2026"), "aclDigest", [this] { generateDigest(); });
     presets_ = new QToolButton(place);
-    presets_->setText(tr("Presets"));
+    presets_->setText(tr("Presets") + QStringLiteral(" \u25be"));
     presets_->setAccessibleName(tr("Use a common ACL"));
     presets_->setToolTip(tr("Use a common ACL (Alt+P)"));
     presets_->setShortcut(QKeySequence(Qt::ALT | Qt::Key_P));
@@ -120,7 +122,6 @@ QWidget* AclPage::makeForm() {
                         [this, acl = preset.acl] { take({}, [&] { model_->setAcl(acl); }); });
     presets_->setMenu(menu);
     buttons->addWidget(presets_);
-    buttons->addStretch(1);
     auto* column = new QVBoxLayout(place);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
@@ -132,24 +133,28 @@ QWidget* AclPage::makeForm() {
 
 QWidget* AclPage::makeButtons() {
     auto* place = new QWidget(this);
-    auto* row = new QHBoxLayout(place);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
-    const auto button = [&](const QString& text, const char* name) {
+    const auto button = [place](QLayout& layout, const QString& text, const char* name) {
         auto* made = new QPushButton(text, place);
         made->setObjectName(QString::fromLatin1(name));
         made->setAutoDefault(false);
-        row->addWidget(made);
+        layout.addWidget(made);
         return made;
     };
-    below_ = button(tr("Apply to all &below too\u2026"), "aclBelow");
-    row->addStretch(1);
-    discard_ = button(tr("D&iscard"), "aclDiscard");
-    apply_ = button(tr("&Apply"), "aclApply");
+    auto* row = new PageRow(PageRow::Last::AtRightEdge, place);
+    below_ = button(*row, tr("Apply to all &below too\u2026"), "aclBelow");
+    auto* right = new QWidget(place);
+    auto* pair = new QHBoxLayout(right);
+    pair->setContentsMargins(0, 0, 0, 0);
+    pair->setSpacing(8);
+    row->addWidget(right);
+    discard_ = button(*pair, tr("D&iscard"), "aclDiscard");
+    apply_ = button(*pair, tr("&Apply"), "aclApply");
     makePrimary(*apply_);
     connect(below_, &QPushButton::clicked, this, &AclPage::applyBelow);
-    connect(discard_, &QPushButton::clicked, this,
-            [this] { take({}, [this] { model_->setAcl(read_.acl); }); });
+    connect(discard_, &QPushButton::clicked, this, [this] {
+        table_->setFocus(); // The button is about to be disabled.
+        take({}, [this] { model_->setAcl(read_.acl); });
+    });
     connect(apply_, &QPushButton::clicked, this, &AclPage::apply);
     return place;
 }
@@ -261,6 +266,14 @@ void AclPage::enable() {
 
 void AclPage::apply() {
     if (!apply_->isEnabled()) return;
+    confirmZnodeWrite(*this, *session_, path_, tr("Change the ACL of this znode?"), tr("Apply ACL"),
+                      [this, path = path_] {
+                          if (session_ && path == path_ && modified()) write();
+                      });
+}
+
+void AclPage::write() {
+    if (window()->focusWidget() == apply_) table_->setFocus();
     apply_->setEnabled(false);
     setAclOf(*session_, path_, model_->acl(), read_.stat, this,
              [this, path = path_, acl = model_->acl(), before = read_.acl](const auto& result) {
@@ -293,6 +306,7 @@ void AclPage::onConflict() {
             fromUtf8(path), {aclLines(read_.acl), aclLines(model_->acl()), aclLines(theirs->acl), true, true},
             read_.stat, theirs->stat, this);
         dialog->setObjectName(QStringLiteral("aclConflict"));
+        if (session_) addWriteTarget(*dialog, *session_, path);
         connect(dialog, &ConflictDialog::chosen, this,
                 [this, path, dialog, theirs = *theirs](ConflictDialog::Choice choice) {
                     if (path == path_) onChoice(choice, dialog->merged(), theirs);
@@ -308,7 +322,7 @@ void AclPage::onChoice(ConflictDialog::Choice choice, const std::string& merged,
     if (choice == ConflictDialog::Choice::Discard) model_->setAcl(theirs.acl);
     if (choice == ConflictDialog::Choice::TakeMerged) model_->setAcl(aclOfLines(merged));
     enable();
-    if (choice == ConflictDialog::Choice::Overwrite) apply();
+    if (choice == ConflictDialog::Choice::Overwrite && apply_->isEnabled()) write();
 }
 
 void AclPage::applyBelow() {

@@ -61,6 +61,7 @@ class AclPage : public QWidget {
     void askWho();
     void enable();
     void take(const QString& refusal, const std::function<void()>& change);
+    void write();
     void onConflict();
     void onChoice(ConflictDialog::Choice choice, const std::string& merged,
                   const zk::client::AclAndStat& theirs);

@@ -28,6 +28,7 @@ NodePage::NodePage(QWidget* parent)
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
     empty_->setWordWrap(true);
+    empty_->setMinimumWidth(200); // A long name must not widen the window.
     empty_->setAlignment(Qt::AlignCenter);
     empty_->setContentsMargins(24, 24, 24, 24);
     makeQuiet(*empty_);
@@ -63,6 +64,17 @@ void NodePage::makeSaving() {
     discard_ = new QPushButton(icon(QStringLiteral("undo")), tr("Dis&card"), this);
     discard_->setObjectName(QStringLiteral("discardEdits"));
     discard_->setToolTip(tr("Discard the edits and show the value on the server"));
+    // The button keeps its space, so that the bar does not wrap when the user starts typing.
+    QSizePolicy policy = discard_->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    discard_->setSizePolicy(policy);
+    stopMerging_ = new QPushButton(tr("S&top"), this);
+    stopMerging_->setObjectName(QStringLiteral("stopMerging"));
+    stopMerging_->setToolTip(tr("Stop merging and keep the edits"));
+    stopMerging_->hide();
+    connect(stopMerging_, &QPushButton::clicked, this, [this] {
+        if (edit_) edit_->stopMerging();
+    });
     saveOtherwise_ = new QToolButton(this);
     saveOtherwise_->setText(QStringLiteral("\u25be"));
     saveOtherwise_->setObjectName(QStringLiteral("saveOtherwise"));
@@ -90,6 +102,7 @@ void NodePage::makeSaving() {
     lock_ = new LockButton(this);
     editor_->addToBar(lock_);
     editor_->addToBar(discard_);
+    editor_->addToBar(stopMerging_);
     editor_->addToBar(save_);
     editor_->addToBar(saveOtherwise_);
 }
@@ -113,10 +126,11 @@ QWidget* NodePage::makeHead() {
     title_ = new CutLabel(head);
     title_->setFont(scaled(fixedFont(), 1.1));
     title_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    title_->setMinimumWidth(80);
+    title_->setMinimumWidth(160);
     title_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     title_->setAccessibleName(tr("Path"));
-    summary_ = new QLabel(head);
+    summary_ = new CutLabel(head);
+    summary_->setObjectName(QStringLiteral("valueSummary"));
     makeQuiet(*summary_);
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(12, 12, 12, 4);
@@ -274,10 +288,16 @@ void NodePage::refreshHead() {
     if (shownPath_.empty()) return;
     const bool modified = edit_->modified();
     const QString lockedBecause = lock();
-    const bool maySave = modified && !edit_->isWriting() && lockedBecause.isEmpty();
-    if (!maySave && save_->hasFocus())
-        editor_->edit().setFocus(); // a button that is switched off hands it to its neighbour
+    const bool merging = edit_->isMerging();
+    const bool maySave = modified && !edit_->isWriting() && !merging && lockedBecause.isEmpty();
+    // A button that is disabled or hidden would pass the focus to the next button.
+    const QWidget* focus = window()->focusWidget();
+    if ((focus == save_ && !maySave) || (focus == discard_ && !modified) ||
+        (focus == stopMerging_ && !merging))
+        editor_->focusValue();
     save_->setEnabled(maySave);
+    save_->setVisible(!merging);
+    stopMerging_->setVisible(merging);
     for (QAction* action : saveOtherwise_->menu()->actions())
         action->setEnabled(mayDo(action->objectName(), modified));
     discard_->setVisible(modified);
@@ -285,7 +305,9 @@ void NodePage::refreshHead() {
                                               : lockedBecause);
     const zk::jute::Stat& stat = edit_->base().stat;
     QStringList words{QStringLiteral("v%1").arg(stat.version)};
-    if (edit_->outdated()) { // there is room for what matters now
+    if (merging) {
+        words += tr("merging\u2026");
+    } else if (edit_->outdated()) { // there is room for what matters now
         words += tr("changed on the server");
     } else {
         words += sizeText(stat.dataLength);

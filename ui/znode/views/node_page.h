@@ -99,7 +99,7 @@ class NodePage : public QWidget {
     QStackedLayout* stack_;
     QLabel *empty_, *title_, *summary_;
     QPushButton* authenticate_;
-    QPushButton *save_, *discard_;
+    QPushButton *save_, *discard_, *stopMerging_;
     QToolButton* saveOtherwise_;
     LockButton* lock_;
     QTabWidget* tabs_;

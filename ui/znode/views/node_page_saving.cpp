@@ -8,6 +8,7 @@
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
 #include "ui/znode/models/stat_model.h"
+#include "ui/znode/views/write_confirmation.h"
 
 #include <QDir>
 #include <QFile>
@@ -62,7 +63,16 @@ void NodePage::readFile(const QString& file) {
 
 void NodePage::save() {
     if (settings_ != nullptr && settings_->value(Choice::Review).toBool()) return reviewAndSave();
-    if (edit_) edit_->save();
+    if (!edit_ || edit_->isMerging()) return;
+    // A locked connection refuses the write, so there is nothing to confirm.
+    if (!session_->isProduction() || session_->readOnly()) return edit_->save();
+    edit_->prepare(this, [this, edit = edit_](const ZnodeEdit::Ready& ready) {
+        if (!edit || !session_) return;
+        confirmZnodeWrite(*this, *session_, edit->path(), tr("Save your changes to this value?"),
+                          tr("Save value"), [edit, ready] {
+                              if (edit) edit->write(ready);
+                          });
+    });
 }
 
 void NodePage::reviewAndSave() {
@@ -81,9 +91,10 @@ void NodePage::showChanges(const QString& title, const zk::Buffer& before, const
                            const QString& act, std::function<void()> accepted) {
     workOn((before ? before->size() : 0) + (after ? after->size() : 0), this,
            [before, after, wording = edit_->wording()] { return std::pair(wording(before), wording(after)); },
-           [this, title, act, accepted = std::move(accepted)](const auto& texts) {
+           [this, title, act, path = path(), accepted = std::move(accepted)](const auto& texts) {
                auto* dialog = new DiffDialog(title, texts.first, texts.second, act, this);
                dialog->setAttribute(Qt::WA_DeleteOnClose);
+               if (session_) addWriteTarget(*dialog, *session_, path);
                connect(dialog, &QDialog::accepted, this, accepted);
                dialog->open();
            });
@@ -130,12 +141,15 @@ void NodePage::compare(const ZnodeEdit::Conflict& conflict) {
     auto* dialog = new ConflictDialog(fromUtf8(path()), {baseText, mineText, theirText, isText},
                                       edit_->base().stat, theirs.stat, this);
     dialog->setObjectName(QStringLiteral("conflict"));
+    addWriteTarget(*dialog, *session_, path());
     connect(dialog, &ConflictDialog::chosen, edit_.data(),
-            [this, edit = edit_.data(), dialog, theirs](ConflictDialog::Choice choice) {
-                if (choice == ConflictDialog::Choice::Discard) return edit->giveWayTo(theirs);
-                edit->standOn(theirs);
-                if (choice == ConflictDialog::Choice::Overwrite) return edit->save(); // it has been looked at
-                if (edit == edit_) editor_->takeText(dialog->merged());
+            [edit = edit_.data(), dialog, theirs = conflict.theirs](ConflictDialog::Choice choice) {
+                switch (choice) {
+                case ConflictDialog::Choice::Discard: return edit->giveWayTo(theirs);
+                case ConflictDialog::Choice::TakeMerged: return edit->takeMerged(theirs, dialog->merged());
+                case ConflictDialog::Choice::SaveMerged: return edit->mergeAndSave(theirs, dialog->merged());
+                case ConflictDialog::Choice::Overwrite: edit->standOn(theirs); return edit->save();
+                }
             });
     dialog->open();
 }

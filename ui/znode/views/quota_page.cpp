@@ -5,6 +5,8 @@
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/style.h"
 #include "ui/znode/models/stat_model.h"
+#include "ui/znode/views/page_layout.h"
+#include "ui/znode/views/write_confirmation.h"
 
 #include <QGridLayout>
 #include <QHBoxLayout>
@@ -28,10 +30,39 @@ int shown(std::int64_t limit) {
 
 QuotaPage::QuotaPage(QWidget* parent)
     : QWidget(parent), what_(new QLabel(this)), count_(new QLabel(this)), bytes_(new QLabel(this)),
-      apply_(new QPushButton(tr("&Set the quota"), this)),
+      excess_(new QLabel(this)), apply_(new QPushButton(tr("&Set the quota"), this)),
       remove_(new QPushButton(tr("&Remove the quota"), this)) {
     what_->setWordWrap(true);
     makeQuiet(*what_);
+    what_->setObjectName(QStringLiteral("quotaHelp"));
+    count_->setObjectName(QStringLiteral("quotaCount"));
+    excess_->setObjectName(QStringLiteral("quotaExcess"));
+    excess_->setWordWrap(true);
+    excess_->setProperty("problem", true);
+    QGridLayout* grid = makeGrid();
+    poll_.setInterval(std::chrono::seconds(1));
+    connect(&poll_, &QTimer::timeout, this, &QuotaPage::pollUsage);
+    apply_->setObjectName(QStringLiteral("quotaApply"));
+    remove_->setObjectName(QStringLiteral("quotaRemove"));
+    makePrimary(*apply_);
+    connect(apply_, &QPushButton::clicked, this, &QuotaPage::apply);
+    connect(remove_, &QPushButton::clicked, this, &QuotaPage::remove);
+    auto* buttons = new QHBoxLayout;
+    buttons->addStretch(1);
+    buttons->addWidget(remove_);
+    buttons->addWidget(apply_);
+    auto* column = makeScrollingColumn(*this);
+    column->setContentsMargins(12, 12, 12, 12);
+    column->setSpacing(12);
+    column->addWidget(what_);
+    column->addLayout(grid);
+    column->addWidget(excess_);
+    column->addLayout(buttons);
+    column->addStretch(1);
+    show();
+}
+
+QGridLayout* QuotaPage::makeGrid() {
     const auto spin = [this](const QString& name, const char* object) {
         auto* made = new QSpinBox(this);
         made->setButtonSymbols(QAbstractSpinBox::NoButtons);
@@ -39,7 +70,7 @@ QuotaPage::QuotaPage(QWidget* parent)
         made->setSpecialValueText(tr("no limit"));
         made->setAccessibleName(name);
         made->setObjectName(QString::fromLatin1(object));
-        made->setMinimumWidth(140);
+        made->setMinimumWidth(90);
         return made;
     };
     softCount_ = spin(tr("Soft limit of znodes"), "softCount");
@@ -64,23 +95,7 @@ QuotaPage::QuotaPage(QWidget* parent)
     grid->addWidget(softBytes_, 2, 2);
     grid->addWidget(hardBytes_, 2, 3);
     grid->setColumnStretch(4, 1);
-    apply_->setObjectName(QStringLiteral("quotaApply"));
-    remove_->setObjectName(QStringLiteral("quotaRemove"));
-    makePrimary(*apply_);
-    connect(apply_, &QPushButton::clicked, this, &QuotaPage::apply);
-    connect(remove_, &QPushButton::clicked, this, &QuotaPage::remove);
-    auto* buttons = new QHBoxLayout;
-    buttons->addStretch(1);
-    buttons->addWidget(remove_);
-    buttons->addWidget(apply_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(12, 12, 12, 12);
-    column->setSpacing(12);
-    column->addWidget(what_);
-    column->addLayout(grid);
-    column->addLayout(buttons);
-    column->addStretch(1);
-    show();
+    return grid;
 }
 
 void QuotaPage::setSession(Session* session) {
@@ -91,7 +106,7 @@ void QuotaPage::setSession(Session* session) {
             if (!edited()) show();
         });
     path_.clear();
-    read_ = false;
+    read_ = polling_ = false;
 }
 
 void QuotaPage::open(const std::string& path) {
@@ -123,6 +138,42 @@ void QuotaPage::readAnew() {
     });
 }
 
+void QuotaPage::pollUsage() {
+    if (!read_ || !session_ || !session_->connected() || std::exchange(polling_, true)) return;
+    readQuota(*session_, path_, this, [this, path = path_](const zk::Result<Quota>& now) {
+        polling_ = false;
+        if (!now || !read_ || path != path_) return;
+        if (!edited() && (now->set != quota_.set || !isSameValue(now->stat, quota_.stat))) {
+            quota_ = *now;
+            return show();
+        }
+        // Edited limits stay based on the version that the user saw.
+        quota_.count = now->count;
+        quota_.bytes = now->bytes;
+        showUsage();
+    });
+}
+
+void QuotaPage::showUsage() {
+    const auto number = [](std::int64_t value) { return QLocale().toString(qlonglong(value)); };
+    const QString none = QStringLiteral("\u2013");
+    count_->setText(quota_.set && quota_.count >= 0 ? number(quota_.count) : none);
+    bytes_->setText(quota_.set && quota_.bytes >= 0 ? sizeText(quota_.bytes) : none);
+    QStringList excess;
+    const auto check = [&](std::int64_t used, std::int64_t limit, const QString& sentence) {
+        const bool over = limit >= 0 && used > limit;
+        if (over) excess += sentence.arg(number(used), number(limit));
+        return over;
+    };
+    const QuotaLimits& limits = quota_.limits;
+    if (!check(quota_.count, limits.hardCount, tr("The number of znodes (%1) exceeds the hard limit of %2.")))
+        check(quota_.count, limits.count, tr("The number of znodes (%1) exceeds the soft limit of %2."));
+    if (!check(quota_.bytes, limits.hardBytes, tr("The number of bytes (%1) exceeds the hard limit of %2.")))
+        check(quota_.bytes, limits.bytes, tr("The number of bytes (%1) exceeds the soft limit of %2."));
+    excess_->setText(oneAfterTheOther(excess));
+    excess_->setVisible(!excess.isEmpty());
+}
+
 void QuotaPage::show() {
     const bool place = path_ != "/" && !path_.empty() && !zk::tree::isReserved(path_);
     const bool writable = read_ && place && session_ && !session_->readOnly();
@@ -134,8 +185,7 @@ void QuotaPage::show() {
         each->setEnabled(writable);
     apply_->setEnabled(writable);
     remove_->setEnabled(writable && quota_.set);
-    count_->setText(quota_.set ? QLocale().toString(qlonglong(quota_.count)) : QStringLiteral("\u2013"));
-    bytes_->setText(quota_.set ? sizeText(quota_.bytes) : QStringLiteral("\u2013"));
+    showUsage();
     const QString why = session_ && session_->readOnly() ? tr("Read-only connection.") : QString();
     apply_->setToolTip(why);
     remove_->setToolTip(why);
@@ -144,12 +194,15 @@ void QuotaPage::show() {
     else if (!read_)
         what_->setText(tr("Reading the quota\u2026"));
     else
-        what_->setText((quota_.set ? tr("%1 has a quota.")
-                                   : tr("%1 has no quota. A quota limits the znodes from here down, and the "
-                                        "bytes of their values: "
-                                        "servers warn beyond a soft limit, and refuse beyond a hard one."))
-                           .arg(fromUtf8(path_)) +
-                       (why.isEmpty() ? QString() : QLatin1Char(' ') + why));
+        what_->setText(
+            oneAfterTheOther({(quota_.set ? tr("%1 has a quota.")
+                                          : tr("%1 has no quota. A quota limits the number of znodes in a "
+                                               "subtree and the size of their values."))
+                                  .arg(fromUtf8(path_)),
+                              tr("Limits take effect only on servers with enforceQuota=true, which is off by "
+                                 "default. Those servers "
+                                 "log a warning above a soft limit and refuse writes above a hard limit."),
+                              why}));
 }
 
 void QuotaPage::apply() {
@@ -161,24 +214,33 @@ void QuotaPage::apply() {
     const QuotaLimits& now = quota_.limits;
     const QuotaLimits limits{limit(softCount_, now.count), limit(softBytes_, now.bytes),
                              limit(hardCount_, now.hardCount), limit(hardBytes_, now.hardBytes)};
-    apply_->setEnabled(false);
-    writeQuota(*session_, path_, limits, quota_, this,
-               [this, path = path_, before = quota_.limitsIfSet(), limits](const auto& result) {
-                   if (!session_) return; // its tab has been closed
-                   if (result) Journal::of(*session_).changedQuota(path, before, limits);
-                   written(path, result);
-               });
+    const auto write = [this, path = path_, known = quota_, limits] {
+        if (!session_) return;
+        apply_->setEnabled(false);
+        writeQuota(*session_, path, limits, known, this,
+                   [this, path, before = known.limitsIfSet(), limits](const auto& result) {
+                       if (!session_) return; // its tab has been closed
+                       if (result) Journal::of(*session_).changedQuota(path, before, limits);
+                       written(path, result);
+                   });
+    };
+    confirmZnodeWrite(*this, *session_, path_, tr("Set the quota of this subtree?"), tr("Set quota"), write);
 }
 
 void QuotaPage::remove() {
     if (!remove_->isEnabled()) return;
-    remove_->setEnabled(false);
-    removeQuota(*session_, path_, quota_, this,
-                [this, path = path_, before = quota_.limitsIfSet()](const auto& result) {
-                    if (!session_) return;
-                    if (result) Journal::of(*session_).changedQuota(path, before, {});
-                    written(path, result);
-                });
+    const auto write = [this, path = path_, known = quota_] {
+        if (!session_) return;
+        remove_->setEnabled(false);
+        removeQuota(*session_, path, known, this,
+                    [this, path, before = known.limitsIfSet()](const auto& result) {
+                        if (!session_) return;
+                        if (result) Journal::of(*session_).changedQuota(path, before, {});
+                        written(path, result);
+                    });
+    };
+    confirmZnodeWrite(*this, *session_, path_, tr("Remove the quota of this subtree?"), tr("Remove quota"),
+                      write);
 }
 
 void QuotaPage::written(const std::string& path, const zk::Result<void>& result) {

@@ -3,12 +3,14 @@
 #pragma once
 
 #include <QPointer>
+#include <QTimer>
 #include <QWidget>
 
 #include "ui/bridge/requests.h"
 
 #include <optional>
 
+class QGridLayout;
 class QLabel;
 class QPushButton;
 class QSpinBox;
@@ -33,8 +35,16 @@ class QuotaPage : public QWidget {
   Q_SIGNALS:
     void said(const QString& sentence);
 
+  protected:
+    // The usage is read once a second while the page is visible.
+    void showEvent(QShowEvent*) override { poll_.start(); }
+    void hideEvent(QHideEvent*) override { poll_.stop(); }
+
   private:
+    QGridLayout* makeGrid();
     void readAnew();
+    void pollUsage();
+    void showUsage();
     void show();
     bool edited() const;
     void written(const std::string& path, const zk::Result<void>& result);
@@ -43,7 +53,9 @@ class QuotaPage : public QWidget {
     std::string path_;
     Quota quota_;
     bool read_ = false;
-    QLabel *what_, *count_, *bytes_;
+    bool polling_ = false; // A request of pollUsage() is in flight.
+    QTimer poll_;
+    QLabel *what_, *count_, *bytes_, *excess_;
     QSpinBox *softCount_, *hardCount_, *softBytes_, *hardBytes_;
     QPushButton *apply_, *remove_;
 };

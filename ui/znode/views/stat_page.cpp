@@ -4,11 +4,11 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/table.h"
 #include "ui/znode/views/owned_dialog.h"
+#include "ui/znode/views/page_layout.h"
 
 #include <QClipboard>
 #include <QDateTime>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -27,12 +27,12 @@ StatPage::StatPage(QWidget* parent)
     copyAll_->setToolTip(tr("Copy every field, readable and raw. Ctrl+C in the table copies one."));
     connect(owned_, &QPushButton::clicked, this, &StatPage::showOwned);
     connect(copyAll_, &QPushButton::clicked, this, &StatPage::copyAll);
-    auto* row = new QHBoxLayout;
+    auto* row = new PageRow(PageRow::Last::AtRightEdge);
     row->setContentsMargins(12, 0, 12, 12);
     row->addWidget(owned_);
-    row->addStretch(1);
     row->addWidget(copyAll_);
-    auto* column = new QVBoxLayout(this);
+    shrinkBeforePageScrolls(*table_, 72);
+    auto* column = makeScrollingColumn(*this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
     column->addWidget(table_, 1);

@@ -128,6 +128,78 @@ TEST(ValueDocument, CompressionIsPutBackOn) {
     EXPECT_EQ(*unpacked(*written.bytes, Packing::Gzip), "two");
 }
 
+// Returns the bytes that are saved after "db1" is replaced with "db22" in the editor.
+std::string savedAfterEdit(const std::string& stored) {
+    const ValueDocument document(stored, readingOf(stored, "/a"));
+    std::string text = document.text();
+    const std::size_t at = text.find("db1");
+    if (at == std::string::npos) return "the value was not decoded";
+    return document.ofText(text.replace(at, 3, "db22")).bytes.value_or("the value is read-only");
+}
+
+TEST(ValueDocument, AnEditChangesOnlyTheEditedBytes) {
+    const std::string padding(90, 'x');
+    const std::pair<std::string, std::string> texts[] = {
+        {"host=", ""},
+        {"a=1\r\nb=2\nc=3\rhost=", " \t\r\n\r\n"},
+        {"a=\u00a0\u2028e\u0301\nhost=", "\n"},
+        {"YWJj+/-_\r\n", "QQ==\n"}, // Base64 is edited as text, so its alphabet and padding are kept.
+        {R"({"n":1.50,"s":"\u00e9\/",")" + padding + R"(":[],"host":")", "\"}"},
+        {R"({"n": 1E3, ")" + padding + R"(": {}, "host": ")", "\"}\r\n"},
+        {R"( {"n" : 1,")" + padding + R"(":[ ], "host":")", "\" }\n"}};
+    const std::pair<std::string, std::string> marks[] = {
+        {"UTF-8", ""}, {"UTF-8", "\xef\xbb\xbf"}, {"UTF-16LE", "\xff\xfe"}, {"UTF-16BE", "\xfe\xff"}};
+    for (const auto& [before, after] : texts)
+        for (const auto& [encoding, mark] : marks)
+            for (const Packing packing : {Packing::None, Packing::Gzip, Packing::Zlib})
+                EXPECT_EQ(
+                    savedAfterEdit(packed(*encoded(before + "db1" + after, mark, encoding).bytes, packing)),
+                    packed(*encoded(before + "db22" + after, mark, encoding).bytes, packing))
+                    << encoding << ": " << before;
+    for (const char* unmarked : {"UTF-16LE", "UTF-16BE"})
+        EXPECT_EQ(savedAfterEdit(*encoded("h=db1", "", unmarked).bytes),
+                  *encoded("h=db22", "", unmarked).bytes);
+}
+
+TEST(ValueDocument, SolrStateOpensAsJsonAndKeepsItsHeaderAndTrailer) {
+    const auto solr = [](const std::string& text) {
+        std::string bytes = packed(text, Packing::Zlib) + std::string(8, '\0');
+        bytes[1] = 1;
+        zk::storeBigEndian(&bytes[bytes.size() - 8], std::uint32_t(text.size()));
+        zk::storeBigEndian(&bytes[bytes.size() - 4], std::uint32_t(text.size()) ^ 2018370979U);
+        return bytes;
+    };
+    const std::string stored = solr(R"({"node":"db1"})"), edited = R"({"node":"db22"})";
+    const Reading reading = readingOf(stored, "/state");
+    EXPECT_EQ(reading, (Reading{Packing::Zlib, kUtf8, Face::Text, Syntax::Json}));
+    EXPECT_EQ(savedAfterEdit(stored), solr(edited));
+    EXPECT_EQ(ValueDocument(stored, reading).ofContent(edited), solr(edited)) << "an edit in hex";
+}
+
+TEST(ValueDocument, AnUnknownTrailerMakesTheValueReadOnly) {
+    const std::string stored = packed("host=db1", Packing::Zlib) + "12345";
+    const ValueDocument document = documentOf(stored, "/a", {});
+    EXPECT_EQ(document.text(), "host=db1");
+    EXPECT_TRUE(document.textLockedBecause().contains(QStringLiteral("unknown data (5 B)")));
+    EXPECT_EQ(document.bytesLockedBecause(), document.textLockedBecause());
+    EXPECT_FALSE(document.ofText("host=db2"));
+    const Reading hex{Packing::Zlib, kUtf8, Face::Hex, Syntax::Plain};
+    EXPECT_EQ(documentOf(stored, "/a", hex).reading(), hex) << "the remembered choice still applies";
+}
+
+TEST(ValueDocument, AValueThatCannotBeDecompressedIsNotCalledEmpty) {
+    const ValueDocument document("plain", {Packing::Zlib, kUtf8, Face::Hex, Syntax::Plain});
+    EXPECT_EQ(document.words(), QStringLiteral("not valid zlib"));
+    EXPECT_EQ(document.content(), "plain");
+    EXPECT_FALSE(document.bytesLockedBecause().isEmpty());
+    EXPECT_EQ(documentOf("plain", "/a", document.reading()).reading().packing, Packing::None);
+}
+
+TEST(ValueDocument, IndentingKeepsWindowsLineEnds) {
+    EXPECT_EQ(laidOut("{\"a\":1}\r\n", Syntax::Json, Layout::Indented), "{\r\n  \"a\": 1\r\n}\r\n");
+    EXPECT_TRUE(laidOut("<a><b/></a>\r\n", Syntax::Xml, Layout::Indented)->starts_with("<a>\r\n"));
+}
+
 TEST(ViewChoices, HoldForAllPathsOfThePattern) {
     EXPECT_EQ(patternOf("/brokers/ids/17"), "/brokers/ids/*");
     EXPECT_EQ(patternOf("/locks/lock-0000000012"), "/locks/lock-*");

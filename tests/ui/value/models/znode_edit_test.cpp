@@ -72,6 +72,109 @@ class Edits : public testing::Test {
     ZnodeEdits& edits;
 };
 
+// Another client changes the value just before each attempt to save it.
+class MergeRetries : public Edits {
+  protected:
+    static std::string config(int pool, int heartbeat) {
+        return "{\"pool\":" + std::to_string(pool) + ",\"heartbeat\":" + std::to_string(heartbeat) + "}";
+    }
+    // Starts "Merge and save" of pool=25. `interfere` gets the number of the attempt that is about to be
+    // sent.
+    void start(std::function<void(int)> interfere) {
+        make("/config", config(10, 0));
+        edit = &open("/config");
+        edit->type(config(25, 0));
+        QObject::connect(edit, &ZnodeEdit::documentChanged, edit,
+                         [this, interfere = std::move(interfere)] { interfere(++attempts); });
+        QObject::connect(edit, &ZnodeEdit::overtaken, edit, [this] { overtaken = true; });
+        edit->mergeAndSave(zk::client::Data(edit->base()), config(25, 0));
+    }
+    bool finished() {
+        return wait([this] { return !edit->isMerging() && !edit->isWriting(); });
+    }
+
+    ZnodeEdit* edit = nullptr;
+    int attempts = 0;
+    bool overtaken = false;
+};
+
+TEST_F(MergeRetries, SaveOnceTheyWinAndRecordTheOverwrittenVersion) {
+    start([this](int attempt) {
+        if (attempt <= 3) setByOther("/config", config(10, attempt));
+    });
+    ASSERT_TRUE(finished());
+    EXPECT_EQ(bytesOf("/config"), config(25, 3));
+    EXPECT_FALSE(overtaken);
+    EXPECT_FALSE(edit->modified());
+    ASSERT_EQ(Journal::of(session).rowCount(), 1);
+    EXPECT_EQ(Journal::of(session).imageOf(0)->bytes, config(10, 3));
+}
+
+TEST_F(MergeRetries, StopAtACollision) {
+    start([this](int attempt) { setByOther("/config", config(attempt < 2 ? 10 : 11, attempt)); });
+    ASSERT_TRUE(finished());
+    EXPECT_TRUE(overtaken);
+    EXPECT_EQ(bytesOf("/config"), config(11, 2));
+    EXPECT_EQ(*edit->shown(), config(25, 1));
+}
+
+TEST_F(MergeRetries, StopIfTheZnodeWasRecreated) {
+    start([this](int) {
+        dialer.inZooKeeper([](FakeZooKeeper& keeper) { keeper.remove("/config", -1); });
+        make("/config", config(10, 1));
+    });
+    ASSERT_TRUE(finished());
+    EXPECT_TRUE(overtaken);
+    EXPECT_EQ(bytesOf("/config"), config(10, 1));
+}
+
+TEST_F(MergeRetries, AreBounded) {
+    const QSignalSpy refused(&edits, &ZnodeEdits::refused);
+    start([this](int attempt) { setByOther("/config", config(10, attempt)); });
+    ASSERT_TRUE(finished());
+    EXPECT_EQ(attempts, ZnodeEdit::kMergeAttempts);
+    EXPECT_EQ(refused.size(), 1);
+    EXPECT_TRUE(overtaken);
+    EXPECT_TRUE(edit->modified());
+}
+
+TEST_F(MergeRetries, CanBeStoppedWithoutLosingTheEdit) {
+    start([this](int attempt) { setByOther("/config", config(10, attempt)); });
+    ASSERT_TRUE(edit->isMerging());
+    edit->stopMerging();
+    ASSERT_TRUE(finished());
+    EXPECT_EQ(attempts, 1);
+    EXPECT_EQ(bytesOf("/config"), config(10, 1));
+    EXPECT_EQ(*edit->shown(), config(25, 0));
+}
+
+TEST_F(MergeRetries, NeverSaveWhatIsTypedMeanwhile) {
+    start([this](int attempt) { setByOther("/config", config(10, attempt)); });
+    edit->type(config(2, 0));
+    ASSERT_TRUE(finished());
+    EXPECT_EQ(bytesOf("/config"), config(10, 1));
+    EXPECT_EQ(*edit->shown(), config(2, 0));
+}
+
+TEST_F(MergeRetries, ContinueAfterAnotherZnodeIsOpened) {
+    start([this](int attempt) {
+        if (attempt <= 3) setByOther("/config", config(10, attempt));
+    });
+    edits.open("/b");
+    EXPECT_TRUE(wait([this] { return bytesOf("/config") == config(25, 3); }));
+}
+
+TEST_F(MergeRetries, DoNotSaveAMergeThatIsInvalid) {
+    make("/config", config(10, 0));
+    edit = &open("/config");
+    edit->type(config(25, 0));
+    const QSignalSpy faulty(edit, &ZnodeEdit::faulty);
+    edit->mergeAndSave(zk::client::Data(edit->base()), "{\"pool\":25,}");
+    ASSERT_TRUE(finished());
+    EXPECT_EQ(faulty.size(), 1);
+    EXPECT_EQ(bytesOf("/config"), config(10, 0));
+}
+
 TEST_F(Edits, WriteOverWhatWasReadAndNothingElse) {
     ZnodeEdit& edit = open("/a");
     EXPECT_EQ(*edit.shown(), "one");

@@ -1,0 +1,116 @@
+// Tests the default ACL and the shortcuts of the Create dialog against a real server.
+#include "tests/ui/support/lab_window.h"
+
+#include "tree/acl.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/tree/views/create_dialog.h"
+
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+
+namespace viv::test {
+namespace {
+
+class NewZnode : public LabWindow {
+  protected:
+    // Opens the dialog and fills in the name without returning to the event loop.
+    void openDialog(const std::string& parent, const char* name) {
+        dialog = new CreateDialog(*console->session(), parent, &console->window());
+        dialog->open();
+        child<QLineEdit>("name", dialog)->setText(QString::fromLatin1(name));
+    }
+    void pressEnter() { QTest::keyClick(child<QLineEdit>("name", dialog), Qt::Key_Return); }
+    bool closed() {
+        return wait([this] { return dialog.isNull(); });
+    }
+    void makeProtected(std::int32_t permissionsOfEveryone) {
+        acl = {{permissionsOfEveryone, {"world", "anyone"}},
+               {zk::jute::kPermAll, {"digest", zk::tree::digestId("alice:secret")}}};
+        make("/secure", "", zk::jute::CreateMode::Persistent, acl);
+    }
+
+    static constexpr std::int32_t kCreateAndAdmin = zk::jute::kPermCreate | zk::jute::kPermAdmin;
+    QPointer<CreateDialog> dialog;
+    std::vector<zk::jute::Acl> acl;
+};
+
+TEST_F(NewZnode, InheritsTheAclEvenIfEnterIsPressedAtOnce) {
+    makeProtected(kCreateAndAdmin);
+    openDialog("/secure", "child");
+    pressEnter();
+    ASSERT_TRUE(closed());
+    EXPECT_EQ(aclOf("/secure/child").acl, acl);
+}
+
+TEST_F(NewZnode, InheritsFromTheNearestAncestorWithItsNewParents) {
+    makeProtected(kCreateAndAdmin);
+    openDialog("/", "secure/a/b/child");
+    ASSERT_TRUE(
+        wait([this] { return child<QComboBox>("newAcl", dialog)->currentText().contains(u"alice"); }));
+    pressEnter();
+    ASSERT_TRUE(closed());
+    for (const char* path : {"/secure/a", "/secure/a/b", "/secure/a/b/child"})
+        EXPECT_EQ(aclOf(path).acl, acl) << path;
+}
+
+TEST_F(NewZnode, InheritsTheAclAsAPendingChange) {
+    makeProtected(kCreateAndAdmin);
+    openDialog("/secure", "child");
+    child<QPushButton>("keepCreation", dialog)->click();
+    ASSERT_TRUE(closed());
+    PendingChanges& pending = PendingChanges::of(*console->session());
+    pending.commit();
+    ASSERT_TRUE(wait([&] { return pending.rowCount() == 0; }));
+    EXPECT_EQ(aclOf("/secure/child").acl, acl);
+}
+
+TEST_F(NewZnode, NeedsAChoiceIfTheParentsAclIsHidden) {
+    makeProtected(zk::jute::kPermCreate | zk::jute::kPermRead);
+    make("/unreadable", "", zk::jute::CreateMode::Persistent, {{zk::jute::kPermCreate, {"world", "anyone"}}});
+    for (const std::string parent : {"/secure", "/unreadable"}) {
+        openDialog(parent, "child");
+        pressEnter();
+        ASSERT_TRUE(
+            wait([this] { return child<QLabel>("createProblem", dialog)->text().contains(u"admin"); }));
+        EXPECT_FALSE(exists(parent + "/child"));
+        child<QComboBox>("newAcl", dialog)->setCurrentIndex(1);
+        pressEnter();
+        ASSERT_TRUE(closed());
+        EXPECT_EQ(aclOf(parent + "/child").acl, zk::jute::openAcl());
+    }
+}
+
+TEST_F(NewZnode, CtrlEnterCreatesItFromTheValueField) {
+    openDialog("/", "child");
+    ASSERT_TRUE(QTest::qWaitForWindowActive(dialog.data()));
+    auto* value = child<QPlainTextEdit>("newValue", dialog);
+    value->setFocus();
+    value->setPlainText(QStringLiteral("a\u00a0b\nc"));
+    QTest::keyClick(value, Qt::Key_Return, Qt::ControlModifier);
+    ASSERT_TRUE(closed());
+    EXPECT_EQ(bytesOf("/child"), "a\u00a0b\nc");
+}
+
+TEST_F(NewZnode, EscapeAsksOnlyIfAValueWouldBeLost) {
+    openDialog("/", "child");
+    QTest::keyClick(dialog.data(), Qt::Key_Escape);
+    ASSERT_TRUE(closed());
+    openDialog("/", "child");
+    auto* value = child<QPlainTextEdit>("newValue", dialog);
+    value->setPlainText(QStringLiteral("typed"));
+    for (const Qt::Key key : {Qt::Key_Escape, Qt::Key_Return}) {
+        QTest::keyClick(value, Qt::Key_Escape);
+        ASSERT_TRUE(dialog->isVisible());
+        const QPointer<QDialog> question = child<QDialog>("confirmation", dialog);
+        ASSERT_FALSE(question.isNull());
+        QTest::keyClick(question->focusWidget(), key);
+        ASSERT_TRUE(wait([&] { return question.isNull(); }));
+    }
+    EXPECT_TRUE(closed());
+    EXPECT_FALSE(exists("/child"));
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,94 @@
+// Tests the conflict dialog and "Merge and save" against a real server.
+#include "tests/ui/support/lab_window.h"
+
+#include "ui/value/views/conflict_dialog.h"
+
+#include <QComboBox>
+#include <QPlainTextEdit>
+#include <QTextBlock>
+
+namespace viv::test {
+namespace {
+
+class MergeAndSave : public LabWindow {
+  protected:
+    static std::string config(int pool, int heartbeat) {
+        return R"({"db": {"pool": )" + std::to_string(pool) + R"(}, "heartbeat": )" +
+               std::to_string(heartbeat) + "}";
+    }
+    ConflictDialog* provokeConflict(const std::string& base, const std::string& mine,
+                                    const std::string& theirs) {
+        make("/config", base);
+        if (!go("/config")) return nullptr;
+        editor().takeText(mine);
+        setByOther("/config", theirs);
+        page().save();
+        return shown<ConflictDialog>();
+    }
+    bool saved() {
+        return wait([this] { return !editor().modified(); });
+    }
+};
+
+TEST_F(MergeAndSave, SavesShortJsonThatKeepsChanging) {
+    auto* dialog = provokeConflict(config(10, 0), config(25, 0), config(10, 1));
+    ASSERT_NE(dialog, nullptr);
+    const auto marks = child<QPlainTextEdit>("theirs", dialog)->extraSelections();
+    ASSERT_EQ(marks.size(), 1);
+    EXPECT_EQ(marks.first().cursor.block().text(), QStringLiteral("  \"heartbeat\": 1"));
+    EXPECT_EQ(dialog->findChild<QComboBox*>(), nullptr);
+    QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
+    ASSERT_TRUE(dialog->isVisible()) << "Enter must not write";
+    setByOther("/config", config(10, 2));
+    press("mergeAndSave");
+    EXPECT_TRUE(child<QPushButton>("stopMerging")->isVisible());
+    ASSERT_TRUE(saved());
+    EXPECT_EQ(bytesOf("/config"), config(25, 2));
+    EXPECT_FALSE(child<QPushButton>("stopMerging")->isVisible());
+}
+
+TEST_F(MergeAndSave, AsksForEachCollidingKey) {
+    auto* dialog = provokeConflict(config(10, 0), config(25, 7), config(11, 1));
+    ASSERT_NE(dialog, nullptr);
+    EXPECT_EQ(child<QComboBox>("conflict0", dialog)->toolTip(), QStringLiteral("db.pool"));
+    child<QComboBox>("conflict0", dialog)->setCurrentText(QStringLiteral("Mine"));
+    EXPECT_FALSE(child<QPushButton>("mergeAndSave", dialog)->isEnabled());
+    child<QComboBox>("conflict1", dialog)->setCurrentText(QStringLiteral("Theirs"));
+    setByOther("/config", config(11, 2));
+    press("mergeAndSave");
+    ASSERT_TRUE(saved());
+    EXPECT_EQ(bytesOf("/config"), config(25, 2));
+}
+
+TEST_F(MergeAndSave, AsksAgainIfALaterChangeCollides) {
+    ASSERT_NE(provokeConflict(config(10, 0), config(25, 0), config(10, 1)), nullptr);
+    setByOther("/config", config(11, 2));
+    press("mergeAndSave");
+    auto* dialog = shown<ConflictDialog>();
+    ASSERT_NE(dialog, nullptr);
+    EXPECT_NE(child<QComboBox>("conflict0", dialog), nullptr);
+    EXPECT_EQ(bytesOf("/config"), config(11, 2));
+}
+
+TEST_F(MergeAndSave, KeepsTheHeaderOfTheLatestVersion) {
+    const auto gzip = [](const std::string& text, char time) {
+        std::string bytes = packed(text, Packing::Gzip);
+        bytes[4] = time;
+        return bytes;
+    };
+    ASSERT_NE(provokeConflict(gzip(config(10, 0), 1), config(25, 0), gzip(config(10, 1), 2)), nullptr);
+    press("mergeAndSave");
+    ASSERT_TRUE(saved());
+    EXPECT_EQ(bytesOf("/config"), gzip(config(25, 1), 2));
+}
+
+TEST_F(MergeAndSave, RetriesOtherTextsByLine) {
+    ASSERT_NE(provokeConflict("a=1\nb=1\nc=1\n", "a=2\nb=1\nc=1\n", "a=1\nb=1\nc=2\n"), nullptr);
+    setByOther("/config", "a=1\nb=1\nc=3\n");
+    press("mergeAndSave");
+    ASSERT_TRUE(saved());
+    EXPECT_EQ(bytesOf("/config"), "a=2\nb=1\nc=3\n");
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,96 @@
+// Tests that every write from the znode's pages names its target on a production connection.
+#include "tests/ui/support/lab_window.h"
+
+#include "ui/tree/views/create_dialog.h"
+#include "ui/value/views/diff_dialog.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QSpinBox>
+
+namespace viv::test {
+namespace {
+
+class ProductionPages : public LabWindow {
+  protected:
+    void SetUp() override {
+        LabWindow::SetUp();
+        make("/config", "old");
+        ASSERT_TRUE(go("/config"));
+        console->session()->setLabel(QStringLiteral("Shop"), true);
+    }
+    std::string targetOf(QDialog* dialog) {
+        const auto* label = dialog == nullptr ? nullptr : child<QLabel>("writeTarget", dialog);
+        return label != nullptr && label->isVisible() ? label->text().toStdString() : "";
+    }
+    void answer(Qt::Key key) {
+        auto* dialog = shown<QDialog>();
+        ASSERT_EQ(targetOf(dialog), "Shop (production): /config");
+        QTest::keyClick(dialog->focusWidget(), key);
+        EXPECT_FALSE(dialog->isVisible());
+        // This reply follows the reply to any request that the key has sent.
+        bool answered = false;
+        console->session()->stat("/", console.get(), [&](const auto&) { answered = true; });
+        ASSERT_TRUE(wait([&] { return answered; }));
+    }
+};
+
+TEST_F(ProductionPages, SaveAsksFirst) {
+    editor().takeText("new");
+    page().save();
+    answer(Qt::Key_Escape);
+    EXPECT_FALSE(page().edit()->isWriting());
+    EXPECT_EQ(bytesOf("/config"), "old");
+    EXPECT_TRUE(editor().modified());
+    page().save();
+    answer(Qt::Key_Return);
+    EXPECT_TRUE(wait([this] { return bytesOf("/config") == "new"; }));
+}
+
+TEST_F(ProductionPages, ReviewAndConflictDialogsNameTheTargetAndDoNotAskTwice) {
+    editor().takeText("new");
+    setByOther("/config", "theirs");
+    page().reviewAndSave();
+    EXPECT_EQ(targetOf(shown<DiffDialog>()), "Shop (production): /config");
+    press("act");
+    EXPECT_EQ(targetOf(shown<ConflictDialog>()), "Shop (production): /config");
+    press("overwrite");
+    EXPECT_TRUE(wait([this] { return bytesOf("/config") == "new"; }));
+}
+
+TEST_F(ProductionPages, AnAclChangeAsksFirst) {
+    page().tabs().setCurrentWidget(&page().aclPage());
+    page().aclPage().setEntry({zk::jute::kPermRead, {"ip", "10.0.0.1"}});
+    press("aclAdd");
+    press("aclApply");
+    answer(Qt::Key_Escape);
+    EXPECT_EQ(aclOf("/config").acl, zk::jute::openAcl());
+    press("aclApply");
+    answer(Qt::Key_Return);
+    EXPECT_TRUE(wait([this] { return aclOf("/config").acl.size() == 2; }));
+}
+
+TEST_F(ProductionPages, AQuotaChangeAsksFirst) {
+    page().tabs().setCurrentWidget(&page().quotaPage());
+    for (const bool set : {true, false}) {
+        const char* button = set ? "quotaApply" : "quotaRemove";
+        press(button);
+        answer(Qt::Key_Escape);
+        EXPECT_NE(exists("/zookeeper/quota/config"), set);
+        press(button);
+        answer(Qt::Key_Return);
+        ASSERT_TRUE(wait([&] { return exists("/zookeeper/quota/config") == set; }));
+    }
+}
+
+TEST_F(ProductionPages, TheCreateDialogNamesTheTarget) {
+    tree().create();
+    auto* dialog = shown<CreateDialog>();
+    ASSERT_NE(dialog, nullptr);
+    child<QLineEdit>("name", dialog)->setText(QStringLiteral("db"));
+    EXPECT_EQ(targetOf(dialog), "Shop (production): /config/db");
+    dialog->reject();
+}
+
+} // namespace
+} // namespace viv::test

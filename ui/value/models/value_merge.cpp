@@ -1,0 +1,70 @@
+#include "ui/value/models/value_merge.h"
+
+#include "ui/value/models/json_text.h"
+
+#include <algorithm>
+
+namespace viv {
+
+using zk::formats::JsonSide;
+
+ValueMerge::ValueMerge(std::string base, std::string mine, std::string theirs)
+    : base_(std::move(base)), mine_(std::move(mine)), theirs_(std::move(theirs)),
+      json_(zk::formats::mergeJson(base_, mine_, theirs_)) {
+    if (json_)
+        choices_.assign(json_->collisions.size(), JsonSide::Mine);
+    else
+        lines_.emplace(base_, mine_, theirs_);
+}
+
+void ValueMerge::choose(std::size_t conflict, Side side) {
+    if (lines_) return lines_->choose(conflict, side);
+    choices_[conflict] = side == Side::Base     ? JsonSide::Base
+                         : side == Side::Theirs ? JsonSide::Theirs
+                                                : JsonSide::Mine;
+    json_ = zk::formats::mergeJson(base_, mine_, theirs_, choices_);
+}
+
+std::string ValueMerge::displayed(const std::string& text) const {
+    return json_ ? walkJson(text, Layout::Indented).out : text;
+}
+
+std::vector<int> ValueMerge::linesChangedBy(const std::vector<JsonSide>& choices) const {
+    const std::string now = displayed(json_->text);
+    const std::string other = displayed(zk::formats::mergeJson(base_, mine_, theirs_, choices)->text);
+    std::vector<int> lines;
+    for (const Change& change : changesBetween(linesOf(other), linesOf(now)))
+        for (std::size_t line = change.bFrom; line < std::max(change.bTo, change.bFrom + 1); ++line)
+            lines.push_back(int(line));
+    return lines;
+}
+
+static JsonSide oppositeSide(JsonSide side) {
+    return side == JsonSide::Mine ? JsonSide::Theirs : JsonSide::Mine;
+}
+
+std::vector<int> ValueMerge::conflictLines() const {
+    if (json_ && conflicts() > 0) {
+        std::vector<JsonSide> opposite = choices_;
+        std::ranges::transform(opposite, opposite.begin(), oppositeSide);
+        return linesChangedBy(opposite);
+    }
+    std::vector<int> lines;
+    for (std::size_t conflict = 0; conflict < conflicts(); ++conflict) {
+        const std::string text = lines_->conflict(conflict).text();
+        const int first = lines_->lineOf(conflict), count = std::max(1, int(std::ranges::count(text, '\n')));
+        for (int line = first; line < first + count; ++line)
+            lines.push_back(line);
+    }
+    return lines;
+}
+
+int ValueMerge::lineOf(std::size_t conflict) const {
+    if (lines_) return lines_->lineOf(conflict);
+    std::vector<JsonSide> choices = choices_;
+    choices[conflict] = oppositeSide(choices[conflict]);
+    const std::vector<int> lines = linesChangedBy(choices);
+    return lines.empty() ? 0 : lines.front();
+}
+
+} // namespace viv

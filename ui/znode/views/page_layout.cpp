@@ -1,0 +1,79 @@
+#include "ui/znode/views/page_layout.h"
+
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace viv {
+
+PageRow::PageRow(Last last, QWidget* parent) : QLayout(parent), last_(last) {
+    setContentsMargins(0, 0, 0, 0);
+    setSpacing(8);
+}
+
+QLayoutItem* PageRow::itemAt(int index) const {
+    return index >= 0 && index < count() ? items_[std::size_t(index)].get() : nullptr;
+}
+
+QLayoutItem* PageRow::takeAt(int index) {
+    if (itemAt(index) == nullptr) return nullptr;
+    QLayoutItem* item = items_[std::size_t(index)].release();
+    items_.erase(items_.begin() + index);
+    return item;
+}
+
+QSize PageRow::minimumSize() const {
+    QSize size(0, 0);
+    for (const auto& item : items_)
+        size = size.expandedTo(item->sizeHint());
+    return size.grownBy(contentsMargins());
+}
+
+void PageRow::setGeometry(const QRect& area) {
+    QLayout::setGeometry(area);
+    place(area, true);
+}
+
+int PageRow::place(const QRect& area, bool apply) const {
+    const QRect inner = area.marginsRemoved(contentsMargins());
+    const int lineHeight = minimumSize().shrunkBy(contentsMargins()).height();
+    int x = 0, y = 0;
+    for (const auto& item : items_) {
+        if (item->isEmpty()) continue;
+        const QSize size = item->sizeHint();
+        if (x > 0 && x + size.width() > inner.width()) {
+            x = 0;
+            y += lineHeight + spacing();
+        }
+        if (last_ == Last::AtRightEdge && item == items_.back())
+            x = std::max(x, inner.width() - size.width());
+        if (apply)
+            item->setGeometry({inner.topLeft() + QPoint(x, y + (lineHeight - size.height()) / 2), size});
+        x += size.width() + spacing();
+    }
+    return y + minimumSize().height();
+}
+
+QVBoxLayout* makeScrollingColumn(QWidget& page) {
+    auto* scroll = new QScrollArea(&page);
+    auto* content = new QWidget(scroll);
+    auto* column = new QVBoxLayout(content);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setWidgetResizable(true);
+    scroll->setWidget(content);
+    scroll->viewport()->setAutoFillBackground(false);
+    content->setAutoFillBackground(false);
+    auto* outer = new QVBoxLayout(&page);
+    outer->setContentsMargins(0, 0, 0, 0);
+    outer->addWidget(scroll);
+    return column;
+}
+
+void shrinkBeforePageScrolls(QWidget& view, int height) {
+    view.setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    view.setMinimumHeight(height);
+}
+
+} // namespace viv

@@ -1,0 +1,30 @@
+// Names the connection and the path before a znode is written, and asks for confirmation on a production
+// connection. GUI thread only.
+#pragma once
+
+#include <QString>
+
+#include <functional>
+#include <string>
+
+class QDialog;
+class QWidget;
+
+namespace viv {
+
+class Session;
+
+// Opens a small dialog with a question. Enter, or the button labelled `action`, calls `confirmed`; Escape
+// cancels. The dialog deletes itself when it closes.
+QDialog* openConfirmation(QWidget& parent, const QString& question, const QString& action,
+                          std::function<void()> confirmed);
+
+// Adds a heading with the connection and the path to a dialog whose layout comes from makeDialogColumn().
+// Does nothing if the connection has no name.
+void addWriteTarget(QDialog& dialog, const Session& session, const std::string& path);
+
+// Calls `write` at once, or after a confirmation that names the target if this is a production connection.
+void confirmZnodeWrite(QWidget& parent, const Session& session, const std::string& path,
+                       const QString& question, const QString& action, std::function<void()> write);
+
+} // namespace viv
