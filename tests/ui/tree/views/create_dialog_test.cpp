@@ -5,6 +5,7 @@
 #include "ui/changes/models/pending_changes.h"
 #include "ui/tree/views/create_dialog.h"
 
+#include <QApplication>
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
@@ -84,7 +85,7 @@ TEST_F(NewZnode, NeedsAChoiceIfTheParentsAclIsHidden) {
 
 TEST_F(NewZnode, CtrlEnterCreatesItFromTheValueField) {
     openDialog("/", "child");
-    ASSERT_TRUE(QTest::qWaitForWindowActive(dialog.data()));
+    ASSERT_TRUE(wait([this] { return QApplication::activeWindow() == dialog.data(); }));
     auto* value = child<QPlainTextEdit>("newValue", dialog);
     value->setFocus();
     value->setPlainText(QStringLiteral("a\u00a0b\nc"));

@@ -145,7 +145,8 @@ TEST_F(ZnodePages, FitASmallWindowWithEveryBarShowing) {
     ASSERT_FALSE(editor().note().isEmpty());
     expectFits(page(), {400, 230});
     page().setFixedSize(400, 230);
-    for (QWidget* tab : std::initializer_list<QWidget*>{&editor(), &page().statPage(), &page().aclPage()}) {
+    for (QWidget* tab : std::initializer_list<QWidget*>{&editor(), &page().statPage(), &page().aclPage(),
+                                                        &page().quotaPage()}) {
         page().tabs().setCurrentWidget(tab);
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         EXPECT_EQ(tab->findChild<QScrollArea*>(QString(), Qt::FindDirectChildrenOnly)
