@@ -55,6 +55,7 @@ TEST_F(LanguageTest, ChangesAtOnceAndLeavesWhatIsOpen) {
     EXPECT_EQ(page().aclPage().model().acl().front().perms, 1);
     EXPECT_EQ(page().tabs().currentIndex(), 2);
     page().save();
+    press("confirmAction"); // It is a production connection.
     EXPECT_TRUE(wait([&] { return bytesOf("/app/config") == "two"; }));
 
     choose(QStringLiteral("en"));
