@@ -21,6 +21,7 @@ class PlainReader : public LineReader {
         }
         if (problem_ || (end == std::string::npos && text_.empty())) return std::nullopt;
         std::string line = text_.substr(0, end);
+        firstLine_ = false;
         text_.erase(0, end == std::string::npos ? end : end + 1);
         return line;
     }
@@ -38,9 +39,10 @@ class PlainReader : public LineReader {
             piece += static_cast<char>(byte);
             if (decoder_.needsMore()) break;
         }
+        const std::size_t searched = text_.size();
         decoder_.add(piece, text_);
         if (ended_) decoder_.finish(text_);
-        if (text_.starts_with('\0'))
+        if (text_.find('\0', searched) < (firstLine_ ? text_.size() : 1))
             problem_ = Core::tr("The input is not text. Check that it is the right file.");
         else if (text_.size() > kLineLimit)
             problem_ = Core::tr("A line of the input is longer than the limit of %1 MiB.", kLineLimit / kMiB);
@@ -50,7 +52,7 @@ class PlainReader : public LineReader {
     TextDecoder decoder_;
     std::string text_; // Decoded, but not returned yet.
     Sentence problem_;
-    bool ended_ = false;
+    bool ended_ = false, firstLine_ = true;
 };
 
 } // namespace

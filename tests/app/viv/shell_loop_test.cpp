@@ -114,7 +114,7 @@ TEST(ShellLoop, IdentitiesStayWithTheirServers) {
     EXPECT_EQ(dialer.dialled[2].identities.size(), 1u);
     EXPECT_TRUE(dialer.dialled[3].identities.empty());
     EXPECT_TRUE(dialer.dialled[4].identities.empty()) << "forgotten is forgotten";
-    EXPECT_NE(out.str().find("identities of the last session are not sent there"), std::string::npos);
+    EXPECT_NE(out.str().find("identities of the previous session are not sent"), std::string::npos);
 }
 
 TEST(ShellLoop, ATerminalIsNotCommandedByAValue) {
@@ -203,6 +203,38 @@ TEST(ShellLoop, CompletesCommandsAndPaths) {
     EXPECT_TRUE(room.loop->complete("get /none/x").empty());
     room.type({"close"});
     EXPECT_TRUE(room.loop->complete("get /lo").empty());
+}
+
+TEST(ShellLoop, DroppedIdentitiesAreReportedAsJson) {
+    std::ostringstream out, err;
+    Printer printer(out, err);
+    FakeDialer dialer;
+    client::Options options;
+    options.connect = *client::parseConnectString("one:2181");
+    options.identities = {{"digest", "ops:secret"}};
+    ShellLoop loop(dialer, options, true, printer, 20ms);
+    Typed reader({"connect one:2181", "connect two:2181"}, false);
+    EXPECT_EQ(loop.runLines(reader), shell::kStatusOk);
+    EXPECT_EQ(out.str(),
+              "{\"connecting\":\"one:2181\"}\n{\"connecting\":\"two:2181\",\"identitiesDropped\":true}\n");
+    EXPECT_NE(err.str().find("are not sent to other servers"), std::string::npos);
+}
+
+TEST(ShellLoop, AScriptIsNotReadBeyondTheCurrentLine) {
+    std::istringstream in("ls /\r\nget /a\n");
+    const auto reader = makePlainReader(in);
+    EXPECT_EQ(reader->read({}), "ls /");
+    EXPECT_EQ(in.tellg(), 5) << "a program that drives the shell waits for the response";
+    EXPECT_EQ(reader->read({}), "get /a");
+    EXPECT_EQ(reader->read({}), std::nullopt);
+}
+
+TEST(ShellLoop, AnOverlongLineEndsAScript) {
+    Room room;
+    std::istringstream in("create /a\n" + std::string(kLineLimit + 1, 'x') + "\ncreate /b\n");
+    EXPECT_EQ(room.loop->runLines(*makePlainReader(in)), shell::kStatusUsage);
+    EXPECT_EQ(room.out.str(), "Created /a\n");
+    EXPECT_NE(room.err.str().find("longer than the limit of 16 MiB"), std::string::npos);
 }
 
 } // namespace zk::viv

@@ -56,4 +56,27 @@ TEST(ConnectString, WhatIsNoneSaysSo) {
     }
 }
 
+TEST(ConnectString, CommonMistakesAreNamed) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"a:2181;b:2181", "separate servers with commas"},
+        {"a:2181 b:2181", "separate servers with commas"},
+        {"a:2181\nb:2181", "separate servers with commas"},
+        {"a:2181，b:2181", "， is a full-width character; write ,"},
+        {"127.0.0.1：2181", "： is a full-width character; write :"},
+        {"127。0。0。1:2181", "。 is a full-width character; write ."},
+        {"zk://127.0.0.1:2181", "remove zk://"},
+        {"\"a:2181\"", "remove the quotation marks"},
+        {"a:2181\u00A0", "no-break space"},
+        {"a:2181/app\u00A0", "no-break space"},
+        {"\uFEFFa:2181", "U+FEFF"},
+    };
+    for (const auto& [text, message] : cases) {
+        const auto parsed = parseConnectString(text);
+        ASSERT_TRUE(parsed.has_error()) << text;
+        EXPECT_NE(parsed.error().message().find(message), std::string::npos) << parsed.error().message();
+    }
+    EXPECT_EQ(parseConnectString("a:2181/app\r\n").value().chroot, "/app");
+    EXPECT_EQ(parseConnectString("a:2181/应用：甲 乙;").value().chroot, "/应用：甲 乙;");
+}
+
 } // namespace zk::client

@@ -4,6 +4,9 @@
 
 #include <gtest/gtest.h>
 
+#include <filesystem>
+#include <fstream>
+
 namespace zk::formats {
 namespace {
 
@@ -58,6 +61,69 @@ TEST(BranchFile, WhatIsBrokenSaysWhere) {
     says("{\"vivariumBranch\": 1, \"znodes\": [{\"path\": \"/a\"}, {\"data\": \"x\"}]}", "Znode 2");
     says("{\"vivariumBranch\": 1, \"znodes\": [{\"path\": \"a\"}]}", "Znode 1");
     says("{\"vivariumBranch\": 1, \"znodes\": [{\"path\": \"/a\", \"acl\": [\"x\"]}]}", "Znode 1");
+}
+
+TEST(BranchFile, NoValueOrAclIsDroppedSilently) {
+    const auto json = [](const std::string& members) {
+        return R"({"vivariumBranch": 1, "znodes": [{"path": "/a", )" + members + "}]}";
+    };
+    const std::string lines = "vivarium-branch 1\n/a\n";
+    const std::pair<std::string, const char*> cases[] = {
+        {json(R"("data": 2181)"), R"(Write it as "2181")"},
+        {json(R"("data": {"a": 1})"), "must be a string or null"},
+        {json(R"("Data": "x")"), R"(unknown key "Data")"},
+        {json(R"("ACL": ["world:anyone:r"])"), R"(unknown key "ACL")"},
+        {json(R"("acl": "world:anyone:r")"), "must be a list"},
+        {json(R"("acl": [])"), "at least one entry"},
+        {json(R"("acl": [{"scheme": "world"}])"), "not a valid ACL entry"},
+        {json(R"("data": "x", "data": "y")"), "appears twice"},
+        {json(R"("data": "x", "dataBase64": "eA==")"), "not both"},
+        {json(R"("dataBase64": 5)"), "not valid Base64"},
+        {json(R"("container": "true")"), "true or false"},
+        {json(R"("container": true, "ttl": 5)"), "not both"},
+        {json(R"("ttl": "5")"), "time to live"},
+        {json(R"("data"："x")"), "full-width"},
+        {json("\"data\": \"caf\xE9\""), "UTF-8"},
+        {R"({"vivariumBranch": 1, "acl": [], "znodes": [{"path": "/a"}]})", R"(unknown key "acl")"},
+        {lines + "  ACL world:anyone:r\n", R"(Line 3: unknown keyword "ACL")"},
+        {lines + "  | x\n  base64 eA==\n", "not both"},
+        {lines + "\u3000| x\n", "full-width space"},
+        {lines + "  | caf\xE9\n", "UTF-8"},
+    };
+    for (const auto& [text, message] : cases) {
+        const BranchFile read = readBranchFile(text);
+        EXPECT_NE(read.problem.english().find(message), std::string::npos) << read.problem << "\n" << text;
+        EXPECT_TRUE(read.branch.znodes.empty());
+    }
+}
+
+TEST(BranchFile, StraySpacesAreAcceptedOrReported) {
+    const BranchFile read = readBranchFile("\nvivarium-branch 1 \n/config \n\tacl world:anyone:r \n");
+    EXPECT_EQ(read.problem, Sentence());
+    EXPECT_EQ(read.warning.english(),
+              "Line 3, \"/config \": the path ends with a space, which becomes part of the name.");
+    EXPECT_NE(readBranchFile("vivarium-branch 1\n/a\u00A0\n").warning.english().find("no-break space"),
+              std::string::npos);
+}
+
+TEST(BranchFile, FilesAreReadAsEditorsSaveThem) {
+    const std::string file = testing::TempDir() + "branch_file_" + std::to_string(std::random_device()());
+    const Images all{{"/app", "a\nb", {{1, {"world", "anyone"}}}, {}}};
+    for (const std::string& text : {branchAsLines(all), branchAsJson(all)}) {
+        std::string little = "\xFF\xFE", big = "\xFE\xFF", classic;
+        for (const char each : text) {
+            little += {each, '\0'};
+            big += {'\0', each};
+            classic += each == '\n' ? '\r' : each;
+        }
+        for (const std::string& bytes : {"\xEF\xBB\xBF" + text, little, big, classic}) {
+            std::ofstream(file, std::ios::binary) << bytes;
+            const BranchFile read = openBranchFile(file);
+            EXPECT_EQ(read.problem, Sentence());
+            EXPECT_EQ(shown(read.branch.znodes), shown(all));
+        }
+    }
+    std::filesystem::remove(file);
 }
 
 } // namespace

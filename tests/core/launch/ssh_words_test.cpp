@@ -29,6 +29,38 @@ TEST(SshWords, TheQuestionOfAnUnknownKeyHasItsFingerprint) {
               TunnelQuestion::Kind::Secret);
 }
 
+TEST(SshWords, OnlySshItselfCanSayWhoseSecretIsAskedFor) {
+    const struct {
+        const char *prompt, *account, *keyFile, *host;
+    } cases[] = {
+        {"jo@target's password: ", "jo@target", "", "jo@target"},
+        {"ann@jump's password: ", "ann@jump", "", "ann@jump"},
+        {"(ann@jump) Password: ", "ann@jump", "", "ann@jump"},
+        {"Enter passphrase for key '/home/jo/my key': ", "", "/home/jo/my key", "target"},
+        {"(ann@jump) Token passphrase: ", "", "", "ann@jump"},
+        {"(ann@jump) One-time password: ", "", "", "ann@jump"},
+        {"(ann@jump) jo@target's password: ", "", "", "ann@jump"},
+        {"(ann@jump) \nEnter passphrase for key '/id': ", "", "", "ann@jump"},
+        {"(ann@jump) \njo@target's password: ", "", "", "ann@jump"},
+        {"Enter jo@target's new password: ", "", "", "target"},
+    };
+    for (const auto& [prompt, account, keyFile, host] : cases) {
+        const TunnelQuestion question = questionOf(prompt, "target", 902);
+        EXPECT_EQ(question.account, account) << prompt;
+        EXPECT_EQ(question.keyFile, keyFile) << prompt;
+        EXPECT_EQ(question.host, host) << prompt;
+        const TunnelQuestion old = questionOf(prompt, "target", 804);
+        EXPECT_EQ(old.account + old.keyFile, "") << "before 8.5, a server can write the whole prompt";
+    }
+}
+
+TEST(SshWords, TheVersionIsRead) {
+    EXPECT_EQ(sshVersionOf("OpenSSH_9.2p1 Debian-2+deb12u10, OpenSSL 3.0.19"), 902);
+    EXPECT_EQ(sshVersionOf("OpenSSH_for_Windows_8.1p1, LibreSSL 3.0.2"), 801);
+    EXPECT_EQ(sshVersionOf("OpenSSH_10.0p2"), 1000);
+    EXPECT_EQ(sshVersionOf("Dropbear v2022.83"), 0);
+}
+
 TEST(SshWords, EachEndingIsASentenceOfItsKind) {
     const std::pair<const char*, Kind> endings[] = {
         {"ssh: Could not resolve hostname jump.example: Name or service not known\r\n", Kind::Name},

@@ -207,6 +207,7 @@ TEST_F(TunnelTest, APassphraseIsAskedForAndAWrongOneIsSaid) {
     ASSERT_TRUE(connects()) << last().lastError;
     ASSERT_EQ(asked(), 1u);
     EXPECT_NE(questions[0].prompt.find("passphrase"), std::string::npos);
+    EXPECT_EQ(questions[0].keyFile, key);
     connection.reset();
     status = {};
     dial(wrong);
@@ -264,6 +265,7 @@ TEST_F(TunnelTest, AForwardOfTheUsersOwnMayBeTaken) {
 TEST_F(TunnelTest, AnOlderSshMakesOne) {
     ssh.program = files / "older-ssh";
     std::ofstream(ssh.program) << R"sh(#!/bin/sh
+if [ "$1" = -V ]; then echo OpenSSH_8.0p1 >&2; exit; fi
 for word; do
   shift
   set -- "$@" "$(printf %s "$word" | sed -E 's/ForkAfterAuthentication|SessionType|StdinNull/Later&/g')"
@@ -275,6 +277,33 @@ exec ssh "$@"
     dial(options());
     ASSERT_TRUE(connects()) << last().lastError;
     EXPECT_TRUE(writes("/through"));
+}
+
+TEST_F(TunnelTest, AConfigurationSharedWithAMacWorks) {
+    std::ofstream(files / "config")
+        << "IgnoreUnknown UseKeychain\nUseKeychain yes\nClearAllForwardings yes\n";
+    ssh.arguments = {"-F", files / "config"};
+    dialer = net::makeDialer(makeTunnels(ssh));
+    dial(options());
+    ASSERT_TRUE(connects()) << last().lastError;
+    EXPECT_TRUE(writes("/through"));
+}
+
+TEST_F(TunnelTest, TheUnknownKeyOfAJumpHostIsShownWithItsOwnName) {
+    Sshd jump(files / "jump");
+    ASSERT_EQ(jump.start(), "");
+    std::ofstream(files / "config") << "Host 127.0.0.1\nProxyJump jump\nHost jump\nHostName 127.0.0.1\nPort "
+                                    << jump.port() << "\nIdentitiesOnly yes\nIdentityFile " << jump.key()
+                                    << "\nUserKnownHostsFile " << jump.knownHosts() << "\n";
+    ssh.arguments = {"-F", files / "config"};
+    dialer = net::makeDialer(makeTunnels(ssh));
+    client::Options asks = options();
+    asks.tunnel->ask = answering("yes");
+    dial(asks);
+    ASSERT_TRUE(connects()) << last().lastError;
+    ASSERT_EQ(asked(), 1u);
+    EXPECT_EQ(questions[0].host, "[127.0.0.1]:" + std::to_string(jump.port()));
+    EXPECT_EQ(questions[0].fingerprint, jump.fingerprint());
 }
 
 TEST_F(TunnelTest, OneOfSeveralServersIsEnough) {

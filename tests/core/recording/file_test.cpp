@@ -1,6 +1,7 @@
 // A recording's file holds all of it, and one that is damaged is refused with a sentence that says what to
 // do.
 #include "recording/file.h"
+#include "storage/compression.h"
 #include "tests/core/recording/sample.h"
 
 #include <gtest/gtest.h>
@@ -118,6 +119,36 @@ TEST(RecordingFile, IsNotReadWhereItIsLargerThanAnyRecording) {
     const auto made = open(file);
     EXPECT_EQ(made ? "it was read" : made.error().message(),
               file + " is damaged: it holds more than it can. Take another copy of it.");
+    std::remove(file.c_str());
+}
+
+TEST(RecordingFile, IsReadAsEditorsSaveIt) {
+    Recorded small;
+    small.notes.push_back({ms(1), "note"});
+    small.end = ms(2);
+    const std::string text = write(small);
+    std::string utf16 = "\xFF\xFE", classic;
+    for (const char each : text) {
+        utf16 += {each, '\0'};
+        classic += each == '\n' ? '\r' : each;
+    }
+    for (const std::string& bytes : {"\xEF\xBB\xBF" + text, "\r\n" + text, utf16, classic})
+        expectSame(read(bytes, "f").value(), small);
+}
+
+TEST(RecordingFile, AGzipBombIsRefusedBeforeItsEnd) {
+    const std::string file = testing::TempDir() + "recording_test_bomb.jsonl.gz";
+    for (const char filler : {'\0', '\n', 'x'}) {
+        const auto packer = storage::compressorFor(storage::Compression::Gz);
+        std::string packed;
+        packer->add(std::string(std::size_t(20) << 20, filler), packed);
+        packer->finish(packed);
+        packed.resize(packed.size() - 4); // A reader that got this far would report a damaged file.
+        std::ofstream(file, std::ios::binary) << packed;
+        const auto made = open(file);
+        ASSERT_FALSE(made);
+        EXPECT_TRUE(made.error().message().starts_with(file + " is no recording")) << made.error().message();
+    }
     std::remove(file.c_str());
 }
 

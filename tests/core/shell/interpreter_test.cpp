@@ -62,4 +62,22 @@ TEST(Interpreter, EventsArePrintedWhilePrintwatchesIsOnEvenOnceItIsGone) {
     EXPECT_NE(text.find("type:NodeCreated path:/a\n"), std::string::npos);
 }
 
+TEST(Interpreter, ExitIsQuitAndCommentsAreIgnored) {
+    Interpreter interpreter(false);
+    EXPECT_EQ(printed(interpreter, "# it's a comment"), "");
+    EXPECT_EQ(printed(interpreter, " \t#ls /"), "");
+    EXPECT_EQ(interpreter.linesRead(), 0U);
+    EXPECT_EQ(meant(interpreter, "exit"), Verb::Quit);
+    const auto step = interpreter.read(std::string("set /a #1"));
+    EXPECT_EQ(std::get<Command>(step).arguments[1], "#1") << "a comment takes a whole line";
+}
+
+TEST(Interpreter, InvisibleCharactersAreNamedUnlessTheyAreQuotedOrInAValue) {
+    Interpreter interpreter(false);
+    for (const char* line : {"create /a\u00A0", "ls\u00A0/", "create /a\u00A0value"})
+        EXPECT_NE(printed(interpreter, line).find("no-break space (U+00A0)"), std::string::npos) << line;
+    EXPECT_EQ(meant(interpreter, "create \"/a\u00A0\""), Verb::Create);
+    EXPECT_EQ(meant(interpreter, "create /甲：乙 a\u00A0b"), Verb::Create);
+}
+
 } // namespace zk::shell

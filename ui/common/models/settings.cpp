@@ -1,6 +1,8 @@
 #include "ui/common/models/settings.h"
 
+#include "ui/bridge/text.h"
 #include "ui/common/models/desktop.h"
+#include "ui/common/models/settings_file.h"
 #include "ui/common/models/shared_file.h"
 #include "ui/tree/models/tree_model.h"
 
@@ -102,20 +104,21 @@ const ChoiceRule& Settings::ruleOf(Choice choice) {
 Settings::Settings(const QString& file, QObject* parent)
     : QObject(parent), path_(QFileInfo(file).absoluteFilePath()) {
     makePrivate(path_);
-    file_ = std::make_unique<QSettings>(path_, QSettings::IniFormat);
-    schema_ = schemaOf(*file_);
-    if (schema_ > kSchema) {
-        // Whoever writes, writes into a copy.
+    if (const SettingsFile found = readSettingsFile(path_); found.problem) {
+        // Changes are made in a temporary copy of what was understood.
         aside_ = std::make_unique<QTemporaryDir>();
-        const QString copy = aside_->filePath(QStringLiteral("settings.ini"));
-        QFile::copy(path_, copy);
-        file_ = std::make_unique<QSettings>(copy, QSettings::IniFormat);
-        return;
+        file_ = std::make_unique<QSettings>(aside_->filePath(QStringLiteral("settings.ini")),
+                                            QSettings::IniFormat);
+        for (auto at = found.values.cbegin(); at != found.values.cend(); ++at)
+            file_->setValue(at.key(), at.value());
+    } else {
+        file_ = std::make_unique<QSettings>(path_, settingsFormat());
     }
+    schema_ = schemaOf(*file_);
     for (int from = schema_; from < kSchema; ++from)
         kSteps[std::size_t(from) - 1](*file_);
     if (file_->value(kVersion).toInt() != kSchema) file_->setValue(kVersion, kSchema);
-    listen();
+    if (!aside_) listen();
 }
 
 Settings::~Settings() = default;
@@ -164,6 +167,17 @@ void Settings::listen() {
 void Settings::readAgain() {
     if (!watcher_.files().contains(path_)) watcher_.addPath(path_); // it was replaced by another file
     file_->sync();
+    if (file_->contains(kSettingsProblemKey)) {
+        // Setting the keys here keeps them until the program ends. Otherwise changes that were made in the
+        // meantime would later be merged into the corrected file, and could replace its connections.
+        for (const QLatin1String key : {kSettingsProblemKey, kConnectionsIncompleteKey})
+            if (file_->contains(key)) file_->setValue(key, true);
+        for (const ChoiceRule& rule : rules())
+            file_->setValue(rule.key, known_[std::size_t(rule.choice)]);
+        Q_EMIT changedElsewhere();
+        Q_EMIT notKept();
+        return;
+    }
     for (const ChoiceRule& rule : rules()) {
         const QVariant now = value(rule.choice);
         if (std::exchange(known_[std::size_t(rule.choice)], now) != now) Q_EMIT changed(rule.choice);
@@ -172,21 +186,29 @@ void Settings::readAgain() {
 }
 
 QString Settings::problem() const {
-    if (schema_ > kSchema)
-        return tr("The settings in %1 were written by a newer version of Vivarium (schema %2; this one knows "
-                  "%3). What you change now is not saved. Use the newer version, or another folder with "
-                  "--settings.")
-            .arg(QDir::toNativeSeparators(path_))
-            .arg(schema_)
-            .arg(kSchema);
+    const SettingsFile found = readSettingsFile(path_);
+    if (file_->contains(kSettingsProblemKey) && !found.problem)
+        return tr("The settings file %1 has been corrected. Restart Vivarium to use it. Until then, your "
+                  "changes are not saved.")
+            .arg(QDir::toNativeSeparators(path_));
+    if (found.problem)
+        return oneAfterTheOther(
+            {fromCore(found.problem),
+             tr("The settings file is left unchanged, so your changes are not saved. Correct it and restart "
+                "Vivarium, or choose another folder with --settings."),
+             file_->contains(kConnectionsIncompleteKey)
+                 ? tr("Until then, connections open read-only, because the file may mark them as production.")
+                 : QString()});
     if (!file_->isWritable())
         return tr("The settings in %1 cannot be written, so what you change now is not saved. Make the "
                   "folder writable, or choose another one with --settings.")
             .arg(QDir::toNativeSeparators(path_));
-    return {};
+    if (!found.warning) return {};
+    return oneAfterTheOther({fromCore(found.warning), tr("This setting is ignored.")});
 }
 
 QString Settings::notKeptSentence() const {
+    if (file_->contains(kSettingsProblemKey)) return problem();
     return tr("The settings in %1 could not be written, so your last change holds only until you quit. Free "
               "some space on the disk, or make the file writable; then make the change again.")
         .arg(QDir::toNativeSeparators(path_));

@@ -2,6 +2,7 @@
 
 #include "client/client.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/settings_file.h"
 #include "ui/common/models/shared_file.h"
 
 #include <algorithm>
@@ -42,6 +43,7 @@ Connection read(const QSettings& settings) {
         return settings.value(QLatin1String(key), otherwise).toBool();
     };
     one.keepSecrets = flag("keepSecrets", false);
+    one.keepHistory = flag("keepHistory", true);
     one.tls = {flag("tls", false), text("tlsTrust"), text("tlsCertificate"), text("tlsKey"),
                flag("tlsVerifyHost", true)};
     one.tunnel = {flag("tunnel", false), text("tunnelHost"), text("tunnelUser"), text("tunnelKey"),
@@ -63,6 +65,7 @@ void write(QSettings& settings, const Connection& one) {
     put("timeout", one.timeoutSeconds);
     put("readOnly", one.readOnly);
     put("keepSecrets", one.keepSecrets);
+    put("keepHistory", one.keepHistory);
     put("tls", one.tls.on);
     put("tlsTrust", one.tls.trust);
     put("tlsCertificate", one.tls.certificate);
@@ -96,6 +99,18 @@ void writeAll(QSettings& settings, const std::vector<Connection>& all) {
         write(settings, all[each]);
     }
     settings.endArray();
+}
+
+// Represents the connections that a damaged settings file may hide. It has no hosts.
+const Connection& unreadableConnection() {
+    static const Connection kUnreadable = [] {
+        Connection made;
+        made.name = QStringLiteral("vivarium.ini");
+        made.kind = Connection::Kind::Production;
+        made.readOnly = true;
+        return made;
+    }();
+    return kUnreadable;
 }
 
 struct Place {
@@ -158,7 +173,7 @@ void Connections::remove(const QString& name) {
 void Connections::change(const QString& name, const Connection* to) {
     std::vector<Connection> all;
     const bool kept = changeShared(settings_, [&] {
-        all = readAll(settings_);
+        all = settings_.contains(kConnectionsIncompleteKey) ? all_ : readAll(settings_);
         std::erase_if(all, [&](const Connection& one) { return one.name == name; });
         if (to != nullptr) all.insert(std::upper_bound(all.begin(), all.end(), *to, comesBefore), *to);
         writeAll(settings_, all);
@@ -168,7 +183,7 @@ void Connections::change(const QString& name, const Connection* to) {
 }
 
 void Connections::readAgain() {
-    take(readAll(settings_));
+    if (!settings_.contains(kConnectionsIncompleteKey)) take(readAll(settings_));
 }
 
 void Connections::take(std::vector<Connection> all) {
@@ -224,7 +239,8 @@ const Connection* Connections::sharingServers(const Connection& with) const {
         found = &one;
         most = care;
     }
-    return found;
+    const bool locked = found != nullptr && found->kind == Connection::Kind::Production && found->readOnly;
+    return !locked && settings_.contains(kConnectionsIncompleteKey) ? &unreadableConnection() : found;
 }
 
 Care Connections::careOf(const Connection& with) const {
@@ -238,6 +254,8 @@ Connection Connections::recognised(Connection unsaved) const {
     unsaved.kind = known->kind;
     unsaved.readOnly = known->readOnly;
     unsaved.colour = known->colour;
+    if (known->hosts.isEmpty()) return unsaved;
+    unsaved.keepHistory = unsaved.keepHistory && known->keepHistory;
     if (placeOf(*known, names_).chroot == placeOf(unsaved, names_).chroot) unsaved.name = known->name;
     return unsaved;
 }

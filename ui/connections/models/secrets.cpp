@@ -1,14 +1,13 @@
 #include "ui/connections/models/secrets.h"
 
-#include <QFile>
+#include "base/text_file.h"
+#include "ui/connections/models/ssh_secrets.h"
+
 #include <QRandomGenerator>
 
 namespace viv {
 
 namespace {
-
-constexpr qint64 kKeyFileAtMost = 1 << 20; // bytes
-const QString kPassphrase = QStringLiteral("ssh-passphrase"), kSshPassword = QStringLiteral("ssh-password");
 
 zk::Error wrong(const QString& sentence) {
     return {make_error_code(zk::Errc::Malformed), zk::Sentence::data(sentence.toStdString())};
@@ -32,12 +31,8 @@ QString passwordOf(const QString& user) {
 QString keyPassword() {
     return QStringLiteral("tls-key");
 }
-QString tunnelSecret(const QString& prompt) {
-    if (prompt.contains(QLatin1String("passphrase"), Qt::CaseInsensitive)) return kPassphrase;
-    return prompt.contains(QLatin1String("password"), Qt::CaseInsensitive) ? kSshPassword : QString();
-}
 bool isOfTunnel(const QString& name) {
-    return name == kPassphrase || name == kSshPassword;
+    return name == kSshSecretsItem || name == kOldSshPassphraseItem || name == kOldSshPasswordItem;
 }
 
 QStringList secretNames(const Connection& connection) {
@@ -45,7 +40,7 @@ QStringList secretNames(const Connection& connection) {
     for (const QString& user : connection.users)
         all += passwordOf(user);
     if (connection.tls.on) all += keyPassword();
-    if (connection.tunnel.on) all += {kPassphrase, kSshPassword};
+    if (connection.tunnel.on) all << kSshSecretsItem << kOldSshPassphraseItem << kOldSshPasswordItem;
     return all;
 }
 
@@ -63,9 +58,8 @@ QString formerlyInKeychain(const Connection& connection, const QString& name) {
 }
 
 bool isEncrypted(const QString& file) {
-    QFile in(file);
-    if (file.isEmpty() || !in.open(QIODevice::ReadOnly)) return false;
-    return in.read(kKeyFileAtMost).contains("ENCRYPTED");
+    const auto text = zk::readTextFile(file.toStdString(), zk::kSmallFileLimit);
+    return text && text->find("ENCRYPTED") != std::string::npos;
 }
 
 bool Secrets::suffice(const Connection& connection) const {

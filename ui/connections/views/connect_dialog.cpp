@@ -1,5 +1,6 @@
 #include "ui/connections/views/connect_dialog.h"
 
+#include "base/text_file.h"
 #include "config/connect.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
@@ -12,13 +13,14 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDialogButtonBox>
-#include <QFile>
 #include <QFileDialog>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPixmap>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSpinBox>
 #include <QTabBar>
 #include <QTabWidget>
@@ -33,8 +35,6 @@ using Kind = Connection::Kind;
 
 namespace {
 
-constexpr qint64 kZooCfgAtMost = 1 << 20; // bytes: what is larger is no configuration
-
 // All of them are on this machine.
 bool isHere(const QString& hosts) {
     const auto parsed = zk::client::parseConnectString(hosts.toStdString());
@@ -44,6 +44,22 @@ bool isHere(const QString& hosts) {
 
 bool hasChroot(const QString& hosts) {
     return hosts.contains(QLatin1Char('/'));
+}
+
+// Lets the page scroll, so that many identities do not make the dialog taller than the screen.
+QScrollArea* scrolling(IdentitiesPage* page) {
+    auto* area = new QScrollArea;
+    area->setWidget(page);
+    area->setWidgetResizable(true);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    const auto showFocus = [area, page] {
+        if (QWidget* focus = page->focusWidget()) area->ensureWidgetVisible(focus);
+    };
+    QObject::connect(area->verticalScrollBar(), &QScrollBar::rangeChanged, area, showFocus,
+                     Qt::QueuedConnection);
+    return area;
 }
 
 QPixmap squareOf(const QColor& colour) {
@@ -59,7 +75,8 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
       group_(new QComboBox(this)), colour_(new QComboBox(this)), form_(new QFormLayout),
       chroot_(new QLineEdit(this)), name_(new QLineEdit(this)), notes_(new QLineEdit(this)),
       timeout_(new QSpinBox(this)), readOnly_(new QCheckBox(this)),
-      keep_(new QCheckBox(tr("&Keep its passwords in the system's keychain"), this)), care_(new QLabel(this)),
+      keep_(new QCheckBox(tr("&Keep its passwords in the system's keychain"), this)),
+      keepHistory_(new QCheckBox(tr("Keep undo histor&y on disk"), this)), care_(new QLabel(this)),
       note_(new QLabel(this)), problem_(new QLabel(this)), connect_(nullptr), diagnose_(nullptr),
       pages_(new QTabWidget(this)), identities_(new IdentitiesPage(this)), tls_(new TlsPage(this)),
       tunnel_(new TunnelPage(this)) {
@@ -71,12 +88,16 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     pages_->setAccessibleName(tr("Parts of the connection"));
     pages_->tabBar()->setAccessibleName(pages_->accessibleName());
     pages_->addTab(makeGeneral(recent), tr("&General"));
-    pages_->addTab(identities_, tr("&Identities"));
+    pages_->addTab(scrolling(identities_), tr("&Identities"));
     pages_->addTab(tls_, tr("&TLS"));
     pages_->addTab(tunnel_, tr("SSH &tunnel"));
     keep_->setObjectName(QStringLiteral("keepSecrets"));
     keep_->setToolTip(
         tr("Passwords are never written to a file. Without a keychain, you are asked for them each time."));
+    keepHistory_->setObjectName(QStringLiteral("keepHistory"));
+    keepHistory_->setChecked(true);
+    keepHistory_->setToolTip(tr("The history contains the previous values of the znodes that you change. If "
+                                "it is not kept on disk, it is lost when the tab closes."));
     note_->setObjectName(QStringLiteral("note"));
     note_->setWordWrap(true);
     note_->hide();
@@ -84,7 +105,12 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     problem_->setProperty("problem", true);
     auto* column = makeDialogColumn(*this);
     column->addWidget(pages_);
-    column->addWidget(keep_);
+    auto* kept = new QHBoxLayout;
+    kept->setSpacing(16);
+    kept->addWidget(keepHistory_);
+    kept->addWidget(keep_);
+    kept->addStretch(1);
+    column->addLayout(kept);
     column->addWidget(note_);
     column->addWidget(problem_);
     makeButtons();
@@ -205,6 +231,9 @@ void ConnectDialog::listen() {
         readOnlyChosen_ = true;
         before_.reset();
     });
+    connect(keepHistory_, &QCheckBox::clicked, this, [this](bool keep) {
+        if (before_) before_->keepHistory = keep;
+    });
     connect(readOnly_, &QCheckBox::toggled, this, &ConnectDialog::judge);
     connect(kind_, &QComboBox::activated, this, [this] { before_.reset(); });
     connect(kind_, &QComboBox::currentIndexChanged, this, [this] {
@@ -234,6 +263,7 @@ Connection ConnectDialog::connection() const {
     one.colour = colour_->currentData().toInt();
     one.timeoutSeconds = timeout_->value();
     one.readOnly = readOnly_->isChecked();
+    one.keepHistory = keepHistory_->isChecked();
     one.tls = tls_->tls();
     one.tunnel = tunnel_->tunnel();
     one.keepSecrets = keep_->isChecked() && !one.name.isEmpty() && !secretNames(one).isEmpty();
@@ -263,7 +293,7 @@ void ConnectDialog::setConnection(const Connection& connection, const Secrets& s
     if (connection.name.isEmpty()) known_ = {}; // a saved one is treated as it is saved
     hosts_->lineEdit()->selectAll();
     if (QWidget* empty = identities_->firstEmpty()) {
-        pages_->setCurrentWidget(identities_);
+        pages_->setCurrentIndex(1);
         empty->setFocus();
     } else if (!secrets.suffice(connection)) {
         pages_->setCurrentWidget(tls_);
@@ -282,6 +312,7 @@ void ConnectDialog::recognise() {
     known_ = found != nullptr ? *found : Connection();
     if (found != nullptr) {
         if (!before_) before_ = entered;
+        known_.keepHistory = known_.keepHistory && before_->keepHistory;
         treatAs(known_);
     } else if (const auto before = std::exchange(before_, std::nullopt)) {
         treatAs(*before);
@@ -290,6 +321,8 @@ void ConnectDialog::recognise() {
 
 QString ConnectDialog::careText() const {
     if (known_.name.isEmpty() || known_.name == name_->text().trimmed()) return {};
+    if (known_.hosts.isEmpty())
+        return tr("The saved connections cannot be read, so these may be production servers.");
     const QString whose =
         tr("These are servers of “%1”, %2").arg(known_.name, kindWord(known_.kind).toLower());
     return readOnly_->isChecked() ? tr("%1: nothing can be changed while “Read-only” is on.").arg(whose)
@@ -301,6 +334,7 @@ void ConnectDialog::treatAs(const Connection& like) {
     colour_->setCurrentIndex(like.colour % std::max(1, colour_->count()));
     readOnly_->setChecked(like.readOnly);
     readOnlyChosen_ = like.readOnly;
+    keepHistory_->setChecked(like.keepHistory);
 }
 
 void ConnectDialog::say(const QString& sentence) {
@@ -312,11 +346,9 @@ void ConnectDialog::readZooCfg() {
     const QString path = QFileDialog::getOpenFileName(this, tr("Take the hosts from a zoo.cfg"), {},
                                                       tr("ZooKeeper's configuration (*.cfg);;All files (*)"));
     if (path.isEmpty()) return;
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return say(tr("%1 cannot be read: %2").arg(path, file.errorString()));
-    if (file.size() > kZooCfgAtMost) return say(tr("%1 is too large to be a zoo.cfg.").arg(path));
-    const auto hosts = zk::config::connectStringOf(file.readAll().toStdString(), path.toStdString());
+    const auto text = zk::readTextFile(path.toStdString(), zk::kSmallFileLimit);
+    if (!text) return say(fromCore(text.error().sentence()));
+    const auto hosts = zk::config::connectStringOf(*text, path.toStdString());
     if (!hosts) return say(fromCore(hosts.error().sentence()));
     hosts_->setCurrentText(fromUtf8(*hosts));
     say({});

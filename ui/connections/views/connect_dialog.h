@@ -68,7 +68,7 @@ class ConnectDialog : public QDialog {
     QFormLayout* form_;
     QLineEdit *chroot_, *name_, *notes_;
     QSpinBox* timeout_;
-    QCheckBox *readOnly_, *keep_;
+    QCheckBox *readOnly_, *keep_, *keepHistory_;
     QLabel *care_, *note_, *problem_;
     QPushButton *connect_, *save_ = nullptr, *diagnose_;
     bool savesOnly_ = false;

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/text.h"
+#include "ui/connections/models/ssh_secrets.h"
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/diagnosis_dialog.h"
@@ -28,8 +29,7 @@ QWidget* frontOf(QWidget& window) {
 
 } // namespace
 
-// What a person has told ssh, as long as the connection lasts, by the kind of the question: see
-// tunnelSecret().
+// The secrets that the user has given to ssh during this connection, by sshSecretOwner().
 struct Connector::SshMemory {
     struct Told {
         QString secret;
@@ -228,9 +228,7 @@ void Connector::letAsk(zk::client::Options& options, const Connection& connectio
 
 void Connector::answerSsh(const Connection& connection, const std::shared_ptr<SshMemory>& memory,
                           const zk::TunnelQuestion& question, const zk::TunnelOptions::Answer& answer) {
-    if (question.kind == zk::TunnelQuestion::Kind::UnknownHost)
-        return askPerson(connection, memory, question, answer);
-    const QString slot = tunnelSecret(fromUtf8(question.prompt));
+    const QString slot = sshSecretOwner(connection, question);
     if (slot.isEmpty()) return askPerson(connection, memory, question, answer);
     SshMemory::Told& told = memory->told[slot];
     const bool again = told.given.isValid() && told.given.elapsed() < kSameLoginMs;
@@ -240,14 +238,13 @@ void Connector::answerSsh(const Connection& connection, const std::shared_ptr<Ss
     }
     if (ports_.keychain == nullptr || !connection.keepSecrets || std::exchange(told.keychainAsked, true))
         return askPerson(connection, memory, question, answer);
-    ports_.keychain->read(
-        inKeychain(connection, slot), this,
-        [this, connection, memory, question, answer, slot](const Keychain::Reading& reading) {
-            if (!reading.found) return askPerson(connection, memory, question, answer);
-            memory->told[slot].secret = reading.secret;
-            memory->told[slot].given.start();
-            answer(reading.secret.toStdString());
-        });
+    readSshSecret(*ports_.keychain, connection, question, this,
+                  [this, connection, memory, question, answer, slot](const std::optional<QString>& secret) {
+                      if (!secret) return askPerson(connection, memory, question, answer);
+                      memory->told[slot].secret = *secret;
+                      memory->told[slot].given.start();
+                      answer(secret->toStdString());
+                  });
 }
 
 void Connector::askPerson(const Connection& connection, const std::shared_ptr<SshMemory>& memory,
@@ -256,11 +253,21 @@ void Connector::askPerson(const Connection& connection, const std::shared_ptr<Ss
     connect(dialog, &QDialog::rejected, this, [answer] { answer(std::nullopt); });
     connect(dialog, &QDialog::accepted, this, [this, dialog, connection, memory, question, answer] {
         const QString text = dialog->answer();
-        const QString slot = tunnelSecret(fromUtf8(question.prompt));
-        if (question.kind == zk::TunnelQuestion::Kind::Secret && !slot.isEmpty()) {
+        const QString slot = sshSecretOwner(connection, question);
+        if (!slot.isEmpty()) {
             memory->told[slot].secret = text;
             memory->told[slot].given.start();
-            if (connection.keepSecrets) keep(connection, {{{slot, text}}});
+        }
+        const auto store = [this, connection, slot, text](const Keychain::Reading& item) {
+            Secrets secrets;
+            secrets.byName[kSshSecretsItem] = withSshSecret(item.secret, slot, text);
+            keep(connection, secrets);
+        };
+        if (!slot.isEmpty() && !text.isEmpty() && connection.keepSecrets) {
+            if (ports_.keychain == nullptr)
+                store({}); // This reports that there is no keychain.
+            else
+                ports_.keychain->read(inKeychain(connection, kSshSecretsItem), this, store);
         }
         answer(text.toStdString());
     });

@@ -34,6 +34,7 @@ TEST_F(ConnectionsTest, LiveFromOneStartToTheNext) {
     whole.notes = QStringLiteral("call Ann first; \"quotes\", 节点");
     whole.users = {QStringLiteral("admin"), QStringLiteral("a, b")};
     whole.keepSecrets = true;
+    whole.keepHistory = false;
     whole.tls = {true, QStringLiteral("/t.pem"), QStringLiteral("/c.pem"), QStringLiteral("/k.pem"), false};
     whole.tunnel = {true, QStringLiteral("jump"), QStringLiteral("jo"), QStringLiteral("/id"), 2222};
     whole.kind = Connection::Kind::Production;

@@ -429,7 +429,8 @@ TEST_F(Connecting, WhatSshAsksIsAskedOfAPersonOnce) {
     const auto ask = console->session()->options().tunnel->ask;
     ASSERT_TRUE(ask);
     const auto question = [&](zk::TunnelQuestion::Kind kind) {
-        return zk::TunnelQuestion{kind, "jo@jump", "jo@jump's password: ", "ED25519", "SHA256:abc"};
+        return zk::TunnelQuestion{kind, "jo@jump", "jo@jump's password: ", "ED25519", "SHA256:abc",
+                                  {},   "jo@jump"};
     };
     const auto shown = [this]() -> TunnelDialog* {
         for (auto* each : console->window().findChildren<TunnelDialog*>())
@@ -452,18 +453,18 @@ TEST_F(Connecting, WhatSshAsksIsAskedOfAPersonOnce) {
     child<QLineEdit>(shown(), "secret")->setText(kSecret);
     child<QPushButton>(shown(), "accept")->click();
     EXPECT_EQ(answers.takeLast(), kSecret);
-    EXPECT_EQ(keychain.secrets.value(QStringLiteral("far (jump)/ssh-password")), kSecret);
+    ASSERT_TRUE(wait([&] { return !keychain.secrets.isEmpty(); }));
+    EXPECT_TRUE(keychain.secrets.value(QStringLiteral("far (jump)/ssh-secrets")).contains(kSecret));
 
-    // The passphrase of a key is another secret: that machine does not get it.
-    ask({zk::TunnelQuestion::Kind::Secret,
-         "jo@jump",
-         "Enter passphrase for key '/home/jo/.ssh/id': ",
-         {},
-         {}},
-        answer);
-    ASSERT_TRUE(wait([&] { return shown() != nullptr; }));
-    shown()->reject();
-    EXPECT_EQ(answers.takeLast(), QStringLiteral("(refused)"));
+    // The password is not given for another account, or for a prompt that a server wrote.
+    for (const char* account : {"jo@other", ""}) {
+        zk::TunnelQuestion other = question(zk::TunnelQuestion::Kind::Secret);
+        other.account = account;
+        ask(other, answer);
+        ASSERT_TRUE(wait([&] { return shown() != nullptr; }));
+        shown()->reject();
+        EXPECT_EQ(answers.takeLast(), QStringLiteral("(refused)"));
+    }
 
     // Asked again at once: what was given is wrong.
     ask(question(zk::TunnelQuestion::Kind::Secret), answer);

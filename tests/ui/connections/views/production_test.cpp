@@ -4,6 +4,7 @@
 #include "tests/ui/support/patience.h"
 #include "vivarium/console.h"
 
+#include "ui/bridge/branch_disk.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/connect_dialog.h"
@@ -16,12 +17,14 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QFile>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListView>
 #include <QMenu>
 #include <QPushButton>
 #include <QTabBar>
+#include <QTabWidget>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
@@ -302,6 +305,71 @@ TEST_F(Production, ProductionsColourAndNameLieOverTabTreeAndStatusBar) {
     EXPECT_FALSE(isCrossed(*status, status->rect(), colour));
     console->closeSession(production);
     EXPECT_FALSE(tabs->isVisible());
+}
+
+TEST_F(Production, AnOversizedSettingsFileIsReportedAndLocksConnections) {
+    constexpr qint64 kHuge = qint64(3) << 30;
+    close();
+    console.reset();
+    const QString file = folder.filePath(QStringLiteral("vivarium.ini"));
+    ASSERT_TRUE(QFile::resize(file, kHuge));
+    open(QStringLiteral("10.0.0.2:2181"));
+    ASSERT_TRUE(connected());
+    EXPECT_TRUE(console->session()->readOnly());
+    EXPECT_TRUE(console->window().connections().current().isProduction());
+    const QString notice = console->window().notices().sentence();
+    EXPECT_TRUE(notice.contains(QStringLiteral("vivarium.ini is larger than the limit of 16 MiB")))
+        << notice.toStdString();
+    ConnectDialog* at = dialog();
+    ASSERT_NE(at, nullptr);
+    EXPECT_TRUE(at->connection().readOnly);
+    EXPECT_TRUE(child<QLabel>("care", at)->text().contains(QStringLiteral("cannot be read")));
+    at->reject();
+
+    std::string problem;
+    openBranch(file, console.get(), [&](const auto& read) { problem = read.problem.english(); });
+    ASSERT_TRUE(wait([&] { return !problem.empty(); }));
+    EXPECT_NE(problem.find("is larger than the limit of 1024 MiB"), std::string::npos) << problem;
+    close();
+    console.reset();
+    EXPECT_EQ(QFile(file).size(), kHuge);
+    open();
+}
+
+TEST_F(Production, TurningOffTheUndoHistoryAppliesToTypedHostsToo) {
+    ConnectDialog edit({}, &console->saved());
+    edit.setConnection(console->saved().at(0));
+    EXPECT_TRUE(edit.connection().keepHistory);
+    child<QCheckBox>("keepHistory", &edit)->click();
+    console->saved().put(edit.connection());
+    EXPECT_FALSE(console->saved().at(0).keepHistory);
+
+    ConnectDialog typed({}, &console->saved());
+    EXPECT_TRUE(typed.connection().keepHistory);
+    typeHosts(&typed, "10.0.0.2:2181");
+    EXPECT_FALSE(typed.connection().keepHistory);
+    EXPECT_FALSE(console->saved().recognised(typed.connection()).keepHistory);
+}
+
+TEST_F(Production, TheFullestConnectDialogFitsASmallScreen) {
+    Connection full = console->saved().at(0);
+    full.name = QStringLiteral("copy");
+    full.tls.on = full.tunnel.on = true;
+    full.tls.verifyHost = false;
+    for (int each = 0; each < 16; ++each)
+        full.users += QStringLiteral("user%1").arg(each);
+    ConnectDialog at({}, &console->saved(), &console->window());
+    at.setConnection(full);
+    at.say(QStringLiteral("Enter the passwords: this system has no keychain service."));
+    at.show();
+    ASSERT_TRUE(QTest::qWaitForWindowExposed(&at));
+    for (int page = 0; page < 4; ++page) {
+        child<QTabWidget>("pages", &at)->setCurrentIndex(page);
+        QCoreApplication::processEvents();
+        at.grab().save(QStringLiteral("/tmp/files_dialog%1.png").arg(page)); // TEMP
+        EXPECT_LE(at.width(), 940);
+        EXPECT_LE(at.height(), 500);
+    }
 }
 
 } // namespace

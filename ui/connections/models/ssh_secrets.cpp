@@ -1,0 +1,60 @@
+#include "ui/connections/models/ssh_secrets.h"
+
+#include "ui/bridge/text.h"
+#include "ui/connections/models/secrets.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace viv {
+
+namespace {
+
+// Returns the item of an earlier version that can safely answer the question, or an empty text. A passphrase
+// never leaves this machine. A password is sent only to the host that the connection itself names, and so
+// never to a jump host.
+QString oldSshItemFor(const Connection::Tunnel& tunnel, const zk::TunnelQuestion& question) {
+    if (!question.keyFile.empty()) return kOldSshPassphraseItem;
+    const QString account = fromUtf8(question.account);
+    const QString user = tunnel.user.isEmpty() ? tunnel.host.section(u'@', 0, -2) : tunnel.user;
+    const bool sameHost =
+        account.section(u'@', -1).compare(tunnel.host.section(u'@', -1), Qt::CaseInsensitive) == 0;
+    const bool sameUser = user.isEmpty() || user == account.section(u'@', 0, -2);
+    return sameHost && sameUser ? QString(kOldSshPasswordItem) : QString();
+}
+
+} // namespace
+
+QString sshSecretOwner(const Connection& connection, const zk::TunnelQuestion& question) {
+    if (question.kind != zk::TunnelQuestion::Kind::Secret) return {};
+    if (!question.keyFile.empty()) return QStringLiteral("key ") + fromUtf8(question.keyFile);
+    if (question.account.empty()) return {};
+    // Another port of the same host may lead to another machine.
+    return QStringLiteral("account %1:%2")
+        .arg(fromUtf8(question.account), QString::number(connection.tunnel.port));
+}
+
+void readSshSecret(Keychain& keychain, const Connection& connection, const zk::TunnelQuestion& question,
+                   QObject* receiver, std::function<void(const std::optional<QString>& secret)> done) {
+    const QString owner = sshSecretOwner(connection, question);
+    if (owner.isEmpty()) return done(std::nullopt);
+    const QString old = oldSshItemFor(connection.tunnel, question);
+    keychain.read(
+        inKeychain(connection, kSshSecretsItem), receiver,
+        [&keychain, connection, owner, old, receiver, done](const Keychain::Reading& item) {
+            const QJsonValue secret = QJsonDocument::fromJson(item.secret.toUtf8()).object().value(owner);
+            if (secret.isString()) return done(secret.toString());
+            if (old.isEmpty() || !item.problem.isEmpty()) return done(std::nullopt);
+            keychain.read(inKeychain(connection, old), receiver, [done](const Keychain::Reading& former) {
+                done(former.found ? std::optional(former.secret) : std::nullopt);
+            });
+        });
+}
+
+QString withSshSecret(const QString& item, const QString& owner, const QString& secret) {
+    QJsonObject all = QJsonDocument::fromJson(item.toUtf8()).object();
+    all[owner] = secret;
+    return QString::fromUtf8(QJsonDocument(all).toJson(QJsonDocument::Compact));
+}
+
+} // namespace viv

@@ -1,0 +1,30 @@
+// The SSH passwords and passphrases of a connection in the keychain. One item holds all of them, as a JSON
+// object whose keys name the account or key file that each belongs to. Use the functions on the GUI thread.
+#pragma once
+
+#include "base/tunnel_options.h"
+#include "ui/bridge/keychain.h"
+#include "ui/connections/models/connections.h"
+
+#include <functional>
+#include <optional>
+
+namespace viv {
+
+// The names of the keychain items; see inKeychain(). Earlier versions wrote the last two, which do not record
+// whose secret they hold.
+inline constexpr QLatin1String kSshSecretsItem("ssh-secrets"), kOldSshPassphraseItem("ssh-passphrase"),
+    kOldSshPasswordItem("ssh-password");
+
+// Returns the account or key file whose secret ssh asks for. If the result is empty, the question must be put
+// to the user, and the answer must not be stored.
+QString sshSecretOwner(const Connection& connection, const zk::TunnelQuestion& question);
+
+// Calls `done` with the secret that was stored for the question's account or key file, or with nothing.
+void readSshSecret(Keychain& keychain, const Connection& connection, const zk::TunnelQuestion& question,
+                   QObject* receiver, std::function<void(const std::optional<QString>& secret)> done);
+
+// Returns the contents of kSshSecretsItem with this secret added or replaced.
+QString withSshSecret(const QString& item, const QString& owner, const QString& secret);
+
+} // namespace viv
