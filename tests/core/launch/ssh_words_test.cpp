@@ -21,11 +21,11 @@ TEST(SshWords, TheQuestionOfAnUnknownKeyHasItsFingerprint) {
         "The authenticity of host '[10.0.0.1]:2222 ([10.0.0.1]:2222)' can't be established.\n"
         "ED25519 key fingerprint is SHA256:abc/DEF+123.\nThis key is not known by any other names.\n"
         "Are you sure you want to continue connecting (yes/no/[fingerprint])? ",
-        "jo@jump.example");
+        "jo@jump.example", 902);
     EXPECT_EQ(question.kind, TunnelQuestion::Kind::UnknownHost);
     EXPECT_EQ(question.algorithm, "ED25519");
     EXPECT_EQ(question.fingerprint, "SHA256:abc/DEF+123");
-    EXPECT_EQ(questionOf("jo@jump.example's password: ", "jo@jump.example").kind,
+    EXPECT_EQ(questionOf("jo@jump.example's password: ", "jo@jump.example", 902).kind,
               TunnelQuestion::Kind::Secret);
 }
 

@@ -118,7 +118,7 @@ TEST(RecordingFile, IsNotReadWhereItIsLargerThanAnyRecording) {
     std::filesystem::resize_file(file, kMostBytes + 1); // a hole
     const auto made = open(file);
     EXPECT_EQ(made ? "it was read" : made.error().message(),
-              file + " is damaged: it holds more than it can. Take another copy of it.");
+              file + " is larger than the limit of 512 MiB. Check that it is the right file.");
     std::remove(file.c_str());
 }
 
