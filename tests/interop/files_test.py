@@ -169,7 +169,8 @@ class Files(unittest.TestCase):
 
     def test_a_gzip_bomb_is_refused(self):
         bomb = self.write("bomb.gz", "", lambda _: gzip.compress(bytes(16 << 20)) * 192)  # It expands to 3 GiB.
-        self.expect_refusals(bomb, r"is larger than the limit|is not (a )?text|neither a PEM|nothing but the number")
+        self.expect_refusals(bomb, r"is larger than the limit|is not (a )?text|zero byte|nothing but the number"
+                                   r"|^--(trust|cert) \S+ is neither a PEM")
 
 
 if __name__ == "__main__":

@@ -79,10 +79,10 @@ TEST_F(EditedSettings, TheFormatIsCompatibleWithQSettingsInBothDirections) {
     for (const char* text : {"", " a ", "a,b;c=d", "\"q\" 'r'", "C:\\new\\x1", "@home", "@Invalid()",
                              "节点😀\u3000", "1\n2\r\t", "\001a # b", "%1"})
         texts += QString::fromUtf8(text);
+    values[QStringLiteral("list")] = texts;
     texts += QString::fromLatin1("a\0b", 3);
     for (const QString& text : texts)
         values[QStringLiteral("texts/%1/value").arg(values.size())] = text;
-    values[QStringLiteral("list")] = texts;
     values[QStringLiteral("bytes")] = bytes;
     values[QStringLiteral("none")] = QVariant();
     values[QStringLiteral("map")] = QVariantMap{{QStringLiteral("order"), 1}};
