@@ -48,6 +48,7 @@ Result<std::vector<client::Identity>> readIdentities(const std::string& text, co
 std::vector<Sentence> identityWarnings(const std::vector<client::Identity>& identities,
                                        const std::string& file) {
     std::vector<Sentence> warnings;
+    if (identities.empty()) warnings.push_back(Core::tr("%1 contains no identities", file));
     for (const client::Identity& identity : identities) {
         const std::string user = identity.auth.substr(0, identity.auth.find(':'));
         if (const auto character = invisibleCharacter(identity.auth))

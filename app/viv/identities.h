@@ -22,7 +22,8 @@ parseIdentity(std::string_view text,
 Result<std::vector<client::Identity>> readIdentities(const std::string& text, const std::string& file);
 
 // Returns a warning for each password that ends with a space or contains an invisible character. Such
-// a password is valid, so it is used unchanged. The warnings do not contain the password.
+// a password is valid, so it is used unchanged. The warnings do not contain the password. An empty list gets
+// a warning too.
 std::vector<Sentence> identityWarnings(const std::vector<client::Identity>& identities,
                                        const std::string& file);
 

@@ -120,6 +120,7 @@ class Files(unittest.TestCase):
             with self.subTest(editor):
                 identities = self.write("identities", "digest:jo:密码\ndigest:ann:other\n", save)
                 self.assertEqual(self.expect("", *self.shell(), "--auth-file", identities, "get", "/private"), "secret\n")
+        self.expect("contains no identities", *self.shell(), "--auth-file", self.write("identities", ""), "ls", "/")
         spaced = self.write("identities", "digest:jo:密码 \n")
         self.assertIn("ends with a space", self.viv(*self.shell(), "--auth-file", spaced, "get", "/private").stdout)
 

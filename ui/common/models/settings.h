@@ -6,8 +6,9 @@
 //
 // Several windows may have the file open: what one of them changes holds in the others soon after.
 //
-// A file of an older schema is brought up to date when it is opened. One of a newer schema is read as far as
-// it is understood and never written over: what is changed then lasts until the program ends.
+// A file of an older schema is upgraded when it is opened. A file that is not understood (see
+// settings_file.h) is read as far as possible and never overwritten. Changes then last until the program
+// ends.
 #pragma once
 
 #include <QFileSystemWatcher>
@@ -73,7 +74,7 @@ class Settings : public QObject {
     const QSettings& file() const { return *file_; }
     // Where it all stands.
     const QString& path() const { return path_; }
-    // Why nothing of this start will be there at the next one; empty: it will be.
+    // Returns a message if the file is not fully understood or cannot be written. Reads the file again.
     QString problem() const;
     // For who was told notKept(), here or by those who keep something of their own.
     QString notKeptSentence() const;
@@ -91,7 +92,7 @@ class Settings : public QObject {
 
     const QString path_;
     int schema_ = kSchema;                 // of the file as it was found
-    std::unique_ptr<QTemporaryDir> aside_; // where a newer file's copy is worked on
+    std::unique_ptr<QTemporaryDir> aside_; // Holds the copy of a file that must not be overwritten.
     std::unique_ptr<QSettings> file_;
     std::vector<QVariant> known_; // what each choice was when it was last told
     QFileSystemWatcher watcher_;

@@ -64,9 +64,14 @@ bool mentions(const QString& text, std::initializer_list<const char*> words) {
     return std::ranges::any_of(words, [&](const char* word) { return text.contains(QLatin1String(word)); });
 }
 
+// Returns a value that is a single word or number, in lower case and without a comment.
+QString wordOf(const IniEntry& entry) {
+    return entry.text.section(u'#', 0, 0).trimmed().toLower();
+}
+
 // Returns the value as the program would write it, or nothing if it is not valid for the type.
 std::optional<QVariant> valueAs(KeyType type, const IniEntry& entry) {
-    const QString word = entry.text.toLower();
+    const QString word = wordOf(entry);
     bool number = false;
     switch (type) {
     case KeyType::Text: return QVariant(entry.text);
@@ -86,7 +91,7 @@ std::optional<QVariant> valueAs(KeyType type, const IniEntry& entry) {
 
 std::optional<QVariant> valueAs(const ChoiceRule& rule, const IniEntry& entry) {
     for (const QString& word : rule.words)
-        if (simplified(word) == simplified(entry.text)) return QVariant(word);
+        if (simplified(word) == simplified(wordOf(entry))) return QVariant(word);
     if (!rule.words.isEmpty()) return std::nullopt;
     const int type = rule.usual.typeId();
     return valueAs(type == QMetaType::Bool  ? KeyType::Flag

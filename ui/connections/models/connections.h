@@ -67,7 +67,8 @@ class Connections : public QAbstractListModel {
     // Takes over what another window has saved meanwhile.
     void readAgain();
     // The saved one that has a server in common with this one, saved or not: both lead to the same ensemble.
-    // Of several, the one that is treated with most care. Null: none.
+    // Of several, the one that is treated with most care. Null: none. If the settings file may hide a
+    // connection, the result is always read-only production, and may be a placeholder without hosts.
     const Connection* sharingServers(const Connection& with) const;
     // What is saved of these servers asks for; the least where nothing is.
     Care careOf(const Connection& with) const;

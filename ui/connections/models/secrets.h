@@ -20,9 +20,6 @@ struct Secrets {
 // Names of secrets, which begin with the connection's own name in the keychain.
 QString passwordOf(const QString& user); // of a digest identity
 QString keyPassword();                   // of the key of our certificate
-// What ssh asks for with this prompt: the passphrase of a key is no password of a machine. Empty for what is
-// of use only once, a code say.
-QString tunnelSecret(const QString& prompt);
 // All that this connection may have.
 QStringList secretNames(const Connection& connection);
 bool isOfTunnel(const QString& name);

@@ -62,6 +62,25 @@ QScrollArea* scrolling(IdentitiesPage* page) {
     return area;
 }
 
+// Adds a row with two labelled fields. The row's field is the parent of both.
+void addTwoFields(QFormLayout& form, QWidget& page, const QString& firstLabel, QWidget* first,
+                  const QString& secondLabel, QWidget* second) {
+    auto* both = new QWidget(&page);
+    auto* left = new QLabel(firstLabel, &page);
+    auto* right = new QLabel(secondLabel, both);
+    left->setBuddy(first);
+    right->setBuddy(second);
+    auto* row = new QHBoxLayout(both);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(12);
+    row->addWidget(first);
+    row->addSpacing(8);
+    row->addWidget(right);
+    row->addWidget(second);
+    row->addStretch(1);
+    form.addRow(left, both);
+}
+
 QPixmap squareOf(const QColor& colour) {
     QPixmap square(12, 12);
     square.fill(colour);
@@ -111,6 +130,7 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     kept->addWidget(keep_);
     kept->addStretch(1);
     column->addLayout(kept);
+    setTabOrder(keepHistory_, keep_);
     column->addWidget(note_);
     column->addWidget(problem_);
     makeButtons();
@@ -162,18 +182,20 @@ QWidget* ConnectDialog::makeGeneral(const QStringList& recent) {
     form_->addRow(tr("&Hosts"), hosts);
     static_cast<QLabel*>(form_->labelForField(hosts))->setBuddy(hosts_);
     form_->addRow(tr("C&hroot"), chroot_);
-    form_->addRow(tr("Session time&out"), timeout_);
-    form_->addRow(tr("Ki&nd"), kind_);
+    addTwoFields(*form_, *page, tr("Ki&nd"), kind_, tr("Session time&out"), timeout_);
     form_->addRow(QString(), readOnly_);
     form_->addRow(QString(), care_);
     form_->addRow(tr("&Save as"), name_);
-    form_->addRow(tr("Grou&p"), group_);
-    form_->addRow(tr("Co&lour"), colour_);
+    addTwoFields(*form_, *page, tr("Grou&p"), group_, tr("Co&lour"), colour_);
     form_->addRow(tr("Not&es"), notes_);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 12, 0, 0);
     column->addLayout(form_);
     column->addStretch(1);
+    QWidget* previous = hosts_;
+    for (QWidget* next : std::initializer_list<QWidget*>{fromFile, chroot_, kind_, timeout_, readOnly_, name_,
+                                                         group_, colour_, notes_})
+        setTabOrder(std::exchange(previous, next), next);
     return page;
 }
 
@@ -381,8 +403,7 @@ void ConnectDialog::judge() {
     const Connection entered = connection();
     identities_->setInClear(!entered.tls.on && !entered.tunnel.on && !isHere(entered.hosts));
     const QString problem = problemOf(entered);
-    for (QWidget* each :
-         {static_cast<QWidget*>(group_), static_cast<QWidget*>(colour_), static_cast<QWidget*>(notes_)})
+    for (QWidget* each : {group_->parentWidget(), static_cast<QWidget*>(notes_)})
         form_->setRowVisible(each, !entered.name.isEmpty());
     keep_->setVisible(!entered.name.isEmpty() && !secretNames(entered).isEmpty());
     pages_->setTabText(1, entered.users.isEmpty() ? tr("&Identities")

@@ -107,11 +107,11 @@ TEST_F(EditedSettings, TheFormatIsCompatibleWithQSettingsInBothDirections) {
 }
 
 TEST_F(EditedSettings, CommasCaseCommentsAndWindowsPathsAreAccepted) {
-    open(
-        "# Mine\n[general]\nSchema = 3\n[Choices]\nTheme=Dark ; at night\nmotion=Off\n[Connections]\nsize=1\n"
-        "1/name=other\n1/hosts=dev:2181\n1/kind=development\n"
-        "  7\\Name=shop, EU\n7\\HOSTS=zk1:2181,zk2:2181\n7\\kind=Production\n7\\notes=Ask Ann; then, Jo\n"
-        "7\\users=jo, ann\n7\\tlsTrust=C:\\new\\trust.pem\n7\\tunnel_host=jump\n7\\keep-history=no\n");
+    open("# Mine\n[general]\nSchema = 3\n[Choices]\nTheme=Dark ; at night\nmotion=Off # it "
+         "distracts\n[Connections]\nsize=1\n"
+         "1/name=other\n1/hosts=dev:2181\n1/kind=development\n"
+         "  7\\Name=shop, EU\n7\\HOSTS=zk1:2181,zk2:2181\n7\\kind=Production\n7\\notes=Ask Ann; then, Jo\n"
+         "7\\users=jo, ann\n7\\tlsTrust=C:\\new\\trust.pem\n7\\tunnel_host=jump\n7\\keep-history=no\n");
     EXPECT_EQ(settings->problem().toStdString(), "");
     EXPECT_EQ(settings->value(Choice::Theme), QStringLiteral("dark"));
     EXPECT_EQ(settings->value(Choice::Motion), false);
