@@ -46,14 +46,19 @@ bool hasChroot(const QString& hosts) {
     return hosts.contains(QLatin1Char('/'));
 }
 
+// A scroll area that takes the size of the other pages instead of asking for its own.
+class ScrollingPage : public QScrollArea {
+  public:
+    QSize sizeHint() const override { return minimumSizeHint(); }
+};
+
 // Lets the page scroll, so that many identities do not make the dialog taller than the screen.
 QScrollArea* scrolling(IdentitiesPage* page) {
-    auto* area = new QScrollArea;
+    auto* area = new ScrollingPage;
     area->setWidget(page);
     area->setWidgetResizable(true);
     area->setFrameShape(QFrame::NoFrame);
     area->setFocusPolicy(Qt::NoFocus);
-    area->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     const auto showFocus = [area, page] {
         if (QWidget* focus = page->focusWidget()) area->ensureWidgetVisible(focus);
     };
