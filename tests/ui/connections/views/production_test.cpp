@@ -366,7 +366,6 @@ TEST_F(Production, TheFullestConnectDialogFitsASmallScreen) {
     for (int page = 0; page < 4; ++page) {
         child<QTabWidget>("pages", &at)->setCurrentIndex(page);
         QCoreApplication::processEvents();
-        at.grab().save(QStringLiteral("/tmp/files_dialog%1.png").arg(page)); // TEMP
         EXPECT_LE(at.width(), 940);
         EXPECT_LE(at.height(), 500);
     }
