@@ -46,6 +46,8 @@ int runBench(const BenchArguments& arguments) {
     options.writes = arguments.workload == "write" ? 1 : arguments.workload == "mixed" ? 0.1 : 0;
     auto tls = tlsOptions(arguments.tls);
     if (!tls) return fail(tls.error().message());
+    if (const auto usable = checkTlsFiles(arguments.tls, *tls); !usable)
+        return fail(usable.error().message());
     options.tls = std::move(*tls);
     load::Load load(options);
     if (const auto opened = load.open(); !opened) return fail(opened.error().message());

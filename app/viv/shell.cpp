@@ -9,7 +9,6 @@
 #include "base/text_file.h"
 #include "examine/ask.h"
 #include "net/dialer.h"
-#include "net/tls.h"
 
 #include <cstdlib>
 #include <iostream>
@@ -35,20 +34,6 @@ std::string historyFile() {
     return home ? std::string(home) + "/.viv_history" : std::string();
 }
 
-// Reports an unusable --trust or --cert file at once, under the name of the option that the user typed.
-Result<void> checkTlsFiles(const TlsArguments& arguments, const TlsOptions& options) {
-    if (arguments.trust.empty() && arguments.own.empty()) return {};
-    const auto context = net::TlsContext::make(options, net::TlsContext::Side::Client);
-    if (context) return {};
-    std::string message = context.error().message();
-    const auto rename = [&message](std::string_view key, std::string_view option) {
-        if (message.starts_with(key)) message.replace(0, key.size(), option);
-    };
-    if (!arguments.trust.empty()) rename("ssl.trustStore.location", "--trust");
-    if (!arguments.own.empty()) rename("ssl.keyStore.location", "--cert");
-    return Error{Errc::Malformed, Sentence::data(std::move(message))};
-}
-
 Result<client::Options> toOptions(const ShellArguments& arguments) {
     client::Options options;
     auto connect = client::parseConnectString(arguments.servers);
@@ -60,8 +45,6 @@ Result<client::Options> toOptions(const ShellArguments& arguments) {
     auto tls = tlsOptions(arguments.tls);
     if (!tls) return tls.error();
     options.tls = std::move(*tls);
-    if (options.tls)
-        if (const auto usable = checkTlsFiles(arguments.tls, *options.tls); !usable) return usable.error();
     for (const std::string& text : arguments.identities) {
         auto identity = parseIdentity(text, askSecretly);
         if (!identity) return identity.error();
@@ -93,6 +76,10 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
     if (!options) {
         std::cerr << options.error().message() << "\n";
         return shell::kStatusUsage;
+    }
+    if (const auto usable = checkTlsFiles(arguments.tls, options->tls); !usable) {
+        std::cerr << usable.error().message() << "\n";
+        return shell::kStatusNoConnection;
     }
     // Not even tried with a command that cannot be understood.
     if (!words.empty()) {

@@ -28,13 +28,22 @@ Result<std::optional<TlsOptions>> tlsOptions(const TlsArguments& arguments) {
     if (!settings) return settings.error();
     for (const Sentence& warning : settings->warnings)
         std::cerr << "Warning: " << warning << "\n";
-    for (const auto& [flag, file] :
-         {std::pair("--trust", arguments.trust), std::pair("--cert", arguments.own)})
-        if (const auto bytes = file.empty() ? std::string() : readBytes(file, net::kKeyStoreLimit); !bytes)
-            return Error{Errc::Malformed, Core::tr("%1: %2", std::string_view(flag), bytes.error())};
     if (!arguments.trust.empty()) settings->tls->trustStore = {arguments.trust, {}, {}, {}};
     if (!arguments.own.empty()) settings->tls->keyStore = {arguments.own, {}, {}, {}};
     return settings->tls;
+}
+
+Result<void> checkTlsFiles(const TlsArguments& arguments, const std::optional<TlsOptions>& options) {
+    if (!options || (arguments.trust.empty() && arguments.own.empty())) return {};
+    const auto context = net::TlsContext::make(*options, net::TlsContext::Side::Client);
+    if (context) return {};
+    std::string message = context.error().message();
+    const auto rename = [&message](std::string_view key, std::string_view option) {
+        if (message.starts_with(key)) message.replace(0, key.size(), option);
+    };
+    if (!arguments.trust.empty()) rename("ssl.trustStore.location", "--trust");
+    if (!arguments.own.empty()) rename("ssl.keyStore.location", "--cert");
+    return Error{Errc::Malformed, Sentence::data(std::move(message))};
 }
 
 } // namespace zk::viv

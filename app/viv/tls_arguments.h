@@ -24,4 +24,7 @@ void addTlsOptions(CLI::App& command, TlsArguments& to);
 // connection. Warnings go to standard error. Fails with Errc::Malformed, naming the setting.
 Result<std::optional<TlsOptions>> tlsOptions(const TlsArguments& arguments);
 
+// Fails if the file of --trust or --cert cannot be used. The error names the option that the user typed.
+Result<void> checkTlsFiles(const TlsArguments& arguments, const std::optional<TlsOptions>& options);
+
 } // namespace zk::viv

@@ -43,6 +43,10 @@ Fault faultOf(const yaml_parser_t& parser, std::string_view text) {
     for (const std::size_t line : {began, parser.problem_mark.line})
         if (const auto odd = lookAlikeAtName(lineOf(text, line)))
             return {static_cast<int>(line) + 1, Core::tr("This is not YAML: %1.", *odd)};
+    // A key without a real space after its colon is noticed only on the next line.
+    for (const std::size_t line : {began, parser.problem_mark.line, began > 0 ? began - 1 : 0})
+        if (const auto odd = invisibleCharacter(lineOf(text, line)))
+            return {static_cast<int>(line) + 1, Core::tr("This is not YAML: %1.", *odd)};
     return {static_cast<int>(began) + 1,
             Core::tr("This is not YAML: %1. Look at the colons, the quotation marks and the blanks at the "
                      "beginning of "

@@ -158,7 +158,7 @@ class Files(unittest.TestCase):
             with self.subTest(name):
                 before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
                 done = self.viv(*words, stdin=stdin, before=limit_memory)
-                self.assertIn(done.returncode, (1, 2), done.stdout[:500])
+                self.assertIn(done.returncode, (3,) if name in ("--trust", "--cert") else (1, 2), done.stdout[:500])
                 self.assertRegex(done.stdout, pattern)
                 self.assertLess(len(done.stdout), 1000)
                 self.assertLess(sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before, 1, "seconds of CPU time")

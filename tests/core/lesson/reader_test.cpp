@@ -96,6 +96,8 @@ TEST(Reader, ReadsHowTheServersElect) {
 TEST(Reader, SaysWhereATextIsNoYaml) {
     EXPECT_EQ(faultsOf(with("servers: 2", "servers：2")),
               (Faults{"2: This is not YAML: ： is a full-width character; write :."}));
+    for (const char* text : {"title:\u00a0T\nservers: 2\n", "servers: 2\ntitle:\u00a0T\nsteps: []\n"})
+        EXPECT_NE(faultsOf(text).at(0).find("no-break space"), std::string::npos) << faultsOf(text).at(0);
     EXPECT_EQ(faultsOf(with("[1, 2]", "[1, 2")).at(0).substr(0, 22), "10: This is not YAML: ");
     EXPECT_EQ(faultsOf("title: \xC4\xE3\xBA\xC3\n"),
               (Faults{"0: This is no text in UTF-8. Save the file as UTF-8."}));
