@@ -18,10 +18,19 @@ void BackgroundLabs::ask(const std::vector<OpenLab*>& running, QWidget* window,
                          std::function<void(bool runOn)> then) {
     if (window->findChild<LeaveDialog*>() != nullptr) return; // it is asked already
     QStringList kept, lost;
-    for (const OpenLab* lab : running)
+    QStringList places; // Of the labs in `kept`.
+    for (const OpenLab* lab : running) {
         (lab->isKept() ? kept : lost) += lab->name();
+        if (lab->isKept()) places += lab->place();
+    }
     auto* dialog = new LeaveDialog(kept, lost, !viv_.isEmpty(), window);
-    connect(dialog, &LeaveDialog::chosen, this, std::move(then));
+    connect(dialog, &LeaveDialog::chosen, this,
+            [this, places, then = std::move(then)](const QList<int>& keepRunning) {
+                selected_.clear();
+                for (const int index : keepRunning)
+                    selected_ += places[index];
+                then(!selected_.isEmpty());
+            });
     dialog->open();
 }
 
@@ -37,8 +46,8 @@ void BackgroundLabs::host(const std::vector<OpenLab*>& labs,
         if (--outcome->left == 0) done(outcome->problems.join(QLatin1Char('\n')));
     };
     for (OpenLab* lab : labs) {
-        if (!lab->isHostedHere())
-            one({}); // it runs on as it is
+        if (!lab->isHostedHere() || !selected_.contains(lab->place()))
+            one({}); // Another process runs it already, or it stops with the window.
         else
             lab->close([this, lab, one] {
                 run({QStringLiteral("up"), QStringLiteral("--detach")}, *lab,

@@ -25,6 +25,7 @@ class BackgroundLabs : public QObject {
 
     // What is to become of these; `then` follows unless the window is to stay.
     void ask(const std::vector<OpenLab*>& running, QWidget* window, std::function<void(bool runOn)> then);
+    // Moves those of `labs` into the background that the user selected in ask(), and ignores the others.
     // `done` is told what went wrong, or nothing. Those that could not go on are closed, and here.
     void host(const std::vector<OpenLab*>& labs, std::function<void(const QString& problem)> done);
 
@@ -42,6 +43,7 @@ class BackgroundLabs : public QObject {
 
     const QString viv_;
     QSettings& file_;
+    QStringList selected_; // The places of the labs that the user wants to keep running.
     QStringList hosted_; // since it was asked for, by their places
 };
 

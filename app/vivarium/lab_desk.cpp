@@ -50,6 +50,9 @@ void LabDesk::join(MainWindow& window) {
     connect(&window.ensemblePanel().menu(), &LabMenu::samplesAsked, this, [this] {
         if (console_.lab() != nullptr) fill(*console_.session());
     });
+    // This removes the notice that another process runs the lab.
+    connect(&window.ensemblePanel().menu(), &LabMenu::takeBackAsked, &window,
+            [&window] { window.notices().dismiss(window.session()); });
     window.setLabs(&labs_);
     refresh();
 }

@@ -40,6 +40,10 @@ QString Search::faultOf(const Query& query) {
         .arg(expression.patternErrorOffset() + 1);
 }
 
+QString Search::matchIn(const Query& query, const QString& text) {
+    return expressionOf(query).match(text).captured();
+}
+
 Search::Search(Session& session, const Query& query, QObject* parent) : QObject(parent) {
     const zk::acts::Search::Query& where = query;
     const auto search = std::make_shared<zk::acts::Search>(

@@ -25,6 +25,8 @@ class Search : public QObject {
 
     // Nothing for an expression that is none: then the sentence says why.
     static QString faultOf(const Query& query);
+    // Returns the first part of `text` that the query matches, or an empty string.
+    static QString matchIn(const Query& query, const QString& text);
 
     // Starts at once. Precondition: faultOf() is empty.
     Search(Session& session, const Query& query, QObject* parent = nullptr);

@@ -119,7 +119,8 @@ QString failureSentence(Deed deed, const std::string& path, const zk::Error& err
     return FailureText::tr(
                "%1: with %2 it is larger than what servers usually take in one request, 1 MB. Write less, or "
                "raise jute.maxbuffer on every server.")
-        .arg(whatHappened(deed, fromUtf8(path)), QLocale().formattedDataSize(qint64(bytes)));
+        .arg(whatHappened(deed, fromUtf8(path)),
+             QLocale().formattedDataSize(qint64(bytes), 1, QLocale::DataSizeTraditionalFormat));
 }
 
 } // namespace viv

@@ -46,7 +46,7 @@ std::pair<QPainterPath, bool> shapeOf(ServerState state, const QRectF& rect) {
     case ServerState::Observing: return {ellipse(centre, half * 0.78), false};
     case ServerState::Stopped:
         path.addRect(rect.adjusted(half * .3, half * .3, -half * .3, -half * .3));
-        break;
+        return {path, true}; // An outline would look like a check box.
     case ServerState::Paused:
         for (const double x : {-0.35, 0.35}) {
             path.moveTo(centre + QPointF(x, -0.6) * half);

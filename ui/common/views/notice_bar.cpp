@@ -52,8 +52,7 @@ Notice* NoticeBar::say(const QString& sentence, const Session* about) {
 
 Notice* NoticeBar::offer(const QString& sentence, const QString& button, std::function<void()> action,
                          const Session* about) {
-    const auto former = std::ranges::find(all_, about, &Notice::about);
-    if (former != all_.end()) drop(*former);
+    dismiss(about);
     auto* notice = new Notice(sentence, about, this);
     notice->button = button;
     notice->action = std::move(action);
@@ -62,6 +61,11 @@ Notice* NoticeBar::offer(const QString& sentence, const QString& button, std::fu
     all_.push_back(notice);
     refresh();
     return notice;
+}
+
+void NoticeBar::dismiss(const Session* about) {
+    const auto found = std::ranges::find(all_, about, &Notice::about);
+    if (found != all_.end()) drop(*found);
 }
 
 void NoticeBar::drop(Notice* notice) {

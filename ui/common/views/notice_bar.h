@@ -49,6 +49,8 @@ class NoticeBar : public QFrame {
     Notice* say(const QString& sentence, const Session* about = nullptr);
     Notice* offer(const QString& sentence, const QString& button, std::function<void()> action,
                   const Session* about = nullptr);
+    // Removes the notice about this connection, if there is one.
+    void dismiss(const Session* about);
     QString sentence() const;
     // This connection is in front now.
     void setFront(const Session* session);

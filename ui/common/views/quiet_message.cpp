@@ -1,5 +1,7 @@
 #include "ui/common/views/quiet_message.h"
 
+#include "ui/common/views/cut_label.h"
+
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -12,15 +14,16 @@ namespace viv {
 
 static constexpr int kFromTheEdge = 16;
 
-QuietMessage::QuietMessage(QWidget& place)
-    : QFrame(&place), text_(new QLabel(this)), undo_(new QPushButton(tr("&Undo"), this)) {
+QuietMessage::QuietMessage(QWidget& place, Placement placement)
+    : QFrame(&place), placement_(placement), text_(new CutLabel(this)),
+      undo_(new QPushButton(tr("&Undo"), this)) {
     setObjectName(QStringLiteral("quietMessage"));
     setAccessibleName(tr("What was done"));
     setAutoFillBackground(true);
     undo_->setObjectName(QStringLiteral("undoThis"));
     undo_->setFlat(true);
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 4, 8, 4);
+    row->setContentsMargins(placement == Placement::Overlay ? QMargins(12, 4, 8, 4) : QMargins(8, 1, 1, 1));
     row->setSpacing(12);
     row->addWidget(text_, 1);
     row->addWidget(undo_);
@@ -52,6 +55,7 @@ QString QuietMessage::sentence() const {
 }
 
 void QuietMessage::settle() {
+    if (placement_ != Placement::Overlay) return;
     const QSize room = parentWidget()->size();
     const QSize wanted = sizeHint().boundedTo({std::max(0, room.width() - 2 * kFromTheEdge), room.height()});
     setGeometry((room.width() - wanted.width()) / 2, room.height() - wanted.height() - kFromTheEdge,

@@ -18,8 +18,9 @@ class QuietMessage : public QFrame {
   public:
     static constexpr int kShownMs = 8000; // as long as the pointer or the focus is elsewhere
 
-    // Over `place`, wherever that goes.
-    explicit QuietMessage(QWidget& place);
+    // An overlay floats above the lower edge of `place`. Otherwise the caller adds the message to a layout.
+    enum class Placement { Overlay, InLayout };
+    explicit QuietMessage(QWidget& place, Placement placement = Placement::Overlay);
 
     // `undo`: null where there is no way back.
     void tell(const QString& sentence, std::function<void()> undo = {});
@@ -32,6 +33,7 @@ class QuietMessage : public QFrame {
   private:
     void settle();
 
+    const Placement placement_;
     QLabel* text_;
     QPushButton* undo_;
     std::function<void()> back_;

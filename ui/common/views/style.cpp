@@ -1,5 +1,6 @@
 #include "ui/common/views/style.h"
 
+#include "ui/common/views/form_labels.h"
 #include "ui/common/views/plain_text.h"
 
 #include <QAbstractItemView>
@@ -101,6 +102,12 @@ QLabel[problem="true"] { color: %crashed; }
 #statusline[production="true"] { border-top: 3px solid %crashed; }
 #notice { background: %noticeGround; border-top: 1px solid %line; border-bottom: 1px solid %line; }
 #quietMessage { background: %ground; border: 1px solid %line; border-radius: 6px; }
+#statusline #quietMessage { background: %selection; border-color: %accent; }
+#statusline QPushButton { padding: 1px 10px; }
+#statusline QToolButton { padding: 2px 4px; }
+#panelBar { background: %raised; border-top: 1px solid %line; }
+#panelBar QToolButton { color: %quiet; padding: 3px 6px; }
+#labHint { background: %selection; border-top: 1px solid %line; }
 )";
 
 class Fusion : public QProxyStyle {
@@ -139,6 +146,7 @@ void setFlag(QWidget& widget, const char* name) {
 
 void applyTheme(QApplication& application, const Theme& theme, bool motion) {
     keepLabelsPlain(application);
+    alignFormLabels(application);
     application.setStyle(new Fusion(motion));
     application.setPalette(paletteOf(theme));
     QString sheet = QString::fromLatin1(kSheet).replace(

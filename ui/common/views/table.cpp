@@ -52,6 +52,13 @@ class RowDelegate : public QStyledItemDelegate {
         const QRect room = option.rect.adjusted(kBefore, 0, -kBehind, 0);
         const QString text =
             painter->fontMetrics().elidedText(index.data().toString(), Qt::ElideMiddle, room.width());
+        const QString match = index.data(Table::kHighlightRole).toString();
+        if (const qsizetype at = match.isEmpty() ? -1 : text.lastIndexOf(match); at >= 0) {
+            const QFontMetrics metrics = painter->fontMetrics();
+            painter->fillRect(room.left() + metrics.horizontalAdvance(text.left(at)), room.top() + 3,
+                              metrics.horizontalAdvance(match), room.height() - 6,
+                              mixed(theme.ground, theme.looking, 0.3));
+        }
         painter->drawText(room, Qt::AlignVCenter | Qt::AlignLeft, text);
         painter->restore();
     }

@@ -12,6 +12,9 @@ class Table : public QTreeView {
     Q_OBJECT
 
   public:
+    // A cell's data for this role is a QString. Its last occurrence in the cell's text is highlighted.
+    static constexpr int kHighlightRole = Qt::UserRole + 100;
+
     // `monospaced`: columns in the fixed-width font.
     Table(const QString& accessibleName, std::vector<int> monospaced, QWidget* parent = nullptr);
     // What there will be, while there is no row.

@@ -19,7 +19,7 @@
 namespace viv {
 namespace {
 
-constexpr int kRowsInSight = 6;
+constexpr int kFewestSavedRows = 2;
 
 // A square in the connection's colour, its name, and for production the word.
 class ConnectionDelegate : public QStyledItemDelegate {
@@ -81,7 +81,6 @@ ConnectionsPanel::ConnectionsPanel(QWidget* parent)
     list_->setMouseTracking(true);
     list_->setItemDelegate(new ConnectionDelegate(list_));
     list_->setContextMenuPolicy(Qt::CustomContextMenu);
-    list_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     connect(list_, &QListView::activated, this,
             [this](const QModelIndex& index) { Q_EMIT openAsked(connections_->at(index.row())); });
     connect(list_, &QWidget::customContextMenuRequested, this, &ConnectionsPanel::showMenu);
@@ -99,7 +98,8 @@ ConnectionsPanel::ConnectionsPanel(QWidget* parent)
     column->setSpacing(0);
     column->addLayout(head);
     column->addWidget(hint_);
-    column->addWidget(list_);
+    column->addWidget(list_, 1);
+    column->addStretch();
 }
 
 void ConnectionsPanel::show(Connections* connections) {
@@ -109,7 +109,8 @@ void ConnectionsPanel::show(Connections* connections) {
         const int rows = connections_->rowCount();
         hint_->setVisible(rows == 0);
         list_->setVisible(rows > 0);
-        list_->setFixedHeight(std::min(rows, kRowsInSight) * kRowHeight + 8);
+        list_->setMinimumHeight(std::min(rows, kFewestSavedRows) * kRowHeight + 8);
+        list_->setMaximumHeight(rows * kRowHeight + 8);
     };
     connect(connections, &QAbstractItemModel::modelReset, this, fit);
     connect(connections, &QAbstractItemModel::rowsRemoved, this, fit);

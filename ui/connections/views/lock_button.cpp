@@ -13,7 +13,6 @@ QString untilText(const QDateTime& until) {
 
 LockButton::LockButton(QWidget* parent) : QToolButton(parent) {
     setObjectName(QStringLiteral("lock"));
-    setIcon(viv::icon(QStringLiteral("padlock")));
     setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     setPopupMode(QToolButton::InstantPopup);
     setFocusPolicy(Qt::TabFocus);
@@ -33,6 +32,7 @@ void LockButton::refresh() {
     const auto until = session_ ? session_->unlockedUntil() : std::nullopt;
     const bool locked = session_ && session_->readOnly();
     setVisible(locked || until);
+    setIcon(viv::icon(until ? QStringLiteral("unlocked") : QStringLiteral("padlock")));
     setText(until ? tr("unlocked") : tr("read-only"));
     setToolTip(
         until ? tr("Unlocked %1. Click to lock this connection again, or to keep it unlocked for longer.")

@@ -1,6 +1,7 @@
 #include "ui/labs/models/open_lab.h"
 
 #include "ui/bridge/guarded.h"
+#include "ui/bridge/port_check.h"
 #include "ui/bridge/text.h"
 
 #include <QDir>
@@ -76,7 +77,7 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
     dialer_ = opened.dialer;
     connect(ensemble_.get(), &LiveEnsemble::viewChanged, this, &OpenLab::onView);
     connect(ensemble_.get(), &LiveEnsemble::told, this, &OpenLab::onEvents);
-    connect(ensemble_.get(), &LiveEnsemble::refused, this, &OpenLab::said);
+    connect(ensemble_.get(), &LiveEnsemble::refused, this, &OpenLab::reportRefusal);
     connect(ensemble_.get(), &LiveEnsemble::missed, this,
             [this] { progress_.setServers(ensemble_->view().servers, seconds(), true); });
     sampler_.start(Progress::kSampleEveryMs);
@@ -137,7 +138,10 @@ void OpenLab::leadSession() {
     const QString trouble = standing_.trouble();
     const bool starts =
         standing_.state() == Standing::State::Stopped || standing_.state() == Standing::State::Lacking;
-    session_->setAbsence({trouble, starts ? tr("&Start all") : QString()});
+    if (hasPortConflict()) // The sidebar offers other ports; starting again would not help.
+        session_->setAbsence({tr("Another program is using a client port of this lab."), {}});
+    else
+        session_->setAbsence({trouble, starts ? tr("&Start all") : QString()});
     const auto& servers = servers_.servers();
     if (std::ranges::none_of(servers, [](const ServerView& each) { return each.serving; })) return;
     const auto& known = session_->options().connect.servers;
@@ -163,8 +167,22 @@ void OpenLab::onView() {
     servers_.setServers(view.servers);
     progress_.setServers(view.servers, seconds());
     standing_.setServers(view.servers, starting_);
+    findPortConflicts();
     leadSession();
     Q_EMIT changed();
+}
+
+void OpenLab::findPortConflicts() {
+    portProblems_.clear();
+    for (const ServerView& server : servers_.servers())
+        if (!server.problem.empty() && !zk::ensemble::isRunning(server.state) &&
+            isPortInUse(server.host, server.clientPort))
+            portProblems_ += fromCore(server.problem);
+}
+
+// A port conflict is shown on the server's card, next to the offer of other ports, so it is not repeated.
+void OpenLab::reportRefusal(const QString& sentence) {
+    if (!portProblems_.contains(sentence)) Q_EMIT said(sentence);
 }
 
 void OpenLab::onEvents(const std::vector<Event>& events) {

@@ -57,6 +57,8 @@ class OpenLab : public QObject {
     LogModel& log() { return log_; }
     const Progress& progress() const { return progress_; }
     const Standing& standing() const { return standing_; }
+    // Returns true if a server has failed to start and its client port is in use.
+    bool hasPortConflict() const { return !portProblems_.isEmpty(); }
 
     // Reaches its servers, once it is open.
     zk::ensemble::Dialer& dialer() const { return *dialer_; }
@@ -82,6 +84,8 @@ class OpenLab : public QObject {
     void onView();
     void onEvents(const std::vector<zk::trace::Event>& events);
     void leadSession();
+    void findPortConflicts();
+    void reportRefusal(const QString& sentence);
     // Of the clock of its servers, which run in real time.
     static double seconds() {
         return Progress::secondsOf(zk::Instant(std::chrono::steady_clock::now().time_since_epoch()));
@@ -97,6 +101,7 @@ class OpenLab : public QObject {
     std::unique_ptr<LiveEnsemble> ensemble_;
     std::shared_ptr<zk::ensemble::Dialer> dialer_;
     QPointer<Session> session_;
+    QStringList portProblems_; // The error messages of the servers whose client port is in use.
     bool starting_ = false, closed_ = false;
     bool busy_ = false;             // on its way up or down
     std::function<void()> waiting_; // until it is not

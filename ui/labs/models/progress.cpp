@@ -91,15 +91,28 @@ void Progress::judgeElection(std::int64_t epoch, double seconds) {
         elections_.back().epoch = std::max(elections_.back().epoch, epoch);
 }
 
+// A deposed leader may still believe that it leads, so the highest of the leaders counts.
+double Progress::leaderHeight() const {
+    std::optional<double> leader;
+    double highest = 0;
+    for (const auto& [sid, line] : lines_) {
+        highest = std::max(highest, line.height);
+        if (!line.phases.empty() && line.phases.back().state == ServerState::Leading)
+            leader = std::max(leader.value_or(0), line.height);
+    }
+    return leader.value_or(highest);
+}
+
 void Progress::sample(double seconds) {
     now_ = seconds;
     if (total_.empty()) born_ = seconds;
+    const double leader = leaderHeight();
     for (auto& [sid, line] : lines_) {
         auto& points = line.points;
-        const QPointF point(seconds, line.height);
+        const QPointF point(seconds, std::max(0.0, leader - line.height));
         // While a line runs level two points are enough for it.
-        const bool level = points.size() >= 2 && points[points.size() - 2].y() == line.height &&
-                           points.last().y() == line.height;
+        const bool level = points.size() >= 2 && points[points.size() - 2].y() == point.y() &&
+                           points.last().y() == point.y();
         if (level)
             points.replaceLast(point);
         else

@@ -43,6 +43,8 @@ class Progress : public QObject {
         zk::trace::ServerState state = zk::trace::ServerState::Stopped;
     };
     struct Line {
+        // The lag: by how many transactions the server was behind the leader. While there is no leader, the
+        // server with the most transactions takes its place.
         SeriesRing points{2 * std::size_t(kWindowSeconds * 1000 / kSampleEveryMs)};
         std::vector<Phase> phases; // in order; each lasts until the next
         double height = 0;
@@ -77,6 +79,7 @@ class Progress : public QObject {
     void reach(zk::Sid sid, zk::Zxid zxid, bool mayFall);
     void setState(zk::Sid sid, zk::trace::ServerState state, std::int64_t epoch, double seconds);
     void judgeElection(std::int64_t epoch, double seconds);
+    double leaderHeight() const;
     void forgetOld();
 
     std::map<zk::Sid, Line> lines_;

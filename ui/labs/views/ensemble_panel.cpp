@@ -28,15 +28,6 @@ using zk::ensemble::ServerView;
 using zk::ensemble::Verb;
 using zk::trace::ServerState;
 
-namespace {
-
-// Core says in a sentence why a server cannot start; where it names the client port, that is taken.
-bool lacksClientPort(const ServerView& server) {
-    return server.problem.english().find(std::to_string(server.clientPort)) != std::string::npos;
-}
-
-} // namespace
-
 EnsemblePanel::EnsemblePanel(QWidget* parent)
     : QFrame(parent), menu_(new LabMenu(this)), question_(new Question(this)), scroll_(new QScrollArea(this)),
       cards_(new QWidget(this)), empty_(makeEmpty()), column_(new QVBoxLayout(cards_)) {
@@ -105,23 +96,18 @@ QWidget* EnsemblePanel::makeHead() {
 
 QWidget* EnsemblePanel::makeEmpty() {
     auto* place = new QWidget(this);
-    auto* words = new QLabel(tr("A lab is a ZooKeeper ensemble of your own, on this machine. Choose the tab "
-                                "of a lab to see its servers here."),
-                             place);
-    words->setWordWrap(true);
-    makeQuiet(*words);
     labs_ = new QWidget(place);
     labsColumn_ = new QVBoxLayout(labs_);
     labsColumn_->setContentsMargins(0, 0, 0, 0);
     labsColumn_->setSpacing(8);
     auto* start = new QPushButton(icon(QStringLiteral("lab")), tr("Start a lab"), place);
+    start->setToolTip(tr("A lab is a ZooKeeper ensemble that runs on this machine."));
     connect(start, &QPushButton::clicked, this, &EnsemblePanel::startLabAsked);
     auto* saved = new QPushButton(tr("Saved labs\u2026"), place);
     connect(saved, &QPushButton::clicked, this, &EnsemblePanel::labsAsked);
     auto* column = new QVBoxLayout(place);
-    column->setContentsMargins(12, 4, 12, 12);
-    column->setSpacing(12);
-    column->addWidget(words);
+    column->setContentsMargins(12, 0, 12, 8);
+    column->setSpacing(8);
     column->addWidget(labs_);
     column->addWidget(start, 0, Qt::AlignLeft);
     column->addWidget(saved, 0, Qt::AlignLeft);
@@ -265,7 +251,7 @@ void EnsemblePanel::fitCards() {
 
 // What is in the way of a port says the card; here is the way out.
 void EnsemblePanel::judgePorts() {
-    const bool lacking = std::ranges::any_of(lab_->servers().servers(), lacksClientPort);
+    const bool lacking = lab_->hasPortConflict();
     if (lacking && !portsAsked_) Q_EMIT portsWanted(lab_);
     if (!lacking && portsAsked_) question_->end();
     portsAsked_ = lacking;

@@ -29,6 +29,8 @@ class EnsemblePanel : public QFrame {
 
     // `lab`: of the tab in front; null: it is none's. `all`: those that are open.
     void show(OpenLab* lab, const std::vector<OpenLab*>& all);
+    // Returns the lab whose servers are shown, or null.
+    OpenLab* lab() const { return lab_ && lab_->ensemble() != nullptr ? lab_.data() : nullptr; }
     LabMenu& menu() { return *menu_; }
     // After portsWanted(): so many ports in a row are free from here on.
     void offerPorts(OpenLab* lab, std::uint16_t first);

@@ -3,12 +3,33 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 
+#include <QCheckBox>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
 
 namespace viv {
+
+// Adds a checked box for each lab. A single lab needs none, because the buttons decide, so its box is hidden.
+static QList<QCheckBox*> addLabBoxes(const QStringList& names, QVBoxLayout& column) {
+    QList<QCheckBox*> boxes;
+    for (const QString& name : names) {
+        auto* box = new QCheckBox(LeaveDialog::tr("Leave “%1” running").arg(withoutKeys(name)));
+        box->setChecked(true);
+        column.addWidget(box);
+        if (names.size() == 1) box->hide();
+        boxes += box;
+    }
+    return boxes;
+}
+
+static QList<int> checkedIndexes(const QList<QCheckBox*>& boxes) {
+    QList<int> checked;
+    for (int index = 0; index < boxes.size(); ++index)
+        if (boxes[index]->isChecked()) checked += index;
+    return checked;
+}
 
 LeaveDialog::LeaveDialog(const QStringList& kept, const QStringList& lost, bool canRunOn, QWidget* parent)
     : QDialog(parent) {
@@ -33,6 +54,7 @@ LeaveDialog::LeaveDialog(const QStringList& kept, const QStringList& lost, bool 
                      "sessions. Vivarium shows the labs again at its next start.")
                 : tr("They cannot be left running: this needs the program viv, which is not installed."));
     }
+    const QList<QCheckBox*> boxes = addLabBoxes(canRunOn ? kept : QStringList(), *column);
     if (!lost.isEmpty())
         say(tr("These end in any case, and their data is lost: %1.").arg(lost.join(QStringLiteral(", "))));
     auto* buttons = new QHBoxLayout;
@@ -45,15 +67,20 @@ LeaveDialog::LeaveDialog(const QStringList& kept, const QStringList& lost, bool 
         buttons->addWidget(made);
         return made;
     };
-    const auto choose = [this](bool runOn) {
+    const auto choose = [this, boxes](bool runOn) {
+        const QList<int> keepRunning = runOn ? checkedIndexes(boxes) : QList<int>();
         accept();
-        Q_EMIT chosen(runOn);
+        Q_EMIT chosen(keepRunning);
     };
     connect(button("stay", tr("Cancel")), &QPushButton::clicked, this, &QDialog::reject);
-    QPushButton* runOn = button("runOn", tr("&Leave them running"));
+    QPushButton* runOn =
+        button("runOn", boxes.size() > 1 ? tr("&Leave selected labs running") : tr("&Leave them running"));
+    for (const QCheckBox* box : boxes)
+        connect(box, &QCheckBox::toggled, runOn,
+                [runOn, boxes] { runOn->setEnabled(!checkedIndexes(boxes).isEmpty()); });
     runOn->setVisible(canRunOn && !kept.isEmpty());
     connect(runOn, &QPushButton::clicked, this, [choose] { choose(true); });
-    QPushButton* stop = button("stopLabs", tr("&Stop them"));
+    QPushButton* stop = button("stopLabs", boxes.size() > 1 ? tr("&Stop all labs") : tr("&Stop them"));
     connect(stop, &QPushButton::clicked, this, [choose] { choose(false); });
     stop->setDefault(true);
     makePrimary(*stop);

@@ -15,7 +15,8 @@ class LeaveDialog : public QDialog {
     LeaveDialog(const QStringList& kept, const QStringList& lost, bool canRunOn, QWidget* parent = nullptr);
 
   Q_SIGNALS:
-    void chosen(bool runOn);
+    // `keepRunning` has the indexes in `kept` of the labs to leave running. The others are to be stopped.
+    void chosen(const QList<int>& keepRunning);
 };
 
 } // namespace viv

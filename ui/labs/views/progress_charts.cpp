@@ -1,5 +1,6 @@
 #include "ui/labs/views/progress_charts.h"
 
+#include "ui/bridge/text.h"
 #include "ui/common/models/state_look.h"
 
 #include <QEvent>
@@ -16,8 +17,11 @@ using zk::trace::ServerState;
 
 namespace {
 constexpr int kLeft = 28; // room for the bands' labels
-constexpr int kStateBandHeight = 9, kBandStep = 12, kKeyHeight = 16, kTicks = 5, kRoomForTicks = 90;
-constexpr double kLineWidth = 2, kApart = 2.5; // lines that run together stand side by side
+constexpr int kStateBandHeight = 9, kBandStep = 12, kTicks = 5, kRoomForTicks = 110, kRoomForThreeTicks = 56;
+constexpr int kBandLabels = 56;         // The width of a server's number and line sample.
+constexpr int kStackedPlotHeight = 110; // With less height for the plot, the bands move beside it.
+constexpr int kSideBySideWidth = 560;
+constexpr double kLineWidth = 2, kShareOfBands = 0.48;
 constexpr double kPale = 0.35;                 // the colours of states; those of servers are the lines'
 constexpr int kQuietSamples = 5;               // while nothing moves the picture slides twice a second
 
@@ -44,7 +48,7 @@ ProgressChart::ProgressChart(const QString& accessibleName, const QString& empty
     setAccessibleName(accessibleName);
     setFrameShape(QFrame::NoFrame);
     setRenderHint(QPainter::Antialiasing);
-    setMinimumHeight(120);
+    setMinimumHeight(100);
     chart()->legend()->hide();
     chart()->setMargins({kLeft, 6, 12, 4});
     chart()->setBackgroundRoundness(0);
@@ -72,10 +76,6 @@ void ProgressChart::sampled() {
     refresh();
 }
 
-double ProgressChart::pixel() const {
-    return height_->max() / std::max(1.0, plot().height());
-}
-
 QLineSeries* ProgressChart::addLine() {
     auto* line = new QLineSeries(this);
     chart()->addSeries(line);
@@ -88,8 +88,7 @@ QRectF ProgressChart::plot() const {
     return chart()->mapRectToScene(chart()->plotArea());
 }
 
-double ProgressChart::xOf(double seconds) const {
-    const QRectF area = plot();
+double ProgressChart::xOf(double seconds, const QRectF& area) const {
     const double share = (seconds - edge()) / span_;
     return area.left() + area.width() * std::clamp(share, 0.0, 1.0);
 }
@@ -107,7 +106,7 @@ void ProgressChart::refresh() {
     const double top = niceTop(fill());
     if (height_->max() != top) height_->setRange(0, top);
     // As many figures as have room.
-    const int ticks = plot().height() < kRoomForTicks ? 2 : kTicks;
+    const int ticks = plot().height() < kRoomForThreeTicks ? 2 : plot().height() < kRoomForTicks ? 3 : kTicks;
     if (height_->tickCount() != ticks) height_->setTickCount(ticks);
     viewport()->update();
 }
@@ -116,6 +115,11 @@ void ProgressChart::showEvent(QShowEvent* event) {
     QChartView::showEvent(event);
     recolour();
     refresh();
+}
+
+void ProgressChart::resizeEvent(QResizeEvent* event) {
+    QChartView::resizeEvent(event);
+    if (isVisible()) refresh();
 }
 
 void ProgressChart::changeEvent(QEvent* event) {
@@ -146,10 +150,11 @@ void ProgressChart::drawForeground(QPainter* painter, const QRectF&) {
 }
 
 ZxidChart::ZxidChart(QWidget* parent)
-    : ProgressChart(tr("Zxid progress of every server over the last minute"),
+    : ProgressChart(tr("Lag and state of each server over the last minute"),
                     tr("The progress of each server appears here once the lab runs."), parent) {
-    setToolTip(tr("How far each server has got: a line for each, and beneath it a band with its state. "
-                  "Elections are shaded."));
+    setToolTip(
+        tr("The lines show how many transactions each server is behind the leader. The bands show each "
+           "server's state. Elections are shaded."));
 }
 
 double ZxidChart::fill() {
@@ -163,17 +168,13 @@ double ZxidChart::fill() {
         entry.second->deleteLater();
         return true;
     });
-    const int bands = int(lines.size()) * kBandStep + 6 + kKeyHeight;
-    if (chart()->margins().bottom() != bands) chart()->setMargins({kLeft, 6, 12, bands});
-    double top = 0, above = 0;
+    layOut();
+    double top = 0;
     for (const auto& [sid, line] : lines) {
-        QList<QPointF> points = slid(line.points.from(edge()), now_, span_);
-        for (QPointF& point : points) {
-            point.ry() += above;
+        const QList<QPointF> points = slid(line.points.from(edge()), now_, span_);
+        for (const QPointF& point : points)
             top = std::max(top, point.y());
-        }
         series_[sid]->replace(points);
-        above += kApart * pixel();
     }
     if (added) colour(themeOf(palette()));
     return top;
@@ -184,44 +185,105 @@ void ZxidChart::colour(const Theme& theme) {
         series->setPen(QPen(theme.lineOf(sid), kLineWidth, theme.dash(sid), Qt::FlatCap));
 }
 
+// Reserves the margins around the plot. The caption is above the plot, the epochs are above the bands, and
+// the key is at the bottom.
+void ZxidChart::layOut() {
+    textRow_ = fontMetrics().height() + 2;
+    const int bands = int(progress().lines().size()) * kBandStep;
+    const int stacked = bands + 2 * textRow_;
+    sideBySide_ = width() >= kSideBySideWidth && height() - stacked - 2 * textRow_ < kStackedPlotHeight;
+    const QMargins margins = sideBySide_ ? QMargins(4, textRow_ + 6, int(width() * kShareOfBands), textRow_)
+                                         : QMargins(kLeft, textRow_ + 6, 12, stacked);
+    setMinimumHeight(std::max(100, bands + 3 * textRow_));
+    if (chart()->margins() == margins) return;
+    chart()->setMargins(margins);
+    chart()->layout()->activate();
+}
+
+QRectF ZxidChart::bandArea() const {
+    const QRectF whole = chart()->mapRectToScene(chart()->rect()), lags = plot();
+    if (sideBySide_)
+        return {QPointF(lags.right() + kBandLabels + 12, whole.top() + textRow_),
+                QPointF(whole.right() - 16, whole.bottom() - 2 * textRow_)};
+    const double height = double(progress().lines().size()) * kBandStep;
+    return {lags.left(), whole.bottom() - textRow_ - height, lags.width(), height};
+}
+
 void ZxidChart::drawForeground(QPainter* painter, const QRectF& rect) {
     ProgressChart::drawForeground(painter, rect);
+    if (series_.empty()) return;
     const Theme& theme = themeOf(palette());
     painter->save();
     QFont small = font();
     small.setPointSizeF(std::max(7.0, small.pointSizeF() * 0.85));
     painter->setFont(small);
     drawElections(*painter, theme);
+    drawLagLabels(*painter, theme);
     drawBands(*painter, theme);
     painter->restore();
 }
 
-void ZxidChart::drawElections(QPainter& painter, const Theme& theme) const {
+// Draws the caption of the vertical axis, one line for all servers that are in sync, and the number of each
+// server that is behind at the end of its line.
+void ZxidChart::drawLagLabels(QPainter& painter, const Theme& theme) const {
     const QRectF area = plot();
-    for (const Progress::Election& election : progress().elections()) {
-        const double left = xOf(election.from), right = std::max(xOf(election.to.value_or(now_)), left + 3);
-        QColor shade = theme.looking;
-        shade.setAlphaF(0.22F);
-        painter.fillRect(QRectF(left, area.top(), right - left, area.height()), shade);
-        const QString label = election.to ? tr("epoch %1").arg(election.epoch) : tr("election");
+    painter.setPen(theme.quiet);
+    painter.drawText(QRectF(12, area.top() - textRow_ - 6, area.right(), textRow_), Qt::AlignVCenter,
+                     tr("Lag behind the leader (transactions)"));
+    painter.setPen(QPen(theme.leading, kLineWidth + 1, Qt::SolidLine, Qt::FlatCap));
+    painter.drawLine(QPointF(xOf(now_ - progress().age(), area), area.bottom()), area.bottomRight());
+    std::map<double, QStringList> byLag;
+    for (const auto& [sid, line] : progress().lines())
+        if (!line.points.empty()) byLag[line.points.last().y()] += QString::number(sid);
+    double free = area.bottom(); // Labels are stacked upwards, so that they do not overlap.
+    for (const auto& [lag, servers] : byLag) {
+        const QString text = lag == 0 ? tr("in sync: %1").arg(listed(servers))
+                                      : tr("%1 behind: %2").arg(countText(std::size_t(lag)), listed(servers));
+        const double y = area.bottom() - area.height() * lag / height_->max();
+        const double bottom = std::min(free, std::max(y, area.top() + textRow_ + 2));
+        if (bottom - textRow_ < area.top() - 6) break;
+        const double width = painter.fontMetrics().horizontalAdvance(text) + 8;
+        const QRectF place(area.right() - width - 2, bottom - textRow_, width, textRow_ - 2);
+        painter.fillRect(place, theme.ground);
+        painter.setPen(lag == 0 ? theme.leading : theme.text);
+        painter.drawText(place, Qt::AlignCenter, text);
+        free = bottom - textRow_ + 2;
+    }
+}
+
+// The labels have a row of their own above the bands. If two would overlap, the newer one is drawn.
+void ZxidChart::drawElections(QPainter& painter, const Theme& theme) const {
+    const QRectF bands = bandArea();
+    QColor shade = theme.looking;
+    shade.setAlphaF(0.22F);
+    painter.setPen(theme.looking);
+    double free = bands.right();
+    const auto& elections = progress().elections();
+    for (auto election = elections.rbegin(); election != elections.rend(); ++election) {
+        if (election->to && *election->to < edge()) break;
+        for (const QRectF& area : {plot(), bands}) {
+            const double left = xOf(election->from, area), right = xOf(election->to.value_or(now_), area);
+            painter.fillRect(QRectF(left, area.top(), std::max(right - left, 3.0), area.height()), shade);
+        }
+        const QString label = election->to ? tr("epoch %1").arg(election->epoch) : tr("election");
         const double width = painter.fontMetrics().horizontalAdvance(label) + 8;
-        // Beside the span, on the side where there is room.
-        const double x = right + width < area.right() ? right + 2 : left - width - 2;
-        painter.setPen(theme.looking);
-        painter.drawText(QRectF(x, area.top() + 2, width, painter.fontMetrics().height()), Qt::AlignCenter,
-                         label);
+        const double x = std::min(xOf(election->from, bands) - width / 2, bands.right() - width);
+        if (x + width > free + 1) continue;
+        painter.drawText(QRectF(x, bands.top() - textRow_, width, textRow_), Qt::AlignCenter, label);
+        free = x;
     }
 }
 
 void ZxidChart::drawBands(QPainter& painter, const Theme& theme) const {
-    const QRectF area = plot();
-    const double bottom = chart()->mapRectToScene(chart()->rect()).bottom() - kKeyHeight;
-    double y = bottom - double(progress().lines().size()) * kBandStep;
+    const QRectF area = bandArea();
+    const double step = area.height() / double(std::max<std::size_t>(1, progress().lines().size()));
+    double y = area.top() + (step - kStateBandHeight) / 2;
     std::set<ServerState> shown;
     for (const auto& [sid, line] : progress().lines()) {
         for (std::size_t i = 0; i < line.phases.size(); ++i) {
             const bool last = i + 1 == line.phases.size();
-            const double left = xOf(line.phases[i].from), right = xOf(last ? now_ : line.phases[i + 1].from);
+            const double left = xOf(line.phases[i].from, area);
+            const double right = xOf(last ? now_ : line.phases[i + 1].from, area);
             if (right <= left) continue;
             const ServerState state = line.phases[i].state;
             shown.insert(state);
@@ -236,9 +298,20 @@ void ZxidChart::drawBands(QPainter& painter, const Theme& theme) const {
         painter.setPen(theme.text);
         const QRectF label(area.left() - 48, y - kBandStep / 2.0, 22, kBandStep + kStateBandHeight);
         painter.drawText(label, Qt::AlignVCenter | Qt::AlignRight, QString::number(sid));
-        y += kBandStep;
+        y += step;
     }
-    drawKey(painter, QPointF(area.left(), bottom), shown, theme);
+    if (sideBySide_) { // The bands need a time axis of their own.
+        const QRectF axis(area.left(), area.bottom(), area.width(), textRow_);
+        painter.setPen(theme.quiet);
+        painter.drawText(axis, Qt::AlignLeft | Qt::AlignVCenter, tr("%1 s").arg(-int(span_)));
+        painter.drawText(axis, Qt::AlignRight | Qt::AlignVCenter, tr("%1 s").arg(0));
+    }
+    const QRectF whole = chart()->mapRectToScene(chart()->rect());
+    double keyWidth = 0;
+    for (const ServerState state : shown)
+        keyWidth += painter.fontMetrics().horizontalAdvance(stateWord(state)) + kStateBandHeight + 21;
+    const double keyLeft = std::max(0.0, std::min(area.left(), whole.right() - keyWidth));
+    drawKey(painter, QPointF(keyLeft, whole.bottom() - textRow_), shown, theme);
 }
 
 // What the signs and colours of the bands mean.
@@ -250,7 +323,7 @@ void ZxidChart::drawKey(QPainter& painter, QPointF at, const std::set<ServerStat
         const double width = painter.fontMetrics().horizontalAdvance(word);
         paintState(painter, QRectF(at.x(), at.y() + 3, kStateBandHeight, kStateBandHeight), state, false,
                    theme);
-        painter.drawText(QRectF(at.x() + kStateBandHeight + 5, at.y(), width, kKeyHeight), Qt::AlignVCenter,
+        painter.drawText(QRectF(at.x() + kStateBandHeight + 5, at.y(), width, textRow_), Qt::AlignVCenter,
                          word);
         at.rx() += kStateBandHeight + width + 21;
     }

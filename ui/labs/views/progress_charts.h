@@ -1,4 +1,4 @@
-// The charts of the bottom panel: how far every server has got, with its state as a band beneath and
+// The charts of the bottom panel: how far each server lags behind the leader, with its state as a band and
 // elections as shaded spans, and commits per second. Both draw the Progress that they are told to; they
 // replace their points at most ten times a second, and only while somebody sees them.
 #pragma once
@@ -27,6 +27,7 @@ class ProgressChart : public QChartView {
   protected:
     void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
     void drawForeground(QPainter* painter, const QRectF& rect) override;
     QSize sizeHint() const override { return {480, 200}; }
     // New points into the series; returns the highest y.
@@ -36,15 +37,13 @@ class ProgressChart : public QChartView {
     const Progress& progress() const { return *progress_; }
     double edge() const { return now_ - span_; }
     QLineSeries* addLine();
-    // Where a moment stands across the picture, in the scene's coordinates.
-    double xOf(double seconds) const;
+    // Returns the x coordinate of a moment in an area of the scene that spans the time axis.
+    double xOf(double seconds, const QRectF& area) const;
     QRectF plot() const;
 
     QValueAxis *seconds_, *height_;
     double now_ = 0; // the moment at the right edge: of the points, and of what is painted beside them
     double span_ = Progress::kWindowSeconds;
-    // By so much of the height a pixel stands.
-    double pixel() const;
 
   private:
     void refresh();
@@ -68,12 +67,17 @@ class ZxidChart : public ProgressChart {
     void drawForeground(QPainter* painter, const QRectF& rect) override;
 
   private:
+    void layOut();
+    QRectF bandArea() const;
+    void drawLagLabels(QPainter& painter, const Theme& theme) const;
     void drawElections(QPainter& painter, const Theme& theme) const;
     void drawBands(QPainter& painter, const Theme& theme) const;
     void drawKey(QPainter& painter, QPointF at, const std::set<zk::trace::ServerState>& shown,
                  const Theme& theme) const;
 
     std::map<zk::Sid, QLineSeries*> series_;
+    bool sideBySide_ = false; // The bands are beside the plot instead of below it, because the panel is low.
+    int textRow_ = 0;         // The height of a line of labels, in pixels.
 };
 
 class CommitsChart : public ProgressChart {

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/models/state_look.h"
+#include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
@@ -58,8 +59,12 @@ ServerCard::ServerCard(const std::vector<Verb>& verbs, QWidget* parent) : QFrame
     setObjectName(QStringLiteral("card"));
     setFocusPolicy(Qt::StrongFocus);
     auto* column = new QVBoxLayout(this);
-    column->setSpacing(4);
     column->addWidget(makeHead());
+    brief_ = new CutLabel(this);
+    brief_->setObjectName(QStringLiteral("brief"));
+    brief_->setFont(scaled(fixedFont(), 0.88));
+    makeQuiet(*brief_);
+    column->addWidget(brief_);
     facts_ = makeFacts();
     column->addWidget(facts_);
     problem_ = new QLabel(this);
@@ -81,6 +86,9 @@ QWidget* ServerCard::makeHead() {
     word_->setFont(bold);
     start_ = button(Verb::Start, QStringLiteral("play"), tr("Start"));
     pause_ = button(Verb::Pause, QStringLiteral("pause"), tr("Pause, or resume"));
+    pause_->setCheckable(true);
+    // The button follows the server's state, not the click.
+    connect(pause_, &QToolButton::clicked, this, [this] { pause_->setChecked(paused_); });
     stop_ = button(Verb::Stop, QStringLiteral("stop"), tr("Stop"));
     restart_ = button(Verb::Restart, QStringLiteral("restart"), tr("Restart"));
     crash_ = button(Verb::Crash, QStringLiteral("crash"), tr("Crash, as kill -9 does"));
@@ -144,6 +152,7 @@ QToolButton* ServerCard::button(Verb verb, const QString& iconName, const QStrin
 void ServerCard::setServer(const ServerView& server) {
     const QString sid = QString::number(server.sid), word = stateWord(server.state);
     progress_->setText(tr("epoch %1   zxid %2").arg(server.epoch).arg(zxidText(server.zxid)));
+    brief_->setText(tr("port %1   zxid %2").arg(server.clientPort).arg(zxidText(server.zxid)));
     progress_->setToolTip(fromUtf8(zk::hex(server.zxid)));
     setToolTip(tr("Server %1, %2\n%3\nClients at %4\nDouble click: its page")
                    .arg(sid, word, progress_->text())
@@ -175,7 +184,7 @@ void ServerCard::setServer(const ServerView& server) {
     start_->setEnabled(down);
     for (QToolButton* each : {pause_, stop_, restart_, crash_})
         each->setEnabled(!down);
-    pause_->setIcon(icon(paused_ ? QStringLiteral("play") : QStringLiteral("pause")));
+    pause_->setChecked(paused_);
     for (QToolButton* each : {start_, pause_, stop_, restart_, crash_})
         each->setAccessibleName(tr("%1, server %2").arg(each->property("verb").toString(), sid));
     setProperty("leading", server.state == ServerState::Leading);
@@ -197,7 +206,9 @@ void ServerCard::changeEvent(QEvent* event) {
 
 void ServerCard::setSmall(bool small) {
     facts_->setVisible(!small);
-    layout()->setContentsMargins(12, small ? 1 : 8, 8, small ? 1 : 8);
+    brief_->setVisible(small);
+    layout()->setSpacing(small ? 0 : 4);
+    layout()->setContentsMargins(12, small ? 0 : 8, 8, small ? 2 : 8);
 }
 
 int ServerCard::wholeHeight() const {

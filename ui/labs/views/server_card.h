@@ -37,7 +37,7 @@ class ServerCard : public QFrame {
   public:
     ServerCard(const std::vector<zk::ensemble::Verb>& verbs, QWidget* parent = nullptr);
     void setServer(const zk::ensemble::ServerView& server);
-    // One row; the rest is told by the pointer that rests on it, and by its page.
+    // A small card shows only the state, the client port and the zxid. Its tooltip has the rest.
     void setSmall(bool small);
     int wholeHeight() const; // of one that is not small
     void setRemovable(bool removable) { removable_ = removable; }
@@ -66,7 +66,7 @@ class ServerCard : public QFrame {
     StateSign* sign_;
     QWidget* facts_;
     bool removable_ = false;
-    QLabel *sid_, *word_, *ports_, *progress_, *problem_;
+    QLabel *sid_, *word_, *ports_, *progress_, *brief_, *problem_;
     QToolButton *start_, *stop_, *crash_, *restart_, *pause_, *folder_;
     bool paused_ = false;
 };

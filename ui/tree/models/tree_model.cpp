@@ -47,6 +47,7 @@ void TreeModel::setSession(Session* session) {
     ++generation_;
     dispose(std::exchange(root_, std::make_unique<TreeNode>(nullptr, "/")));
     listing_.clear();
+    superseded_.clear();
     lost_.clear();
     dirty_.clear();
     notBefore_.clear();
@@ -69,6 +70,8 @@ void TreeModel::setSession(Session* session) {
             if (TreeNode* node = find(path); node != nullptr && !node->level) fetchMore(indexOf(node));
     });
     connect(session, &Session::renewed, this, [this] {
+        for (const auto& [path, request] : listing_)
+            superseded_.insert(path);
         followed_.clear();
         details_.clear();
         asking_.clear();

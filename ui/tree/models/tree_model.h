@@ -181,6 +181,7 @@ class TreeModel : public QAbstractItemModel {
     std::size_t marked_ = 0;
 
     std::map<std::string, Session::Asked> listing_; // levels whose names are on their way
+    std::set<std::string> superseded_; // Those requested in a session that was replaced. They are read again.
     std::set<std::string> dirty_;                   // levels to read again
     std::set<std::string> lost_;                    // levels whose answer went with the connection
     std::map<std::string, qint64> notBefore_;       // of those: what took long is not read again too soon

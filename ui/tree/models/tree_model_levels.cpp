@@ -50,8 +50,10 @@ void TreeModel::load(TreeNode* node) {
 void TreeModel::asked(const std::string& path, std::uint32_t ticket,
                       const zk::Result<std::optional<zk::jute::Stat>>& result) {
     listing_.erase(path);
+    const bool superseded = superseded_.erase(path) > 0;
     TreeNode* node = find(path);
     if (node == nullptr || !node->level || node->level->ticket != ticket) return;
+    if (superseded) return load(node);
     if (!result) return loadFailed(node, result.error());
     const std::int32_t names = *result ? (*result)->numChildren : 0;
     node->level->expected = names;
@@ -99,8 +101,10 @@ void TreeModel::list(TreeNode* node) {
 void TreeModel::listed(const std::string& path, std::uint32_t ticket,
                        zk::Result<zk::client::Children> result) {
     listing_.erase(path);
+    const bool superseded = superseded_.erase(path) > 0;
     TreeNode* node = find(path);
     if (node == nullptr || !node->level || node->level->ticket != ticket) return;
+    if (superseded) return load(node);
     if (!result && result.error().code == boost::system::errc::operation_canceled) return; // by cancelLoad()
     if (!result) return loadFailed(node, result.error());
     node->level->problem.clear();
@@ -213,6 +217,7 @@ void TreeModel::arrangedElsewhere(const std::string& path, std::uint32_t ticket,
 void TreeModel::publish(TreeNode* node, Arranged arranged, const Arranging& asked) {
     TreeLevel& level = *node->level;
     level.add(std::move(arranged.fresh));
+    const std::size_t markedBefore = marked_;
     for (const TreeNode* gone : arranged.gone)
         forgetMarks(*gone);
     level.state = TreeLevel::State::Loaded;
@@ -226,7 +231,7 @@ void TreeModel::publish(TreeNode* node, Arranged arranged, const Arranging& aske
         rearrange({{node, arranged}}, asked.order);
     forgetRanks(level, arranged.gone);
     level.drop(arranged.gone);
-    if (!arranged.gone.empty() && marked_ > 0) Q_EMIT marksChanged();
+    if (marked_ != markedBefore) Q_EMIT marksChanged();
     changed(node);
     if (!inRanges) Q_EMIT rearranged(indexOf(node));
     if (isByStat(order_) && !level.busy) askRanks(node);

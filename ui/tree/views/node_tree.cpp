@@ -3,10 +3,13 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/shortcuts.h"
+#include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/views/tree_bar.h"
 #include "ui/tree/views/tree_view.h"
+#include "ui/tree/views/tree_width.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -65,6 +68,7 @@ NodeTree::NodeTree(QWidget* parent)
     connectModel();
     connectChoosing();
     connectMoves();
+    widenForLongNames(*this, *view_);
     setEmptyText(tr("Znodes appear here. Connect to a ZooKeeper, or start a lab."));
     setSession(nullptr);
 }
@@ -106,8 +110,15 @@ void NodeTree::connectModel() {
 
 QWidget* NodeTree::makeHead() {
     auto* head = new QWidget(this);
-    title_ = new QLabel(tr("ZNODES"), head);
+    title_ = new CutLabel(tr("ZNODES"), head);
+    title_->setObjectName(QStringLiteral("treeTitle"));
+    title_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     makeCaption(*title_);
+    // Once the parent of the top row has scrolled out of view, the title shows its path.
+    connect(view_, &TreeView::sightChanged, title_, [this](const std::vector<QModelIndex>& rows) {
+        const QModelIndex parent = rows.empty() ? QModelIndex() : rows.front().parent();
+        title_->setText(parent.isValid() ? fromUtf8(model_->pathOf(parent)) : tr("ZNODES"));
+    });
     marks_ = new QLabel(head);
     marks_->setObjectName(QStringLiteral("marks"));
     makeQuiet(*marks_);
@@ -332,9 +343,8 @@ bool NodeTree::eventFilter(QObject* watched, QEvent* event) {
 // Large branches, and those that an ACL protects.
 
 void NodeTree::onAnnounced(const std::string& path, int names, qint64 bytes) {
-    const QString sentence =
-        tr("%1 has %2 children: about %3 would be fetched.")
-            .arg(fromUtf8(path), QLocale().toString(names), QLocale().formattedDataSize(bytes));
+    const QString sentence = tr("%1 has %2 children: about %3 would be fetched.")
+                                 .arg(fromUtf8(path), QLocale().toString(names), sizeText(bytes));
     bar_->ask(
         path, sentence, tr("&Load %1 names").arg(QLocale().toString(names)),
         [this, path] { model_->loadAnnounced(path); }, tr("Not now"),

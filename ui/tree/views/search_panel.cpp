@@ -6,6 +6,7 @@
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
+#include "ui/znode/models/stat_model.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -145,11 +146,16 @@ void SearchPanel::startOrStop() {
     rows_->removeRows(0, rows_->rowCount());
     list_->setEmptyText({});
     searched_ = session_;
+    query_ = query;
     search_ = new Search(*session_, query, this);
     connect(search_, &Search::found, this, &SearchPanel::add);
     connect(search_, &Search::progressed, this, &SearchPanel::tell);
     connect(search_, &Search::ended, this, [this] {
         tell();
+        if (search_->stage() == Search::Stage::Finished && rows_->rowCount() == 0)
+            list_->setEmptyText(query_.values
+                                    ? tr("No matches.")
+                                    : tr("No znode name matches. Select Values to search the values too."));
         std::exchange(search_, nullptr)->deleteLater();
         go_->setText(tr("&Search"));
         moving_->hide();
@@ -159,11 +165,13 @@ void SearchPanel::startOrStop() {
 }
 
 void SearchPanel::add(const std::vector<Search::Hit>& hits) {
-    QList<QStandardItem*> all;
     for (const Search::Hit& hit : hits) {
         auto* path = new QStandardItem(fromUtf8(hit.path));
         path->setData(QByteArray::fromStdString(hit.path), kPathRole);
-        rows_->appendRow({path, new QStandardItem(hit.inName ? tr("in the name") : fromUtf8(hit.excerpt))});
+        auto* where = new QStandardItem(hit.inName ? tr("in the name") : fromUtf8(hit.excerpt));
+        const QString searched = hit.inName ? path->text().section(QLatin1Char('/'), -1) : where->text();
+        (hit.inName ? path : where)->setData(Search::matchIn(query_, searched), Table::kHighlightRole);
+        rows_->appendRow({path, where});
     }
     if (!list_->currentIndex().isValid()) list_->setCurrentIndex(rows_->index(0, 0));
 }
@@ -172,8 +180,7 @@ void SearchPanel::tell() {
     if (search_ == nullptr) return;
     QStringList words{tr("%1 found").arg(countText(std::size_t(rows_->rowCount()))),
                       tr("%1 znodes searched").arg(countText(search_->znodes()))};
-    if (search_->bytes() > 0)
-        words += tr("%1 of values read").arg(QLocale().formattedDataSize(search_->bytes()));
+    if (search_->bytes() > 0) words += tr("%1 of values read").arg(sizeText(search_->bytes()));
     if (search_->unread() > 0) words += tr("%1 protected").arg(countText(search_->unread()));
     switch (search_->stage()) {
     case Search::Stage::Looking: break;

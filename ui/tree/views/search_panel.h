@@ -44,6 +44,7 @@ class SearchPanel : public QWidget {
     QPointer<Session> session_;
     QPointer<Session> searched_; // the one whose results stand here
     Search* search_ = nullptr;
+    Search::Query query_; // The query whose results are listed.
     QLineEdit *text_, *root_;
     QCheckBox *names_, *values_, *expression_, *capitals_;
     QSpinBox *znodes_, *megabytes_;

@@ -57,6 +57,14 @@ class NodeDelegate : public QStyledItemDelegate {
         painter->restore();
     }
 
+    // Returns the width that a row needs to show its whole name.
+    int wholeWidth(const QModelIndex& index, const Theme& theme) const {
+        const QFontMetrics metrics(fixedFont());
+        const int badges = int(badgesOf(index, theme).size()) * (kBadge + 4);
+        return metrics.horizontalAdvance(index.data().toString()) +
+               metrics.horizontalAdvance(countOf(index)) + badges + 24;
+    }
+
   private:
     struct Badge {
         TreeModel::Role role;
@@ -159,7 +167,7 @@ class NodeDelegate : public QStyledItemDelegate {
 TreeView::TreeView(QWidget* parent) : QTreeView(parent) {
     setUniformRowHeights(true);
     setItemDelegate(new NodeDelegate(this));
-    setIndentation(18);
+    setIndentation(16);
     setExpandsOnDoubleClick(true);
     setAnimated(false);
     setAcceptDrops(true);
@@ -202,6 +210,19 @@ std::vector<int> TreeView::columns() const {
     for (int column = 1; column < TreeModel::ColumnCount; ++column)
         if (!isColumnHidden(column)) shown.push_back(column);
     return shown;
+}
+
+int TreeView::missingWidth(const std::vector<QModelIndex>& rows) const {
+    if (!isHeaderHidden()) return 0; // With columns, the user sets the width of the names.
+    const auto* delegate = static_cast<const NodeDelegate*>(itemDelegate());
+    int missing = 0;
+    for (const QModelIndex& row : rows) {
+        const QRect place = visualRect(row);
+        if (place.top() >= viewport()->height()) break;
+        missing =
+            std::max(missing, place.left() + delegate->wholeWidth(row, themeOf(*this)) - viewport()->width());
+    }
+    return missing;
 }
 
 // Typing looks through the rows from the current one on, as far as that is quick; a large level has its

@@ -29,6 +29,8 @@ class TreeView : public QTreeView {
     // The columns of details beside the name, by TreeModel::Column.
     void setColumns(const std::vector<int>& columns);
     std::vector<int> columns() const;
+    // Returns how many pixels wider the view must be to show the whole names of the visible ones of `rows`.
+    int missingWidth(const std::vector<QModelIndex>& rows) const;
     // From one row to the other, as they stand in sight.
     std::vector<QModelIndex> rowsBetween(const QModelIndex& one, const QModelIndex& other) const;
     // Null: nothing can be dropped here. Whether this can.

@@ -1,28 +1,36 @@
 #include "ui/window/views/dock.h"
 
 #include "ui/common/views/icons.h"
+#include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
 
 #include <QAction>
 #include <QChildEvent>
+#include <QFrame>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QScopedValueRollback>
 #include <QTabBar>
 #include <QToolButton>
 
+#include <algorithm>
 #include <utility>
 
 namespace viv {
 
 static constexpr int kShareOfDocks = 3; // of the height, a third
 static constexpr int kDetachedBy = 32;
+static constexpr int kUsefulDockHeight = 220;    // The chart of seven servers needs this much.
+static constexpr int kCollapseBelowHeight = 580; // In a lower window, the panels start collapsed.
+static constexpr QSize kSmallestPanel(120, 56);
+// The version number of a saved layout records whether the user collapsed the panels.
+static constexpr int kExpandedLayout = 0, kCollapsedLayout = 1;
 
 Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* parent)
-    : QDockWidget(title, parent) {
+    : QDockWidget(title, parent), panel_(panel) {
     setObjectName(name);
     setAttribute(Qt::WA_StyledBackground); // with the frame of a detached one
-    panel->setMinimumWidth(1);             // what it would like must not widen the window
-    setWidget(panel);
+    setWidget(new OverflowArea(panel, kSmallestPanel, this));
     auto* bar = new QWidget(this);
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(12, 2, 4, 2);
@@ -38,6 +46,13 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
         row->addWidget(made);
         return made;
     };
+    collapse_ = button(tr("Collapse the panels (Ctrl+Shift+H)"));
+    collapse_->setObjectName(QStringLiteral("collapse"));
+    collapse_->setIcon(icon(QStringLiteral("collapse")));
+    connect(collapse_, &QToolButton::clicked, this, &Dock::collapseRequested);
+    connect(this, &QDockWidget::dockLocationChanged, this, [this](Qt::DockWidgetArea area) {
+        collapse_->setVisible(area == Qt::BottomDockWidgetArea && !isFloating());
+    });
     detach_ = button({});
     detach_->setObjectName(QStringLiteral("detach"));
     QToolButton* close = button(tr("Put the panel “%1” away").arg(title));
@@ -53,6 +68,7 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
 }
 
 void Dock::setVisible(bool visible) {
+    if (visible && isHidden()) Q_EMIT opening();
     const QWidget* const focus = window()->focusWidget();
     const bool goesWithFocus = !visible && isVisible() && focus != nullptr && isAncestorOf(focus);
     QDockWidget::setVisible(visible);
@@ -63,49 +79,90 @@ void Dock::showFloating(bool floating) {
     const QString tip = floating ? tr("Put the panel “%1” back into the window").arg(windowTitle())
                                  : tr("Detach the panel “%1”").arg(windowTitle());
     detach_->setIcon(icon(floating ? QStringLiteral("attach") : QStringLiteral("detach")));
+    const auto* area = qobject_cast<QMainWindow*>(parentWidget());
+    collapse_->setHidden(floating || area == nullptr ||
+                         area->dockWidgetArea(this) != Qt::BottomDockWidgetArea);
     detach_->setToolTip(tip);
     detach_->setAccessibleName(tip);
 }
 
-DockArea::DockArea(QWidget* centre, QWidget* parent) : QMainWindow(parent, Qt::Widget) {
-    setCentralWidget(centre);
+DockArea::DockArea(QWidget* centre, QWidget* parent)
+    : QMainWindow(parent, Qt::Widget), bar_(new QFrame(this)), barRow_(new QHBoxLayout(bar_)) {
+    bar_->setObjectName(QStringLiteral("panelBar"));
+    bar_->hide();
+    barRow_->setContentsMargins(4, 2, 4, 1);
+    barRow_->setSpacing(0);
+    barRow_->addStretch(1);
+    auto* middle = new QWidget(this);
+    auto* column = new QVBoxLayout(middle);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(centre, 1);
+    column->addWidget(bar_);
+    setCentralWidget(middle);
     setDockOptions(QMainWindow::AllowTabbedDocks | QMainWindow::AllowNestedDocks);
 }
 
 QAction* DockArea::add(QWidget* panel, const QString& name, const QString& title) {
     auto* dock = new Dock(panel, name, title, this);
     connect(dock, &Dock::wentWithFocus, this, &DockArea::focusLost);
+    connect(dock, &Dock::opening, this, [this, dock] { onOpening(dock); });
+    connect(dock, &Dock::collapseRequested, this, [this] { setCollapsed(true); });
     addDockWidget(Qt::BottomDockWidgetArea, dock);
     const QList<Dock*> all = findChildren<Dock*>();
     if (all.size() > 1) tabifyDockWidget(all[all.size() - 2], dock);
+    auto* button = new QToolButton(bar_);
+    button->setObjectName(QStringLiteral("expand-") + name);
+    button->setText(title);
+    button->setToolTip(tr("Show the panel “%1”").arg(title));
+    button->hide();
+    connect(button, &QToolButton::clicked, this, [this, panel] { bringToFront(panel); });
+    barRow_->insertWidget(barRow_->count() - 1, button);
+    buttons_.append({dock, button});
     return dock->toggleViewAction();
 }
 
 void DockArea::bringToFront(QWidget* panel) {
     for (Dock* dock : findChildren<Dock*>()) {
-        if (dock->widget() != panel) continue;
+        if (dock->panel() != panel) continue;
         dock->show();
         dock->raise();
     }
 }
 
 void DockArea::putAway(QWidget* panel) {
-    for (Dock* dock : findChildren<Dock*>())
-        if (dock->widget() == panel) dock->close();
+    for (Dock* dock : findChildren<Dock*>()) {
+        if (dock->panel() != panel) continue;
+        hidden_.removeAll(dock);
+        dock->close();
+    }
+    arrange();
 }
 
 void DockArea::toggleAll() {
-    QList<QPointer<Dock>> shown;
-    for (Dock* dock : findChildren<Dock*>())
-        if (!dock->isHidden()) shown += dock;
-    const bool away = !shown.isEmpty();
-    if (!away) shown = together_.isEmpty() ? QList<QPointer<Dock>>{findChildren<Dock*>().front()} : together_;
-    for (const auto& dock : shown)
-        if (dock) dock->setVisible(!away);
-    together_ = away ? shown : QList<QPointer<Dock>>();
+    const QList<Dock*> all = findChildren<Dock*>();
+    const auto isShown = [](const Dock* dock) { return !dock->isHidden(); };
+    if (std::ranges::any_of(all, isShown)) {
+        setCollapsed(true);
+        together_.clear();
+        for (Dock* dock : all) {
+            if (dock->isHidden()) continue;
+            together_ += dock;
+            dock->hide();
+        }
+        return;
+    }
+    setCollapsed(false);
+    for (const auto& dock : std::exchange(together_, {}))
+        if (dock) dock->show();
+    if (std::ranges::any_of(all, isShown)) return;
+    const auto first =
+        std::ranges::find_if(all, [this](const Dock* dock) { return !suspended_.contains(dock->panel()); });
+    if (first != all.end()) (*first)->show();
 }
 
 void DockArea::putBack() {
+    setCollapsed(false);
     const QList<Dock*> all = findChildren<Dock*>();
     for (Dock* dock : all) {
         dock->setFloating(false);
@@ -114,39 +171,85 @@ void DockArea::putBack() {
         dock->show();
     }
     all.front()->raise();
+    arrange();
 }
 
 void DockArea::suspend(const QList<QWidget*>& panels) {
     if (panels == suspended_) return;
     suspended_ = panels;
-    showSuspended();
-    if (shown_) hideSuspended(); // before that it is not known which one is in front
+    arrange();
 }
 
-void DockArea::hideSuspended() {
-    for (Dock* dock : findChildren<Dock*>()) {
-        if (dock->isHidden() || !suspended_.contains(dock->widget())) continue;
-        if (!dock->isFloating() && !dock->visibleRegion().isEmpty()) front_ = dock;
-        hidden_ += dock;
+bool DockArea::isAtBottom(Dock* dock) const {
+    return !dock->isFloating() && dockWidgetArea(dock) == Qt::BottomDockWidgetArea;
+}
+
+// The panels that are never suspended are empty until the user works with them.
+bool DockArea::shouldCollapse() const {
+    if (!suspended_.isEmpty()) return choiceWithSuspended_.value_or(true);
+    return choiceWithAll_.value_or(window()->height() < kCollapseBelowHeight);
+}
+
+std::optional<bool>& DockArea::collapseChoice() {
+    return suspended_.isEmpty() ? choiceWithAll_ : choiceWithSuspended_;
+}
+
+void DockArea::setCollapsed(bool collapsed) {
+    collapseChoice() = collapsed;
+    arrange();
+}
+
+// Opening one panel at the bottom, by whatever means, expands all of them.
+void DockArea::onOpening(Dock* dock) {
+    if (arranging_ || !shown_) return;
+    if (collapsed_ && isAtBottom(dock)) {
+        if (hidden_.contains(dock)) front_ = dock;
+        setCollapsed(false);
     }
-    for (Dock* dock : std::as_const(hidden_))
-        dock->hide();
+    hidden_.removeAll(dock);
 }
 
-void DockArea::showSuspended() {
-    if (hidden_.isEmpty()) return;
-    for (Dock* dock : std::as_const(hidden_))
+// Hides the docks that are suspended or collapsed, and shows those that no longer are.
+void DockArea::arrange() {
+    if (!shown_) return; // Which dock is in front is not known before that.
+    const QScopedValueRollback<bool> guard(arranging_, true);
+    collapsed_ = shouldCollapse();
+    QList<Dock*> toHide, toShow;
+    for (Dock* dock : findChildren<Dock*>()) {
+        const bool hides = suspended_.contains(dock->panel()) || (collapsed_ && isAtBottom(dock));
+        if (hides && !dock->isHidden()) toHide += dock;
+        if (!hides && hidden_.contains(dock)) toShow += dock;
+    }
+    for (Dock* dock : std::as_const(toHide))
+        if (!dock->isFloating() && !dock->visibleRegion().isEmpty()) front_ = dock;
+    for (Dock* dock : std::as_const(toHide))
+        dock->hide();
+    hidden_ += toHide;
+    reveal(toShow);
+    bool any = false;
+    for (const auto& [dock, button] : std::as_const(buttons_)) {
+        const bool offered = hidden_.contains(dock) && !suspended_.contains(dock->panel());
+        button->setVisible(offered);
+        any = any || offered;
+    }
+    bar_->setVisible(any);
+}
+
+void DockArea::reveal(const QList<Dock*>& docks) {
+    if (docks.isEmpty()) return;
+    for (Dock* dock : docks) {
+        hidden_.removeAll(dock);
         dock->show();
-    (front_ != nullptr ? front_ : hidden_.front())->raise();
-    hidden_.clear();
-    front_ = nullptr;
+    }
+    (docks.contains(front_) ? front_ : docks.front())->raise();
 }
 
 QByteArray DockArea::save() {
     if (!shown_) return {};
-    showSuspended();
-    const QByteArray state = saveState();
-    hideSuspended();
+    const QScopedValueRollback<bool> guard(arranging_, true);
+    reveal(QList<Dock*>(hidden_));
+    const QByteArray state = saveState(choiceWithAll_.value_or(false) ? kCollapsedLayout : kExpandedLayout);
+    arrange();
     return state;
 }
 
@@ -158,12 +261,22 @@ void DockArea::restore(const QByteArray& state) {
 // shown: the last one added would be it.
 void DockArea::showEvent(QShowEvent* event) {
     QMainWindow::showEvent(event);
-    if (!std::exchange(shown_, true) && !restoreState(state_)) {
-        Dock* const first = findChildren<Dock*>().front();
-        first->raise();
-        resizeDocks({first}, {height() / kShareOfDocks}, Qt::Vertical);
+    if (!shown_ && !restoreState(state_, kExpandedLayout)) {
+        if (restoreState(state_, kCollapsedLayout)) {
+            choiceWithAll_ = true;
+        } else {
+            Dock* const first = findChildren<Dock*>().front();
+            first->raise();
+            resizeDocks({first}, {std::max(height() / kShareOfDocks, kUsefulDockHeight)}, Qt::Vertical);
+        }
     }
-    hideSuspended();
+    shown_ = true;
+    arrange();
+}
+
+void DockArea::resizeEvent(QResizeEvent* event) {
+    QMainWindow::resizeEvent(event);
+    if (!arranging_ && shouldCollapse() != collapsed_) arrange();
 }
 
 // Qt makes the bars of tabs itself, when it first needs them.

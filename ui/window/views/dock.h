@@ -1,12 +1,15 @@
 // Dock: a panel that can be moved, detached and put away, under a title that looks like the rest of the
 // window. A detached one stands in a window of its own until its button, or its cross, is pressed. DockArea:
-// what the docks stand around.
+// what the docks stand around. It can collapse the panels at the bottom into a row of buttons.
 #pragma once
 
 #include <QDockWidget>
 #include <QMainWindow>
 #include <QPointer>
 
+#include <optional>
+
+class QHBoxLayout;
 class QToolButton;
 
 namespace viv {
@@ -18,14 +21,20 @@ class Dock : public QDockWidget {
     // The name is what a layout is remembered by.
     Dock(QWidget* panel, const QString& name, const QString& title, QWidget* parent);
     void setVisible(bool visible) override;
+    // Returns the widget that was passed to the constructor.
+    QWidget* panel() const { return panel_; }
 
   Q_SIGNALS:
     void wentWithFocus();
+    // Emitted before a hidden dock is shown.
+    void opening();
+    void collapseRequested();
 
   private:
     void showFloating(bool floating);
 
-    QToolButton* detach_;
+    QWidget* panel_;
+    QToolButton *collapse_, *detach_;
 };
 
 // A page of the window, and a QMainWindow only because that is where Qt lets docks stand.
@@ -40,12 +49,12 @@ class DockArea : public QMainWindow {
     // Shown and in front, wherever it stands.
     void bringToFront(QWidget* panel);
     void putAway(QWidget* panel);
-    // Puts all away that are in sight; where none is, those come back that went together.
+    // Collapses the panels at the bottom and hides the others. If no panel is visible, brings them back.
     void toggleAll();
     // All of them where they were added.
     void putBack();
     // Panels that have nothing to show for now go, and come back as they were. save() tells of them as if
-    // they were there.
+    // they were there. While any panel is suspended, the others are collapsed until the user opens one.
     void suspend(const QList<QWidget*>& panels);
     // For restore(). Empty while nothing has been shown yet: only then is it known which one is in front.
     QByteArray save();
@@ -60,17 +69,28 @@ class DockArea : public QMainWindow {
   protected:
     void childEvent(QChildEvent* event) override;
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
   private:
-    void hideSuspended();
-    void showSuspended();
+    bool isAtBottom(Dock* dock) const;
+    bool shouldCollapse() const;
+    std::optional<bool>& collapseChoice();
+    void setCollapsed(bool collapsed);
+    void onOpening(Dock* dock);
+    void arrange();
+    void reveal(const QList<Dock*>& docks);
 
     QList<QWidget*> suspended_;
-    QList<Dock*> hidden_;            // for that, and would be there otherwise
-    Dock* front_ = nullptr;          // among them
+    QList<Dock*> hidden_;            // Open, but hidden because they are suspended or collapsed.
+    Dock* front_ = nullptr;          // The hidden dock that was in front.
     QList<QPointer<Dock>> together_; // went at once
-    QByteArray state_;               // to be restored
-    bool shown_ = false;
+    QWidget* bar_;                   // Replaces the collapsed panels.
+    QHBoxLayout* barRow_;
+    QList<std::pair<Dock*, QToolButton*>> buttons_;
+    // What the user chose while all panels were available, and while some were suspended.
+    std::optional<bool> choiceWithAll_, choiceWithSuspended_;
+    QByteArray state_; // to be restored
+    bool shown_ = false, collapsed_ = false, arranging_ = false;
 };
 
 } // namespace viv

@@ -7,12 +7,14 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/common/views/overflow_area.h"
 #include "ui/common/views/quiet_message.h"
 #include "ui/connections/models/connections.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/connections/views/connections_panel.h"
 #include "ui/connections/views/connector.h"
+#include "ui/labs/views/empty_lab_bar.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/log_panel.h"
@@ -27,6 +29,7 @@
 #include "ui/window/views/settings_dialog.h"
 #include "ui/window/views/status_line.h"
 #include "ui/window/views/welcome.h"
+#include "ui/window/views/work_splitter.h"
 #include "ui/znode/views/node_page.h"
 
 #include <QAction>
@@ -40,7 +43,6 @@
 #include <QMenu>
 #include <QPointer>
 #include <QPushButton>
-#include <QSplitter>
 #include <QStackedWidget>
 #include <QStatusBar>
 #include <QToolButton>
@@ -62,7 +64,7 @@ MainWindow::MainWindow()
     connect(welcome_, &Welcome::classroomAsked, this, &MainWindow::classroomAsked);
     connect(welcome_, &Welcome::openRecordingAsked, this, &MainWindow::openRecordingAsked);
     connect(welcome_, &Welcome::openAsked, connector_, &Connector::open);
-    place_->addWidget(welcome_);
+    place_->addWidget(new OverflowArea(welcome_, kSmallestPage, this));
     makeWork();
     auto* busyPage = new QWidget(this);
     busy_ = new QLabel(busyPage);
@@ -88,7 +90,7 @@ MainWindow::MainWindow()
     column->addWidget(place_, 1);
     column->addWidget(notices_); // below: what somebody is about to click on stays where it is
     setCentralWidget(whole);
-    done_ = new QuietMessage(*connections_);
+    done_ = &status_->message();
     statusBar()->setSizeGripEnabled(false);
     statusBar()->addWidget(status_, 1);
     makeMenu();
@@ -143,24 +145,18 @@ QWidget* MainWindow::makeToolbar() {
 void MainWindow::makeWork() {
     ensemble_ = new EnsemblePanel(this);
     connections_ = new ConnectionTabs(*notices_, this);
-    ensemble_->setMinimumWidth(250);
-    auto* across = new QSplitter(Qt::Horizontal, this);
-    across->setHandleWidth(1);
-    across->setChildrenCollapsible(false);
     savedPanel_ = new ConnectionsPanel(this);
-    auto* aside = new QWidget(this);
-    auto* asideColumn = new QVBoxLayout(aside);
-    asideColumn->setContentsMargins(0, 0, 0, 0);
-    asideColumn->setSpacing(0);
-    asideColumn->addWidget(ensemble_, 1);
-    asideColumn->addWidget(savedPanel_);
-    across->addWidget(aside);
-    across->addWidget(connections_);
-    across->setSizes({302, 978}); // the cards have room beside a scroll bar
-    across->setStretchFactor(0, 0);
-    across->setStretchFactor(1, 1);
-    work_ = new DockArea(across, this);
-    place_->addWidget(work_);
+    emptyLab_ = new EmptyLabBar(this);
+    auto* centre = new QWidget(this);
+    auto* centreColumn = new QVBoxLayout(centre);
+    centreColumn->setContentsMargins(0, 0, 0, 0);
+    centreColumn->setSpacing(0);
+    centreColumn->addWidget(connections_, 1);
+    centreColumn->addWidget(emptyLab_);
+    work_ = new DockArea(new OverflowArea(centre, kSmallestPage, this), this);
+    across_ = new WorkSplitter(ensemble_, savedPanel_, work_, this);
+    place_->addWidget(across_);
+    connect(emptyLab_, &EmptyLabBar::samplesRequested, &ensemble_->menu(), &LabMenu::samplesAsked);
     connect(work_, &DockArea::focusLost, this, [this] { tree().view().setFocus(); });
     connect(ensemble_, &EnsemblePanel::startLabAsked, this, &MainWindow::startLabAsked);
     connect(ensemble_, &EnsemblePanel::browseAsked, this, &MainWindow::browseLabAsked);
@@ -209,10 +205,7 @@ void MainWindow::makeWork() {
 }
 
 void MainWindow::showPlace() {
-    if (workspace_ != nullptr)
-        place_->setCurrentWidget(workspace_->parentWidget());
-    else
-        place_->setCurrentIndex(anyLab_ || session() != nullptr ? 1 : 0);
+    place_->setCurrentIndex(workspacePages_.value(workspace_, anyLab_ || session() != nullptr ? 1 : 0));
     addressBar_->setEnabled(session() != nullptr);
 }
 
@@ -220,6 +213,8 @@ void MainWindow::showLab(OpenLab* lab, const std::vector<OpenLab*>& all) {
     anyLab_ = !all.empty();
     lab_->setVisible(lab == nullptr);
     ensemble_->show(lab, all);
+    across_->setLabs(anyLab_, lab != nullptr);
+    emptyLab_->follow(lab != nullptr && lab->session() == session() ? lab : nullptr, tree().model());
     work_->suspend(lab != nullptr ? QList<QWidget*>() : labPanels_);
     showPlace();
 }
@@ -344,6 +339,7 @@ Notice* MainWindow::say(const QString& sentence) {
 void MainWindow::setSaved(Connections* saved) {
     saved_ = saved;
     savedPanel_->show(saved);
+    across_->follow(*saved);
     welcome_->follow(*saved);
     connector_->setSaved(saved);
     connections_->setSaved(saved);

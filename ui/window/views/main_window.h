@@ -4,6 +4,7 @@
 // away.
 #pragma once
 
+#include <QHash>
 #include <QMainWindow>
 
 #include "ui/labs/models/open_lab.h"
@@ -30,6 +31,7 @@ struct Command;
 struct Connection;
 struct Theme;
 class DockArea;
+class EmptyLabBar;
 class EnsemblePanel;
 class HelpWindow;
 class LabsModel;
@@ -43,6 +45,7 @@ class Session;
 class Settings;
 class StatusLine;
 class Welcome;
+class WorkSplitter;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -138,6 +141,9 @@ class MainWindow : public QMainWindow {
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
+    // A page that needs more room than this scrolls in a small window. The window then fits 960 x 540 pixels.
+    static constexpr QSize kSmallestPage{600, 220};
+
     QWidget* makeToolbar();
     void addSwitch(QWidget* page, const QString& title, const QKeySequence& keys);
     void makeWork();
@@ -166,6 +172,7 @@ class MainWindow : public QMainWindow {
     QList<QWidget*> labPanels_;
     QStackedWidget* place_;        // welcome, work, busy, and the other workspaces
     QWidget* workspace_ = nullptr; // the one that is shown; null: the one to browse in
+    QHash<QWidget*, int> workspacePages_; // Their indexes in place_.
     QActionGroup* workspaces_;
     QHBoxLayout* switch_;
     Welcome* welcome_;
@@ -174,7 +181,9 @@ class MainWindow : public QMainWindow {
     Connections* saved_ = nullptr;
     const LabsModel* labs_ = nullptr;
     ConnectionTabs* connections_;
-    DockArea* work_; // what stands in place_ while there is something to work on
+    WorkSplitter* across_; // The page of place_ while a lab or a connection is open.
+    DockArea* work_;
+    EmptyLabBar* emptyLab_;
     NoticeBar* notices_;
     QuietMessage* done_ = nullptr;
     StatusLine* status_;

@@ -5,10 +5,12 @@
 #include "ui/common/models/theme.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/common/views/overflow_area.h"
 #include "ui/connections/models/connections.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/connections/views/connector.h"
 #include "ui/labs/models/labs_model.h"
+#include "ui/labs/views/ensemble_panel.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/tree_menu.h"
@@ -16,6 +18,7 @@
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/dock.h"
 #include "ui/window/views/help_window.h"
+#include "ui/window/views/lab_commands.h"
 #include "ui/window/views/main_window.h"
 #include "ui/znode/views/node_page.h"
 
@@ -137,11 +140,7 @@ void MainWindow::addZnodeGroup() {
 void MainWindow::addWorkspace(QWidget* page, const QString& title, const QKeySequence& keys) {
     if (workspaces_->actions().isEmpty()) addSwitch(nullptr, tr("Browse"), QKeySequence(tr("Ctrl+1")));
     // A page may become a window of its own. A stack would still resize it then, and end its full screen.
-    auto* holder = new QWidget(place_);
-    auto* whole = new QHBoxLayout(holder);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->addWidget(page);
-    place_->addWidget(holder);
+    workspacePages_[page] = place_->addWidget(new OverflowArea(page, kSmallestPage, place_));
     addSwitch(page, title, keys);
 }
 
@@ -233,6 +232,8 @@ std::vector<Command> MainWindow::commands() {
     constexpr std::size_t kZnodesAtMost = 10000;
     std::vector<Command> all;
     addCommands(*menu_->menu(), all);
+    // Some of these ask for confirmation in the sidebar, which other workspaces do not show.
+    if (workspace_ == nullptr && ensemble_->lab() != nullptr) addLabCommands(*ensemble_, all);
     const QStringList titles = connections_->titles();
     for (int tab = 0; titles.size() > 1 && tab < titles.size(); ++tab)
         all.push_back({icon(QStringLiteral("connect")), titles[tab], tr("open connection"), [this, tab] {

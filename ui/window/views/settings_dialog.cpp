@@ -38,7 +38,7 @@ SettingsDialog::SettingsDialog(Settings& settings, QWidget* parent)
     addChoice(Choice::Live, tr("&Watch for changes of"),
               {tr("no znodes"), tr("znodes in sight"), tr("pinned znodes")});
     addNumber(Choice::LargeBranch, tr("Ask before &loading more than"), tr(" children"));
-    addNumber(Choice::LargeValue, tr("Show only the &beginning of values over"), tr(" KB"));
+    addNumber(Choice::LargeValue, tr("Show only the &beginning of values over"), tr(" kB"));
     addSwitch(Choice::Review, tr("Saving"), tr("Show the &changes before a value is saved"));
     addChoice(Choice::TypedName, tr("Type the &name to delete"),
               {tr("on production connections"), tr("always")});

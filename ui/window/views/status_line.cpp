@@ -1,7 +1,9 @@
 #include "ui/window/views/status_line.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/quiet_message.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/connections/views/lock_button.h"
@@ -15,21 +17,36 @@ namespace viv {
 
 using zk::client::SessionState;
 
+static constexpr int kStatusLineHeight = 26; // A message fits without moving the rest of the window.
+
 StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
     setAccessibleName(tr("Connection"));
     setObjectName(QStringLiteral("statusline"));
     setAttribute(Qt::WA_StyledBackground); // the style sheet draws production's band
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 4, 12, 4);
+    row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(16);
-    for (QLabel** label :
-         {&production_, &dot_, &state_, &timeout_, &roundTrip_, &zxid_, &watches_, &pending_}) {
-        *label = new QLabel(this);
-        row->addWidget(*label);
+    row->addStrut(kStatusLineHeight);
+    production_ = new QLabel(this);
+    dot_ = new QLabel(this);
+    state_ = new CutLabel(this);
+    message_ = new QuietMessage(*this, QuietMessage::Placement::InLayout);
+    message_->installEventFilter(this);
+    metrics_ = new QWidget(this);
+    auto* metricsRow = new QHBoxLayout(metrics_);
+    metricsRow->setContentsMargins(0, 0, 0, 0);
+    metricsRow->setSpacing(16);
+    for (QLabel** label : {&timeout_, &roundTrip_, &zxid_, &watches_, &pending_}) {
+        *label = new QLabel(metrics_);
+        metricsRow->addWidget(*label);
     }
     lock_ = new LockButton(this);
+    for (QLabel* label : {production_, dot_, state_})
+        row->addWidget(label);
+    row->addStretch(1);
+    row->addWidget(message_, 0, Qt::AlignVCenter);
+    row->addWidget(metrics_);
     row->addWidget(lock_);
-    row->insertStretch(3, 1);
     watches_->setObjectName(QStringLiteral("watches"));
     production_->setObjectName(QStringLiteral("production"));
     production_->setText(tr("PRODUCTION"));
@@ -105,6 +122,13 @@ void StatusLine::refresh() {
     dot_->setText(QStringLiteral("\u25cf"));
     dot_->setStyleSheet(QStringLiteral("color: %1").arg(colour.name()));
     setAccessibleDescription(state_->text());
+}
+
+// The message takes the place of the metrics while it is shown.
+bool StatusLine::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
+        metrics_->setVisible(message_->isHidden());
+    return QWidget::eventFilter(watched, event);
 }
 
 void StatusLine::changeEvent(QEvent* event) {

@@ -12,6 +12,7 @@ class QLabel;
 namespace viv {
 
 class LockButton;
+class QuietMessage;
 
 class StatusLine : public QWidget {
     Q_OBJECT
@@ -20,8 +21,11 @@ class StatusLine : public QWidget {
     explicit StatusLine(QWidget* parent = nullptr);
     void setSession(Session* session);
     void setProduction(bool production);
+    // Returns the message that reports completed actions. In the status line it covers no controls.
+    QuietMessage& message() { return *message_; }
 
   protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void changeEvent(QEvent* event) override;
 
   private:
@@ -29,6 +33,8 @@ class StatusLine : public QWidget {
 
     QPointer<Session> session_;
     QLabel *production_, *dot_, *state_, *timeout_, *roundTrip_, *zxid_, *watches_, *pending_;
+    QuietMessage* message_;
+    QWidget* metrics_;
     LockButton* lock_;
 };
 

@@ -104,12 +104,26 @@ TEST_F(ProgressTest, CountsCommitsPerSecond) {
     EXPECT_TRUE(progress.quiet());
 }
 
+TEST_F(ProgressTest, PointsAreTheLagBehindTheLeader) {
+    const auto lag = [this](zk::Sid sid) { return progress.lines().at(sid).points.last().y(); };
+    reached(1, zk::Zxid(1, 1));
+    reached(2, zk::Zxid(1, 8));
+    reached(3, zk::Zxid(1, 10));
+    progress.sample(1);
+    EXPECT_EQ(lag(1), 9) << "without a leader, the most advanced server is the reference";
+    state(2, ServerState::Leading, 1.5, 1);
+    progress.sample(2);
+    EXPECT_EQ(lag(1), 7);
+    EXPECT_EQ(lag(2), 0);
+    EXPECT_EQ(lag(3), 0) << "a server that is ahead of the leader has no lag";
+}
+
 TEST_F(ProgressTest, ALevelLineIsTwoPoints) {
     for (int i = 0; i < 100; ++i)
         progress.sample(i * 0.1);
     EXPECT_EQ(progress.lines().at(1).points.size(), 2U);
-    reached(1, zk::Zxid(1, 1));
-    reached(1, zk::Zxid(1, 4));
+    reached(2, zk::Zxid(1, 1));
+    reached(2, zk::Zxid(1, 4));
     progress.sample(10);
     progress.sample(10.1);
     progress.sample(10.2);

@@ -115,6 +115,9 @@ TEST_F(LabPanel, AConnectionToElsewhereHasNoPanelsOfALab) {
     options.connect.servers = {{"10.0.0.1", 2181}};
     console->connectTo(options, production());
     EXPECT_FALSE(shown("zxids") || shown("commits") || shown("log"));
+    EXPECT_FALSE(shown("changes") || shown("shell")) << "empty panels start collapsed";
+    EXPECT_FALSE(child<QToolButton>(&console->window(), "expand-log")->isVisible());
+    child<QToolButton>(&console->window(), "expand-changes")->click();
     EXPECT_TRUE(shown("changes"));
     EXPECT_TRUE(cards().empty() || !cards()[0]->isVisible());
     for (auto* button : panel().findChildren<QPushButton*>()) // leads back

@@ -22,11 +22,13 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListView>
+#include <QProcess>
 #include <QPushButton>
 #include <QRadioButton>
 #include <QSpinBox>
 #include <QToolButton>
 
+#include <map>
 #include <memory>
 
 namespace viv::test {
@@ -199,11 +201,47 @@ TEST_F(Labs, GoOnWithoutTheWindowAndAreFoundByTheNext) {
     EXPECT_TRUE(console->ensemble()->attached());
     EXPECT_EQ(console->ensemble()->view().connectString, at.connectString);
     EXPECT_EQ(bytesOf("/a"), "one");
+    EXPECT_TRUE(notice().contains(QStringLiteral("Another process")));
     // Taken back, it is this window's again.
     Q_EMIT console->window().ensemblePanel().menu().takeBackAsked();
     ASSERT_TRUE(wait([this] { return console->lab() != nullptr && console->lab()->isHostedHere(); }));
     ASSERT_TRUE(isOpen("a"));
     EXPECT_EQ(bytesOf("/a"), "one");
+    EXPECT_FALSE(notice().contains(QStringLiteral("Another process")));
+}
+
+TEST_F(Labs, OnlyRunningLabsThatAreSelectedAreLeftRunning) {
+    std::map<std::string, std::string> directories;
+    for (const char* name : {"selected", "deselected", "stopped"}) {
+        makeLab(QString::fromLatin1(name));
+        ASSERT_TRUE(isOpen(name));
+        directories[name] = console->ensemble()->view().directory;
+        ASSERT_TRUE(wait([this] { return console->window().findChild<LabDialog*>() == nullptr; }));
+    }
+    console->ensemble()->actOnAll(zk::ensemble::Verb::Stop);
+    ASSERT_TRUE(wait([this] { return console->lab()->standing().state() == Standing::State::Stopped; }));
+    console->window().close();
+    const auto boxes = shown<LeaveDialog>()->findChildren<QCheckBox*>();
+    ASSERT_EQ(boxes.size(), 2);
+    boxes[1]->click();
+    press("runOn");
+    ASSERT_TRUE(wait([this] { return !console->window().isVisible(); }));
+    for (const auto& [name, directory] : directories) {
+        const bool hosted = bool(zk::local::attachLab(directory));
+        EXPECT_EQ(hosted, name == "selected") << name;
+        if (hosted)
+            QProcess::execute(QStringLiteral(VIV_COMMAND),
+                              {QStringLiteral("ensemble"), QStringLiteral("down"), QStringLiteral("--dir"),
+                               QString::fromStdString(directory)});
+    }
+}
+
+TEST_F(Labs, AnEmptyOneGetsSampleZnodesWithOneClick) {
+    makeLab(QStringLiteral("a"));
+    ASSERT_TRUE(isOpen("a"));
+    ASSERT_TRUE(wait([this] { return child<QPushButton>("addSamples")->isVisible(); }));
+    press("addSamples");
+    EXPECT_TRUE(wait([this] { return tree().model().indexOf("/shop").isValid(); }));
 }
 
 TEST_F(Labs, OneThatCannotGoOnStaysAndSaysWhy) {

@@ -7,6 +7,7 @@
 #include <QLabel>
 #include <QLayout>
 #include <QTest>
+#include <QToolButton>
 
 #include <gtest/gtest.h>
 
@@ -18,7 +19,8 @@ struct Panels {
         area.resize(900, 800);
         area.show();
     }
-    int height() const { return panel->parentWidget()->height(); }
+    Dock* dock() const { return area.findChild<Dock*>(); }
+    int height() const { return dock()->height(); }
 
     QLabel* panel = new QLabel; // the area's
     DockArea area{new QLabel};
@@ -27,7 +29,7 @@ struct Panels {
 TEST(DockTest, PanelsAreAsHighAsTheyWereLeft) {
     Panels left;
     left.show();
-    left.area.resizeDocks({qobject_cast<QDockWidget*>(left.panel->parentWidget())}, {500}, Qt::Vertical);
+    left.area.resizeDocks({left.dock()}, {500}, Qt::Vertical);
     ASSERT_TRUE(QTest::qWaitFor([&] { return left.height() == 500; }, test::kPatienceMs));
 
     Panels found;
@@ -36,6 +38,41 @@ TEST(DockTest, PanelsAreAsHighAsTheyWereLeft) {
     found.area.layout()->activate();
     found.show();
     EXPECT_TRUE(QTest::qWaitFor([&] { return found.height() == 500; }, test::kPatienceMs)) << found.height();
+}
+
+TEST(DockTest, CollapsedPanelsStayCollapsedAndKeepTheirHeight) {
+    Panels left;
+    left.show();
+    left.area.resizeDocks({left.dock()}, {400}, Qt::Vertical);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return left.height() == 400; }, test::kPatienceMs));
+    left.dock()->findChild<QToolButton*>(QStringLiteral("collapse"))->click();
+    EXPECT_FALSE(left.dock()->isVisible());
+
+    Panels found;
+    found.area.restore(left.area.save());
+    found.show();
+    EXPECT_FALSE(found.dock()->isVisible());
+    auto* expand = found.area.findChild<QToolButton*>(QStringLiteral("expand-log"));
+    ASSERT_TRUE(expand->isVisible());
+    expand->click();
+    EXPECT_TRUE(found.dock()->isVisible());
+    EXPECT_FALSE(expand->isVisible());
+    EXPECT_TRUE(QTest::qWaitFor([&] { return found.height() == 400; }, test::kPatienceMs)) << found.height();
+}
+
+// Version 0.1.0 stored the result of QMainWindow::saveState().
+TEST(DockTest, ALayoutOfAnEarlierVersionIsRestored) {
+    QMainWindow earlier;
+    auto* dock = new QDockWidget(&earlier);
+    dock->setObjectName(QStringLiteral("log"));
+    earlier.addDockWidget(Qt::RightDockWidgetArea, dock);
+    earlier.show();
+
+    Panels found;
+    found.area.restore(earlier.saveState());
+    found.show();
+    EXPECT_EQ(found.area.dockWidgetArea(found.dock()), Qt::RightDockWidgetArea);
+    EXPECT_TRUE(found.dock()->isVisible());
 }
 
 } // namespace viv

@@ -5,6 +5,8 @@
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/value/views/code_editor.h"
 
+#include <QTcpServer>
+
 namespace viv::test {
 namespace {
 
@@ -105,6 +107,11 @@ TEST_F(Notices, AServerThatCouldNotStartIsForgottenOnceItDoes) {
         console->ensemble()->act(verb, sid, [&](bool) { answered = true; });
         return wait([&] { return answered; });
     };
+    // A port that is really in use on this machine would be reported on the server's card instead.
+    QTcpServer finder;
+    ASSERT_TRUE(finder.listen(QHostAddress::LocalHost));
+    console->ensemble()->moveClientPorts(std::uint16_t(finder.serverPort() - 1));
+    finder.close();
     ASSERT_TRUE(act(Verb::Stop, 2));
     ensemble->hinder(2, "Port 2182 is taken by another program.");
     ASSERT_TRUE(act(Verb::Start, 2));

@@ -1,0 +1,405 @@
+// Presses every keyboard shortcut that the manual mentions and checks its effect. The list of shortcuts is
+// read from the manual, so documenting a new one makes a test fail until a group here presses it.
+#include "tests/ui/screens/tour.h"
+
+#include "ui/changes/models/pending_changes.h"
+#include "ui/changes/views/preview_dialog.h"
+#include "ui/classroom/views/lesson_menu.h"
+#include "ui/classroom/views/note_line.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/common/models/theme.h"
+#include "ui/connections/views/authenticate_dialog.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/diagnosis_dialog.h"
+#include "ui/labs/views/lab_dialog.h"
+#include "ui/labs/views/labs_dialog.h"
+#include "ui/shell/views/shell_panel.h"
+#include "ui/tree/views/address_bar.h"
+#include "ui/tree/views/create_dialog.h"
+#include "ui/tree/views/place_dialog.h"
+#include "ui/tree/views/search_panel.h"
+#include "ui/value/views/hex_view.h"
+#include "ui/value/views/image_view.h"
+#include "ui/window/views/command_palette.h"
+#include "ui/window/views/dock.h"
+#include "ui/window/views/help_window.h"
+#include "ui/window/views/settings_dialog.h"
+
+#include <QBuffer>
+#include <QClipboard>
+#include <QDir>
+#include <QPlainTextEdit>
+#include <QRegularExpression>
+#include <QTimer>
+#include <QWhatsThis>
+
+#include <algorithm>
+
+namespace viv::test {
+namespace {
+
+// Returns the function keys, Del, and the key combinations in the English manual, spelled as Qt does.
+QSet<QString> documentedShortcuts() {
+    static const QRegularExpression kShortcut(
+        QStringLiteral(R"(\b((Ctrl|Alt|Shift)\+)+(Page down|Page up|\w+|,)|\bF\d{1,2}\b|\bDel\b)"));
+    QSet<QString> found;
+    const QDir manual(QStringLiteral(VIV_TESTS_DIR "/../resources/help"));
+    for (const QFileInfo& page : manual.entryInfoList({QStringLiteral("*.md")})) {
+        QFile file(page.filePath());
+        EXPECT_TRUE(file.open(QIODevice::ReadOnly)) << page.filePath().toStdString();
+        for (auto each = kShortcut.globalMatch(QString::fromUtf8(file.readAll())); each.hasNext();)
+            found += each.next()
+                         .captured()
+                         .replace(QStringLiteral("Page down"), QStringLiteral("PgDown"))
+                         .replace(QStringLiteral("Page up"), QStringLiteral("PgUp"));
+    }
+    return found;
+}
+
+// A user at the keyboard of a console.
+class Typist : public Tour {
+  public:
+    Typist() : Tour(QStringLiteral("light"), Letters::Latin, [](const QString&, QWidget&) {}) {}
+
+    // Makes the widget's window active and gives the widget the focus.
+    void focus(QWidget& widget) {
+        widget.window()->activateWindow();
+        EXPECT_TRUE(wait([&] { return QApplication::activeWindow() == widget.window(); }));
+        widget.setFocus();
+    }
+    // Sends the shortcut to the widget that has the focus, and waits for its effect.
+    void expect(const char* keys, const std::function<bool()>& effect) {
+        EXPECT_FALSE(effect()) << "the effect of " << keys << " is there before it is pressed";
+        send(keys);
+        EXPECT_TRUE(wait(effect)) << keys << " has no effect";
+    }
+    // Expects the shortcut to open a window of this type, and closes that.
+    template <class Window>
+    void expectWindow(const char* keys) {
+        const QPointer<QWidget> before = QApplication::focusWidget();
+        expect(keys, [this] { return visible<Window>() != nullptr; });
+        if (Window* opened = visible<Window>()) opened->close();
+        focus(before ? *before : window());
+    }
+    // Expects the shortcut to open a menu, and closes that. The menu may run an event loop of its own.
+    void expectMenu(const char* keys) {
+        bool seen = false;
+        QTimer poll;
+        QObject::connect(&poll, &QTimer::timeout, &poll, [&seen] {
+            if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
+                seen = true;
+                menu->close();
+            }
+        });
+        poll.start(0);
+        const QPointer<QWidget> before = QApplication::focusWidget();
+        expect(keys, [&seen] { return seen; });
+        focus(before ? *before : window());
+    }
+    void send(const char* keys) {
+        pressed += QString::fromLatin1(keys);
+        QWidget* const target = QApplication::focusWidget();
+        QTest::keySequence(target != nullptr ? target : &window(), QKeySequence(QString::fromLatin1(keys)));
+    }
+    template <class Widget>
+    Widget* visible() {
+        for (Widget* each : window().findChildren<Widget*>())
+            if (each->isVisible()) return each;
+        return nullptr;
+    }
+    template <class Widget>
+    bool focusIsIn() {
+        const Widget* widget = visible<Widget>();
+        return widget != nullptr && widget->isAncestorOf(QApplication::focusWidget());
+    }
+    // Opens a znode, waits until its value is shown, and puts the focus into the tree.
+    void open(const char* path) {
+        EXPECT_TRUE(go(path)) << path;
+        EXPECT_TRUE(wait([this] { return page().version() >= 0 && !page().editor().underWay(); }));
+        focus(tree().view());
+    }
+
+    QSet<QString> pressed;
+};
+
+void windowShortcuts(Typist& user) {
+    MainWindow& window = user.window();
+    user.focus(window);
+    user.expect("Ctrl+Shift+L", [&] { return window.session() != nullptr && window.session()->connected(); });
+    user.open("/zookeeper");
+    user.expectWindow<LabDialog>("Ctrl+Shift+N");
+    user.expectWindow<LabsDialog>("Ctrl+Shift+O");
+    user.expectWindow<ConnectDialog>("Ctrl+O");
+    user.expectWindow<DiagnosisDialog>("Ctrl+Shift+I");
+    user.expectWindow<SettingsDialog>("Ctrl+,");
+    user.expectWindow<CommandPalette>("Ctrl+K");
+    user.expectWindow<HelpWindow>("F1");
+    EXPECT_EQ(window.findChild<HelpWindow*>()->view().page()->title, QStringLiteral("The tree"));
+    user.expectWindow<HelpWindow>("Ctrl+F1");
+    EXPECT_EQ(window.findChild<HelpWindow*>()->view().page()->title, QStringLiteral("Keyboard shortcuts"));
+    user.expectMenu("Alt+M");
+    user.expect("Ctrl+2", [&] { return window.workspace() != nullptr; });
+    user.expect("Ctrl+1", [&] { return window.workspace() == nullptr; });
+    user.expect("Ctrl+Shift+H", [&] { return user.visible<Dock>() == nullptr; });
+    user.expect("Ctrl+Shift+T", [&] { return user.focusIsIn<ShellPanel>(); });
+    user.expect("Ctrl+Shift+F", [&] { return user.focusIsIn<SearchPanel>(); });
+
+    Session* const lab = window.session();
+    zk::client::Options secure = lab->options();
+    secure.tls.emplace();
+    user.console->connectTo(secure, {});
+    user.focus(window);
+    // The lab has no certificate, so the console explains why it cannot show one.
+    user.expectWindow<DiagnosisDialog>("Ctrl+Shift+R");
+    user.expect("Ctrl+Tab", [&] { return window.session() == lab; });
+    user.expect("Ctrl+W", [&] { return window.connections().count() == 1; });
+    user.expect("Ctrl+Shift+D", [] { return &themeOf(QApplication::palette()) == &darkTheme(); });
+}
+
+void treeShortcuts(Typist& user) {
+    user.startLab();
+    NodeTree& tree = user.tree();
+    TreeModel& model = tree.model();
+    const auto clipboard = [] { return QGuiApplication::clipboard()->text(); };
+    user.open("/queue");
+    user.open("/app/config/db");
+    user.expect("Alt+Left", [&] { return tree.currentPath() == "/queue"; });
+    user.expect("Alt+Right", [&] { return tree.currentPath() == "/app/config/db"; });
+    user.expect("Ctrl+D", [&] { return user.visible<AddressBar>()->bookmarks().size() == 1; });
+    user.expectMenu("Ctrl+B");
+    user.expect("Ctrl+Shift+C", [&] { return clipboard() == QStringLiteral("/app/config/db"); });
+    user.expect("Ctrl+Shift+B",
+                [&] { return tree.view().currentIndex().data(TreeModel::PinnedRole).toBool(); });
+    user.expect("Space", [&] { return model.marked() == 1; });
+    user.expect("Ctrl+A", [&] { return model.marked() == 3; });
+    user.expect("Ctrl+Shift+U", [&] { return model.marked() == 0; });
+    user.expectWindow<CreateDialog>("Ctrl+N");
+    user.expectWindow<PlaceDialog>("F2");
+    user.expectWindow<PreviewDialog>("Del");
+    user.expectWindow<AuthenticateDialog>("Ctrl+Shift+K");
+
+    user.open("/app/config/features");
+    user.expect("Ctrl+X", [&] { return clipboard().contains(QStringLiteral("/app/config/features")); });
+    user.open("/app/config/db");
+    user.expect("Ctrl+C", [&] { return clipboard().contains(QStringLiteral("/app/config/db")); });
+    user.open("/queue");
+    user.expectWindow<PreviewDialog>("Ctrl+V");
+    const auto* filter = user.child<QLineEdit>("filter", &tree);
+    user.expect("Ctrl+J", [&] { return filter->hasFocus(); });
+    user.expect("Esc", [&] { return !filter->isVisible(); });
+    user.expect("Ctrl+L", [&] { return user.focusIsIn<AddressBar>(); });
+}
+
+void valueShortcuts(Typist& user) {
+    user.startLab();
+    user.create("/words", "one two one two one");
+    user.open("/words");
+    NodePage& page = user.page();
+    ValueEditor& editor = page.editor();
+    user.focus(editor.edit());
+    user.expect("Ctrl+F", [&] { return user.child<QLineEdit>("findWords")->hasFocus(); });
+    user.child<QLineEdit>("findWords")->setText(QStringLiteral("one"));
+    const auto* count = user.child<QLabel>("foundCount");
+    ASSERT_TRUE(user.wait([&] { return count->text() == QStringLiteral("1 of 3"); }));
+    user.expect("F3", [&] { return count->text() == QStringLiteral("2 of 3"); });
+    user.expect("Shift+F3", [&] { return count->text() == QStringLiteral("1 of 3"); });
+    user.send("Esc");
+
+    editor.edit().setPlainText(QStringLiteral("saved"));
+    user.expectWindow<QDialog>("Ctrl+Shift+S");
+    user.expect("Ctrl+S", [&] { return page.version() == 1; });
+    user.focus(user.tree().view());
+    user.expect("Ctrl+Z", [&] { return editor.text() == QStringLiteral("one two one two one"); });
+    editor.edit().setPlainText(QStringLiteral("pending"));
+    user.expect("Ctrl+Shift+P", [&] { return PendingChanges::of(user.session()).rowCount() == 1; });
+
+    user.open("/app/config/db");
+    user.focus(editor.edit());
+    user.expectMenu("Alt+F");
+    user.expect("Alt+2", [&] { return editor.hex().isVisible(); });
+    user.expect("Alt+1", [&] { return editor.edit().isVisible(); });
+}
+
+// The image and Java views are offered only for values of their kind.
+void viewShortcuts(Typist& user) {
+    user.startLab();
+    QByteArray png;
+    QBuffer buffer(&png);
+    QImage image(8, 8, QImage::Format_RGB32);
+    image.fill(Qt::darkCyan);
+    ASSERT_TRUE(image.save(&buffer, "PNG"));
+    const auto show = [&](const char* path, const std::string& bytes) {
+        bool created = false;
+        user.session().create(path, bytes, zk::jute::CreateMode::Persistent, &user.window(),
+                              [&created](const auto& result) { created = result.has_value(); });
+        ASSERT_TRUE(user.wait([&] { return created; }));
+        user.open(path);
+        user.send("Alt+2");
+        ASSERT_TRUE(user.wait([&] { return user.page().editor().hex().isVisible(); }));
+    };
+    show("/image", png.toStdString());
+    user.expect("Alt+3", [&] { return user.visible<ImageView>() != nullptr; });
+    show("/java", std::string("\xac\xed\x00\x05t\x00\x02hi", 9));
+    user.expect("Alt+4", [&] {
+        return std::ranges::any_of(
+            user.page().editor().findChildren<QPlainTextEdit*>(), [](const auto* view) {
+                return view->isVisible() && view->toPlainText().contains(QStringLiteral("hi"));
+            });
+    });
+}
+
+void readAsShortcut(Typist& user) {
+    user.startLab();
+    user.open("/app/config/db");
+    user.focus(user.page().editor().edit());
+    user.expectMenu("Alt+R");
+}
+
+void createDialogShortcut(Typist& user) {
+    user.startLab();
+    user.open("/app");
+    user.tree().create();
+    auto* dialog = user.dialog<CreateDialog>();
+    user.child<QLineEdit>("name", dialog)->setText(QStringLiteral("new"));
+    user.focus(*user.child<QWidget>("newValue", dialog));
+    // The manual's "Enter" is the main key, which Qt calls Return.
+    user.expect("Ctrl+Return", [&] { return user.tree().currentPath() == "/app/new"; });
+    user.pressed += QStringLiteral("Ctrl+Enter");
+}
+
+// Shows the classroom with its three simulated servers, paused after their first election.
+Theatre& enterClassroom(Typist& user) {
+    Theatre& theatre = *user.window().findChild<Theatre*>();
+    user.window().showWorkspace(&theatre);
+    EXPECT_TRUE(user.wait([&] { return theatre.staged() != nullptr; }));
+    Playback& playback = theatre.staged()->playback();
+    playback.pause();
+    const zk::Instant elected = theatre.staged()->recording().start() + std::chrono::seconds(2);
+    EXPECT_TRUE(user.wait([&] {
+        playback.seek(elected);
+        return playback.moment() == elected && theatre.staged()->scene().servers.at(1).isUp();
+    }));
+    theatre.view().choose(1);
+    user.focus(theatre.view());
+    return theatre;
+}
+
+void stageShortcuts(Typist& user) {
+    using zk::trace::ServerState;
+    StagedEnsemble& staged = *enterClassroom(user).staged();
+    const auto server = [&](zk::Sid sid) { return staged.scene().servers.at(sid); };
+    // An action is available only once the stage shows the result of the previous one.
+    const auto act = [&](const char* keys, const std::function<bool()>& effect) {
+        const auto actions = user.window().workspace()->actions();
+        const auto action =
+            std::ranges::find(actions, QKeySequence(QString::fromLatin1(keys)), &QAction::shortcut);
+        ASSERT_NE(action, actions.end()) << keys;
+        ASSERT_TRUE(user.wait([&] { return (*action)->isEnabled(); })) << keys;
+        user.expect(keys, effect);
+    };
+    const zk::Zxid before = server(3).zxid;
+    act("Alt+Z", [&] {
+        staged.playback().seek(staged.recording().end());
+        return server(3).zxid > before;
+    });
+    act("Alt+O", [&] { return !staged.scene().cuts.empty(); });
+    act("Alt+J", [&] { return staged.scene().cuts.empty(); });
+    act("Alt+P", [&] { return server(1).state == ServerState::Paused; });
+    act("Alt+X", [&] { return server(1).state == ServerState::Crashed; });
+    act("Alt+S", [&] { return server(1).isUp(); });
+    act("Alt+T", [&] { return server(1).state == ServerState::Stopped; });
+    act("Alt+E", [&] { return server(1).zxid > server(3).zxid; });
+    act("Alt+W", [&] { return server(1).zxid == zk::Zxid(); });
+    act("Alt+A", [&] { return server(1).isUp(); });
+}
+
+void classroomShortcuts(Typist& user) {
+    Theatre& theatre = enterClassroom(user);
+    StagedEnsemble& staged = *theatre.staged();
+    Playback& playback = staged.playback();
+    const zk::Instant last = playback.moment(), first = last - std::chrono::seconds(1);
+    staged.note(first, "first");
+    staged.note(last, "last");
+    user.expect("Alt+PgUp", [&] { return playback.moment() == first; });
+    user.expect("Alt+PgDown", [&] { return playback.moment() == last; });
+    user.expect("Alt+N", [&] { return user.focusIsIn<NoteLine>(); });
+    user.send("Esc");
+    user.focus(theatre.view());
+    user.expect("PgUp", [&] { return playback.moment() < last; });
+    const zk::Instant earlier = playback.moment();
+    user.expect("PgDown", [&] { return playback.moment() > earlier; });
+    user.expect("Space", [&] { return playback.plays(); });
+    playback.pause();
+    user.expect("Shift+F1", [] {
+        return std::ranges::any_of(QApplication::topLevelWidgets(), [](const QWidget* each) {
+            return each->isVisible() && each->inherits("QWhatsThat");
+        });
+    });
+    QWhatsThis::hideText();
+    ASSERT_TRUE(user.wait([] { return QApplication::activePopupWidget() == nullptr; }));
+    user.focus(theatre.view());
+    user.expect("F5", [&] { return theatre.isFullScreen(); });
+    user.focus(theatre.view());
+    user.expect("Esc", [&] { return !theatre.isWindow(); });
+
+    theatre.findChild<LessonMenu*>()->open(1);
+    ASSERT_TRUE(user.wait([&] { return theatre.lesson() != nullptr; }));
+    LessonPlay& lesson = *theatre.lesson();
+    ASSERT_TRUE(user.wait([&] { // Skips to the end of the first step.
+        if (!lesson.isOver()) lesson.goOn();
+        return lesson.isOver();
+    }));
+    user.focus(theatre.view());
+    user.expect("Alt+C", [&] { return lesson.step() == 1; });
+}
+
+struct ShortcutGroup {
+    const char* name;
+    void (*press)(Typist& user);
+    const char* keys; // The shortcuts that the group checks, separated by spaces.
+
+    QStringList keyList() const { return QString::fromLatin1(keys).split(QLatin1Char(' ')); }
+    friend std::ostream& operator<<(std::ostream& out, const ShortcutGroup& group) {
+        return out << group.name;
+    }
+};
+
+const ShortcutGroup kShortcutGroups[] = {
+    {"Window", windowShortcuts,
+     "Ctrl+Shift+L Ctrl+Shift+N Ctrl+Shift+O Ctrl+O Ctrl+Shift+I Ctrl+, Ctrl+K F1 Ctrl+F1 Alt+M Ctrl+2 "
+     "Ctrl+1 "
+     "Ctrl+Shift+H Ctrl+Shift+T Ctrl+Shift+F Ctrl+Shift+R Ctrl+Tab Ctrl+W Ctrl+Shift+D"},
+    {"Tree", treeShortcuts,
+     "Alt+Left Alt+Right Ctrl+D Ctrl+B Ctrl+Shift+C Ctrl+Shift+B Ctrl+A Ctrl+Shift+U Ctrl+N F2 Del "
+     "Ctrl+Shift+K Ctrl+X Ctrl+C Ctrl+V Ctrl+J Ctrl+L"},
+    {"Value", valueShortcuts, "Ctrl+F F3 Shift+F3 Ctrl+Shift+S Ctrl+S Ctrl+Z Ctrl+Shift+P Alt+F Alt+1 Alt+2"},
+    {"Views", viewShortcuts, "Alt+3 Alt+4"},
+    {"ReadAs", readAsShortcut, "Alt+R"},
+    {"CreateDialog", createDialogShortcut, "Ctrl+Enter"},
+    {"Stage", stageShortcuts, "Alt+Z Alt+O Alt+J Alt+P Alt+X Alt+S Alt+T Alt+E Alt+W Alt+A"},
+    {"Classroom", classroomShortcuts, "Alt+PgUp Alt+PgDown Alt+N Shift+F1 F5 Alt+C"}};
+
+class Shortcuts : public testing::TestWithParam<ShortcutGroup> {};
+
+TEST_P(Shortcuts, HaveTheirDocumentedEffect) {
+    Typist user;
+    GetParam().press(user);
+    for (const QString& keys : GetParam().keyList())
+        EXPECT_TRUE(user.pressed.contains(keys)) << keys.toStdString() << " is listed but was not pressed";
+}
+
+INSTANTIATE_TEST_SUITE_P(All, Shortcuts, testing::ValuesIn(kShortcutGroups),
+                         [](const auto& test) { return std::string(test.param.name); });
+
+TEST(DocumentedShortcuts, AreAllPressedByATest) {
+    QSet<QString> missing = documentedShortcuts();
+    EXPECT_GT(missing.size(), 50);
+    for (const ShortcutGroup& group : kShortcutGroups)
+        for (const QString& keys : group.keyList())
+            missing.remove(keys);
+    EXPECT_EQ(missing.values().join(QLatin1Char(' ')).toStdString(), "")
+        << "Add these shortcuts to a group in this file.";
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,152 @@
+// The window on laptop screens, with a lab of seven servers and with a plain connection. If VIV_PICTURES
+// names a directory, the tests write screenshots into it.
+#include "tests/ui/screens/inspection.h"
+#include "tests/ui/screens/tour.h"
+
+#include "ui/common/views/notice_bar.h"
+#include "ui/common/views/quiet_message.h"
+#include "ui/labs/views/progress_charts.h"
+#include "ui/labs/views/server_card.h"
+#include "ui/window/views/dock.h"
+
+#include <QDir>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QStatusBar>
+
+#include <algorithm>
+
+namespace viv::test {
+namespace {
+
+// The screens are 960 x 540 and 1280 x 720 pixels. The window's frame takes the difference.
+constexpr QSize kSmallestWindow(952, 500), kLaptopWindow(1272, 680);
+
+class SmallScreens : public testing::Test {
+  protected:
+    void openSevenServers() {
+        zk::ensemble::LabOptions lab;
+        lab.servers = 7;
+        lab.clientPort = 0;
+        lab.data = zk::ensemble::LabOptions::Data::Memory;
+        tour.console->openLab(lab);
+        ASSERT_TRUE(
+            tour.wait([this] { return tour.console->session() != nullptr && tour.session().connected(); }));
+        ASSERT_TRUE(tour.go("/"));
+    }
+    // Checks that the window has this size, and that no text is cut off in it.
+    void expectFits(const char* name, QSize size) {
+        MainWindow& window = tour.window();
+        window.resize(size);
+        EXPECT_TRUE(tour.wait([&] { return window.statusBar()->geometry().bottom() == size.height() - 1; }))
+            << name;
+        QTest::qWait(0);
+        EXPECT_EQ(cutOffIn(window).join(QLatin1Char('\n')).toStdString(), "") << name;
+        EXPECT_LE(window.minimumSizeHint().width(), kSmallestWindow.width()) << name;
+        EXPECT_LE(window.minimumSizeHint().height(), kSmallestWindow.height()) << name;
+        if (const QString into = qEnvironmentVariable("VIV_PICTURES"); !into.isEmpty())
+            window.grab().save(
+                QDir(into).filePath(QStringLiteral("%1-%2.png").arg(QLatin1String(name)).arg(size.width())));
+    }
+    // Returns true if the widget is in a container that the user has to scroll.
+    static bool needsScrolling(const QWidget& widget) {
+        for (const QWidget* each = &widget; each != nullptr; each = each->parentWidget())
+            if (const auto* area = qobject_cast<const QScrollArea*>(each))
+                return area->verticalScrollBar()->maximum() > 0 || area->horizontalScrollBar()->maximum() > 0;
+        return false;
+    }
+
+    Tour tour{QStringLiteral("light"), Tour::Letters::Latin, [](const QString&, QWidget&) {}};
+};
+
+TEST_F(SmallScreens, EveryPageFits) {
+    expectFits("welcome", kSmallestWindow);
+    openSevenServers();
+    expectFits("empty-lab", kSmallestWindow);
+    EXPECT_FALSE(tour.window().findChild<Dock*>()->isVisible()) << "the panels are collapsed";
+    tour.window().say(QStringLiteral("A notice that is long enough to need two lines. ").repeated(3));
+    tour.window().done().tell(QStringLiteral("/app/config: value saved"), [] {});
+    expectFits("notice", kSmallestWindow);
+    EXPECT_FALSE(needsScrolling(tour.tree()));
+    tour.window().showSearch();
+    for (const char* panel : {"search", "changes", "log", "zxids"}) {
+        tour.raise(panel);
+        expectFits(panel, kSmallestWindow);
+    }
+    tour.window().notices().dismiss(nullptr);
+    tour.window().showWorkspace(tour.window().findChild<Theatre*>());
+    ASSERT_TRUE(tour.wait([this] { return tour.window().findChild<Theatre*>()->staged() != nullptr; }));
+    expectFits("classroom", kSmallestWindow);
+}
+
+TEST_F(SmallScreens, SevenServersAndTheirLagAreReadable) {
+    tour.window().resize(kLaptopWindow);
+    openSevenServers();
+    tour.create("/app");
+    tour.create("/app/load");
+    const zk::Sid paused =
+        tour.console->servers().servers().front().clientPort == tour.session().status().server->port ? 2 : 1;
+    tour.console->ensemble()->act(zk::ensemble::Verb::Pause, paused);
+    tour.makeHistory(qEnvironmentVariableIsSet("VIV_PICTURES") ? 50 : 6);
+    ASSERT_TRUE(tour.go("/app/load"));
+    expectFits("seven", kLaptopWindow);
+    auto* chart = tour.window().findChild<ZxidChart*>();
+    EXPECT_FALSE(needsScrolling(*chart));
+    EXPECT_FALSE(needsScrolling(tour.tree()));
+    EXPECT_GE(chart->chart()->plotArea().height(), 80);
+    const auto lag = [this](zk::Sid sid) {
+        return tour.console->progress().lines().at(sid).points.last().y();
+    };
+    EXPECT_TRUE(tour.wait([&] { return lag(paused) > 0 && lag(3) == 0 && lag(4) == 0; }));
+    const auto cards = tour.window().findChildren<ServerCard*>();
+    ASSERT_EQ(cards.size(), 7);
+    EXPECT_FALSE(needsScrolling(*cards.front()));
+    for (const auto& server : tour.console->servers().servers())
+        EXPECT_TRUE(std::ranges::any_of(
+            cards,
+            [&](const ServerCard* card) {
+                return std::ranges::any_of(card->findChildren<QLabel*>(), [&](const QLabel* label) {
+                    return label->isVisible() && label->text().contains(QString::number(server.clientPort));
+                });
+            }))
+            << "the client port of server " << server.sid;
+    tour.window().findChild<DockArea*>()->resizeDocks({tour.window().findChild<Dock*>()}, {380},
+                                                      Qt::Vertical);
+    expectFits("seven-high-chart", kLaptopWindow);
+}
+
+TEST_F(SmallScreens, APlainConnectionGivesItsSpaceToTheTreeAndTheValue) {
+    tour.window().resize(kLaptopWindow);
+    // Another console runs the servers, so this one does not know them as a lab.
+    Tour host(QStringLiteral("light"), Tour::Letters::Latin, [](const QString&, QWidget&) {});
+    host.startLab();
+    const std::string name = "/app/locks/_c_34e69e18-5b1c-4f0e-9d57-0c2f6a7b8e91-latch-";
+    for (int each = 0; each < 40; ++each)
+        host.create(name.c_str(), "10.0.0.7", zk::jute::CreateMode::PersistentSequential);
+    Connection connection;
+    connection.name = QStringLiteral("staging");
+    tour.console->connectTo(host.session().options(), connection);
+    ASSERT_TRUE(tour.wait([this] { return tour.session().connected(); }));
+    ASSERT_TRUE(tour.go((name + "0000000040").c_str()));
+    const auto* title = tour.child<QLabel>("treeTitle");
+    EXPECT_TRUE(tour.wait([&] { return title->text() == QStringLiteral("/app/locks"); }))
+        << "the parent stays visible";
+    EXPECT_TRUE(tour.wait([this] { return tour.tree().width() > 500; })) << "the tree widens for long names";
+    expectFits("plain", kLaptopWindow);
+    EXPECT_EQ(tour.window().connections().width(), kLaptopWindow.width());
+    EXPECT_GT(tour.window().connections().height(), kLaptopWindow.height() * 4 / 5);
+
+    connection.hosts = QStringLiteral("10.0.0.7:2181");
+    for (int each = 1; each <= 9; ++each) {
+        connection.name = QStringLiteral("cluster %1").arg(each);
+        tour.console->saved().put(connection);
+    }
+    expectFits("saved", kSmallestWindow);
+    EXPECT_LE(tour.window().connections().mapTo(&tour.window(), QPoint()).x(), 210);
+    EXPECT_EQ(
+        tour.child<QAbstractItemView>("savedConnections", &tour.window())->verticalScrollBar()->maximum(), 0);
+    EXPECT_FALSE(needsScrolling(tour.tree()));
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,23 @@
+// OverflowArea: a container that keeps the minimum size of its content from enlarging the window. The content
+// fills the area. Scroll bars appear only if the area is smaller than the content's minimum size.
+#pragma once
+
+#include <QScrollArea>
+
+namespace viv {
+
+class OverflowArea : public QScrollArea {
+  public:
+    // Takes ownership of `content`. The area's own minimum size never exceeds `limit`.
+    OverflowArea(QWidget* content, QSize limit, QWidget* parent = nullptr);
+
+    QSize minimumSizeHint() const override;
+
+  protected:
+    bool event(QEvent* event) override;
+
+  private:
+    const QSize limit_;
+};
+
+} // namespace viv

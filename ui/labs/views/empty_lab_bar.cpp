@@ -1,0 +1,60 @@
+#include "ui/labs/views/empty_lab_bar.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QToolButton>
+
+namespace viv {
+
+EmptyLabBar::EmptyLabBar(QWidget* parent) : QFrame(parent), connectString_(new CutLabel(this)) {
+    setObjectName(QStringLiteral("labHint"));
+    connectString_->setObjectName(QStringLiteral("labConnectString"));
+    connectString_->setFont(fixedFont());
+    auto* copy = new QToolButton(this);
+    copy->setObjectName(QStringLiteral("copyConnectString"));
+    copy->setIcon(icon(QStringLiteral("copy")));
+    copy->setToolTip(tr("Copy the connect string"));
+    copy->setAccessibleName(copy->toolTip());
+    connect(copy, &QToolButton::clicked, this,
+            [this] { QGuiApplication::clipboard()->setText(connectString_->text()); });
+    auto* samples = new QPushButton(tr("Add sample znodes"), this);
+    samples->setObjectName(QStringLiteral("addSamples"));
+    connect(samples, &QPushButton::clicked, this, &EmptyLabBar::samplesRequested);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(12, 4, 12, 4);
+    row->setSpacing(6);
+    row->addWidget(new QLabel(tr("This lab is empty. Connect string:"), this));
+    row->addWidget(connectString_);
+    row->addWidget(copy);
+    row->addStretch(1);
+    row->addWidget(samples);
+    hide();
+}
+
+void EmptyLabBar::follow(OpenLab* lab, TreeModel& tree) {
+    if (lab_) lab_->disconnect(this);
+    if (tree_) tree_->disconnect(this);
+    lab_ = lab;
+    tree_ = &tree;
+    if (lab != nullptr) {
+        connect(lab, &OpenLab::changed, this, &EmptyLabBar::refresh);
+        connect(&tree, &TreeModel::dataChanged, this, &EmptyLabBar::refresh);
+    }
+    refresh();
+}
+
+void EmptyLabBar::refresh() {
+    const bool empty = lab_ && lab_->ensemble() != nullptr && tree_ && tree_->isListed("/") &&
+                       tree_->childrenOf(tree_->index(0, 0)) <= 1;
+    if (empty) connectString_->setText(fromUtf8(lab_->ensemble()->view().connectString));
+    if (empty == isHidden()) setVisible(empty);
+}
+
+} // namespace viv

@@ -1,0 +1,35 @@
+// EmptyLabBar: the first steps with a lab that has no znodes yet. It shows the connect string and offers to
+// add sample znodes. It hides itself as soon as the lab has a znode besides /zookeeper.
+#pragma once
+
+#include "ui/labs/models/open_lab.h"
+#include "ui/tree/models/tree_model.h"
+
+#include <QFrame>
+#include <QPointer>
+
+class QLabel;
+
+namespace viv {
+
+class EmptyLabBar : public QFrame {
+    Q_OBJECT
+
+  public:
+    explicit EmptyLabBar(QWidget* parent = nullptr);
+
+    // Shows the bar while `tree`, the tree of `lab`, is empty. If `lab` is null, the bar stays hidden.
+    void follow(OpenLab* lab, TreeModel& tree);
+
+  Q_SIGNALS:
+    void samplesRequested();
+
+  private:
+    void refresh();
+
+    QPointer<OpenLab> lab_;
+    QPointer<TreeModel> tree_;
+    QLabel* connectString_;
+};
+
+} // namespace viv

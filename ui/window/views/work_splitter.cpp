@@ -1,0 +1,61 @@
+#include "ui/window/views/work_splitter.h"
+
+#include "ui/connections/models/connections.h"
+
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace viv {
+
+// The wide sidebar has room for the server cards beside a scroll bar.
+static constexpr int kWideSidebar = 302, kNarrowSidebar = 200, kSidebarSlack = 50;
+
+WorkSplitter::WorkSplitter(QWidget* labs, QWidget* connections, QWidget* work, QWidget* parent)
+    : QSplitter(Qt::Horizontal, parent), sidebar_(new QWidget(this)), labs_(labs), connections_(connections),
+      column_(new QVBoxLayout(sidebar_)) {
+    setHandleWidth(1);
+    setChildrenCollapsible(false);
+    column_->setContentsMargins(0, 0, 0, 0);
+    column_->setSpacing(0);
+    column_->addWidget(labs_);
+    column_->addWidget(connections_);
+    addWidget(sidebar_);
+    addWidget(work);
+    setStretchFactor(0, 0);
+    setStretchFactor(1, 1);
+    adapt();
+}
+
+void WorkSplitter::setLabs(bool anyOpen, bool showsServers) {
+    anyLab_ = anyOpen;
+    showsServers_ = showsServers;
+    adapt();
+}
+
+void WorkSplitter::follow(const Connections& saved) {
+    saved_ = &saved;
+    connect(&saved, &Connections::changed, this, &WorkSplitter::adapt);
+    adapt();
+}
+
+void WorkSplitter::resizeEvent(QResizeEvent* event) {
+    QSplitter::resizeEvent(event);
+    adapt();
+}
+
+// The width does not depend on the tab in front, so that the tabs do not move when the user switches them.
+void WorkSplitter::adapt() {
+    sidebar_->setHidden(!anyLab_ && (saved_ == nullptr || saved_->rowCount() == 0));
+    column_->setStretchFactor(labs_, showsServers_ ? 1 : 0);
+    column_->setStretchFactor(connections_, showsServers_ ? 0 : 1);
+    connections_->setMaximumHeight(
+        showsServers_ ? std::max(height() / 3, connections_->minimumSizeHint().height()) : QWIDGETSIZE_MAX);
+    const int wanted = anyLab_ ? kWideSidebar : kNarrowSidebar;
+    if (sidebar_->isHidden() || wanted == defaultWidth_) return;
+    defaultWidth_ = wanted;
+    sidebar_->setMinimumWidth(wanted - kSidebarSlack);
+    setSizes({wanted, std::max(1, width() - wanted - handleWidth())});
+}
+
+} // namespace viv

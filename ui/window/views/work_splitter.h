@@ -1,0 +1,37 @@
+// WorkSplitter: the sidebar with the labs and the saved connections, and the work area beside it. The sidebar
+// takes only the space that its content needs: it is wide while a lab is open, narrow if there are only saved
+// connections, and hidden if there are neither.
+#pragma once
+
+#include <QSplitter>
+
+class QVBoxLayout;
+
+namespace viv {
+
+class Connections;
+
+class WorkSplitter : public QSplitter {
+  public:
+    // Takes ownership of the three widgets.
+    WorkSplitter(QWidget* labs, QWidget* connections, QWidget* work, QWidget* parent);
+
+    // Sets whether any lab is open, and whether the sidebar shows the servers of one.
+    void setLabs(bool anyOpen, bool showsServers);
+    // Adapts the sidebar whenever the saved connections change. `saved` must outlive the splitter.
+    void follow(const Connections& saved);
+
+  protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+  private:
+    void adapt();
+
+    QWidget *sidebar_, *labs_, *connections_;
+    QVBoxLayout* column_;
+    const Connections* saved_ = nullptr;
+    bool anyLab_ = false, showsServers_ = false;
+    int defaultWidth_ = 0; // The user's own width is kept until this changes.
+};
+
+} // namespace viv
