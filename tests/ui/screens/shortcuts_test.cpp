@@ -267,7 +267,7 @@ void createDialogShortcut(Typist& user) {
     user.pressed += QStringLiteral("Ctrl+Enter");
 }
 
-// Shows the classroom with its three simulated servers, paused after their first election.
+// Shows the classroom with its simulated servers, paused after their first election.
 Theatre& enterClassroom(Typist& user) {
     Theatre& theatre = *user.window().findChild<Theatre*>();
     user.window().showWorkspace(&theatre);
@@ -308,6 +308,11 @@ void stageShortcuts(Typist& user) {
     act("Alt+X", [&] { return server(1).state == ServerState::Crashed; });
     act("Alt+S", [&] { return server(1).isUp(); });
     act("Alt+T", [&] { return server(1).state == ServerState::Stopped; });
+    staged.actOnAll(zk::ensemble::Verb::Stop); // A running leader might use the newer zxid itself.
+    ASSERT_TRUE(user.wait([&] {
+        return std::ranges::none_of(staged.scene().servers,
+                                    [](const auto& each) { return each.second.isUp(); });
+    }));
     act("Alt+E", [&] { return server(1).zxid > server(3).zxid; });
     act("Alt+W", [&] { return server(1).zxid == zk::Zxid(); });
     act("Alt+A", [&] { return server(1).isUp(); });

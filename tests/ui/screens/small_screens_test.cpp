@@ -8,6 +8,7 @@
 #include "ui/labs/views/progress_charts.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/window/views/dock.h"
+#include "ui/window/views/welcome.h"
 
 #include <QDir>
 #include <QScrollArea>
@@ -61,6 +62,7 @@ class SmallScreens : public testing::Test {
 
 TEST_F(SmallScreens, EveryPageFits) {
     expectFits("welcome", kSmallestWindow);
+    EXPECT_FALSE(needsScrolling(*tour.window().findChild<Welcome*>()));
     openSevenServers();
     expectFits("empty-lab", kSmallestWindow);
     EXPECT_FALSE(tour.window().findChild<Dock*>()->isVisible()) << "the panels are collapsed";

@@ -34,7 +34,7 @@
 namespace viv {
 
 namespace {
-constexpr int kMostServers = 9, kMostObservers = 3, kWidestName = 320;
+constexpr int kMostServers = 9, kMostObservers = 3, kNarrowestName = 120, kWidestName = 320;
 }
 
 Theatre::Theatre(ClassroomModel& model, QWidget* parent)
@@ -124,6 +124,7 @@ QWidget* Theatre::makeHead() {
     which_->setAccessibleName(tr("On the stage"));
     which_->setToolTip(which_->accessibleName());
     which_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    which_->setMinimumWidth(kNarrowestName);
     which_->setMaximumWidth(kWidestName);
     const auto count = [head](int least, int most, const QString& name, const QString& suffix) {
         auto* box = new QSpinBox(head);

@@ -18,10 +18,11 @@ using zk::trace::ServerState;
 namespace {
 constexpr int kLeft = 28; // room for the bands' labels
 constexpr int kStateBandHeight = 9, kBandStep = 12, kTicks = 5, kRoomForTicks = 110, kRoomForThreeTicks = 56;
-constexpr int kBandLabels = 56;         // The width of a server's number and line sample.
+constexpr int kBandLabels = 44;         // The width of a server's number and line sample.
 constexpr int kStackedPlotHeight = 110; // With less height for the plot, the bands move beside it.
+constexpr int kLagLabels = 60;          // The width of the labels at the ends of the lines.
 constexpr int kSideBySideWidth = 560;
-constexpr double kLineWidth = 2, kShareOfBands = 0.48;
+constexpr double kLineWidth = 2, kShareOfBands = 0.52;
 constexpr double kPale = 0.35;                 // the colours of states; those of servers are the lines'
 constexpr int kQuietSamples = 5;               // while nothing moves the picture slides twice a second
 
@@ -193,7 +194,7 @@ void ZxidChart::layOut() {
     const int stacked = bands + 2 * textRow_;
     sideBySide_ = width() >= kSideBySideWidth && height() - stacked - 2 * textRow_ < kStackedPlotHeight;
     const QMargins margins = sideBySide_ ? QMargins(4, textRow_ + 6, int(width() * kShareOfBands), textRow_)
-                                         : QMargins(kLeft, textRow_ + 6, 12, stacked);
+                                         : QMargins(kLeft, textRow_ + 6, kLagLabels, stacked);
     setMinimumHeight(std::max(100, bands + 3 * textRow_));
     if (chart()->margins() == margins) return;
     chart()->setMargins(margins);
@@ -203,7 +204,7 @@ void ZxidChart::layOut() {
 QRectF ZxidChart::bandArea() const {
     const QRectF whole = chart()->mapRectToScene(chart()->rect()), lags = plot();
     if (sideBySide_)
-        return {QPointF(lags.right() + kBandLabels + 12, whole.top() + textRow_),
+        return {QPointF(lags.right() + kLagLabels + kBandLabels, whole.top() + textRow_),
                 QPointF(whole.right() - 16, whole.bottom() - 2 * textRow_)};
     const double height = double(progress().lines().size()) * kBandStep;
     return {lags.left(), whole.bottom() - textRow_ - height, lags.width(), height};
@@ -235,19 +236,18 @@ void ZxidChart::drawLagLabels(QPainter& painter, const Theme& theme) const {
     std::map<double, QStringList> byLag;
     for (const auto& [sid, line] : progress().lines())
         if (!line.points.empty()) byLag[line.points.last().y()] += QString::number(sid);
-    double free = area.bottom(); // Labels are stacked upwards, so that they do not overlap.
+    double free = area.bottom() + textRow_; // Labels are stacked upwards, so that they do not overlap.
     for (const auto& [lag, servers] : byLag) {
-        const QString text = lag == 0 ? tr("in sync: %1").arg(listed(servers))
-                                      : tr("%1 behind: %2").arg(countText(std::size_t(lag)), listed(servers));
+        const QString text = lag == 0              ? tr("in sync")
+                             : servers.size() == 1 ? tr("server %1").arg(servers.front())
+                                                   : listed(servers);
         const double y = area.bottom() - area.height() * lag / height_->max();
-        const double bottom = std::min(free, std::max(y, area.top() + textRow_ + 2));
-        if (bottom - textRow_ < area.top() - 6) break;
-        const double width = painter.fontMetrics().horizontalAdvance(text) + 8;
-        const QRectF place(area.right() - width - 2, bottom - textRow_, width, textRow_ - 2);
-        painter.fillRect(place, theme.ground);
+        const double bottom = std::min(free, y + textRow_ / 2.0);
+        const QRectF place(area.right() + 6, bottom - textRow_, kLagLabels - 6, textRow_);
         painter.setPen(lag == 0 ? theme.leading : theme.text);
-        painter.drawText(place, Qt::AlignCenter, text);
-        free = bottom - textRow_ + 2;
+        painter.drawText(place, Qt::AlignVCenter,
+                         painter.fontMetrics().elidedText(text, Qt::ElideRight, int(place.width())));
+        free = place.top() + 4;
     }
 }
 

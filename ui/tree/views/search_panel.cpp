@@ -36,6 +36,7 @@ SearchPanel::SearchPanel(QWidget* parent)
     moving_->setAccessibleName(tr("Under way"));
     moving_->hide();
     makeQuiet(*state_);
+    state_->setWordWrap(true);
     state_->setObjectName(QStringLiteral("state"));
     rows_->setHorizontalHeaderLabels({tr("Znode"), tr("Where")});
     list_->setObjectName(QStringLiteral("results"));
@@ -44,15 +45,10 @@ SearchPanel::SearchPanel(QWidget* parent)
     list_->header()->resizeSection(0, 420);
     connect(list_, &QTreeView::activated, this, &SearchPanel::open);
     connect(list_, &QTreeView::clicked, this, &SearchPanel::open);
-    auto* line = new QHBoxLayout;
-    line->setSpacing(8);
-    line->addWidget(state_, 1);
-    line->addWidget(moving_);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(12, 8, 12, 8);
     column->setSpacing(6);
     column->addWidget(makeQuestion());
-    column->addLayout(line);
     column->addWidget(list_, 1);
 }
 
@@ -109,17 +105,24 @@ QWidget* SearchPanel::makeQuestion() {
     for (QWidget* each : std::initializer_list<QWidget*>{names_, values_, expression_, capitals_})
         second->addWidget(each);
     second->addStretch(1);
-    auto* atMost = new QLabel(tr("At most"), box);
-    makeQuiet(*atMost);
-    second->addWidget(atMost);
-    second->addWidget(znodes_);
-    second->addWidget(megabytes_);
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
     column->addLayout(first);
     column->addLayout(second);
+    column->addLayout(makeStatusRow());
     return box;
+}
+
+QLayout* SearchPanel::makeStatusRow() {
+    auto* atMost = new QLabel(tr("At most"));
+    makeQuiet(*atMost);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(state_, 1);
+    for (QWidget* each : std::initializer_list<QWidget*>{moving_, atMost, znodes_, megabytes_})
+        row->addWidget(each);
+    return row;
 }
 
 void SearchPanel::prepare(Session* session, const std::string& root) {

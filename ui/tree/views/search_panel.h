@@ -36,6 +36,7 @@ class SearchPanel : public QWidget {
 
   private:
     QWidget* makeQuestion();
+    QLayout* makeStatusRow();
     void startOrStop();
     void add(const std::vector<Search::Hit>& hits);
     void tell();

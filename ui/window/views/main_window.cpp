@@ -153,7 +153,9 @@ void MainWindow::makeWork() {
     centreColumn->setSpacing(0);
     centreColumn->addWidget(connections_, 1);
     centreColumn->addWidget(emptyLab_);
-    work_ = new DockArea(new OverflowArea(centre, kSmallestPage, this), this);
+    constexpr int kLowestCentre =
+        140; // In a low window, a panel that the user opens still gets a usable height.
+    work_ = new DockArea(new OverflowArea(centre, {kSmallestPage.width(), kLowestCentre}, this), this);
     across_ = new WorkSplitter(ensemble_, savedPanel_, work_, this);
     place_->addWidget(across_);
     connect(emptyLab_, &EmptyLabBar::samplesRequested, &ensemble_->menu(), &LabMenu::samplesAsked);

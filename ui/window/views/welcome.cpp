@@ -22,7 +22,7 @@ Welcome::Welcome(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
     auto* sign = new QLabel(this);
-    sign->setPixmap(applicationIcon().pixmap(72, 72));
+    sign->setPixmap(applicationIcon().pixmap(56, 56));
     auto* title = new QLabel(tr("Vivarium"), this);
     QFont large = scaled(title->font(), 2);
     large.setBold(true);
@@ -69,7 +69,7 @@ Welcome::Welcome(QWidget* parent) : QWidget(parent) {
         }
         column->addLayout(more);
         column->setAlignment(more, Qt::AlignHCenter);
-        column->addSpacing(16);
+        column->addSpacing(8);
     };
     others({{tr("&New lab\u2026"), &Welcome::newLabAsked}, {tr("&Saved labs\u2026"), &Welcome::labsAsked}});
     choice(QStringLiteral("connect"), tr("&Connect\u2026"), tr("To any ZooKeeper, by its hosts and ports"),
@@ -79,6 +79,8 @@ Welcome::Welcome(QWidget* parent) : QWidget(parent) {
     others({{tr("&Open a recording\u2026"), &Welcome::openRecordingAsked}});
 
     auto* whole = new QVBoxLayout(this);
+    whole->setContentsMargins(0, 0, 0, 0);
+    whole->setSpacing(0);
     whole->addStretch(2);
     whole->addLayout(column);
     whole->addStretch(3);

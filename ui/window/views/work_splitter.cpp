@@ -9,7 +9,7 @@
 namespace viv {
 
 // The wide sidebar has room for the server cards beside a scroll bar.
-static constexpr int kWideSidebar = 302, kNarrowSidebar = 200, kSidebarSlack = 50;
+static constexpr int kWideSidebar = 294, kNarrowSidebar = 200, kSidebarSlack = 44;
 
 WorkSplitter::WorkSplitter(QWidget* labs, QWidget* connections, QWidget* work, QWidget* parent)
     : QSplitter(Qt::Horizontal, parent), sidebar_(new QWidget(this)), labs_(labs), connections_(connections),
