@@ -33,6 +33,9 @@ class SmallScreens : public testing::Test {
         tour.console->openLab(lab);
         ASSERT_TRUE(
             tour.wait([this] { return tour.console->session() != nullptr && tour.session().connected(); }));
+        ASSERT_TRUE(tour.wait([this] {
+            return std::ranges::all_of(tour.console->servers().servers(), &zk::ensemble::ServerView::serving);
+        }));
         ASSERT_TRUE(tour.go("/"));
     }
     // Checks that the window has this size, and that no text is cut off in it.
@@ -99,7 +102,8 @@ TEST_F(SmallScreens, SevenServersAndTheirLagAreReadable) {
     const auto lag = [this](zk::Sid sid) {
         return tour.console->progress().lines().at(sid).points.last().y();
     };
-    EXPECT_TRUE(tour.wait([&] { return lag(paused) > 0 && lag(3) == 0 && lag(4) == 0; }));
+    EXPECT_TRUE(tour.wait(
+        [&] { return lag(paused) > 0 && lag(3) == 0 && tour.leader() != 0 && lag(tour.leader()) == 0; }));
     const auto cards = tour.window().findChildren<ServerCard*>();
     ASSERT_EQ(cards.size(), 7);
     EXPECT_FALSE(needsScrolling(*cards.front()));

@@ -203,8 +203,8 @@ void DockArea::setCollapsed(bool collapsed) {
 void DockArea::onOpening(Dock* dock) {
     if (arranging_ || !shown_) return;
     if (collapsed_ && isAtBottom(dock)) {
-        if (hidden_.contains(dock)) front_ = dock;
         setCollapsed(false);
+        dock->raise();
     }
     hidden_.removeAll(dock);
 }
@@ -215,7 +215,7 @@ void DockArea::arrange() {
     const QScopedValueRollback<bool> guard(arranging_, true);
     collapsed_ = shouldCollapse();
     QList<Dock*> toHide, toShow;
-    for (Dock* dock : findChildren<Dock*>()) {
+    for (const auto& [dock, button] : std::as_const(buttons_)) { // In the order in which they were added.
         const bool hides = suspended_.contains(dock->panel()) || (collapsed_ && isAtBottom(dock));
         if (hides && !dock->isHidden()) toHide += dock;
         if (!hides && hidden_.contains(dock)) toShow += dock;
