@@ -20,6 +20,8 @@
 #include "ui/tree/views/node_tree.h"
 
 #include <QApplication>
+#include <QDir>
+#include <QFileInfo>
 #include <QPointer>
 #include <QRandomGenerator>
 #include <QStandardPaths>
@@ -41,14 +43,6 @@ QString usualSettingsFile() {
     return QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation) +
            QStringLiteral("/vivarium.ini");
 }
-// What went wrong, and what to do where the error does not say it itself.
-QString labProblem(const QString& why) {
-    return why.endsWith(QLatin1Char('.'))
-               ? Console::tr("The lab could not be opened: %1").arg(why)
-               : Console::tr(
-                     "The lab could not be opened: %1. Choose a directory that can be written, with --dir.")
-                     .arg(why);
-}
 // Of its tab.
 QString titleOf(const OpenLab& lab) {
     const std::string& name = lab.asked().name;
@@ -64,6 +58,7 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
                  Connector::Ports ports)
     : stage_(stage), dialer_(dialer), choices_(std::move(choices)), ports_(ports),
       settings_(choices_.settingsFile.isEmpty() ? usualSettingsFile() : choices_.settingsFile),
+      history_(QFileInfo(settings_.path()).absoluteDir().filePath(QStringLiteral("history"))),
       saved_(settings_.file()), viewChoices_(settings_.file()), none_(stage_, {}),
       classroom_(stage_, ports_.examiner),
       background_(std::make_unique<BackgroundLabs>(choices_.viv, settings_.file())) {
@@ -76,6 +71,7 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
         if (choice == Choice::Language)
             QMetaObject::invokeMethod(this, &Console::openWindowAnew, Qt::QueuedConnection);
     });
+    connect(&saved_, &Connections::changed, this, &Console::applyHistorySettings);
     connect(&camera_, &QTimer::timeout, this, &Console::watchForScreenshot);
     keepLabs();
     labs_ = std::make_unique<LabDesk>(*this, stage_);
@@ -136,14 +132,8 @@ void Console::joinWindow() {
         window_->showPanel(logPanel_);
         logPanel_->focusFilter();
     });
-    connect(window_.get(), &MainWindow::closeSessionAsked, this, [this](Session* session) {
-        const auto at = std::ranges::find(open_, session, [](const auto& lab) { return lab->session(); });
-        OpenLab* const lab = at == open_.end() ? nullptr : at->get();
-        closeSession(session);
-        if (lab != nullptr) labs_->offerToClose(*lab);
-    });
-    connect(window_.get(), &MainWindow::closeAsked, this,
-            [this] { theatre_->records().letGo([this] { askToClose(); }); });
+    connect(window_.get(), &MainWindow::closeSessionAsked, this, &Console::closeTab);
+    connect(window_.get(), &MainWindow::closeAsked, this, &Console::quitUnlessHistoryIsLost);
     connect(window_.get(), &MainWindow::connectAsked, this, &Console::connectAsked);
     connect(&window_->ensemblePanel().menu(), &LabMenu::takeBackAsked, this, [this] {
         if (lab() == nullptr) return;
@@ -202,6 +192,7 @@ void Console::putThemeOn() {
 void Console::open() {
     window_->show();
     if (const QString problem = settings_.problem(); !problem.isEmpty()) window_->say(problem);
+    openHistoryFolder();
     findBackgroundLabs();
     if (!choices_.connect.isEmpty()) {
         const Connection connection = saved_.recognised(newConnection(choices_.connect));
@@ -292,7 +283,7 @@ void Console::refused(OpenLab& lab, const QString& why) {
     if (why.isEmpty()) return;
     if (asked.mustExist && asked.name == lastLab().toStdString())
         remember({}); // it may be gone; the next start is that of the first lab
-    window_->say(labProblem(why))->until(this, &Console::labOpened, [this, asked] {
+    window_->say(labProblem(asked, why))->until(this, &Console::labOpened, [this, asked] {
         return asked.data != LabOptions::Data::Kept || find(asked) != nullptr;
     });
 }
@@ -301,6 +292,7 @@ void Console::opened(OpenLab& lab) {
     if (closing_) return;
     if (lab.isKept() && lab.asked().directory.empty()) remember(lab.name());
     browseLab(lab);
+    restoreLabTab(lab);
     sayWhatDiffers(lab);
     Q_EMIT labOpened();
     showFront();
@@ -340,6 +332,7 @@ void Console::reopenLab(OpenLab& lab) {
 void Console::renameLab(OpenLab& lab, const std::string& name) {
     const QString former = titleOf(lab);
     lab.rename(name);
+    storeHistory(lab);
     std::vector<Session*> open;
     if (lab.session() != nullptr) open.push_back(lab.session());
     window_->rename(former, titleOf(lab), open);
@@ -403,6 +396,7 @@ void Console::browseLab(OpenLab& lab) {
     // The lab leads it to the servers that serve.
     sessions_.push_back(std::make_unique<Session>(lab.dialer(), options, Session::Begins::WhenLed));
     lab.setSession(sessions_.back().get());
+    storeHistory(lab);
     window_->addSession(lab.session(), connection);
 }
 
@@ -436,6 +430,7 @@ void Console::connectWithCare(const zk::client::Options& options, const Connecti
 
 void Console::connectTo(const zk::client::Options& options, const Connection& connection) {
     sessions_.push_back(std::make_unique<Session>(dialer_, options));
+    storeHistory(*sessions_.back(), connection);
     window_->addSession(sessions_.back().get(), connection);
 }
 
@@ -447,15 +442,6 @@ void Console::closeSession(Session* session) {
 void Console::closeAll() {
     while (!sessions_.empty())
         closeSession(sessions_.back().get());
-}
-
-void Console::findBackgroundLabs() {
-    for (const QString& place : background_->takeLeft()) {
-        LabOptions lab;
-        (place.contains(QLatin1Char('/')) ? lab.directory : lab.name) = place.toStdString();
-        lab.mustExist = true;
-        openLab(lab, OpenLab::When::OnlyIfHosted);
-    }
 }
 
 void Console::askToClose() {
@@ -497,6 +483,7 @@ void Console::close() {
     keepLayout();
     camera_.stop();
     background_->remember(open_);
+    rememberLabTabs();
     closeAll();
     if (std::ranges::any_of(open_, [](const auto& lab) { return lab->isHostedHere(); }))
         window_->showBusy(tr("Stopping the labs. Their data is kept."));

@@ -9,6 +9,7 @@
 #include <QObject>
 
 #include "ui/bridge/session.h"
+#include "ui/changes/models/history_folder.h"
 #include "ui/classroom/views/theatre.h"
 #include "ui/common/models/settings.h"
 #include "ui/connections/models/connections.h"
@@ -75,6 +76,7 @@ class Console : public QObject {
     void close();
 
     Settings& settings() { return settings_; }
+    HistoryFolder& history() { return history_; }
     Connections& saved() { return saved_; }
     MainWindow& window() { return *window_; }
     // Of the connection in front; null where there is none.
@@ -123,12 +125,26 @@ class Console : public QObject {
     void putThemeOn();
     void watchForScreenshot();
     void playRecording();
+    void rememberLabTabs();
+    void restoreLabTab(OpenLab& lab);
+    QString labProblem(const zk::ensemble::LabOptions& lab, const QString& why) const;
+
+    // The undo history.
+    void storeHistory(Session& session, const Connection& connection);
+    void storeHistory(OpenLab& lab);
+    void applyHistorySettings();
+    void openHistoryFolder();
+    void reportInterruption(const std::string& key, const QString& sentence);
+    void connectByKey(const std::string& key);
+    void closeTab(Session* session);
+    void quitUnlessHistoryIsLost();
 
     zk::ensemble::Stage& stage_;
     zk::ensemble::Dialer& dialer_;
     const Choices choices_;
     const Connector::Ports ports_;
     Settings settings_;
+    HistoryFolder history_;
     Language language_;
     Connections saved_;
     ViewChoices viewChoices_;
@@ -144,6 +160,7 @@ class Console : public QObject {
     QTimer camera_;
     std::unique_ptr<LabDesk> labs_;
     std::unique_ptr<BackgroundLabs> background_;
+    QStringList restoring_; // The places of the labs whose tabs are being restored.
     bool closing_ = false;
     bool movingTabs_ = false; // True while connections move to a new window. They are not closed.
     int looks_ = 0;

@@ -98,8 +98,11 @@ void Subtree::lookAt(Client& client, std::size_t at) {
         if (!stat && self->countsAgain(at, stat.error())) return self->lookAt(client, at);
         self->window_.answered();
         Found& one = self->found_[at];
+        const Image& image = (*self->known_.images)[at];
+        // An image without a value describes the znode that exists now, so that one's size counts.
+        if (stat && *stat && !image.bytes) one.bytes = (*stat)->dataLength;
         if (stat)
-            one.obstacle = self->known_.judge((*self->known_.images)[at], *stat);
+            one.obstacle = self->known_.judge(image, *stat);
         else if (!is(stat.error(), ErrorCode::NoAuth))
             self->fail(Deed::Read, one.path, stat.error());
         self->took(one);

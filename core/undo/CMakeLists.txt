@@ -1,4 +1,4 @@
 # The undo history and the log of bulk operations, on disk.
 zk_module(undo
-  SOURCES history.cpp operation.cpp record_file.cpp recovery.cpp
+  SOURCES history.cpp operation.cpp record_file.cpp recovery.cpp shared_log.cpp
   DEPENDS acts storage)

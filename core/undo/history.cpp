@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 
 namespace zk::undo {
 
@@ -100,6 +101,24 @@ void prune(const std::string& folder, std::int64_t oldestMs) {
 }
 
 } // namespace
+
+std::string historyKey(const client::ConnectString& connect, const std::string& tunnelHost) {
+    const auto lowered = [](std::string host) {
+        for (char& each : host)
+            if (each >= 'A' && each <= 'Z') each = static_cast<char>(each - 'A' + 'a');
+        return host;
+    };
+    std::set<std::string> addresses;
+    for (client::Address address : connect.servers) {
+        address.host = lowered(address.host);
+        if (address.host == "localhost" || address.host == "::1") address.host = "127.0.0.1";
+        addresses.insert(client::toString(address));
+    }
+    std::string key;
+    for (const std::string& address : addresses)
+        key += (key.empty() ? "" : ",") + address;
+    return key + connect.chroot + (tunnelHost.empty() ? "" : " via " + lowered(tunnelHost));
+}
 
 History::History(const std::string& home, const std::string& key)
     : folder_(home + "/" + toHex(messageDigest("SHA-256", key)).substr(0, 32)) {}

@@ -96,20 +96,20 @@ std::vector<Operation> OperationLog::findInterrupted(const std::string& home) {
     return operations;
 }
 
-void OperationLog::plan(const acts::Images& wanted) {
+Result<void> OperationLog::plan(const acts::Images& wanted) {
     std::string bytes;
     jute::Writer out(bytes);
     out.i8(kPlanRecord);
     writeImages(out, wanted);
-    if (writer_) (void)writer_->add(bytes);
+    return writer_ ? writer_->add(bytes) : Result<void>();
 }
 
-void OperationLog::announce(const acts::Image& before) {
+Result<void> OperationLog::announce(const acts::Image& before) {
     std::string bytes;
     jute::Writer out(bytes);
     out.i8(kAnnouncementRecord);
     writeImage(out, before);
-    if (writer_) (void)writer_->add(bytes);
+    return writer_ ? writer_->add(bytes) : Result<void>();
 }
 
 OperationLog::Contents OperationLog::read() const {

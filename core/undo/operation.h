@@ -17,12 +17,11 @@ struct Operation {
 
     Kind kind = Kind::Delete;
     std::vector<std::string> roots; // The subtrees that it changes.
-    // For the two parts of a move, the subtrees of the other part. For Move it is empty if they are on
-    // another connection.
+    // For the two parts of a move, the subtrees of the other part, in the same order.
     std::vector<std::string> others = {};
     bool sameConnection = false; // True for a move within one connection.
     std::string connection = {}; // The connection's name.
-    std::string place = {};      // How to open the connection: its hosts, or "lab:" and the lab's place.
+    std::string place = {};      // The key of its history.
     std::int64_t atMs = 0;       // Milliseconds since 1970.
 };
 
@@ -37,12 +36,12 @@ class OperationLog {
 
     const Operation& operation() const { return operation_; }
 
-    // Records the znodes that are to be written. Call it once, before announce(), and only for Import, Copy
-    // and Move. If this or announce() cannot write, the operation goes on, and only recovery after a crash is
-    // incomplete.
-    void plan(const acts::Images& wanted);
+    // Records what it takes to finish the operation. Call it at most once, before announce(). For Import,
+    // Copy and Move these are the znodes to write; for DeleteSource, the znodes as they were read; and for
+    // SetAcl, the root with the new ACL.
+    Result<void> plan(const acts::Images& wanted);
     // Records a znode's state before it is changed. See acts::Kept::beforeChange.
-    void announce(const acts::Image& before);
+    Result<void> announce(const acts::Image& before);
 
     struct Contents {
         acts::Images wanted, announced;

@@ -16,7 +16,7 @@ void saveBranch(const QString& file, Images znodes, QObject* receiver,
         [file, znodes = std::move(znodes), back = guarded(receiver, std::move(done))] {
             const bool json = file.endsWith(QLatin1String(".json"), Qt::CaseInsensitive);
             const std::string text = json ? branchAsJson(znodes) : branchAsLines(znodes);
-            back(writeFile(file, text));
+            back(writePrivateFile(file, text));
         });
 }
 

@@ -11,7 +11,8 @@
 
 namespace viv {
 
-// Writes JSON if the file name ends in .json, and the text form otherwise. `problem` is empty on success.
+// Writes JSON if the file name ends in .json, and the text form otherwise. Only the user can read
+// the file. `problem` is empty on success.
 void saveBranch(const QString& file, Images znodes, QObject* receiver,
                 std::function<void(const QString& problem)> done);
 // Reads a file in either form. If that fails, the result's problem names the file and the cause.

@@ -8,5 +8,7 @@ namespace viv {
 
 // Empty: it is written; otherwise a sentence. Any thread.
 QString writeFile(const QString& file, QByteArrayView bytes);
+// Like writeFile(), but only this user can read the file, even if it replaces one that others could read.
+QString writePrivateFile(const QString& file, QByteArrayView bytes);
 
 } // namespace viv

@@ -71,7 +71,8 @@ TEST_F(Subtrees, WaitsForAConnectionAndGoesOn) {
     connected.state = client::SessionState::Connected;
     client.tell(connected);
     EXPECT_EQ(subtree->report().stage, Stage::Finished);
-    EXPECT_EQ(subtree->report().failures.size(), 1U) << "nobody knows of that one whether it was done";
+    EXPECT_EQ(subtree->report().failed, 0U) << "the lost request is repeated";
+    EXPECT_FALSE(client.znodes.contains("/a"));
 }
 
 TEST_F(Subtrees, CanBeStoppedWhileItWaits) {

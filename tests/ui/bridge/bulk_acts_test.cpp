@@ -198,7 +198,7 @@ TEST_F(BulkActs, ALostConnectionIsWaitedForAndWhatIsInDoubtIsKept) {
     ASSERT_TRUE(finished(subtree));
     EXPECT_TRUE(all().empty());
     EXPECT_EQ(kept->images.size(), 4U);
-    EXPECT_EQ(subtree.failed(), 1U);
+    EXPECT_EQ(subtree.failed(), 0U);
 }
 
 TEST_F(BulkActs, WhatWaitsForAConnectionCanBeStopped) {

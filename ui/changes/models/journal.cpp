@@ -18,17 +18,29 @@ static std::shared_ptr<Images> shared(Images images) {
     return images.empty() ? nullptr : std::make_shared<Images>(std::move(images));
 }
 
-Journal::Journal(Session& session) : QAbstractTableModel(&session), session_(session) {}
+Journal::Journal(Session& session) : QAbstractTableModel(&session), session_(session) {
+    connect(&session, &Session::renewed, this, &Journal::examineInterruption);
+}
 
 Journal& Journal::of(Session& session) {
     auto* there = session.findChild<Journal*>(QString(), Qt::FindDirectChildrenOnly);
     return there != nullptr ? *there : *new Journal(session);
 }
 
-void Journal::add(Entry entry) {
+Journal::Entry Journal::makeEntry(zk::undo::Change change) {
+    Entry entry{std::move(change)};
     entry.id = ++lastId_;
-    entry.atMs = QDateTime::currentMSecsSinceEpoch();
     keep(entry, std::exchange(entry.before, nullptr));
+    if (entry.bytes > budget_) keep(entry, nullptr); // Dropping older images would not make room for it.
+    return entry;
+}
+
+void Journal::add(zk::undo::Change change) {
+    change.atMs = QDateTime::currentMSecsSinceEpoch();
+    change.name = zk::undo::uniqueName(change.atMs);
+    change.reverts = std::exchange(nextReverts_, false);
+    Entry entry = makeEntry(std::move(change));
+    store(entry);
     beginInsertRows({}, 0, 0);
     entries_.push_front(std::move(entry));
     endInsertRows();
@@ -46,9 +58,13 @@ void Journal::keep(Entry& entry, std::shared_ptr<Images> images) {
 }
 
 void Journal::trim() {
-    if (entries_.size() > kEntries) {
+    while (entries_.size() > kEntries) {
         const int last = int(entries_.size()) - 1;
         keep(entries_.back(), nullptr);
+        if (folder_)
+            folder_->post([history = zk::undo::History(folder_->path(), key_), entry = entries_.back()] {
+                history.remove(entry);
+            });
         beginRemoveRows({}, last, last);
         entries_.pop_back();
         endRemoveRows();
@@ -56,6 +72,7 @@ void Journal::trim() {
     for (std::size_t row = entries_.size(); row-- > 0 && imageBytes_ > budget_;) {
         if (!entries_[row].before) continue;
         keep(entries_[row], nullptr);
+        store(entries_[row]);
         show(entries_[row]);
     }
 }
@@ -64,6 +81,23 @@ const Journal::Entry* Journal::find(int id) const {
     const auto found =
         std::find_if(entries_.begin(), entries_.end(), [id](const Entry& each) { return each.id == id; });
     return found == entries_.end() ? nullptr : &*found;
+}
+
+const Journal::Entry* Journal::findNamed(const std::string& name) const {
+    const auto found = std::ranges::find(entries_, name, &Entry::name);
+    return found == entries_.end() ? nullptr : &*found;
+}
+
+int Journal::rowOf(int id) const {
+    const auto found = std::ranges::find(entries_, id, &Entry::id);
+    return found == entries_.end() ? -1 : int(found - entries_.begin());
+}
+
+std::string Journal::nameOfCopyAt(const std::vector<std::string>& roots) const {
+    const auto copy = std::ranges::find_if(entries_, [&](const Entry& each) {
+        return each.kind == Kind::Write && each.stage == Stage::Done && each.roots == roots;
+    });
+    return copy == entries_.end() ? std::string() : copy->name;
 }
 
 void Journal::show(const Entry& entry) {
@@ -96,19 +130,16 @@ void Journal::deleted(std::vector<std::string> roots, std::size_t count, Images 
          .before = shared(std::move(images))});
 }
 void Journal::movedAway(std::vector<std::string> roots, const std::vector<std::string>& to, Images images) {
-    const auto copy = std::find_if(entries_.begin(), entries_.end(), [&](const Entry& each) {
-        return each.kind == Kind::Write && each.stage == Stage::Done && each.roots == to;
-    });
-    const int id = copy != entries_.end() ? copy->id : 0;
     const std::size_t count = images.size();
     add({.kind = Kind::Delete,
          .roots = std::move(roots),
          .count = count,
          .before = shared(std::move(images)),
          .movedTo = to.front(),
-         .copy = id});
+         .copy = nameOfCopyAt(to)});
 }
 void Journal::wroteBranch(std::vector<std::string> roots, Images changed) {
+    sortParentsFirst(changed); // After a retry, a child can have been recorded before its parent.
     const std::size_t count = changed.size();
     add({.kind = Kind::Write,
          .roots = std::move(roots),
@@ -131,6 +162,16 @@ const Image* Journal::imageOf(int row) const {
 QString rootsText(const std::vector<std::string>& roots) {
     const QString first = fromUtf8(roots.front());
     return roots.size() == 1 ? first : Journal::tr("%1 and %2 more").arg(first, countText(roots.size() - 1));
+}
+
+QString pathsText(const std::vector<std::string>& paths) {
+    constexpr std::size_t kListed = 3;
+    QStringList first;
+    for (std::size_t at = 0; at < std::min(paths.size(), kListed); ++at)
+        first += fromUtf8(paths[at]);
+    return paths.size() <= kListed
+               ? listed(first)
+               : Journal::tr("%1 and %2 more").arg(listed(first), countText(paths.size() - kListed));
 }
 
 QString Journal::kindText(const Entry& entry) const {

@@ -3,27 +3,31 @@
 // where it is not; an undo is a change like any other, so it can be undone too.
 //
 // Bounded: the oldest entries go first, and what was there before is let go where all of it together is too
-// much. It lives as long as the session's tab; nothing of it is written to a disk. GUI thread only.
+// much. After storeIn() it is also kept on disk, with the logs of bulk operations. GUI thread only.
 #pragma once
 
 #include <QAbstractTableModel>
 
 #include "ui/bridge/requests.h"
 #include "ui/bridge/subtree.h"
+#include "ui/changes/models/history_folder.h"
+#include "undo/shared_log.h"
 
 #include <deque>
 #include <unordered_map>
 
 namespace viv {
 
+using zk::undo::Operation;
+
 class Journal : public QAbstractTableModel {
     Q_OBJECT
 
   public:
-    static constexpr std::size_t kEntries = 1000;
+    static constexpr std::size_t kEntries = zk::undo::kMostChanges;
     static constexpr std::size_t kImageBytes = 64 * 1024 * 1024; // the budget, unless another one is set
     enum Column { When, What, Path, Before, State, ColumnCount };
-    enum class Kind { Set, Create, Acl, Delete, PutBack, Quota, Write };
+    using Kind = zk::undo::Change::Kind;
 
     explicit Journal(Session& session);
     // The session's own; it is made when it is first asked for.
@@ -51,8 +55,13 @@ class Journal : public QAbstractTableModel {
     // Why it cannot be undone; empty: it can, as far as is known here.
     QString whyNot(int row) const;
     // Undoes it: undone() or refused() follows. What changed several znodes is not undone without a look:
-    // previewAsked() follows.
+    // previewAsked() follows. On production, and for a change that was loaded from disk, every other undo
+    // emits confirmationRequested() instead.
     void undo(int row);
+    // Undoes a change for which confirmationRequested() was emitted.
+    void undoConfirmed(int id);
+    // Returns the change with this id, or null if it is no longer listed.
+    const zk::undo::Change* change(int id) const { return find(id); }
     // From now on the same holds for a creation, whose undoing deletes.
     void setCareful(bool careful) { careful_ = careful; }
     std::size_t imageBytes() const { return imageBytes_; }
@@ -75,6 +84,37 @@ class Journal : public QAbstractTableModel {
     const Image* imageOf(int row) const;
     Kind kindOf(int row) const { return entries_[std::size_t(row)].kind; }
 
+    // Loads the history with this key, and keeps it on disk from now on. If it was stored under another key,
+    // it is moved.
+    void storeIn(HistoryFolder& folder, const std::string& key);
+    // Keeps the history in memory only from now on. The files are left as they are.
+    void stopStoring();
+    // Returns the key of the history on disk, or an empty string if it is in memory only.
+    const std::string& key() const { return key_; }
+    // Returns the number of changes whose previous values or ACLs exist only in memory.
+    int onlyCopies() const;
+
+    // Starts the log of a bulk operation. `plan` and `kept` may be null; `kept` announces its changes to the
+    // log. Returns null if the history is not on disk.
+    using Log = std::shared_ptr<zk::undo::SharedLog>;
+    Log beginOperation(Operation operation, std::shared_ptr<const Images> plan, Kept* kept);
+    // Deletes the log, after the changes that were recorded so far have been written.
+    void endOperation(const Log& log);
+
+    // An operation that did not end. The part that was done has been added to the history.
+    struct Interruption {
+        Operation operation;
+        std::shared_ptr<const Images> plan; // See OperationLog::plan().
+        std::size_t changed = 0;            // The number of znodes that it is known to have changed.
+        bool complete = false;              // True if nothing remains to be done.
+        int change = 0;                     // The id of the change that a rollback undoes, or 0.
+    };
+    const std::optional<Interruption>& interruption() const { return interruption_; }
+    // Undoes the interrupted operation, with the usual preview or confirmation.
+    void rollBack();
+    // Forgets the interruption of the operation that started at this time, and looks for another one.
+    void resolveInterruption(std::int64_t atMs);
+
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
@@ -85,33 +125,34 @@ class Journal : public QAbstractTableModel {
     void undone(const QString& sentence, const std::vector<std::string>& roots);
     void refused(const QString& sentence);
     void previewAsked(int id);
+    void confirmationRequested(int id);
+    void storageFailed(const QString& sentence);
+    void interruptionChanged();
 
   private:
-    enum class Stage { Done, UnderWay, Undone, InPart };
-    // A value, or an ACL, as it once was: of which znode of the path, in which version.
-    struct Mark {
-        zk::Zxid czxid;
-        std::int32_t version = -1;
-        bool operator==(const Mark&) const = default;
-    };
+    using Stage = zk::undo::Change::Stage;
+    using Mark = zk::undo::Change::Mark;
     using Moves = std::unordered_map<std::string, std::pair<Mark, Mark>>; // by path: from, to
-    struct Entry {
+    // The images in `before` are shared with other threads. Replace them instead of modifying them.
+    struct Entry : zk::undo::Change {
         int id = 0;
-        Kind kind;
-        std::vector<std::string> roots;
-        qint64 atMs = 0;
-        std::size_t count = 1; // znodes
-        std::shared_ptr<Images>
-            before{};           // null: there was nothing, or it is not kept; changed while nothing works
-        std::size_t bytes = 0;  // of all images
-        Mark left{}, stoodOn{}; // the value, of a set and a creation
-        std::optional<QuotaLimits> quotaBefore{}, quotaAfter{};
-        Stage stage = Stage::Done;
-        bool reverts = false;  // it undid another one
-        std::string movedTo{}; // of a deletion: where it stands now
-        int copy = 0;          // the change that has put it there
+        std::size_t bytes = 0; // The size of all images.
+        bool loaded = false;   // True if it was made before this connection was opened.
+        bool unsaved = false;  // True if its file could not be written.
     };
-    void add(Entry entry);
+    Entry makeEntry(zk::undo::Change change);
+    void add(zk::undo::Change change);
+    void store(Entry& entry);
+    void reportStorageError(const zk::Error& error);
+    void addLoaded(std::vector<zk::undo::Change> changes);
+    void lookForInterruption();
+    void examineInterruption();
+    void addInterruption(zk::undo::Change done);
+    const Entry* findNamed(const std::string& name) const;
+    std::string nameOfCopyAt(const std::vector<std::string>& roots) const;
+    int rowOf(int id) const;
+    void startUndo(int row, bool confirmed);
+    void offerToUndoCopy(const std::string& name);
     void trim();
     void keep(Entry& entry, std::shared_ptr<Images> images); // null: lets them go
     void show(const Entry& entry);
@@ -135,9 +176,20 @@ class Journal : public QAbstractTableModel {
     std::size_t imageBytes_ = 0, budget_ = kImageBytes;
     int lastId_ = 0;
     bool careful_ = false;
+    bool nextReverts_ = false; // The value of `reverts` for the next change that is added.
+
+    QPointer<HistoryFolder> folder_; // Null if the history is in memory only.
+    std::string key_;
+    std::shared_ptr<zk::undo::OperationLog> interruptedLog_;
+    std::shared_ptr<const zk::undo::OperationLog::Contents> interruptedContents_;
+    std::optional<Interruption> interruption_;
 };
 
 // "/app", "/app and 3 more"
 QString rootsText(const std::vector<std::string>& roots);
+// Returns the first few paths, and the number of the others. The list must not be empty.
+QString pathsText(const std::vector<std::string>& paths);
+// Returns a sentence that reports an interrupted operation. `where` names its connection and its roots.
+QString interruptionText(const Operation& operation, const QString& where);
 
 } // namespace viv

@@ -44,10 +44,20 @@ QString Journal::whyNot(int row) const {
 }
 
 void Journal::undo(int row) {
+    startUndo(row, false);
+}
+
+void Journal::undoConfirmed(int id) {
+    startUndo(rowOf(id), true);
+}
+
+void Journal::startUndo(int row, bool confirmed) {
     if (const QString why = whyNot(row); !why.isEmpty()) return Q_EMIT refused(why);
     Entry& entry = entries_[std::size_t(row)];
     const bool previewed = bulk(entry.id).has_value();
     if (previewed && entry.kind != Kind::Create) return Q_EMIT previewAsked(entry.id);
+    if (!previewed && !confirmed && (session_.isProduction() || entry.loaded))
+        return Q_EMIT confirmationRequested(entry.id);
     entry.stage = Stage::UnderWay;
     show(entry);
     if (previewed) return lookAtCreated(entry);
@@ -62,7 +72,7 @@ std::optional<Journal::Bulk> Journal::bulk(int id) const {
     const Entry* entry = find(id);
     const bool previewed =
         entry != nullptr && (entry->count > 1 || entry->kind == Kind::PutBack || entry->kind == Kind::Write ||
-                             (careful_ && entry->kind == Kind::Create));
+                             ((careful_ || entry->loaded) && entry->kind == Kind::Create));
     return previewed ? std::optional(Bulk{entry->kind, entry->roots, entry->before}) : std::nullopt;
 }
 
@@ -73,6 +83,8 @@ void Journal::finish(int id, const QString& problem) {
     if (entry->stage == Stage::UnderWay) entry->stage = problem.isEmpty() ? Stage::Undone : Stage::Done;
     show(*entry);
     if (!problem.isEmpty()) return Q_EMIT refused(tr("Not undone. %1").arg(problem));
+    store(*entry);
+    if (interruption_ && interruption_->change == id) resolveInterruption(interruption_->operation.atMs);
     const QString what = tr("%1 %2").arg(kindText(*entry), rootsText(entry->roots));
     Q_EMIT undone(entry->stage == Stage::InPart ? tr("Undone in part: %1.").arg(what)
                                                 : tr("Undone: %1.").arg(what),
@@ -133,10 +145,9 @@ void Journal::undoSet(const Entry& entry) {
                                   return finish(id, failureSentence(Deed::Write, path, result.error()));
                               const Entry* undone = find(id);
                               if (undone == nullptr) return;
-                              const bool reverts = !undone->reverts;
+                              nextReverts_ = !undone->reverts;
                               carryOver({{path, {undone->stoodOn, {result->czxid, result->version}}}}, {});
                               wrote(path, was, *result);
-                              entries_.front().reverts = reverts;
                               finish(id, {});
                           });
                   });
@@ -155,9 +166,8 @@ void Journal::undoQuota(const Entry& entry) {
                 if (!result) return finish(id, failureSentence(Deed::Write, path, result.error()));
                 const Entry* undone = find(id);
                 if (undone == nullptr) return;
-                const bool reverts = !undone->reverts;
+                nextReverts_ = !undone->reverts;
                 changedQuota(path, after, before);
-                entries_.front().reverts = reverts;
                 finish(id, {});
             };
             if (before)
@@ -171,7 +181,8 @@ void Journal::undid(int id, Images changed) {
     Entry* const undone = find(id);
     if (undone == nullptr || changed.empty()) return finish(id, {});
     if (undone->kind == Kind::Write) return unwrote(*undone, std::move(changed));
-    const bool ofAcls = undone->kind == Kind::Acl, reverts = !undone->reverts;
+    const bool ofAcls = undone->kind == Kind::Acl;
+    nextReverts_ = !undone->reverts;
     Moves values, acls;
     for (const Image& now : changed) {
         values[now.path].second = {now.stat.czxid, now.stat.version};
@@ -195,7 +206,7 @@ void Journal::undid(int id, Images changed) {
 
     const std::vector<std::string> roots = undone->roots;
     const std::size_t count = changed.size();
-    const int copy = undone->copy;
+    const std::string copy = undone->copy;
     if (ofAcls)
         changedAcls(roots, count, std::move(changed));
     else if (undone->kind != Kind::Delete)
@@ -204,16 +215,18 @@ void Journal::undid(int id, Images changed) {
         created(roots.front(), changed.front().stat);
     else
         add({.kind = Kind::PutBack, .roots = roots, .count = count});
-    entries_.front().reverts = reverts;
     finish(id, {});
-    if (find(copy) != nullptr) // once the preview of this one has closed
-        QMetaObject::invokeMethod(
-            this,
-            [this, copy] {
-                const Entry* moved = find(copy);
-                if (moved != nullptr && moved->stage == Stage::Done) Q_EMIT previewAsked(copy);
-            },
-            Qt::QueuedConnection);
+    // Queued, so that the preview of this change closes first.
+    QMetaObject::invokeMethod(this, [this, copy] { offerToUndoCopy(copy); }, Qt::QueuedConnection);
+}
+
+// The second half of undoing a move. It waits until all of the source has been restored.
+void Journal::offerToUndoCopy(const std::string& name) {
+    const Entry* copy = findNamed(name);
+    const bool restored = std::ranges::all_of(
+        entries_, [&](const Entry& each) { return each.copy != name || each.stage == Stage::Undone; });
+    if (copy != nullptr && copy->stage == Stage::Done && copy->before && restored)
+        Q_EMIT previewAsked(copy->id);
 }
 
 void Journal::unwrote(Entry& undone, Images changed) {
@@ -237,14 +250,12 @@ void Journal::unwrote(Entry& undone, Images changed) {
             acls[was.path] = {{wrote.czxid, wrote.aversion - 1}, {since.czxid, since.aversion}};
     }
     const int id = undone.id;
-    const bool reverts = !undone.reverts;
+    nextReverts_ = !undone.reverts;
     const std::vector<std::string> roots = undone.roots;
     undone.stage = left->empty() ? Stage::Undone : Stage::InPart;
     if (!left->empty()) keep(undone, std::move(left));
     carryOver(values, acls);
-    sortParentsFirst(changed);
     wroteBranch(roots, std::move(changed));
-    entries_.front().reverts = reverts;
     finish(id, {});
 }
 
@@ -253,18 +264,28 @@ void Journal::carryOver(const Moves& values, const Moves& acls) {
         const auto move = moves.find(path);
         return move != moves.end() && move->second.first == mark ? move->second.second : mark;
     };
+    const auto carried = [&](const Image& image, Kind kind) {
+        Stat stat = image.stat;
+        if (kind == Kind::Write) stat.version = carry(values, image.path, {stat.czxid, stat.version}).version;
+        const Mark mark = carry(acls, image.path, {stat.czxid, stat.aversion});
+        stat.czxid = mark.czxid;
+        stat.aversion = mark.version;
+        return stat;
+    };
     for (Entry& each : entries_) {
-        if (each.kind == Kind::Set || each.kind == Kind::Create)
-            each.left = carry(values, each.roots.front(), each.left);
-        if (!each.before || (each.kind != Kind::Acl && each.kind != Kind::Write)) continue;
-        for (Image& image : *each.before) {
-            if (each.kind == Kind::Write)
-                image.stat.version =
-                    carry(values, image.path, {image.stat.czxid, image.stat.version}).version;
-            const Mark mark = carry(acls, image.path, {image.stat.czxid, image.stat.aversion});
-            image.stat.czxid = mark.czxid;
-            image.stat.aversion = mark.version;
+        if (each.kind == Kind::Set || each.kind == Kind::Create) {
+            const Mark left = carry(values, each.roots.front(), each.left);
+            if (std::exchange(each.left, left) != left) store(each);
         }
+        if (!each.before || (each.kind != Kind::Acl && each.kind != Kind::Write)) continue;
+        if (std::ranges::all_of(*each.before, [&](const Image& image) {
+                return isUnchanged(image.stat, carried(image, each.kind));
+            }))
+            continue;
+        each.before = std::make_shared<Images>(*each.before);
+        for (Image& image : *each.before)
+            image.stat = carried(image, each.kind);
+        store(each);
     }
 }
 

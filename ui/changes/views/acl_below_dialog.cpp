@@ -25,6 +25,8 @@ BulkAct actFor(Session& session, const std::string& path, const std::vector<zk::
         return survey.znodes * (sizeof(Image) + sizeof(zk::jute::Acl)) + std::size_t(survey.pathBytes);
     };
     act.budget = Journal::of(session).budget();
+    act.operation = Operation{.kind = Operation::Kind::SetAcl, .roots = {path}};
+    act.plan = std::make_shared<const Images>(Images{{path, {}, acl, {}}});
     act.act = [acl](const std::shared_ptr<Kept>& kept) { return givingAcl(acl, kept); };
     act.over = [journal = QPointer(&Journal::of(session))](const Subtree& subtree, const auto& kept) {
         const std::size_t count = kept ? kept->images.size() : subtree.done();

@@ -4,12 +4,11 @@
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/commit_dialog.h"
+#include "ui/changes/views/undo_confirmation.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/tree/views/browser.h"
 #include "ui/tree/views/node_tree.h"
-#include "ui/value/models/hex_text.h"
-#include "ui/value/models/text_encoding.h"
 #include "ui/value/views/diff_dialog.h"
 #include "ui/znode/models/acl_model.h"
 
@@ -25,11 +24,6 @@
 
 namespace viv {
 namespace {
-
-std::string shown(const zk::Buffer& bytes) {
-    const std::string text = bytes.value_or("");
-    return isPlainText(text) ? text : hexDump(text).toStdString();
-}
 
 QPushButton* addButton(QHBoxLayout* row, const QString& text, const char* name) {
     auto* button = new QPushButton(text);
@@ -49,6 +43,8 @@ ChangesPanel::ChangesPanel(QWidget* parent)
     across->setChildrenCollapsible(false);
     across->addWidget(makePending());
     across->addWidget(makeJournal());
+    across->setStretchFactor(0, 2);
+    across->setStretchFactor(1, 3);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(across);
@@ -86,7 +82,10 @@ QWidget* ChangesPanel::makeJournal() {
     auto* title = new QLabel(tr("HISTORY"), place);
     makeCaption(*title);
     journal_ = makeTable(tr("Changes made here"), 2, *journalRows_, place);
-    journal_->setEmptyText(tr("Changes that you make in this window appear here, and can be undone."));
+    journal_->header()->setResizeContentsPrecision(50); // Rows, in addition to the visible ones.
+    connect(journalRows_, &QAbstractItemModel::rowsInserted, this, &ChangesPanel::fitJournalColumns);
+    connect(journalRows_, &QAbstractItemModel::dataChanged, this, &ChangesPanel::fitJournalColumns);
+    connect(journalRows_, &QAbstractItemModel::modelReset, this, &ChangesPanel::fitJournalColumns);
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(title, 1);
@@ -106,19 +105,26 @@ QWidget* ChangesPanel::makeJournal() {
 void ChangesPanel::setBrowser(Browser* browser) {
     browser_ = browser;
     Session* session = browser->session();
-    if (session == session_ && session != nullptr) return;
+    if (session == session_ && session != nullptr) return enable();
     if (session_) PendingChanges::of(*session_).disconnect(this), session_->disconnect(this);
     session_ = session;
     if (session != nullptr) connect(session, &Session::lockChanged, this, &ChangesPanel::enable);
     PendingChanges* const pending = session != nullptr ? &PendingChanges::of(*session) : nullptr;
     pendingRows_->setSourceModel(pending);
     journalRows_->setSourceModel(session != nullptr ? &Journal::of(*session) : nullptr);
-    for (const auto& [table, widths] : {std::pair(pending_, std::vector{110, 200, 180}),
-                                        std::pair(journal_, std::vector{70, 160, 150, 130})})
-        for (int column = 0; column < std::min(int(widths.size()), table->header()->count()); ++column)
-            table->header()->resizeSection(column, widths[std::size_t(column)]);
+    const std::vector widths{110, 200, 180};
+    for (int column = 0; column < std::min(int(widths.size()), pending_->header()->count()); ++column)
+        pending_->header()->resizeSection(column, widths[std::size_t(column)]);
     if (pending != nullptr) connect(pending, &PendingChanges::refused, this, &ChangesPanel::enable);
     enable();
+}
+
+void ChangesPanel::fitJournalColumns() {
+    constexpr int kWidest = 400; // One long path must not push the other columns out of view.
+    for (int column = 0; column + 1 < journal_->header()->count(); ++column) {
+        journal_->resizeColumnToContents(column);
+        journal_->setColumnWidth(column, std::min(journal_->columnWidth(column), kWidest));
+    }
 }
 
 // Over what follows the connection in front: a table that is given one model after the other keeps what it
@@ -130,6 +136,7 @@ Table* ChangesPanel::makeTable(const QString& name, int pathColumn, QIdentityPro
     connect(&rows, &QAbstractItemModel::rowsInserted, this, &ChangesPanel::enable);
     connect(&rows, &QAbstractItemModel::rowsRemoved, this, &ChangesPanel::enable);
     connect(&rows, &QAbstractItemModel::dataChanged, this, &ChangesPanel::enable);
+    connect(&rows, &QAbstractItemModel::modelReset, this, &ChangesPanel::enable);
     connect(table->selectionModel(), &QItemSelectionModel::currentChanged, this, &ChangesPanel::enable);
     return table;
 }
@@ -149,6 +156,11 @@ void ChangesPanel::enable() {
     undo_->setToolTip(
         why.isEmpty() ? tr("Restore what was there before, unless somebody has changed it since") : why);
     lookBack_->setEnabled(made >= 0 && Journal::of(*session_).imageOf(made) != nullptr);
+    journal_->setEmptyText(
+        session_ && !Journal::of(*session_).key().empty()
+            ? tr("Your changes on this connection appear here, and can be undone for %1 days.")
+                  .arg(zk::undo::kLongestAge.count())
+            : tr("Your changes on this connection appear here, and can be undone until you close it."));
     pending_->setEmptyText(
         session_ && session_->readOnly()
             ? tr("This connection is read-only, so there are no changes to collect.")
@@ -161,7 +173,7 @@ void ChangesPanel::commit() {
         if (pending) pending->commit();
         enable();
     };
-    if (pending->going().empty()) return write();
+    if (pending->going().empty() && !session_->isProduction()) return write();
     auto* dialog = new CommitDialog(*session_, *pending, browser_->tree().isCareful(), browser_);
     connect(dialog, &QDialog::accepted, this, write);
     dialog->open();
@@ -178,9 +190,10 @@ void ChangesPanel::lookBack() {
                              [this, title, before = aclLines(image->acl)](const auto& now) {
                                  showChange(title, before, now ? aclLines(now->acl) : std::string());
                              });
-    session_->data(image->path, false, this, [this, title, before = shown(image->bytes)](const auto& now) {
-        showChange(title, before, now ? shown(now->bytes) : std::string());
-    });
+    session_->data(image->path, false, this,
+                   [this, title, before = comparableText(image->bytes)](const auto& now) {
+                       showChange(title, before, now ? comparableText(now->bytes) : std::string());
+                   });
 }
 
 void ChangesPanel::showChange(const QString& title, const std::string& before, const std::string& now) {
@@ -193,7 +206,8 @@ void ChangesPanel::look() {
     auto& pending = PendingChanges::of(*session_);
     const int row = pending_->currentIndex().row();
     const auto [before, after] = pending.values(row);
-    showChange(tr("Pending change of %1").arg(fromUtf8(pending.pathAt(row))), shown(before), shown(after));
+    showChange(tr("Pending change of %1").arg(fromUtf8(pending.pathAt(row))), comparableText(before),
+               comparableText(after));
 }
 
 } // namespace viv

@@ -35,6 +35,7 @@ class ChangesPanel : public QWidget {
     void lookBack(); // at what there was before the change, beside what there is now
     void showChange(const QString& title, const std::string& before, const std::string& now);
     void enable();
+    void fitJournalColumns();
 
     QPointer<Browser> browser_;
     QPointer<Session> session_;

@@ -19,33 +19,60 @@ Subtree::Known asRead(Images images) {
             [](const Image&, const auto&) { return Subtree::Obstacle::None; }};
 }
 
+// Returns the znodes that the commit creates or sets, with their new values.
+Images writtenBy(const PendingChanges& pending) {
+    Images images;
+    for (const zk::client::Op& op : pending.ops()) {
+        if (const auto* set = std::get_if<zk::client::SetDataOp>(&op))
+            images.push_back({set->path, set->data, {}, {}});
+        if (const auto* create = std::get_if<zk::client::CreateOp>(&op))
+            images.push_back(
+                {create->path + (zk::jute::isSequential(create->mode) ? "*" : ""), create->data, {}, {}});
+    }
+    return images;
+}
+
+Images listedFor(const PendingChanges& pending) {
+    Images going = pending.going();
+    return going.empty() ? writtenBy(pending) : going;
+}
+
 BulkAct actFor(const PendingChanges& pending, bool careful) {
     BulkAct act;
     const Images going = pending.going();
-    const std::size_t others = std::size_t(pending.rowCount()) - going.size();
+    const std::vector<std::string> others = pathsOf(writtenBy(pending));
+    act.button = "commit";
+    act.script = [ops = pending.ops()](const std::vector<std::string>&) { return changesScript(ops); };
+    if (going.empty()) {
+        act.heading = pathsText(others);
+        act.title = CommitDialog::tr("Commit the pending changes?");
+        act.dangerous = false;
+        act.buttonText = [](const QString& count, bool one) {
+            return one ? CommitDialog::tr("C&ommit 1 change")
+                       : CommitDialog::tr("C&ommit %1 changes").arg(count);
+        };
+        return act;
+    }
     act.heading = going.size() == 1 ? fromUtf8(going.front().path)
                                     : CommitDialog::tr("%1 znodes").arg(countText(going.size()));
     act.title = CommitDialog::tr("Commit, and delete %1?").arg(act.heading);
-    act.button = "commit";
     act.careful = careful;
     act.buttonText = [](const QString& count, bool one) {
         return one ? CommitDialog::tr("C&ommit, and delete 1 znode")
                    : CommitDialog::tr("C&ommit, and delete %1 znodes").arg(count);
     };
     act.remark = [others](const Subtree::Survey&) {
-        return others == 0
+        return others.empty()
                    ? QString()
-                   : CommitDialog::tr("Other pending changes that are written with it, all or nothing: %1.")
-                         .arg(countText(others));
+                   : CommitDialog::tr("Also written in the same transaction: %1.").arg(pathsText(others));
     };
-    act.script = [ops = pending.ops()](const std::vector<std::string>&) { return changesScript(ops); };
     return act;
 }
 
 } // namespace
 
 CommitDialog::CommitDialog(Session& session, const PendingChanges& pending, bool careful, QWidget* parent)
-    : PreviewDialog(session, pathsOf(pending.going()), asRead(pending.going()), actFor(pending, careful),
-                    parent) {}
+    : PreviewDialog(session, pathsOf(listedFor(pending)), asRead(listedFor(pending)),
+                    actFor(pending, careful), parent) {}
 
 } // namespace viv

@@ -1,5 +1,5 @@
-// CommitDialog: the preview of pending changes that delete something: what goes, each znode by itself. Who
-// has asked commits them once it is accepted.
+// CommitDialog: the preview of pending changes. It lists the znodes that will be deleted, or if there are
+// none, those that will be written. The caller commits the changes once the dialog is accepted.
 #pragma once
 
 #include "ui/changes/models/pending_changes.h"
@@ -11,8 +11,8 @@ class CommitDialog : public PreviewDialog {
     Q_OBJECT
 
   public:
-    // `careful`: the name has to be typed first; of several znodes, how many go. Precondition: one at least
-    // is deleted.
+    // `careful`: the name has to be typed first; of several znodes, how many go. At least one change
+    // must be pending.
     CommitDialog(Session& session, const PendingChanges& pending, bool careful, QWidget* parent = nullptr);
 };
 

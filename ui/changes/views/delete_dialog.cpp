@@ -11,7 +11,7 @@ namespace {
 
 // The journal has what it takes to undo it, parents first.
 void enter(Journal& journal, const Subtree& subtree, const std::shared_ptr<Kept>& kept, int undoes) {
-    if (kept) std::reverse(kept->images.begin(), kept->images.end());
+    if (kept) sortParentsFirst(kept->images);
     const std::size_t count = kept ? kept->images.size() : subtree.done();
     Images images = kept ? std::move(kept->images) : Images();
     if (count == 0) return;
@@ -44,6 +44,7 @@ BulkAct actFor(Session& session, const std::vector<std::string>& paths, DeleteDi
                std::size_t(survey.bytes + survey.pathBytes);
     };
     act.budget = Journal::of(session).budget();
+    act.operation = Operation{.kind = Operation::Kind::Delete, .roots = withoutThoseBelowOthers(paths)};
     act.act = deletion;
     act.over = [journal = QPointer(&Journal::of(session)), undoes](const Subtree& subtree, const auto& kept) {
         if (journal) enter(*journal, subtree, kept, undoes);

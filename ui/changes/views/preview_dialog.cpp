@@ -1,10 +1,12 @@
 #include "ui/changes/views/preview_dialog.h"
 
+#include "acts/source_changes.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
+#include "ui/znode/models/acl_model.h"
 #include "ui/znode/models/stat_model.h"
 
 #include <QCheckBox>
@@ -21,7 +23,7 @@
 namespace viv {
 namespace {
 
-enum Column { Path, Size, Special };
+enum Column { Path, Size, Special, AppliedAcl };
 
 QString specialOf(const Subtree::Found& one) {
     QStringList words;
@@ -45,32 +47,36 @@ QString specialOf(const Subtree::Found& one) {
     return listed(words);
 }
 
+// The client's own messages start with the path, which has its own column.
+QString reasonWithoutPath(const Failure& failure) {
+    const bool namesPath = failure.error.message().find(failure.path) != std::string::npos;
+    return fromCore(namesPath ? zk::Error{failure.error.code, {}}.sentence() : failure.error.sentence());
+}
+
 } // namespace
 
 PreviewDialog::PreviewDialog(Session& session, std::vector<std::string> roots, Subtree::Known known,
                              BulkAct act, QWidget* parent)
-    : QDialog(parent), act_(std::move(act)), known_(known.images != nullptr),
-      subtree_(known.images ? new Subtree(session, std::move(roots), std::move(known), this)
-                            : new Subtree(session, std::move(roots), this)),
-      what_(new QLabel(act_.heading, this)), detail_(new QLabel(this)),
-      list_(new Table(tr("The first znodes"), {Path}, this)), rows_(new QStandardItemModel(0, 3, this)),
+    : QDialog(parent), act_(std::move(act)), session_(&session), known_(std::move(known)),
+      what_(new QLabel(session.describe(act_.heading), this)), detail_(new QLabel(this)),
+      list_(new Table(tr("The first znodes"), {Path}, this)), rows_(new QStandardItemModel(this)),
       keep_(new QCheckBox(this)), overwrite_(new QCheckBox(this)), name_(new QLineEdit(this)),
-      progress_(new MovingBar(this)), copy_(new QPushButton(tr("&Copy as a script"), this)),
+      progress_(new MovingBar(this)), copy_(new QPushButton(this)),
       compare_(new QPushButton(tr("Com&pare\u2026"), this)), perform_(new QPushButton(this)),
-      cancel_(new QPushButton(tr("Cancel"), this)) {
+      cancel_(new QPushButton(this)), retry_(new QPushButton(tr("&Retry"), this)) {
     setWindowTitle(act_.title);
     setAttribute(Qt::WA_DeleteOnClose);
-    resize(640, 440);
+    resize(act_.showsAcls ? 800 : 640, 440);
+    if (!act_.source.isEmpty()) what_->setText(tr("%1 \u2192 %2").arg(act_.source, what_->text()));
+    what_->setObjectName(QStringLiteral("heading"));
     what_->setFont(scaled(fixedFont(), 1.1));
     what_->setWordWrap(true);
     what_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     detail_->setWordWrap(true);
     detail_->setObjectName(QStringLiteral("detail"));
-    rows_->setHorizontalHeaderLabels({tr("Path"), tr("Size"), tr("Note")});
     list_->setObjectName(QStringLiteral("first"));
     list_->setModel(rows_);
-    list_->header()->resizeSection(Path, 310);
-    list_->header()->resizeSection(Size, 80);
+    count(std::move(roots));
     keep_->setObjectName(QStringLiteral("keep"));
     keep_->setChecked(true);
     keep_->hide();
@@ -90,7 +96,6 @@ PreviewDialog::PreviewDialog(Session& session, std::vector<std::string> roots, S
     connect(name_, &QLineEdit::textChanged, this, &PreviewDialog::refresh);
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Progress"));
-    connect(subtree_, &Subtree::progressed, this, &PreviewDialog::refresh);
     auto* column = makeDialogColumn(*this);
     column->addWidget(what_);
     column->addWidget(detail_);
@@ -103,7 +108,57 @@ PreviewDialog::PreviewDialog(Session& session, std::vector<std::string> roots, S
     refresh();
 }
 
+void PreviewDialog::count(std::vector<std::string> paths) {
+    subtree_ = known_.images ? new Subtree(*session_, std::move(paths), known_, this)
+                             : new Subtree(*session_, std::move(paths), this);
+    connect(subtree_, &Subtree::progressed, this, &PreviewDialog::refresh);
+    QStringList columns{tr("Path"), tr("Size"), tr("Note")};
+    if (act_.showsAcls) columns += tr("ACL to apply");
+    rows_->clear();
+    rows_->setHorizontalHeaderLabels(columns);
+    list_->setAccessibleName(tr("The first znodes"));
+    list_->header()->resizeSection(Path, act_.showsAcls ? 270 : 310);
+    list_->header()->resizeSection(Size, 80);
+    if (act_.showsAcls) list_->header()->resizeSection(Special, 200);
+    copy_->setText(tr("&Copy as a script"));
+    cancel_->setText(tr("Cancel"));
+    retry_->hide();
+}
+
+// The znodes may have changed since the first plan, so the user sees and confirms a new one.
+void PreviewDialog::retry() {
+    if (!session_) return;
+    doneBefore_ += subtree_->done();
+    subtree_->disconnect(this);
+    subtree_->deleteLater();
+    begun_ = ended_ = false;
+    kept_.reset();
+    if (act_.writing) act_.writing->whole.clear();
+    count(subtree_->roots());
+    for (QWidget* each : std::initializer_list<QWidget*>{list_, copy_, progress_})
+        each->show();
+    name_->clear();
+    name_->setVisible(!typed_.isEmpty());
+    refresh();
+}
+
+void PreviewDialog::showStatus(const QString& sentence, bool busy) {
+    status_ = sentence;
+    busy_ = busy;
+    refresh();
+}
+
+void PreviewDialog::addOption(QWidget* option) {
+    auto* column = static_cast<QVBoxLayout*>(layout());
+    column->insertWidget(column->indexOf(name_), option);
+    options_ += option;
+}
+
 QHBoxLayout* PreviewDialog::makeButtons() {
+    retry_->setObjectName(QStringLiteral("retry"));
+    retry_->setAutoDefault(false);
+    retry_->setToolTip(tr("Show a new plan for the znodes that remain"));
+    connect(retry_, &QPushButton::clicked, this, &PreviewDialog::retry);
     copy_->setIcon(icon(QStringLiteral("copy")));
     copy_->setAutoDefault(false);
     copy_->setObjectName(QStringLiteral("script"));
@@ -125,7 +180,7 @@ QHBoxLayout* PreviewDialog::makeButtons() {
                 compare_->setEnabled(row.siblingAtColumn(Special).data(Qt::UserRole).toBool());
             });
     connect(copy_, &QPushButton::clicked, this, &PreviewDialog::copy);
-    connect(perform_, &QPushButton::clicked, this, &PreviewDialog::perform);
+    connect(perform_, &QPushButton::clicked, this, &PreviewDialog::confirm);
     connect(cancel_, &QPushButton::clicked, this, &PreviewDialog::reject);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
@@ -133,6 +188,7 @@ QHBoxLayout* PreviewDialog::makeButtons() {
     buttons->addWidget(compare_);
     buttons->addStretch(1);
     buttons->addWidget(cancel_);
+    buttons->addWidget(retry_);
     buttons->addWidget(perform_);
     return buttons;
 }
@@ -146,10 +202,11 @@ void PreviewDialog::askFor(const QStringList& words, const QString& sentence) {
 
 void PreviewDialog::perform() {
     if (!act_.act) return accept();
-    if (begun_) return;
+    if (begun_ || !session_) return;
     begun_ = true;
     if (!act_.memory || keep_->isChecked())
         kept_ = act_.memory ? std::make_shared<Kept>(act_.budget) : std::make_shared<Kept>();
+    if (act_.operation) log_ = Journal::of(*session_).beginOperation(*act_.operation, act_.plan, kept_.get());
     subtree_->perform(act_.act(kept_));
     refresh();
 }
@@ -157,7 +214,9 @@ void PreviewDialog::perform() {
 void PreviewDialog::refresh() {
     const Subtree::Stage stage = subtree_->stage();
     const bool named = !act_.careful || typed_.contains(name_->text());
-    perform_->setEnabled(stage == Subtree::Stage::Counted && named);
+    perform_->setEnabled(stage == Subtree::Stage::Counted && named && !busy_);
+    for (QWidget* option : std::as_const(options_))
+        option->setEnabled(stage <= Subtree::Stage::Counted);
     perform_->setVisible(stage <= Subtree::Stage::Counted);
     perform_->setText(act_.buttonText(countText(subtree_->found()), subtree_->found() == 1));
     switch (stage) {
@@ -175,6 +234,8 @@ void PreviewDialog::end() {
     if (std::exchange(ended_, true)) return;
     if (begun_ && act_.over) act_.over(*subtree_, kept_);
     Q_EMIT worked();
+    // After the signal, so that a move starts the log of its second half before this one is deleted.
+    if (session_) Journal::of(*session_).endOperation(std::exchange(log_, nullptr));
     if (subtree_->stage() == Subtree::Stage::Finished && subtree_->failed() == 0 && subtree_->kept() == 0)
         accept();
     else
@@ -192,7 +253,7 @@ void PreviewDialog::showSurvey() {
                act_.writing ? tr("Type %1 to go on") : tr("Type %1 to delete that many znodes"));
     QStringList sentences;
     const std::size_t below = survey.znodes - std::min(survey.znodes, roots().size());
-    if (known_)
+    if (known_.images)
         sentences += tr("Znodes: %1.").arg(countText(survey.znodes));
     else if (roots().size() == 1)
         sentences +=
@@ -204,17 +265,19 @@ void PreviewDialog::showSurvey() {
     if (survey.protectedOnes > 0)
         sentences += tr("Protected, so that what lies below them is not known: %1.")
                          .arg(countText(survey.protectedOnes));
-    if (survey.znodes > survey.first.size())
-        sentences += tr("The list shows the first %1.").arg(countText(survey.first.size()));
+    const std::vector<Subtree::Found> rows = rowsOf(survey);
+    if (survey.znodes > rows.size())
+        sentences += tr("The list shows the first %1.").arg(countText(rows.size()));
     if (act_.writing)
         sentences += offerToOverwrite(survey);
     else if (survey.obstacles > 0)
         sentences += tr("Cannot be fully restored: %1.").arg(countText(survey.obstacles));
     if (act_.remark) sentences += act_.remark(survey);
     if (act_.memory) sentences += offerToKeep(survey);
+    sentences += status_;
     sentences.removeAll(QString());
     detail_->setText(oneAfterTheOther(sentences));
-    if (rows_->rowCount() == 0) showRows(survey);
+    if (rows_->rowCount() == 0) showRows(rows);
 }
 
 // Of these it will change something; the others stay as they are.
@@ -223,27 +286,40 @@ std::size_t PreviewDialog::touched(const Subtree::Survey& survey) const {
     return survey.znodes - survey.obstacles + (overwrites ? survey.differing : 0);
 }
 
-void PreviewDialog::showRows(const Subtree::Survey& survey) {
-    const auto add = [this](const Subtree::Found& one) {
-        const bool isNew = act_.writing && one.obstacle == Subtree::Obstacle::None;
-        auto* special = new QStandardItem(isNew ? tr("new") : specialOf(one));
+// A plan for writing lists the znodes that differ, then the new ones, and then those that need no change.
+std::vector<Subtree::Found> PreviewDialog::rowsOf(const Subtree::Survey& survey) const {
+    if (!act_.writing) return survey.first;
+    std::vector<Subtree::Found> rows = survey.firstDiffering;
+    rows.insert(rows.end(), survey.firstUnobstructed.begin(), survey.firstUnobstructed.end());
+    for (const Subtree::Found& one : survey.first)
+        if (rows.size() < Subtree::kFirst && one.obstacle != Subtree::Obstacle::None &&
+            !Subtree::differs(one.obstacle))
+            rows.push_back(one);
+    return rows;
+}
+
+void PreviewDialog::showRows(const std::vector<Subtree::Found>& rows) {
+    std::unordered_map<std::string_view, int> changedRows;
+    for (const Subtree::Found& one : rows) {
+        const bool unobstructed = one.obstacle == Subtree::Obstacle::None;
+        if (unobstructed || Subtree::differs(one.obstacle)) changedRows[one.path] = rows_->rowCount();
+        auto* special = new QStandardItem(act_.writing && unobstructed ? tr("new") : specialOf(one));
         special->setData(Subtree::differs(one.obstacle), Qt::UserRole);
         rows_->appendRow(
             {new QStandardItem(fromUtf8(one.path)), new QStandardItem(sizeText(one.bytes)), special});
-    };
-    for (const Subtree::Found& one : survey.firstDiffering)
-        add(one);
-    for (const Subtree::Found& one : survey.first)
-        if (!Subtree::differs(one.obstacle)) add(one);
+    }
+    if (act_.showsAcls)
+        for (const Image& image : *known_.images)
+            if (const auto row = changedRows.find(image.path); row != changedRows.end())
+                rows_->setItem(row->second, AppliedAcl, new QStandardItem(aclText(image.acl)));
     list_->setCurrentIndex(rows_->index(0, 0));
 }
 
 // What differs there is a question; what is the same needs no answer.
 QString PreviewDialog::offerToOverwrite(const Subtree::Survey& survey) {
     overwrite_->setText(survey.differing == 1
-                            ? tr("&Write also over the one that exists and differs; otherwise it stays")
-                            : tr("&Write also over the %1 that exist and differ; otherwise they stay")
-                                  .arg(countText(survey.differing)));
+                            ? tr("Over&write 1 changed znode")
+                            : tr("Over&write %1 changed znodes").arg(countText(survey.differing)));
     overwrite_->setVisible(survey.differing > 0);
     compare_->setVisible(survey.differing > 0 && act_.compare != nullptr);
     const std::size_t same = survey.obstacles - survey.differing;
@@ -277,7 +353,8 @@ void PreviewDialog::showProgress() {
     progress_->setValue(int(past));
     QStringList sentences{tr("%1 of %2 done.").arg(countText(past), countText(subtree_->found()))};
     if (subtree_->failed() > 0) sentences += tr("Failed: %1.").arg(countText(subtree_->failed()));
-    if (subtree_->waiting()) sentences += tr("The connection is lost; it goes on once there is another.");
+    if (subtree_->waiting())
+        sentences += tr("The connection was lost. The operation resumes after reconnecting.");
     detail_->setText(oneAfterTheOther(sentences));
     cancel_->setText(tr("Stop"));
 }
@@ -290,6 +367,7 @@ void PreviewDialog::showReport() {
     compare_->hide();
     cancel_->setText(tr("Close"));
     const Subtree::Stage stage = subtree_->stage();
+    retry_->setVisible(act_.operation && stage != Subtree::Stage::TooMany);
     if (stage == Subtree::Stage::Failed || stage == Subtree::Stage::TooMany) {
         copy_->hide();
         list_->hide();
@@ -307,16 +385,29 @@ void PreviewDialog::showReport() {
     detail_->setText(oneAfterTheOther(sentences));
     rows_->clear();
     rows_->setHorizontalHeaderLabels({tr("What failed"), tr("Why")});
-    for (const Failure& failure : subtree_->failures())
-        rows_->appendRow(
-            {new QStandardItem(fromUtf8(failure.path)), new QStandardItem(failureSentence(failure))});
-    for (int row = 0; row < rows_->rowCount(); ++row) // a sentence may be longer than the window is wide
-        rows_->item(row, 1)->setToolTip(rows_->item(row, 1)->text());
+    for (const Failure& failure : subtree_->failures()) {
+        auto* reason = new QStandardItem(reasonWithoutPath(failure));
+        reason->setToolTip(failureSentence(failure));
+        rows_->appendRow({new QStandardItem(fromUtf8(failure.path)), reason});
+    }
     list_->setAccessibleName(tr("What failed"));
     list_->header()->resizeSection(Path, 200);
     list_->setCurrentIndex(rows_->index(0, 0));
     copy_->setText(tr("&Copy the report"));
     copy_->setVisible(rows_->rowCount() > 0);
+    if (session_ && act_.operation && act_.operation->kind == Operation::Kind::Delete) showRemainder();
+}
+
+// The plan's numbers do not include the znodes that were created after it was shown.
+void PreviewDialog::showRemainder() {
+    const auto found = guarded(subtree_, [this, counted = subtree_](const zk::Result<Remainder>& remainder) {
+        if (!remainder || counted != subtree_) return;
+        detail_->setText(oneAfterTheOther(
+            {detail_->text(), tr("Znodes that remain: %1.").arg(countText(remainder->znodes))}));
+    });
+    session_->use([paths = roots(), found](zk::client::Client& client) {
+        findRemainder(client, paths, std::make_shared<const Images>(), found);
+    });
 }
 
 void PreviewDialog::copy() {

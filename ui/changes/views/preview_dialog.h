@@ -6,7 +6,7 @@
 
 #include <QDialog>
 
-#include "ui/bridge/subtree.h"
+#include "ui/changes/models/journal.h"
 
 class QCheckBox;
 class QHBoxLayout;
@@ -41,6 +41,12 @@ struct BulkAct {
     std::function<Subtree::Act(const std::shared_ptr<Kept>& kept)> act;
     // It is over, whole or not, with what it has changed.
     std::function<void(const Subtree& subtree, const std::shared_ptr<Kept>& kept)> over;
+
+    QString source;         // For a copy or a move, the connection and the path that it reads.
+    bool showsAcls = false; // If true, the list shows the ACLs of the known images, which will be applied.
+    // If set, the operation is logged for recovery after a crash, and its report offers a retry.
+    std::optional<Operation> operation;
+    std::shared_ptr<const Images> plan; // See OperationLog::plan().
 };
 
 class PreviewDialog : public QDialog {
@@ -53,7 +59,7 @@ class PreviewDialog : public QDialog {
 
     const std::vector<std::string>& roots() const { return subtree_->roots(); }
     // To how many it has been done.
-    std::size_t performed() const { return subtree_->done(); }
+    std::size_t performed() const { return doneBefore_ + subtree_->done(); }
     // The act as lines of viv's shell.
     QString script() const { return act_.script(roots()); }
 
@@ -64,9 +70,20 @@ class PreviewDialog : public QDialog {
     // It is over, whole or not: what was shown of these znodes may be old now.
     void worked();
 
+  protected:
+    // Called when the user confirms the plan. An override must call perform() to start the operation.
+    virtual void confirm() { perform(); }
+    void perform();
+    // Shows a sentence after the summary of the plan. While `busy` is true, the plan cannot be confirmed.
+    void showStatus(const QString& sentence, bool busy);
+    // Adds a control below the list. It is enabled only while the plan is shown.
+    void addOption(QWidget* option);
+
   private:
     QHBoxLayout* makeButtons();
-    void perform();
+    void count(std::vector<std::string> paths);
+    void retry();
+    void showRemainder();
     void refresh();
     bool several() const { return roots().size() > 1; }
     void askFor(const QStringList& words, const QString& sentence);
@@ -74,15 +91,18 @@ class PreviewDialog : public QDialog {
     void showSurvey();
     QString offerToKeep(const Subtree::Survey& survey);
     QString offerToOverwrite(const Subtree::Survey& survey);
-    void showRows(const Subtree::Survey& survey);
+    std::vector<Subtree::Found> rowsOf(const Subtree::Survey& survey) const;
+    void showRows(const std::vector<Subtree::Found>& rows);
     std::size_t touched(const Subtree::Survey& survey) const;
     void showProgress();
     void showReport();
     void copy();
 
     const BulkAct act_;
-    const bool known_; // by what they were: they are not counted from their roots
-    Subtree* subtree_;
+    const QPointer<Session> session_;
+    const Subtree::Known known_; // Without images, the znodes are counted from their roots.
+    Subtree* subtree_ = nullptr;
+    Journal::Log log_;
     std::shared_ptr<Kept> kept_;
     QLabel *what_, *detail_;
     Table* list_;
@@ -92,8 +112,11 @@ class PreviewDialog : public QDialog {
     QLineEdit* name_;   // hidden where nothing has to be typed
     QStringList typed_; // one of these has to be
     QProgressBar* progress_;
-    QPushButton *copy_, *compare_, *perform_, *cancel_;
-    bool begun_ = false, ended_ = false;
+    QPushButton *copy_, *compare_, *perform_, *cancel_, *retry_;
+    QList<QWidget*> options_;
+    QString status_;
+    std::size_t doneBefore_ = 0; // By the attempts before the last retry.
+    bool begun_ = false, ended_ = false, busy_ = false;
 };
 
 } // namespace viv

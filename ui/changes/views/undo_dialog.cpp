@@ -29,6 +29,7 @@ BulkAct actForWritten(Session& session, int id, const Journal::Bulk& change, boo
     act.dangerous =
         std::any_of(before->begin(), before->end(), [](const Image& was) { return was.isAbsent(); });
     act.careful = careful && act.dangerous;
+    act.showsAcls = !std::ranges::all_of(*before, &Image::isAbsent);
     act.buttonText = [](const QString& count, bool one) {
         return one ? UndoDialog::tr("&Undo it for 1 znode")
                    : UndoDialog::tr("&Undo it for %1 znodes").arg(count);
@@ -56,6 +57,7 @@ BulkAct actFor(Session& session, int id, const Journal::Bulk& change, bool caref
                        : UndoDialog::tr("Put %1 back?").arg(act.heading);
     act.button = "undo";
     act.dangerous = false;
+    act.showsAcls = true;
     act.buttonText = [ofAcls](const QString& count, bool one) {
         if (ofAcls)
             return one ? UndoDialog::tr("&Give back 1 ACL") : UndoDialog::tr("&Give back %1 ACLs").arg(count);

@@ -1,10 +1,14 @@
 #include "ui/changes/views/write_dialog.h"
 
+#include "acts/protection.h"
+#include "acts/source_changes.h"
 #include "ui/bridge/shell_script.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
 #include "ui/value/views/diff_dialog.h"
 #include "ui/znode/models/acl_model.h"
+
+#include <QCheckBox>
 
 #include <algorithm>
 
@@ -17,7 +21,9 @@ struct WriteDialog::Work {
     std::shared_ptr<BranchWriting> writing = std::make_shared<BranchWriting>();
     QWidget* dialog = nullptr;
 
-    explicit Work(const Plan& plan) : read(plan.branch.znodes) {
+    decltype(Plan::reread) reread;
+
+    explicit Work(const Plan& plan) : read(plan.branch.znodes), reread(plan.reread) {
         Images placed = placedAt(plan.branch, plan.targets);
         ancestors = addAncestors(placed, plan.targets, plan.exists);
         wanted = std::make_shared<const Images>(std::move(placed));
@@ -32,6 +38,7 @@ QString buttonFor(WriteDialog::Why why, const QString& count, bool one) {
     case WriteDialog::Why::Copy:
         return one ? WriteDialog::tr("C&opy 1 znode") : WriteDialog::tr("C&opy %1 znodes").arg(count);
     case WriteDialog::Why::Move:
+        if (count == countText(0)) return WriteDialog::tr("Finish the m&ove"); // Only the deletion remains.
         return one ? WriteDialog::tr("M&ove 1 znode") : WriteDialog::tr("M&ove %1 znodes").arg(count);
     default:
         return one ? WriteDialog::tr("Imp&ort 1 znode") : WriteDialog::tr("Imp&ort %1 znodes").arg(count);
@@ -44,6 +51,38 @@ QString titleFor(WriteDialog::Why why, const QString& target) {
     case WriteDialog::Why::Move: return WriteDialog::tr("Move to %1?").arg(target);
     default: return WriteDialog::tr("Import to %1?").arg(target);
     }
+}
+
+QString remarksFor(const WriteDialog::Plan& plan) {
+    QStringList remarks;
+    if (!plan.changed.empty())
+        remarks += WriteDialog::tr(
+                       "The source changed, so nothing was written and this plan was updated. Changed: %1.")
+                       .arg(pathsText(plan.changed));
+    remarks += plan.warning;
+    remarks += leftOutText(plan.branch);
+    const Protection protection = protectionOf(plan.branch.znodes);
+    if (protection.restricted > 0)
+        remarks += WriteDialog::tr("The ACLs of the source are applied. Znodes with a restricted ACL: %1.")
+                       .arg(countText(protection.restricted));
+    if (protection.unreadable > 0)
+        remarks += WriteDialog::tr(
+            "Without an identity that these ACLs name, you may be unable to read the znodes or "
+            "to undo this.");
+    if (plan.why == WriteDialog::Why::Move)
+        remarks +=
+            plan.branch.ephemerals + plan.branch.leftOut == 0
+                ? WriteDialog::tr("The source is deleted after it has been copied.")
+                : WriteDialog::tr("The znodes that are left out remain at the source, and so do their "
+                                  "ancestors. The rest of the source is deleted after it has been copied.");
+    return oneAfterTheOther(remarks);
+}
+
+Operation operationFor(const WriteDialog::Plan& plan) {
+    if (plan.why == WriteDialog::Why::Move)
+        return {Operation::Kind::Move, plan.targets, plan.branch.roots, plan.sameConnection};
+    return {plan.why == WriteDialog::Why::Copy ? Operation::Kind::Copy : Operation::Kind::Import,
+            plan.targets};
 }
 
 // Its values, or where those are the same its ACLs.
@@ -72,16 +111,16 @@ BulkAct WriteDialog::actFor(Session& session, const Plan& plan, const std::share
     BulkAct act;
     const QString target = rootsText(plan.targets);
     act.title = titleFor(plan.why, target);
-    act.heading =
-        plan.why == Why::Import ? target : tr("%1 \u2192 %2").arg(rootsText(plan.branch.roots), target);
+    act.heading = target;
+    act.source = plan.source;
+    act.showsAcls = true;
+    act.operation = operationFor(plan);
+    act.plan = work->wanted;
     act.button = "write";
     act.careful = plan.careful;
     act.dangerous = plan.why == Why::Move;
     act.buttonText = [why = plan.why](const QString& count, bool one) { return buttonFor(why, count, one); };
-    QStringList remarks{leftOutText(plan.branch)};
-    if (act.dangerous) remarks += tr("Once all of them are there, they are deleted from where they are now.");
-    remarks.removeAll(QString());
-    act.remark = [text = oneAfterTheOther(remarks)](const Subtree::Survey&) { return text; };
+    act.remark = [text = remarksFor(plan)](const Subtree::Survey&) { return text; };
     act.script = [work](const std::vector<std::string>&) { return puttingBackScript(*work->wanted); };
     act.writing = work->writing;
     act.compare = [work = std::weak_ptr(work), &session](const std::string& path) {
@@ -105,6 +144,28 @@ WriteDialog::WriteDialog(Session& session, const Plan& plan, std::shared_ptr<Wor
                     actFor(session, plan, work), parent),
       work_(std::move(work)) {
     work_->dialog = this;
+    if (plan.changed.empty()) return;
+    // Without this, a source that a program keeps writing could never be copied.
+    skipCheck_ = new QCheckBox(tr("Continue even if the &source changes again"), this);
+    skipCheck_->setObjectName(QStringLiteral("skipCheck"));
+    addOption(skipCheck_);
+}
+
+void WriteDialog::confirm() {
+    if (!work_->reread || (skipCheck_ != nullptr && skipCheck_->isChecked())) return perform();
+    showStatus(tr("Checking the source for changes\u2026"), true);
+    work_->reread(this, [this](const Branch& now, const QString& problem) {
+        if (!isVisible()) return; // It was cancelled in the meantime.
+        if (!problem.isEmpty())
+            return showStatus(
+                tr("Nothing was written, because the source could not be read again. %1").arg(problem),
+                false);
+        const std::vector<std::string> paths = changedPaths(work_->read, now.znodes);
+        showStatus({}, false);
+        if (paths.empty()) return perform();
+        reject();
+        Q_EMIT sourceChanged(now, paths);
+    });
 }
 
 Images WriteDialog::whole() const {

@@ -19,11 +19,27 @@ class WriteDialog : public PreviewDialog {
         std::vector<std::string> targets;                         // of its roots
         bool careful = false;                                     // the name has to be typed first
         std::function<bool(const std::string& path)> exists = {}; // as far as is known, there
+        QString source = {};         // For a copy or a move, the connection and the path that were read.
+        bool sameConnection = false; // True if the source is on the connection that is written.
+        QString warning = {};
+        // Reads the source again when the plan is confirmed. `problem` is empty on success. If it is null,
+        // the source is not checked.
+        using Read = std::function<void(const Branch& branch, const QString& problem)>;
+        std::function<void(QObject* receiver, const Read& done)> reread = {};
+        std::vector<std::string> changed =
+            {}; // If this plan replaces an outdated one, the paths that changed.
     };
     WriteDialog(Session& session, const Plan& plan, QWidget* parent = nullptr);
 
     // Those of the branch that stand at their targets now, as they were read.
     Images whole() const;
+
+  Q_SIGNALS:
+    // The source changed after the plan was shown. The dialog has closed, and the receiver shows a new plan.
+    void sourceChanged(const zk::acts::Branch& branch, const std::vector<std::string>& paths);
+
+  protected:
+    void confirm() override;
 
   private:
     struct Work;
@@ -31,6 +47,7 @@ class WriteDialog : public PreviewDialog {
     static BulkAct actFor(Session& session, const Plan& plan, const std::shared_ptr<Work>& work);
 
     std::shared_ptr<Work> work_;
+    QCheckBox* skipCheck_ = nullptr; // Null unless the source has changed before.
 };
 
 } // namespace viv

@@ -278,6 +278,10 @@ void ConnectionTabs::bringToFront(Session* session) {
     if (const int tab = tabOf(session); tab >= 0) bar_->setCurrentIndex(tab);
 }
 
+void ConnectionTabs::moveToEnd(const Session* session) {
+    if (const int tab = tabOf(session); tab >= 0) bar_->moveTab(tab, bar_->count() - 1);
+}
+
 void ConnectionTabs::step(int by) {
     if (const int all = bar_->count(); all > 1)
         bar_->setCurrentIndex((bar_->currentIndex() + by + all) % all);

@@ -35,6 +35,8 @@ class ConnectionTabs : public QWidget {
     void remove(Session* session);
     void rename(Session* session, const QString& name);
     void bringToFront(Session* session);
+    // Makes the session's tab the last one.
+    void moveToEnd(const Session* session);
     void step(int by); // to the next tab, or the one before
     Browser& current() const;
     int count() const;

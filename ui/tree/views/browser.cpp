@@ -4,11 +4,14 @@
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/changes/views/interruption_bar.h"
+#include "ui/changes/views/undo_confirmation.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/transfer.h"
 #include "ui/znode/views/node_page.h"
 
 #include <QClipboard>
@@ -78,6 +81,7 @@ void Browser::setSession(Session* session) {
     page_->setSession(session);
     tree_->setSession(session);
     if (session == nullptr) return;
+    labelSession();
     chrootKnown_ = session->options().connect.chroot.empty();
     connect(session, &Session::statusChanged, this, &Browser::lookForChroot);
     connect(session, &Session::lockChanged, this, &Browser::showBand);
@@ -92,7 +96,15 @@ void Browser::setSession(Session* session) {
                 Q_EMIT done(sentence, false);
             });
     connect(&journal, &Journal::previewAsked, tree_, &NodeTree::confirmUndo);
+    connect(&journal, &Journal::confirmationRequested, this, [this](int id) {
+        if (session_) askToUndo(*session_, id, this);
+    });
     connect(&journal, &Journal::refused, this, &Browser::say);
+    // Later successes do not resolve this problem, so they must not dismiss the notice.
+    connect(&journal, &Journal::storageFailed, this,
+            [this](const QString& sentence) { notices_.say(sentence, session_); });
+    connect(&journal, &Journal::interruptionChanged, this, &Browser::showInterruption);
+    showInterruption();
     PendingChanges& pending = PendingChanges::of(*session);
     connect(&pending, &PendingChanges::refused, this, &Browser::say);
     connect(&pending, &PendingChanges::rowsRemoved, this, &Browser::unsavedChanged);
@@ -108,6 +120,15 @@ void Browser::setConnection(const Connection& connection) {
     name_ = connection.name.isEmpty() ? connection.hosts : connection.name;
     showBand();
     judgeCare();
+}
+
+// The bar is created when it is first needed, and then follows the journal itself.
+void Browser::showInterruption() {
+    if (!session_ || !Journal::of(*session_).interruption() || findChild<InterruptionBar*>() != nullptr)
+        return;
+    auto* bar = new InterruptionBar(*session_, this);
+    connect(bar, &InterruptionBar::finishRequested, this, [this] { finishInterrupted(*tree_); });
+    static_cast<QVBoxLayout*>(layout())->insertWidget(layout()->indexOf(band_) + 1, bar);
 }
 
 void Browser::showBand() {
@@ -139,6 +160,10 @@ void Browser::lookForChroot() {
 void Browser::judgeCare() {
     tree_->setCareful(production_ || (settings_ != nullptr &&
                                       settings_->value(Choice::TypedName) == QLatin1String("always")));
+    labelSession();
+}
+
+void Browser::labelSession() {
     if (!session_) return;
     session_->setLabel(name_, production_);
     Journal::of(*session_).setCareful(tree_->isCareful());

@@ -55,7 +55,9 @@ class Browser : public QWidget {
 
   private:
     void judgeCare();
+    void labelSession();
     void showBand();
+    void showInterruption();
     void lookForChroot();
 
     NoticeBar& notices_;

@@ -1,5 +1,6 @@
 // Copying, moving, exporting and importing branches. Each is read first, then a plan is shown, then it is
 // written; of a move, what stands whole at its new place is taken away from the old one at last.
+#include "acts/protection.h"
 #include "tree/path.h"
 #include "ui/bridge/branch_disk.h"
 #include "ui/bridge/text.h"
@@ -7,6 +8,7 @@
 #include "ui/tree/views/carried_znodes.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/place_dialog.h"
+#include "ui/tree/views/transfer.h"
 #include "ui/tree/views/tree_bar.h"
 #include "ui/tree/views/tree_view.h"
 
@@ -24,6 +26,42 @@ namespace {
 
 QString fileKinds() {
     return NodeTree::tr("Text, easy to compare (*.txt);;JSON (*.json)");
+}
+
+// Returns an empty string if everybody may read all of the exported data on the server too.
+QString exportWarning(const Images& znodes) {
+    const Protection protection = protectionOf(znodes);
+    if (protection.unreadable + protection.withDigests == 0) return {};
+    return NodeTree::tr(
+               "The file contains protected data, and only you can read it. Values that are not public: %1. "
+               "ACLs with password digests: %2.")
+        .arg(countText(protection.unreadable), countText(protection.withDigests));
+}
+
+void askWhereToImport(NodeTree& tree, const QString& name, const zk::formats::BranchFile& file) {
+    if (file.problem) return Q_EMIT tree.said(fromCore(file.problem));
+    if (!tree.mayWrite()) return;
+    const std::string place = commonPlace(file.branch.roots);
+    auto* dialog =
+        new PlaceDialog({NodeTree::tr("Import %1 znodes").arg(countText(file.branch.znodes.size())),
+                         NodeTree::tr("&Show the plan"),
+                         place,
+                         {}},
+                        &tree);
+    QObject::connect(dialog, &PlaceDialog::placed, &tree, [&tree, name, file, place](const std::string& to) {
+        WriteDialog::Plan plan{WriteDialog::Why::Import, file.branch,
+                               movedFrom(place, file.branch.roots, to)};
+        plan.warning = fromCore(file.warning);
+        plan.reread = [name, roots = file.branch.roots](QObject* receiver,
+                                                        const WriteDialog::Plan::Read& done) {
+            openBranch(name, receiver, [roots, done](const zk::formats::BranchFile& now) {
+                if (now.problem || now.branch.roots == roots) return done(now.branch, fromCore(now.problem));
+                done({}, NodeTree::tr("The file now contains other subtrees. Import it again."));
+            });
+        };
+        if (tree.mayWrite()) showPlan(tree, std::move(plan), nullptr);
+    });
+    dialog->open();
 }
 
 } // namespace
@@ -141,11 +179,7 @@ void NodeTree::bringTo(NodeTree& from, const std::vector<std::string>& roots,
     for (std::size_t at = 0; at < roots.size(); ++at)
         places[roots[at]] = targets[at];
     from.read(roots, this, [this, places, moves, source = QPointer<NodeTree>(&from)](const Branch& branch) {
-        WriteDialog::Plan plan{moves ? WriteDialog::Why::Move : WriteDialog::Why::Copy, branch, {}};
-        for (const std::string& root : branch.roots)
-            plan.targets.push_back(places.at(root));
-        plan.careful = moves && source && source->isCareful();
-        write(std::move(plan), source);
+        if (source && source->session_) write(planTransfer(*source, branch, places, moves), source);
     });
 }
 
@@ -172,49 +206,7 @@ void NodeTree::read(const std::vector<std::string>& roots, QObject* receiver,
 }
 
 void NodeTree::write(WriteDialog::Plan plan, NodeTree* from) {
-    if (!mayWrite()) return;
-    plan.exists = [this](const std::string& path) { return model_->indexOf(path).isValid(); };
-    auto* dialog = new WriteDialog(*session_, plan, this);
-    connect(dialog, &PreviewDialog::worked, this,
-            [this, dialog, moves = plan.why == WriteDialog::Why::Move, roots = plan.branch.roots,
-             targets = plan.targets, from = QPointer<NodeTree>(from)] {
-                const Images whole = dialog->whole();
-                if (whole.empty()) return;
-                if (moves && from) from->takeAway(roots, targets, whole);
-                model_->reveal(targets.front());
-            });
-    preview(dialog, false);
-}
-
-void NodeTree::takeAway(const std::vector<std::string>& roots, const std::vector<std::string>& to,
-                        Images moved) {
-    if (!session_) return;
-    const auto images = std::make_shared<const Images>(std::move(moved));
-    const auto kept = std::make_shared<Kept>();
-    const std::string about = roots.front();
-    auto* walk = new Subtree(*session_, roots, asWritten(images), session_);
-    connect(walk, &Subtree::progressed, this, [=, this] {
-        if (walk->stage() == Subtree::Stage::Counted) return walk->perform(takingAway(images, kept));
-        if (!walk->resting())
-            return bar_->tell(about,
-                              tr("Deleting what was moved: %1 of %2.")
-                                  .arg(countText(walk->done()), countText(walk->found())),
-                              [walk = QPointer<Subtree>(walk)] {
-                                  if (walk) walk->cancel();
-                              });
-        bar_->end(about);
-        walk->deleteLater();
-        sortParentsFirst(kept->images);
-        if (!kept->images.empty()) Journal::of(*session_).movedAway(roots, to, std::move(kept->images));
-        for (const std::string& root : roots)
-            model_->refresh(model_->indexOf(std::string(zk::tree::parentOf(root))));
-        const std::vector<Failure>& failures = walk->failures();
-        if (walk->done() < walk->found())
-            Q_EMIT said(
-                tr("Moved, but %1 znodes also stay where they were. %2")
-                    .arg(countText(walk->found() - walk->done()),
-                         failures.empty() ? tr("It was stopped.") : failureSentence(failures.front())));
-    });
+    if (mayWrite()) showPlan(*this, std::move(plan), from);
 }
 
 // Files.
@@ -242,14 +234,16 @@ void NodeTree::askToExport() {
 void NodeTree::exportTo(const QString& file) {
     if (!session_ || chosen().empty()) return;
     read(chosen(), this, [this, file](const Branch& branch) {
-        const QString left = leftOutText(branch);
+        const QString warning = exportWarning(branch.znodes);
+        const QString left = oneAfterTheOther({leftOutText(branch), warning});
         const QString sentence =
             tr("Exported to %1: %2 znodes. %3").arg(file, countText(branch.znodes.size()), left);
-        saveBranch(file, branch.znodes, this,
-                   [this, sentence, whole = branch.leftOut == 0](const QString& problem) {
-                       if (!problem.isEmpty()) return Q_EMIT said(problem);
-                       whole ? Q_EMIT done(sentence.trimmed()) : Q_EMIT said(sentence);
-                   });
+        saveBranch(
+            file, branch.znodes, this,
+            [this, sentence, whole = branch.leftOut == 0 && warning.isEmpty()](const QString& problem) {
+                if (!problem.isEmpty()) return Q_EMIT said(problem);
+                whole ? Q_EMIT done(sentence.trimmed()) : Q_EMIT said(sentence);
+            });
     });
 }
 
@@ -264,20 +258,9 @@ void NodeTree::askToImport() {
 }
 
 void NodeTree::importFrom(const QString& file) {
-    if (mayWrite()) openBranch(file, this, [this](const zk::formats::BranchFile& read) { askWhere(read); });
-}
-
-void NodeTree::askWhere(const zk::formats::BranchFile& file) {
-    if (file.problem) return Q_EMIT said(fromCore(file.problem));
     if (!mayWrite()) return;
-    const std::string place = commonPlace(file.branch.roots);
-    auto* dialog = new PlaceDialog(
-        {tr("Import %1 znodes").arg(countText(file.branch.znodes.size())), tr("&Show the plan"), place, {}},
-        this);
-    connect(dialog, &PlaceDialog::placed, this, [this, branch = file.branch, place](const std::string& to) {
-        write({WriteDialog::Why::Import, branch, movedFrom(place, branch.roots, to)}, nullptr);
-    });
-    dialog->open();
+    openBranch(file, this,
+               [this, file](const zk::formats::BranchFile& read) { askWhereToImport(*this, file, read); });
 }
 
 } // namespace viv

@@ -22,7 +22,7 @@ PlaceDialog::PlaceDialog(Question question, QWidget* parent)
     line_->setObjectName(QStringLiteral("place"));
     line_->setFont(fixedFont());
     line_->setAccessibleName(tr("Path"));
-    auto* label = new QLabel(tr("&Path, with the name at its end:"), this);
+    auto* label = new QLabel(tr("Destination &path:"), this);
     label->setBuddy(line_);
     problem_->setObjectName(QStringLiteral("placeProblem"));
     problem_->setWordWrap(true);

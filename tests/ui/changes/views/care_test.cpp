@@ -7,6 +7,7 @@
 #include "ui/changes/views/delete_dialog.h"
 #include "ui/value/views/value_editor.h"
 
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 
@@ -86,7 +87,11 @@ TEST_F(Care, ACommitThatIsNotConfirmedWritesNothing) {
     EXPECT_FALSE(pending().underWay());
     EXPECT_TRUE(exists("/gone"));
     pending().remove(1);
-    press("commitPending"); // a value alone is shown by the panel
+    press("commitPending");
+    auto* preview = shown<CommitDialog>();
+    EXPECT_EQ(child<QLabel>("heading", preview)->text(), QStringLiteral("payments (production): /config"));
+    EXPECT_EQ(bytesOf("/config"), "old");
+    press("commit");
     ASSERT_TRUE(wait([this] { return pending().rowCount() == 0; }));
     EXPECT_EQ(bytesOf("/config"), "new");
 }

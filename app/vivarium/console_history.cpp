@@ -1,0 +1,147 @@
+// The console's part of the undo history: decides where each connection's history is stored, reports
+// interrupted operations at the start, and asks before closing discards the only copy of earlier data.
+#include "vivarium/console.h"
+
+#include "vivarium/lab_desk.h"
+
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
+#include "ui/classroom/views/record_menu.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/tree/views/browser.h"
+
+#include <algorithm>
+
+namespace viv {
+namespace {
+
+constexpr std::string_view kLabKeyPrefix = "lab:";
+
+// Returns an empty string if the connection's hosts are invalid.
+std::string historyKeyOf(const Connection& connection) {
+    const auto hosts = zk::client::parseConnectString(connection.hosts.toStdString());
+    if (!hosts) return {};
+    return zk::undo::historyKey(*hosts,
+                                connection.tunnel.on ? connection.tunnel.host.toStdString() : std::string());
+}
+
+void eraseHistory(HistoryFolder& folder, const std::string& key) {
+    folder.post([history = zk::undo::History(folder.path(), key)] { history.erase(); });
+}
+
+} // namespace
+
+// If a saved connection turns the history off, that also applies to other connections to the same servers.
+void Console::storeHistory(Session& session, const Connection& connection) {
+    const zk::client::Options& options = session.options();
+    const std::string key =
+        zk::undo::historyKey(options.connect, options.tunnel ? options.tunnel->host : std::string());
+    const int own = saved_.rowOf(connection.name);
+    const Connection* sharing = saved_.sharingServers(connection);
+    bool keeps =
+        (own < 0 ? connection : saved_.at(own)).keepHistory && (sharing == nullptr || sharing->keepHistory);
+    for (int row = 0; row < saved_.rowCount(); ++row)
+        if (!saved_.at(row).keepHistory && historyKeyOf(saved_.at(row)) == key) keeps = false;
+    if (keeps) return Journal::of(session).storeIn(history_, key);
+    Journal::of(session).stopStoring();
+    eraseHistory(history_, key);
+}
+
+void Console::storeHistory(OpenLab& lab) {
+    if (lab.session() != nullptr && lab.isKept())
+        Journal::of(*lab.session()).storeIn(history_, std::string(kLabKeyPrefix) + lab.place().toStdString());
+}
+
+void Console::applyHistorySettings() {
+    for (Browser* browser : window_->connections().browsers())
+        if (std::ranges::find(open_, browser->session(), &OpenLab::session) == open_.end())
+            storeHistory(*browser->session(), browser->connection());
+    for (int row = 0; row < saved_.rowCount(); ++row)
+        if (!saved_.at(row).keepHistory) eraseHistory(history_, historyKeyOf(saved_.at(row)));
+}
+
+void Console::openHistoryFolder() {
+    applyHistorySettings();
+    const auto found = guarded(this, [this](const Operation& operation) {
+        const QString where = tr("%1: %2").arg(fromUtf8(operation.connection), rootsText(operation.roots));
+        reportInterruption(operation.place, interruptionText(operation, where));
+    });
+    history_.post([home = history_.path(), found] {
+        zk::undo::pruneHistories(home, QDateTime::currentMSecsSinceEpoch());
+        const std::vector<Operation> operations = zk::undo::OperationLog::findInterrupted(home);
+        if (!operations.empty()) found(*std::ranges::max_element(operations, {}, &Operation::atMs));
+    });
+}
+
+// Once the connection is open, its own tab offers to finish or roll back.
+void Console::reportInterruption(const std::string& key, const QString& sentence) {
+    const auto isOpen = [this, key] {
+        return std::ranges::any_of(sessions_,
+                                   [&](const auto& each) { return Journal::of(*each).key() == key; });
+    };
+    if (closing_ || isOpen()) return;
+    // The window has only one notice of its own, so a problem with the settings is repeated here.
+    window_->notices()
+        .offer(
+            oneAfterTheOther({settings_.problem(), sentence, tr("Connect to finish it or to roll it back.")}),
+            tr("Connect"), [this, key] { connectByKey(key); })
+        ->until(&window_->connections(), &ConnectionTabs::currentChanged, isOpen);
+}
+
+void Console::connectByKey(const std::string& key) {
+    // A host can be called "lab" too, so the saved connections come first.
+    for (int row = 0; row < saved_.rowCount(); ++row)
+        if (historyKeyOf(saved_.at(row)) == key) return window_->connector().open(saved_.at(row));
+    if (key.starts_with(kLabKeyPrefix)) {
+        const std::string place = key.substr(kLabKeyPrefix.size());
+        zk::ensemble::LabOptions lab;
+        (place.find('/') == std::string::npos ? lab.name : lab.directory) = place;
+        lab.mustExist = true;
+        return void(openLab(lab));
+    }
+    const QString separator = QStringLiteral(" via ");
+    Connection unsaved = saved_.recognised(newConnection(fromUtf8(key).section(separator, 0, 0)));
+    unsaved.name.clear();
+    unsaved.tunnel.host = fromUtf8(key).section(separator, 1);
+    unsaved.tunnel.on = !unsaved.tunnel.host.isEmpty();
+    window_->askToConnectTo(unsaved);
+}
+
+void Console::closeTab(Session* session) {
+    const auto closeNow = [this, session] {
+        const auto at = std::ranges::find(open_, session, &OpenLab::session);
+        OpenLab* const lab = at == open_.end() ? nullptr : at->get();
+        closeSession(session);
+        if (lab != nullptr) labs_->offerToClose(*lab);
+    };
+    const int copies = Journal::of(*session).onlyCopies();
+    if (copies == 0) return closeNow();
+    window_->notices().offer(
+        tr("The undo history of %1 is not saved on disk. Closing discards the only copy of deleted "
+           "or overwritten data. Changes affected: %2.")
+            .arg(session->name(), countText(std::size_t(copies))),
+        tr("Close and discard the history"), closeNow, session);
+}
+
+void Console::quitUnlessHistoryIsLost() {
+    const auto quit = [this] { theatre_->records().letGo([this] { askToClose(); }); };
+    QStringList names;
+    int copies = 0;
+    for (const auto& each : sessions_) {
+        const OpenLab* const owner = labOf(each.get());
+        const int own = Journal::of(*each).onlyCopies();
+        // A temporary lab loses all of its data anyway, and has its own warning.
+        if (own == 0 || (owner != nullptr && owner->session() == each.get() && !owner->isKept())) continue;
+        names += each->name();
+        copies += own;
+    }
+    if (copies == 0) return quit();
+    window_->notices().offer(
+        tr("The undo history of %1 is not saved on disk. Closing discards the only copy of deleted "
+           "or overwritten data. Changes affected: %2.")
+            .arg(listed(names), countText(std::size_t(copies))),
+        tr("Quit and discard the history"), quit);
+}
+
+} // namespace viv

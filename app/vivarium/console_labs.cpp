@@ -1,0 +1,86 @@
+// Opening labs: restores the tabs of the labs that kept running in the background, and explains why a lab
+// could not be opened.
+#include "vivarium/console.h"
+
+#include "vivarium/background_labs.h"
+
+#include "ui/bridge/text.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace viv {
+
+// The places of the labs in the order of their tabs, the selected path of each, and the place of the front
+// one.
+static const QString kTabPlaces = QStringLiteral("labTabPlaces"), kTabPaths = QStringLiteral("labTabPaths"),
+                     kFrontTab = QStringLiteral("labTabInFront");
+
+void Console::findBackgroundLabs() {
+    const QStringList places = background_->takeLeft();
+    restoring_ = places;
+    for (const QString& place : places) {
+        zk::ensemble::LabOptions lab;
+        (place.contains(QLatin1Char('/')) ? lab.directory : lab.name) = place.toStdString();
+        lab.mustExist = true;
+        openLab(lab, OpenLab::When::OnlyIfHosted);
+    }
+}
+
+void Console::rememberLabTabs() {
+    QStringList places, paths;
+    QString front;
+    for (Browser* browser : window_->connections().browsers()) {
+        const OpenLab* shownLab = labOf(browser->session());
+        if (shownLab == nullptr || shownLab->session() != browser->session() || !shownLab->isKept()) continue;
+        places += shownLab->place();
+        paths += fromUtf8(browser->tree().currentPath());
+        if (browser->session() == session()) front = places.back();
+    }
+    QSettings& file = settings_.file();
+    if (places.isEmpty() && !file.contains(kTabPlaces)) return;
+    file.setValue(kTabPlaces, places);
+    file.setValue(kTabPaths, paths);
+    file.setValue(kFrontTab, front);
+}
+
+// The labs open in any order, so their tabs are sorted again after each one.
+void Console::restoreLabTab(OpenLab& lab) {
+    if (!restoring_.removeOne(lab.place())) return;
+    const QSettings& file = settings_.file();
+    const QStringList places = file.value(kTabPlaces).toStringList();
+    const QString path = file.value(kTabPaths).toStringList().value(places.indexOf(lab.place()));
+    if (!path.isEmpty() && session() == lab.session()) window_->tree().goExactly(path.toStdString());
+    for (const QString& place : places) {
+        const auto other = std::ranges::find(open_, place, &OpenLab::place);
+        if (other == open_.end() || (*other)->session() == nullptr) continue;
+        window_->connections().moveToEnd((*other)->session());
+        if (place == file.value(kFrontTab).toString())
+            window_->connections().bringToFront((*other)->session());
+    }
+}
+
+// The advice depends on the state of the folder, and not on the wording of the translated cause.
+QString Console::labProblem(const zk::ensemble::LabOptions& lab, const QString& why) const {
+    const QString chosen = settings_.value(Choice::LabsFolder).toString();
+    const QString wanted = !lab.directory.empty() ? fromUtf8(lab.directory)
+                           : chosen.isEmpty()     ? choices_.labsFolder
+                                                  : chosen;
+    QFileInfo folder(QDir(wanted).absolutePath());
+    while (!folder.exists() && folder.absolutePath() != folder.absoluteFilePath())
+        folder = QFileInfo(folder.absolutePath());
+    if (wanted.isEmpty() || lab.data != zk::ensemble::LabOptions::Data::Kept ||
+        (folder.isDir() && folder.isWritable()))
+        return tr("The lab could not be opened: %1").arg(why);
+    return tr("The lab could not be opened, because %1 is not a writable directory. Choose another one with "
+              "--dir. "
+              "Cause: %2")
+        .arg(QDir::toNativeSeparators(folder.absoluteFilePath()), why);
+}
+
+} // namespace viv

@@ -1,0 +1,40 @@
+#include "undo/shared_log.h"
+
+namespace zk::undo {
+
+SharedLog::SharedLog(History history, Operation operation, std::shared_ptr<const acts::Images> plan,
+                     std::function<void(const Error&)> failed)
+    : history_(std::move(history)), operation_(std::move(operation)), plan_(std::move(plan)),
+      failed_(std::move(failed)) {}
+
+void SharedLog::start() {
+    const std::lock_guard lock(mutex_);
+    startLocked();
+}
+
+void SharedLog::announce(const acts::Image& before) {
+    const std::lock_guard lock(mutex_);
+    startLocked();
+    if (log_) check(log_->announce(before));
+}
+
+void SharedLog::finish() {
+    const std::lock_guard lock(mutex_);
+    started_ = true;
+    if (log_) log_->finish();
+    log_.reset();
+}
+
+void SharedLog::startLocked() {
+    if (std::exchange(started_, true)) return;
+    auto log = OperationLog::begin(history_, operation_);
+    if (!log) return check(log.error());
+    log_ = std::move(*log);
+    if (const auto plan = std::exchange(plan_, nullptr)) check(log_->plan(*plan));
+}
+
+void SharedLog::check(const Result<void>& result) {
+    if (!result && failed_) std::exchange(failed_, nullptr)(result.error());
+}
+
+} // namespace zk::undo

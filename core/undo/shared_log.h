@@ -1,0 +1,40 @@
+// An OperationLog for two threads: one starts and finishes it in the background, while the client's thread
+// announces changes. Whichever comes first creates the log.
+//
+// The constructor does not touch the disk. All other calls block, and may be made on any thread.
+#pragma once
+
+#include "undo/operation.h"
+
+#include <mutex>
+
+namespace zk::undo {
+
+class SharedLog {
+  public:
+    // `plan` may be null; see OperationLog::plan(). `failed` is called once if the log cannot be written. The
+    // operation continues in that case, but it cannot be fully recovered after a crash.
+    SharedLog(History history, Operation operation, std::shared_ptr<const acts::Images> plan,
+              std::function<void(const Error&)> failed);
+
+    // Creates the log, unless that has been done.
+    void start();
+    // Records a znode's state before it is changed.
+    void announce(const acts::Image& before);
+    // Deletes the log. If the object is destroyed without this call, the operation counts as interrupted.
+    void finish();
+
+  private:
+    void startLocked();
+    void check(const Result<void>& result);
+
+    std::mutex mutex_;
+    const History history_;
+    const Operation operation_;
+    std::shared_ptr<const acts::Images> plan_;
+    std::function<void(const Error&)> failed_;
+    std::unique_ptr<OperationLog> log_;
+    bool started_ = false;
+};
+
+} // namespace zk::undo

@@ -1,0 +1,126 @@
+// What the plans and reports of bulk operations show, and how they react to a source that changes.
+#include "tests/ui/support/shop_window.h"
+
+#include "ui/changes/views/remainder_dialog.h"
+#include "ui/connections/views/connection_tabs.h"
+
+#include <QCheckBox>
+
+namespace viv::test {
+namespace {
+
+class Plans : public ShopWindow {
+  protected:
+    void SetUp() override { connectTo(shop); }
+    QString writeExport(const QByteArray& znodes) {
+        QFile file(folder.filePath(QStringLiteral("export.txt")));
+        EXPECT_TRUE(file.open(QIODevice::WriteOnly));
+        file.write("vivarium-branch 1\n" + znodes);
+        return file.fileName();
+    }
+    void planImport(const QByteArray& znodes) {
+        ASSERT_TRUE(go("/app"));
+        tree().importFrom(writeExport(znodes));
+        click("putThere");
+        ASSERT_TRUE(shows("detail", "Znodes: "));
+    }
+};
+
+TEST_F(Plans, NameTheirConnections) {
+    Session* const lab = console->session();
+    connectTo(production());
+    tree().confirmDelete({"/app"});
+    EXPECT_TRUE(shows("heading", "payments (production): /app"));
+    click("cancel");
+    ASSERT_TRUE(go("/app/a"));
+    tree().copy();
+    console->window().connections().bringToFront(lab);
+    ASSERT_TRUE(go("/app/b"));
+    tree().paste();
+    EXPECT_TRUE(shows("heading", "payments (production): /app/a → Shop: /app/b/a"));
+}
+
+TEST_F(Plans, AreUpdatedIfTheSourceChangesBeforeConfirmation) {
+    planMove();
+    setByOther("/app/b", "newer");
+    make("/app/c");
+    click("write");
+    ASSERT_TRUE(shows("detail", "Changed: /app/b, /app/c."));
+    EXPECT_FALSE(exists("/new"));
+    click("write");
+    EXPECT_TRUE(wait([this] { return !exists("/app"); }));
+    EXPECT_EQ(bytesOf("/new/b"), "newer");
+    EXPECT_TRUE(exists("/new/c"));
+}
+
+TEST_F(Plans, AMoveOfABusySourceReportsExactlyWhatRemains) {
+    planMove();
+    setByOther("/app/b", "newer");
+    click("write");
+    visible<QCheckBox>("skipCheck")->click();
+    setByOther("/app/b", "newest");
+    make("/app/c");
+    make("/app/c/d");
+    click("write");
+    ASSERT_TRUE(shows("detail", "Shop: /app: 4. Not copied: 2. Modified after they were copied: 1."));
+    const auto* rows = console->window().findChild<RemainderDialog*>()->findChild<QTreeView*>()->model();
+    ASSERT_EQ(rows->rowCount(), 3);
+    EXPECT_EQ(rows->index(0, 0).data().toString(), QStringLiteral("/app/b"));
+    EXPECT_EQ(bytesOf("/app/b"), "newest");
+}
+
+TEST_F(Plans, DoNotPromiseToDeleteTheParentOfAnEphemeral) {
+    make("/app/a/lock", "", zk::jute::CreateMode::Ephemeral);
+    planMove();
+    EXPECT_TRUE(shows("detail", "remain at the source, and so do their ancestors"));
+    click("write");
+    EXPECT_TRUE(shows("detail", "Shop: /app: 3. Not copied: 1."));
+}
+
+TEST_F(Plans, AFailureGivesItsReasonAndCanBeRetried) {
+    failDeletionOf("/app/a/x", zk::jute::ErrorCode::NoAuth);
+    tree().confirmDelete({"/app"});
+    click("delete");
+    ASSERT_TRUE(shows("detail", "Znodes that remain: 3."));
+    EXPECT_EQ(cell(0, 0), QStringLiteral("/app/a/x"));
+    EXPECT_TRUE(cell(0, 1).contains(QStringLiteral("ACL")));
+    EXPECT_FALSE(cell(0, 1).contains(QStringLiteral("/app")));
+    failDeletionOf({});
+    click("retry");
+    click("delete");
+    ASSERT_TRUE(dialogsClose());
+    EXPECT_FALSE(exists("/app"));
+    EXPECT_EQ(journal().rowCount(), 2);
+}
+
+TEST_F(Plans, ListChangesFirstWithTheirAcls) {
+    planImport("/app\n  | value of /app\n/app/z\n  acl digest:ann:hash:r\n");
+    EXPECT_EQ(cell(0, 0), QStringLiteral("/app/z"));
+    EXPECT_TRUE(cell(0, 3).startsWith(QStringLiteral("digest:ann")));
+    EXPECT_EQ(cell(1, 0), QStringLiteral("/app"));
+    EXPECT_TRUE(shows("detail", "you may be unable to read the znodes"));
+}
+
+TEST_F(Plans, AnImportRereadsItsFile) {
+    planImport("/in\n  | old\n");
+    writeExport("/in\n  | new\n");
+    click("write");
+    ASSERT_TRUE(shows("detail", "Changed: /in."));
+    click("write");
+    ASSERT_TRUE(dialogsClose());
+    EXPECT_EQ(bytesOf("/in"), "new");
+}
+
+TEST_F(Plans, AnExportIsPrivateAndWarnsAboutProtectedData) {
+    dialer.inZooKeeper(
+        [](FakeZooKeeper& keeper) { keeper.find("/app/b")->acl = {{31, {"digest", "ann:hash"}}}; });
+    const QString file = writeExport({});
+    ASSERT_TRUE(QFile::setPermissions(file, QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
+    ASSERT_TRUE(go("/app"));
+    tree().exportTo(file);
+    ASSERT_TRUE(notifies("Values that are not public: 1. ACLs with password digests: 1."));
+    EXPECT_FALSE(QFile::permissions(file).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+}
+
+} // namespace
+} // namespace viv::test

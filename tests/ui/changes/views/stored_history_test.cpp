@@ -1,0 +1,256 @@
+// The undo history on disk, confirmations of an undo, and recovery from interrupted operations.
+#include "tests/ui/support/shop_window.h"
+
+#include "ui/changes/views/changes_panel.h"
+#include "ui/common/views/table.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/value/views/code_editor.h"
+#include "ui/value/views/diff_dialog.h"
+
+#include <QDirIterator>
+
+namespace viv::test {
+namespace {
+
+class StoredHistory : public ShopWindow {
+  protected:
+    int files() {
+        console->history().flush();
+        int found = 0;
+        for (QDirIterator all(folder.filePath(QStringLiteral("history")), QDir::Files,
+                              QDirIterator::Subdirectories);
+             all.hasNext(); all.next())
+            ++found;
+        return found;
+    }
+    void save(const char* text) {
+        ASSERT_TRUE(go("/app/b"));
+        page().editor().edit().setPlainText(QString::fromLatin1(text));
+        page().save();
+        ASSERT_TRUE(wait([this] { return journal().rowCount() == 1; }));
+    }
+    void pressNoticeButton() { console->window().notices().findChild<QPushButton*>()->click(); }
+    // Quits while an operation waits for its connection, and starts again.
+    void restartDuringDeletion() {
+        ASSERT_TRUE(wait([this] { return !exists("/app/a/x"); }));
+        failDeletionOf({});
+        console->saved().put(shop);
+        reopen();
+        ASSERT_TRUE(notifies("Shop: /app was interrupted"));
+        pressNoticeButton();
+        ASSERT_TRUE(connected());
+    }
+    void interruptMove() {
+        connectTo(shop);
+        failDeletionOf("/app/a");
+        planMove();
+        click("write");
+        restartDuringDeletion();
+        ASSERT_TRUE(shows("interruption", "The move of Shop: /app was interrupted"));
+    }
+    // Leaves what a process leaves that is killed after creating the first of two znodes.
+    void interruptImport() {
+        const zk::undo::History history(console->history().path(), "shop.example:2181");
+        const auto log = zk::undo::OperationLog::begin(
+            history,
+            {.kind = Operation::Kind::Import, .roots = {"/in"}, .atMs = QDateTime::currentMSecsSinceEpoch()});
+        ASSERT_TRUE(log);
+        ASSERT_TRUE((*log)->plan(
+            {{"/in", "one", zk::jute::openAcl(), {}}, {"/in/two", "two", zk::jute::openAcl(), {}}}));
+        ASSERT_TRUE((*log)->announce({"/in", {}, {}, {}}));
+        make("/in", "one");
+    }
+    bool resolves() {
+        return wait([this] { return !journal().interruption(); });
+    }
+};
+
+TEST_F(StoredHistory, SurvivesClosingTheTabAndQuitting) {
+    connectTo(shop);
+    deleteApp();
+    console->window().closeConnection();
+    ASSERT_EQ(console->session(), nullptr);
+    connectTo(shop);
+    ASSERT_TRUE(wait([this] { return journal().rowCount() == 1; }));
+    reopen();
+    connectTo(shop);
+    ASSERT_TRUE(wait([this] { return journal().rowCount() == 1; }));
+    console->window().undoChange();
+    click("undo");
+    ASSERT_TRUE(dialogsClose());
+    EXPECT_EQ(bytesOf("/app/a/x"), "value of /app/a/x");
+    reopen();
+    connectTo(shop);
+    ASSERT_TRUE(wait([this] { return journal().rowCount() == 2; }));
+    EXPECT_EQ(journal().newest(), -1) << "the change is still marked as undone";
+    EXPECT_EQ(files(), 2) << "no operation log remains";
+}
+
+TEST_F(StoredHistory, AChangeFromAnEarlierRunIsUndoneOnlyAfterConfirmation) {
+    startLab();
+    save("new");
+    reopen();
+    startLab();
+    ASSERT_TRUE(wait([this] { return journal().rowCount() == 1; }));
+    console->window().undoChange();
+    ASSERT_TRUE(shows("heading", "Local lab: /app/b"));
+    EXPECT_EQ(bytesOf("/app/b"), "new");
+    click("act");
+    EXPECT_TRUE(wait([this] { return bytesOf("/app/b") == "value of /app/b"; }));
+}
+
+TEST_F(StoredHistory, TurningItOffErasesTheFilesAndClosingAsks) {
+    console->saved().put(shop);
+    connectTo(shop);
+    save("new");
+    ASSERT_EQ(files(), 1);
+    shop.keepHistory = false;
+    console->saved().put(shop);
+    deleteApp();
+    EXPECT_EQ(files(), 0);
+    console->window().close();
+    EXPECT_TRUE(notifies("only copy"));
+    EXPECT_TRUE(console->window().isVisible());
+    console->window().closeConnection();
+    ASSERT_NE(console->session(), nullptr);
+    EXPECT_TRUE(notifies("Changes affected: 2."));
+    pressNoticeButton();
+    EXPECT_EQ(console->session(), nullptr);
+}
+
+TEST_F(StoredHistory, AFailedWriteIsReportedAndClosingAsks) {
+    QFile obstacle(folder.filePath(QStringLiteral("history")));
+    ASSERT_TRUE(obstacle.open(QIODevice::WriteOnly));
+    connectTo(shop);
+    save("new");
+    ASSERT_TRUE(notifies("The undo history could not be saved"));
+    console->window().closeConnection();
+    EXPECT_NE(console->session(), nullptr);
+    EXPECT_TRUE(notifies("only copy"));
+}
+
+TEST_F(StoredHistory, OnProductionUndoAndRedoShowTheDifferenceFirst) {
+    connectTo(production());
+    save("new");
+    ASSERT_TRUE(go("/app/a"));
+    console->window().undoChange();
+    ASSERT_TRUE(shows("heading", "payments (production): /app/b"));
+    auto* dialog = visible<DiffDialog>("diff");
+    EXPECT_EQ(dialog->lines().toPlainText(), QStringLiteral("- new\n+ value of /app/b\n"));
+    dialog->reject();
+    EXPECT_EQ(bytesOf("/app/b"), "new");
+    console->window().undoChange();
+    click("act");
+    ASSERT_TRUE(wait([this] { return journal().rowCount() == 2; }));
+    journal().undo(0);
+    ASSERT_TRUE(shows("heading", "payments (production): /app/b"));
+    EXPECT_EQ(bytesOf("/app/b"), "value of /app/b");
+    click("act");
+    EXPECT_TRUE(wait([this] { return bytesOf("/app/b") == "new"; }));
+}
+
+TEST_F(StoredHistory, AnInterruptedMoveIsFinished) {
+    interruptMove();
+    click("finishOperation");
+    click("write");
+    EXPECT_TRUE(wait([this] { return !exists("/app"); }));
+    EXPECT_EQ(bytesOf("/new/a/x"), "value of /app/a/x");
+    EXPECT_TRUE(resolves());
+}
+
+TEST_F(StoredHistory, AnInterruptedMoveIsRolledBack) {
+    interruptMove();
+    click("rollBackOperation");
+    click("undo");
+    ASSERT_TRUE(shows("heading", "Shop: /new"));
+    EXPECT_TRUE(shows("detail", "Together 60 B.")) << "the size of the copy that is deleted";
+    click("undo");
+    EXPECT_TRUE(wait([this] { return !exists("/new"); }));
+    EXPECT_EQ(bytesOf("/app/a/x"), "value of /app/a/x");
+    EXPECT_EQ(bytesOf("/app/b"), "value of /app/b");
+    EXPECT_TRUE(resolves());
+}
+
+TEST_F(StoredHistory, AnInterruptedDeletionIsOfferedUntilItIsFinished) {
+    connectTo(shop);
+    failDeletionOf("/app/a");
+    tree().confirmDelete({"/app"});
+    click("delete");
+    restartDuringDeletion();
+    ASSERT_TRUE(shows("interruption", "The deletion of Shop: /app"));
+    reopen();
+    connectTo(shop);
+    click("finishOperation");
+    EXPECT_EQ(journal().rowCount(), 1) << "the recovered change is recorded once";
+    click("delete");
+    EXPECT_TRUE(resolves());
+    EXPECT_FALSE(exists("/app"));
+    EXPECT_EQ(files(), 2);
+}
+
+TEST_F(StoredHistory, AnInterruptedImportIsFinishedWithoutItsFile) {
+    interruptImport();
+    connectTo(shop);
+    ASSERT_TRUE(shows("interruption", "Znodes changed so far: 1."));
+    click("finishOperation");
+    click("write");
+    EXPECT_TRUE(resolves());
+    EXPECT_EQ(bytesOf("/in/two"), "two");
+}
+
+TEST_F(StoredHistory, ADismissedInterruptionCanStillBeUndone) {
+    interruptImport();
+    connectTo(shop);
+    click("dismissOperation");
+    EXPECT_EQ(files(), 1);
+    console->window().undoChange();
+    click("undo");
+    EXPECT_TRUE(wait([this] { return !exists("/in"); }));
+}
+
+TEST_F(StoredHistory, ColumnsFitTheirText) {
+    connectTo(shop);
+    save("new");
+    auto* panel = console->window().findChild<ChangesPanel*>();
+    const QAbstractItemView& table = panel->journal();
+    for (int column = 0; column < Journal::State; ++column)
+        EXPECT_GE(panel->journal().columnWidth(column),
+                  table.sizeHintForIndex(table.model()->index(0, column)).width());
+}
+
+TEST_F(StoredHistory, BackgroundLabsReopenInOrderWithTheirSelection) {
+    stage.attached = true;
+    std::vector<Session*> sessions;
+    for (const char* name : {"one", "two"}) {
+        zk::ensemble::LabOptions lab;
+        lab.name = name;
+        const OpenLab* opened = console->openLab(lab);
+        ASSERT_TRUE(wait([&] { return opened->session() != nullptr && opened->session()->connected(); }));
+        sessions.push_back(opened->session());
+    }
+    ASSERT_TRUE(go("/app/b"));
+    console->window().connections().moveToEnd(sessions.front());
+    const QStringList titles = console->window().connections().titles();
+    ASSERT_EQ(titles.front(), QStringLiteral("two"));
+    reopen();
+    ASSERT_TRUE(wait([this] { return console->window().connections().count() == 2; }));
+    EXPECT_EQ(console->window().connections().titles(), titles);
+    EXPECT_TRUE(wait([this] { return tree().currentPath() == "/app/b"; }));
+}
+
+TEST_F(StoredHistory, AdviceAboutTheLabDirectoryDoesNotDependOnPunctuation) {
+    stage.refuse = "实验已不存在。";
+    zk::ensemble::LabOptions lab;
+    lab.directory = folder.filePath(QStringLiteral("lab")).toStdString();
+    console->openLab(lab);
+    ASSERT_TRUE(notifies("could not be opened"));
+    EXPECT_FALSE(notice().contains(QStringLiteral("--dir")));
+    QFile file(folder.filePath(QStringLiteral("file")));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    lab.directory = folder.filePath(QStringLiteral("file/lab")).toStdString();
+    console->openLab(lab);
+    EXPECT_TRUE(notifies("--dir"));
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,184 @@
+// The journal on disk: loading and saving changes, the logs of bulk operations, and recovery from a log that
+// an earlier run left behind. All disk access happens on the HistoryFolder's thread.
+#include "ui/changes/models/journal.h"
+
+#include "ui/bridge/text.h"
+#include "undo/recovery.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+
+namespace viv {
+
+using zk::undo::OperationLog;
+
+void Journal::storeIn(HistoryFolder& folder, const std::string& key) {
+    if (folder_ == &folder && key_ == key) return;
+    const std::string former = std::exchange(key_, key);
+    folder_ = &folder;
+    const auto loaded = guarded(this, [this, key](std::vector<zk::undo::Change> changes) {
+        if (key == key_) addLoaded(std::move(changes));
+    });
+    folder.post([history = zk::undo::History(folder.path(), key), loaded] { loaded(history.load()); });
+    for (Entry& entry : entries_)
+        store(entry);
+    if (!former.empty())
+        folder.post([history = zk::undo::History(folder.path(), former)] { history.erase(); });
+    lookForInterruption();
+}
+
+void Journal::stopStoring() {
+    folder_.clear();
+    key_.clear();
+}
+
+int Journal::onlyCopies() const {
+    return int(std::ranges::count_if(entries_, [this](const Entry& entry) {
+        if ((folder_ && !entry.unsaved) || !entry.before || entry.stage == Stage::Undone) return false;
+        // The image of a Set has no ACL, so it looks like an absent one.
+        return entry.kind == Kind::Set || !std::ranges::all_of(*entry.before, &Image::isAbsent);
+    }));
+}
+
+void Journal::store(Entry& entry) {
+    if (!folder_) return;
+    const auto saved = guarded(this, [this, id = entry.id](const zk::Result<void>& result) {
+        if (Entry* const stored = find(id)) stored->unsaved = !result;
+        if (!result) reportStorageError(result.error());
+    });
+    folder_->post(
+        [history = zk::undo::History(folder_->path(), key_), entry, saved] { saved(history.save(entry)); });
+}
+
+void Journal::reportStorageError(const zk::Error& error) {
+    Q_EMIT storageFailed(tr("The undo history could not be saved, so changes can be undone only while this "
+                            "connection is open. Cause: %1")
+                             .arg(fromCore(error.sentence())));
+}
+
+void Journal::addLoaded(std::vector<zk::undo::Change> changes) {
+    std::erase_if(changes, [this](const zk::undo::Change& each) { return findNamed(each.name) != nullptr; });
+    if (changes.empty()) return;
+    beginResetModel();
+    for (zk::undo::Change& each : changes) {
+        entries_.push_back(makeEntry(std::move(each)));
+        entries_.back().loaded = true;
+    }
+    std::ranges::sort(entries_, std::ranges::greater(), &Entry::name);
+    endResetModel();
+    trim();
+}
+
+Journal::Log Journal::beginOperation(Operation operation, std::shared_ptr<const Images> plan, Kept* kept) {
+    if (!folder_) return nullptr;
+    operation.connection = session_.name().toStdString();
+    operation.place = key_;
+    operation.atMs = QDateTime::currentMSecsSinceEpoch();
+    auto log = std::make_shared<zk::undo::SharedLog>(
+        zk::undo::History(folder_->path(), key_), std::move(operation), std::move(plan),
+        guarded(this, [this](const zk::Error& error) { reportStorageError(error); }));
+    folder_->post([log] { log->start(); });
+    if (kept != nullptr) kept->beforeChange = [log](const Image& before) { log->announce(before); };
+    return log;
+}
+
+void Journal::endOperation(const Log& log) {
+    if (!log) return;
+    folder_ ? folder_->post([log] { log->finish(); }) : log->finish();
+}
+
+void Journal::lookForInterruption() {
+    if (!folder_ || interruptedLog_) return;
+    const auto found = guarded(this, [this](const std::shared_ptr<OperationLog>& log,
+                                            const std::shared_ptr<const OperationLog::Contents>& contents) {
+        if (interruptedLog_) return;
+        interruptedLog_ = log;
+        interruptedContents_ = contents;
+        examineInterruption();
+    });
+    folder_->post([history = zk::undo::History(folder_->path(), key_), found] {
+        const std::shared_ptr<OperationLog> log = OperationLog::takeInterrupted(history);
+        if (log) found(log, std::make_shared<const OperationLog::Contents>(log->read()));
+    });
+}
+
+// The requests wait in the client until there is a connection. After an expiry, the new session asks again.
+void Journal::examineInterruption() {
+    if (!interruptedLog_ || interruption_) return;
+    const Operation operation = interruptedLog_->operation();
+    const auto examined = guarded(this, [this, operation](zk::Result<zk::undo::Change> done) {
+        if (!interruptedLog_ || interruption_ || interruptedLog_->operation().atMs != operation.atMs) return;
+        if (done) return addInterruption(std::move(*done));
+        if (isInDoubt(done.error())) return examineInterruption();
+        if (zk::client::is(done.error(), zk::jute::ErrorCode::SessionExpired)) return;
+        Q_EMIT refused(
+            oneAfterTheOther({interruptionText(operation, session_.describe(rootsText(operation.roots))),
+                              tr("Its progress could not be checked. Connect again to retry. Cause: %1")
+                                  .arg(fromCore(done.error().sentence()))}));
+    });
+    session_.use([operation, contents = interruptedContents_, examined](zk::client::Client& client) {
+        zk::undo::findWhatWasDone(client, operation, *contents, examined);
+    });
+}
+
+void Journal::addInterruption(zk::undo::Change done) {
+    const Operation& operation = interruptedLog_->operation();
+    Interruption found{operation, {interruptedContents_, &interruptedContents_->wanted}, done.count};
+    const bool endsMove = operation.kind == Operation::Kind::DeleteSource && !operation.others.empty();
+    if (endsMove) done.movedTo = operation.others.front();
+    if (endsMove && operation.sameConnection) done.copy = nameOfCopyAt(operation.others);
+    if (done.before && done.kind == Kind::Delete) {
+        const auto isRoot = [&](const Image& image) {
+            return std::ranges::count(operation.roots, image.path) > 0;
+        };
+        found.complete =
+            endsMove ? done.count == found.plan->size()
+                     : std::size_t(std::ranges::count_if(*done.before, isRoot)) == operation.roots.size();
+    } else if (operation.kind == Operation::Kind::Import || operation.kind == Operation::Kind::Copy) {
+        found.complete = done.before && done.count == found.plan->size();
+    }
+    // The name depends only on the operation, so the change is added once, however often it is examined.
+    done.atMs = operation.atMs;
+    done.name =
+        QStringLiteral("%1-recovered").arg(qlonglong(done.atMs), 15, 10, QLatin1Char('0')).toStdString();
+    const std::string undone = done.before ? done.name : done.copy;
+    if (done.before && findNamed(done.name) == nullptr) {
+        addLoaded({std::move(done)});
+        if (const Entry* added = findNamed(undone)) store(*find(added->id));
+    }
+    if (const Entry* entry = findNamed(undone)) found.change = entry->id;
+    interruption_ = std::move(found);
+    Q_EMIT interruptionChanged();
+}
+
+void Journal::rollBack() {
+    if (!interruption_) return;
+    if (interruption_->change == 0) return resolveInterruption(interruption_->operation.atMs);
+    undo(rowOf(interruption_->change));
+}
+
+void Journal::resolveInterruption(std::int64_t atMs) {
+    if (!interruption_ || interruption_->operation.atMs != atMs) return;
+    interruption_.reset();
+    interruptedContents_.reset();
+    const auto finishLog = [log = std::exchange(interruptedLog_, nullptr)] { log->finish(); };
+    folder_ ? folder_->post(finishLog) : finishLog();
+    Q_EMIT interruptionChanged();
+    lookForInterruption();
+}
+
+QString interruptionText(const Operation& operation, const QString& where) {
+    switch (operation.kind) {
+    case Operation::Kind::Delete: return Journal::tr("The deletion of %1 was interrupted.").arg(where);
+    case Operation::Kind::Import: return Journal::tr("The import to %1 was interrupted.").arg(where);
+    case Operation::Kind::Copy: return Journal::tr("The copy to %1 was interrupted.").arg(where);
+    case Operation::Kind::Move: return Journal::tr("The move to %1 was interrupted.").arg(where);
+    case Operation::Kind::DeleteSource:
+        return Journal::tr("The move of %1 was interrupted while the source was being deleted.").arg(where);
+    case Operation::Kind::SetAcl: return Journal::tr("The ACL change of %1 was interrupted.").arg(where);
+    }
+    return {};
+}
+
+} // namespace viv

@@ -1,0 +1,37 @@
+// The second half of a move: deletes the znodes that were copied and have not changed since, records that in
+// the journal, and finds out what remains. The object belongs to the session, and deletes itself when it is
+// done. GUI thread only.
+#pragma once
+
+#include "acts/source_changes.h"
+#include "ui/changes/models/journal.h"
+
+namespace viv {
+
+class SourceDeletion : public QObject {
+    Q_OBJECT
+
+  public:
+    // Starts at once. The kind of `operation` is DeleteSource. `copied` has the znodes as they were read.
+    SourceDeletion(Session& session, Operation operation, Images copied);
+
+    // Reports the progress, and lets the user stop the deletion.
+    Subtree& subtree() { return *subtree_; }
+
+  Q_SIGNALS:
+    void progressed();
+    // Emitted once. `problem` is empty unless the source could not be listed again.
+    void finished(const zk::acts::Remainder& remainder, const QString& problem);
+
+  private:
+    void advance();
+
+    Session& session_;
+    const Operation operation_;
+    const std::shared_ptr<const Images> copied_;
+    const std::shared_ptr<Kept> kept_ = std::make_shared<Kept>();
+    Subtree* subtree_;
+    Journal::Log log_;
+};
+
+} // namespace viv

@@ -1,0 +1,68 @@
+#include "ui/changes/views/interruption_bar.h"
+
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
+#include "ui/common/views/style.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace viv {
+
+InterruptionBar::InterruptionBar(Session& session, QWidget* parent)
+    : QFrame(parent), session_(&session), text_(new QLabel(this)),
+      finish_(new QPushButton(tr("Finish\u2026"), this)),
+      rollBack_(new QPushButton(tr("Roll back\u2026"), this)) {
+    setObjectName(QStringLiteral("notice")); // For the style sheet.
+    setAccessibleName(tr("Interrupted operation"));
+    text_->setObjectName(QStringLiteral("interruption"));
+    text_->setWordWrap(true);
+    finish_->setObjectName(QStringLiteral("finishOperation"));
+    makePrimary(*finish_);
+    rollBack_->setObjectName(QStringLiteral("rollBackOperation"));
+    auto* dismiss = new QPushButton(tr("Leave as it is"), this);
+    dismiss->setObjectName(QStringLiteral("dismissOperation"));
+    dismiss->setToolTip(tr("Change nothing. The part that was done remains in the undo history."));
+    auto* buttons = new QHBoxLayout;
+    buttons->setSpacing(8);
+    for (QPushButton* button : {finish_, rollBack_, dismiss})
+        buttons->addWidget(button);
+    buttons->addStretch(1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(12, 6, 12, 6);
+    column->addWidget(text_);
+    column->addLayout(buttons);
+
+    Journal* const journal = &Journal::of(session);
+    connect(finish_, &QPushButton::clicked, this, &InterruptionBar::finishRequested);
+    connect(rollBack_, &QPushButton::clicked, journal, &Journal::rollBack);
+    connect(dismiss, &QPushButton::clicked, journal, [journal] {
+        if (journal->interruption()) journal->resolveInterruption(journal->interruption()->operation.atMs);
+    });
+    connect(journal, &Journal::interruptionChanged, this, &InterruptionBar::refresh);
+    connect(&session, &Session::lockChanged, this, &InterruptionBar::refresh);
+    refresh();
+}
+
+void InterruptionBar::refresh() {
+    if (!session_ || !Journal::of(*session_).interruption()) return hide();
+    const Journal::Interruption& found = *Journal::of(*session_).interruption();
+    const Operation::Kind kind = found.operation.kind;
+    // These two keep the previous state only if the user asks for it.
+    const bool unknown =
+        found.change == 0 && (kind == Operation::Kind::Delete || kind == Operation::Kind::SetAcl);
+    const bool locked = session_->readOnly();
+    text_->setText(oneAfterTheOther(
+        {interruptionText(found.operation, session_->describe(rootsText(found.operation.roots))),
+         unknown ? tr("Nothing was saved that could be restored.")
+                 : tr("Znodes changed so far: %1.").arg(countText(found.changed)),
+         locked ? tr("Unlock the connection to finish or roll back.") : QString()}));
+    setAccessibleDescription(text_->text());
+    finish_->setEnabled(!locked);
+    rollBack_->setEnabled(!locked && !unknown);
+    show();
+}
+
+} // namespace viv

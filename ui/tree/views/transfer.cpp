@@ -1,0 +1,213 @@
+#include "ui/tree/views/transfer.h"
+
+#include "tree/path.h"
+#include "ui/bridge/shell_script.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/source_deletion.h"
+#include "ui/changes/views/acl_below_dialog.h"
+#include "ui/changes/views/remainder_dialog.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/tree_bar.h"
+
+#include <algorithm>
+
+namespace viv {
+namespace {
+
+void refreshParents(NodeTree& tree, const std::vector<std::string>& roots) {
+    std::set<std::string> parents;
+    for (const std::string& root : roots)
+        parents.emplace(zk::tree::parentOf(root));
+    for (const std::string& parent : parents)
+        tree.model().refresh(tree.model().indexOf(parent));
+}
+
+void readSubtrees(Session& session, const std::vector<std::string>& roots, QObject* receiver,
+                  const WriteDialog::Plan::Read& done) {
+    auto* reader = new BranchReader(session, roots, receiver);
+    QObject::connect(reader, &BranchReader::finished, receiver, done);
+    QObject::connect(reader, &BranchReader::finished, reader, &QObject::deleteLater);
+}
+
+// Returns the first failure that the list of remaining znodes does not explain.
+QString unexplainedFailure(const Subtree& subtree) {
+    if (subtree.stage() == Subtree::Stage::Failed) return subtree.problem();
+    for (const Failure& failure : subtree.failures())
+        if (!zk::client::is(failure.error, zk::jute::ErrorCode::NotEmpty) &&
+            !zk::client::is(failure.error, zk::jute::ErrorCode::BadVersion))
+            return failureSentence(failure);
+    return subtree.stage() == Subtree::Stage::Cancelled ? NodeTree::tr("It was stopped.") : QString();
+}
+
+// The progress and the report appear in `front`, because the tab of the source may be hidden.
+void deleteSource(NodeTree& source, NodeTree& front, const Operation& operation, Images copied) {
+    auto* job = new SourceDeletion(*source.session(), operation, std::move(copied));
+    auto* bar = front.findChild<TreeBar*>();
+    const std::string about = operation.roots.front();
+    QObject::connect(job, &SourceDeletion::progressed, bar, [job, bar, about] {
+        bar->tell(about,
+                  NodeTree::tr("Deleting what was moved: %1 of %2.")
+                      .arg(countText(job->subtree().done()), countText(job->subtree().found())),
+                  [subtree = QPointer<Subtree>(&job->subtree())] {
+                      if (subtree) subtree->cancel();
+                  });
+    });
+    QObject::connect(job, &QObject::destroyed, bar, [bar, about] { bar->end(about); });
+    QObject::connect(job, &SourceDeletion::finished, &source,
+                     [&source, roots = operation.roots] { refreshParents(source, roots); });
+    const QString where = source.session()->describe(rootsText(operation.roots));
+    QObject::connect(
+        job, &SourceDeletion::finished, &front,
+        [job, &front, where](const Remainder& remainder, const QString& problem) {
+            if (!problem.isEmpty())
+                Q_EMIT front.said(
+                    NodeTree::tr(
+                        "Znodes may remain at %1, which could not be listed after the move. Cause: %2")
+                        .arg(where, problem));
+            else if (remainder.znodes > 0)
+                (new RemainderDialog(where, remainder, unexplainedFailure(job->subtree()), &front))->show();
+        });
+}
+
+// Repeating the move also checks that the destination still has the copy.
+void repeatMove(NodeTree& tree, const Operation& operation, const std::function<void()>& worked) {
+    const bool writes = operation.kind == Operation::Kind::Move;
+    const std::vector<std::string>& sources = writes ? operation.others : operation.roots;
+    std::map<std::string, std::string> targets;
+    for (std::size_t at = 0; at < sources.size(); ++at)
+        targets[sources[at]] = writes ? operation.roots[at] : operation.others[at];
+    readSubtrees(*tree.session(), sources, &tree,
+                 [&tree, targets, worked](const Branch& branch, const QString& problem) {
+                     if (!problem.isEmpty()) return Q_EMIT tree.said(problem);
+                     if (tree.session() != nullptr)
+                         showPlan(tree, planTransfer(tree, branch, targets, true), &tree, worked);
+                 });
+}
+
+void writeLoggedPlan(NodeTree& tree, const Journal::Interruption& found,
+                     const std::function<void()>& worked) {
+    const Operation& operation = found.operation;
+    WriteDialog::Plan plan{operation.kind == Operation::Kind::Import ? WriteDialog::Why::Import
+                                                                     : WriteDialog::Why::Copy,
+                           {operation.roots, {}, 0, {}, 0},
+                           operation.roots};
+    // The other images are ancestors, which the plan adds again.
+    for (const Image& image : *found.plan)
+        if (std::ranges::any_of(operation.roots, [&](const std::string& root) {
+                return zk::tree::isAtOrBelow(image.path, root);
+            }))
+            plan.branch.znodes.push_back(image);
+    if (operation.kind == Operation::Kind::Move)
+        plan.warning = NodeTree::tr(
+            "The source is on another connection and is not deleted. To delete it, repeat the move.");
+    showPlan(tree, std::move(plan), nullptr, worked);
+}
+
+// Finishes a move to another connection. Deletes only the znodes that were copied and have not changed.
+void confirmSourceDeletion(NodeTree& tree, const Journal::Interruption& found,
+                           const std::function<void()>& worked) {
+    BulkAct act;
+    act.heading = rootsText(found.operation.roots);
+    act.title = NodeTree::tr("Delete the source of the move?");
+    act.button = "delete";
+    act.careful = tree.isCareful();
+    act.buttonText = [](const QString&, bool) { return NodeTree::tr("&Delete the source"); };
+    act.remark = [](const Subtree::Survey&) {
+        return NodeTree::tr("The copy is on another connection and is not checked again.");
+    };
+    act.script = [plan = found.plan](const std::vector<std::string>&) {
+        std::vector<zk::client::Op> ops;
+        for (auto image = plan->rbegin(); image != plan->rend(); ++image)
+            ops.emplace_back(zk::client::DeleteOp{image->path, image->stat.version});
+        return changesScript(ops);
+    };
+    auto* dialog = new PreviewDialog(*tree.session(), found.operation.roots, asWritten(found.plan),
+                                     std::move(act), &tree);
+    QObject::connect(dialog, &QDialog::accepted, &tree, [&tree, found, worked] {
+        if (tree.session() == nullptr) return;
+        deleteSource(tree, tree, found.operation, *found.plan);
+        worked();
+    });
+    dialog->open();
+}
+
+} // namespace
+
+WriteDialog::Plan planTransfer(NodeTree& source, const Branch& branch,
+                               const std::map<std::string, std::string>& targets, bool moves) {
+    WriteDialog::Plan plan{moves ? WriteDialog::Why::Move : WriteDialog::Why::Copy, branch, {}};
+    for (const std::string& root : branch.roots)
+        plan.targets.push_back(targets.at(root));
+    plan.careful = moves && source.isCareful();
+    plan.source = source.session()->describe(rootsText(branch.roots));
+    plan.reread = [session = QPointer<Session>(source.session()),
+                   roots = branch.roots](QObject* receiver, const WriteDialog::Plan::Read& done) {
+        if (!session) return done({}, NodeTree::tr("The connection has been closed."));
+        readSubtrees(*session, roots, receiver, done);
+    };
+    return plan;
+}
+
+void showPlan(NodeTree& target, WriteDialog::Plan plan, NodeTree* source,
+              const std::function<void()>& worked) {
+    if (target.session() == nullptr) return;
+    plan.exists = [&target](const std::string& path) { return target.model().indexOf(path).isValid(); };
+    plan.sameConnection = source == &target;
+    auto* dialog = new WriteDialog(*target.session(), plan, &target);
+    plan.branch.znodes = {}; // The dialog has its own copy.
+    const QPointer<NodeTree> from(source);
+    QObject::connect(
+        dialog, &WriteDialog::sourceChanged, &target,
+        [&target, plan, from, worked](const Branch& branch, const std::vector<std::string>& paths) {
+            WriteDialog::Plan updated = plan;
+            updated.branch = branch;
+            updated.changed = paths;
+            showPlan(target, std::move(updated), from, worked);
+        });
+    QObject::connect(dialog, &PreviewDialog::worked, &target, [&target, dialog, plan, from, worked] {
+        refreshParents(target, plan.targets);
+        Images whole = dialog->whole();
+        if (whole.empty()) return;
+        if (plan.why == WriteDialog::Why::Move && from && from->session() != nullptr)
+            deleteSource(
+                *from, target,
+                {Operation::Kind::DeleteSource, plan.branch.roots, plan.targets, plan.sameConnection},
+                std::move(whole));
+        target.model().reveal(plan.targets.front());
+        if (worked) worked();
+    });
+    dialog->open();
+}
+
+void finishInterrupted(NodeTree& tree) {
+    if (tree.session() == nullptr || !Journal::of(*tree.session()).interruption()) return;
+    const QPointer<Journal> journal(&Journal::of(*tree.session()));
+    const Journal::Interruption found = *journal->interruption();
+    const Operation& operation = found.operation;
+    const std::function<void()> resolve = [journal, atMs = operation.atMs] {
+        if (journal) journal->resolveInterruption(atMs);
+    };
+    if (found.complete) {
+        resolve();
+        return Q_EMIT tree.done(NodeTree::tr("The operation was already complete."));
+    }
+    if (operation.kind == Operation::Kind::Delete) {
+        QObject::connect(tree.confirmDelete(operation.roots), &PreviewDialog::worked, &tree, resolve);
+    } else if (operation.sameConnection && operation.others.size() == operation.roots.size()) {
+        repeatMove(tree, operation, resolve);
+    } else if (found.plan->empty()) {
+        Q_EMIT tree.said(
+            NodeTree::tr("The plan of this operation was not saved. Start the operation again."));
+    } else if (operation.kind == Operation::Kind::SetAcl) {
+        auto* dialog =
+            new AclBelowDialog(*tree.session(), operation.roots.front(), found.plan->front().acl, &tree);
+        QObject::connect(dialog, &PreviewDialog::worked, &tree, resolve);
+        dialog->open();
+    } else if (operation.kind == Operation::Kind::DeleteSource) {
+        confirmSourceDeletion(tree, found, resolve);
+    } else {
+        writeLoggedPlan(tree, found, resolve);
+    }
+}
+
+} // namespace viv
