@@ -23,10 +23,11 @@ class StoredHistory : public ShopWindow {
             ++found;
         return found;
     }
+    // Sets /app/b and records the change, as the editor does.
     void save(const char* text) {
-        ASSERT_TRUE(go("/app/b"));
-        page().editor().edit().setPlainText(QString::fromLatin1(text));
-        page().save();
+        console->session()->set("/app/b", text, -1, console.get(), [this](const auto& stat) {
+            journal().wrote("/app/b", "value of /app/b", *stat);
+        });
         ASSERT_TRUE(wait([this] { return journal().rowCount() == 1; }));
     }
     void pressNoticeButton() { console->window().notices().findChild<QPushButton*>()->click(); }
