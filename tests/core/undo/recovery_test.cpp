@@ -68,13 +68,15 @@ TEST_P(EveryStep, CanBeFinishedAfterACrash) {
     });
 }
 
+std::string nameOfKind(const testing::TestParamInfo<Operation::Kind>& kind) {
+    const std::vector<std::string> names{"Delete", "Import", "Copy", "Move"};
+    return names.at(static_cast<std::size_t>(kind.param));
+}
+
 INSTANTIATE_TEST_SUITE_P(Operations, EveryStep,
                          testing::Values(Operation::Kind::Import, Operation::Kind::Copy,
                                          Operation::Kind::Move, Operation::Kind::Delete),
-                         [](const testing::TestParamInfo<Operation::Kind>& each) {
-                             return std::array{"Delete", "Import", "Copy", "Move"}.at(
-                                 static_cast<std::size_t>(each.param));
-                         });
+                         nameOfKind);
 
 TEST(Recovery, DoesNotClaimWhatAnotherClientWrote) {
     FlakyClient client;

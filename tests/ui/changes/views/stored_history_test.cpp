@@ -101,12 +101,12 @@ TEST_F(StoredHistory, AChangeFromAnEarlierRunIsUndoneOnlyAfterConfirmation) {
 }
 
 TEST_F(StoredHistory, TurningItOffErasesTheFilesAndClosingAsks) {
-    console->saved().put(shop);
     connectTo(shop);
     save("new");
     ASSERT_EQ(files(), 1);
+    console->window().closeConnection();
     shop.keepHistory = false;
-    console->saved().put(shop);
+    connectTo(shop);
     deleteApp();
     EXPECT_EQ(files(), 0);
     console->window().close();
@@ -114,7 +114,7 @@ TEST_F(StoredHistory, TurningItOffErasesTheFilesAndClosingAsks) {
     EXPECT_TRUE(console->window().isVisible());
     console->window().closeConnection();
     ASSERT_NE(console->session(), nullptr);
-    EXPECT_TRUE(notifies("Changes affected: 2."));
+    EXPECT_TRUE(notifies("Changes affected: 1."));
     pressNoticeButton();
     EXPECT_EQ(console->session(), nullptr);
 }
