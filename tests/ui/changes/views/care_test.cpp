@@ -122,6 +122,8 @@ TEST_F(Care, UndoingACreationWantsTheNameTyped) {
     EXPECT_FALSE(exists("/fresh"));
     EXPECT_EQ(journal().index(1, Journal::State).data().toString(), QStringLiteral("undone"));
     journal().undo(0); // the undo itself
+    EXPECT_FALSE(exists("/fresh"));
+    press("act");
     EXPECT_TRUE(wait([this] { return exists("/fresh"); }));
 }
 
