@@ -19,7 +19,7 @@ class ShopWindow : public FakeWindow {
   protected:
     ShopWindow() {
         shop.name = QStringLiteral("Shop");
-        shop.hosts = QStringLiteral("shop.example:2181");
+        shop.hosts = QStringLiteral("127.0.0.1:2181");
         for (const std::string path : {"/app", "/app/a", "/app/a/x", "/app/b"})
             make(path, "value of " + path);
     }

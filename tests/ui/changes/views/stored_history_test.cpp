@@ -36,8 +36,12 @@ class StoredHistory : public ShopWindow {
         ASSERT_TRUE(wait([this] { return !exists("/app/a/x"); }));
         failDeletionOf({});
         console->saved().put(shop);
+        // This process lives on, so the log is unlocked only when the operation's last callback is destroyed.
+        console->closeSession(console->session());
+        ASSERT_TRUE(wait(
+            [this] { return !zk::undo::OperationLog::findInterrupted(console->history().path()).empty(); }));
         reopen();
-        ASSERT_TRUE(notifies("Shop: /app was interrupted"));
+        ASSERT_TRUE(notifies("Shop: /app was interrupted")) << notice().toStdString();
         pressNoticeButton();
         ASSERT_TRUE(connected());
     }
@@ -51,7 +55,7 @@ class StoredHistory : public ShopWindow {
     }
     // Leaves what a process leaves that is killed after creating the first of two znodes.
     void interruptImport() {
-        const zk::undo::History history(console->history().path(), "shop.example:2181");
+        const zk::undo::History history(console->history().path(), "127.0.0.1:2181");
         const auto log = zk::undo::OperationLog::begin(
             history,
             {.kind = Operation::Kind::Import, .roots = {"/in"}, .atMs = QDateTime::currentMSecsSinceEpoch()});
