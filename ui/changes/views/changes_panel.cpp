@@ -121,9 +121,10 @@ void ChangesPanel::setBrowser(Browser* browser) {
 
 void ChangesPanel::fitJournalColumns() {
     constexpr int kWidest = 400; // One long path must not push the other columns out of view.
+    constexpr int kSlack = 4;    // Text widths are rounded, so an exact fit can still be elided.
     for (int column = 0; column + 1 < journal_->header()->count(); ++column) {
         journal_->resizeColumnToContents(column);
-        journal_->setColumnWidth(column, std::min(journal_->columnWidth(column), kWidest));
+        journal_->setColumnWidth(column, std::min(journal_->columnWidth(column) + kSlack, kWidest));
     }
 }
 

@@ -219,7 +219,7 @@ TEST_F(StoredHistory, ColumnsFitTheirText) {
     auto* panel = console->window().findChild<ChangesPanel*>();
     const QAbstractItemView& table = panel->journal();
     for (int column = 0; column < Journal::State; ++column)
-        EXPECT_GE(panel->journal().columnWidth(column),
+        EXPECT_GT(panel->journal().columnWidth(column),
                   table.sizeHintForIndex(table.model()->index(0, column)).width());
 }
 
@@ -230,6 +230,7 @@ TEST_F(StoredHistory, BackgroundLabsReopenInOrderWithTheirSelection) {
         zk::ensemble::LabOptions lab;
         lab.name = name;
         const OpenLab* opened = console->openLab(lab);
+        stage.last.lock()->serveUntold();
         ASSERT_TRUE(wait([&] { return opened->session() != nullptr && opened->session()->connected(); }));
         sessions.push_back(opened->session());
     }
@@ -240,6 +241,7 @@ TEST_F(StoredHistory, BackgroundLabsReopenInOrderWithTheirSelection) {
     reopen();
     ASSERT_TRUE(wait([this] { return console->window().connections().count() == 2; }));
     EXPECT_EQ(console->window().connections().titles(), titles);
+    stage.last.lock()->serveUntold();
     EXPECT_TRUE(wait([this] { return tree().currentPath() == "/app/b"; }));
 }
 
