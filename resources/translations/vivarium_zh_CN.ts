@@ -320,10 +320,6 @@
         <translation>%1 不接受写入，而 %2 接受：转到那里</translation>
     </message>
     <message>
-        <source>%1 is not a key of a zoo.cfg; write dataDir</source>
-        <translation>%1 不是 zoo.cfg 的配置项；请写 dataDir</translation>
-    </message>
-    <message>
         <source>dataDir is missing; add a line such as dataDir=/var/lib/zookeeper</source>
         <translation>缺少 dataDir；请加入一行，例如 dataDir=/var/lib/zookeeper</translation>
     </message>
@@ -348,10 +344,6 @@
         <translation>最小会话超时 %1 ms 大于最大会话超时 %2 ms；请更改 minSessionTimeout 或 maxSessionTimeout（未设置时为 tickTime 的 2 倍和 20 倍）</translation>
     </message>
     <message>
-        <source>an observer needs servers to observe; add server lines, or remove peerType</source>
-        <translation>观察者需要集群中有其他服务器；请加入 server 行，或移除 peerType</translation>
-    </message>
-    <message>
         <source>every server listed is an observer; make at least one a participant</source>
         <translation>列出的服务器都是观察者；请至少让一台作为 participant</translation>
     </message>
@@ -366,10 +358,6 @@
     <message>
         <source>%1 participants bear no more failures than %2; an odd number is better</source>
         <translation>%1 台 participant 能容忍的故障数并不比 %2 台多；最好使用奇数台</translation>
-    </message>
-    <message>
-        <source>there is no server %1 to weigh; add its line, or remove this one</source>
-        <translation>没有可设置权重的服务器 %1；请加入它的行，或移除此行</translation>
     </message>
     <message>
         <source>weights count only in groups; add group lines, or remove the weights</source>
@@ -724,14 +712,6 @@
         <translation>移除旧文件时保留多少个快照及其对应的日志</translation>
     </message>
     <message>
-        <source>hours</source>
-        <translation>小时数</translation>
-    </message>
-    <message>
-        <source>how often old files are removed; 0: never</source>
-        <translation>多久移除一次旧文件；0：从不</translation>
-    </message>
-    <message>
         <source>kilobytes</source>
         <translation>KB 数</translation>
     </message>
@@ -1076,10 +1056,6 @@
         <translation>没有给出目录；请写出它的路径</translation>
     </message>
     <message>
-        <source>%1: %2=%3: %4</source>
-        <translation>%1：%2=%3：%4</translation>
-    </message>
-    <message>
         <source>%1: Apache ZooKeeper reads this name as %2, and there is data there%3</source>
         <translation>%1：Apache ZooKeeper 把此名称读作 %2，而那里有数据%3</translation>
     </message>
@@ -1148,24 +1124,8 @@
         <translation>%1 会启用它</translation>
     </message>
     <message>
-        <source>cannot be: %1</source>
-        <translation>不能是：%1</translation>
-    </message>
-    <message>
         <source>%1 has no effect: %2</source>
         <translation>%1 不起作用：%2</translation>
-    </message>
-    <message>
-        <source>%1 is not a key of a zoo.cfg; it has been passed over%2%3</source>
-        <translation>%1 不是 zoo.cfg 的配置项；已忽略%2%3</translation>
-    </message>
-    <message>
-        <source>. %1</source>
-        <translation>。%1</translation>
-    </message>
-    <message>
-        <source>; write %1</source>
-        <translation>；请写 %1</translation>
     </message>
     <message>
         <source>%1: %2 stands in line %3 already with another value; give each server a number of its own, or remove one of the two</source>
@@ -1176,28 +1136,12 @@
         <translation>%1：%2 在第 %3 行也有，值不同；以最后一个为准</translation>
     </message>
     <message>
-        <source>-D%1 is no property of ZooKeeper&apos;s; it has been passed over</source>
-        <translation>-D%1 不是 ZooKeeper 的属性；已忽略</translation>
-    </message>
-    <message>
         <source>%1 does not count: %2 has it too</source>
         <translation>%1 不起作用：%2 也有它</translation>
     </message>
     <message>
         <source>%1=%2 does not count: %3 says %4</source>
         <translation>%1=%2 不起作用：%3 中是 %4</translation>
-    </message>
-    <message>
-        <source>%1 is saved as UTF-16; save it as plain text (UTF-8)</source>
-        <translation>%1 保存为 UTF-16；请保存为纯文本 (UTF-8)</translation>
-    </message>
-    <message>
-        <source>a blank here is a full-width or non-breaking one; write a plain blank, or none</source>
-        <translation>这里的空格是全角空格或不间断空格；请写普通空格，或不写</translation>
-    </message>
-    <message>
-        <source>%1 is a quotation mark; write the value without</source>
-        <translation>%1 是引号；请去掉值的引号</translation>
     </message>
     <message>
         <source>%1 is a full-width character; write %2</source>
@@ -1254,10 +1198,6 @@
     <message>
         <source>TLS between servers is not built</source>
         <translation>未实现服务器之间的 TLS</translation>
-    </message>
-    <message>
-        <source>SASL is not built: without it the server would be open to whom this key shuts out</source>
-        <translation>未实现 SASL：没有它，此配置项本应拒绝的人也能访问服务器</translation>
     </message>
     <message>
         <source>SASL is not built</source>
@@ -1408,14 +1348,6 @@
         <translation>ip scheme 以连接的来源地址为准</translation>
     </message>
     <message>
-        <source>providers are Java classes; world, auth, digest, ip and x509 are built in</source>
-        <translation>provider 是 Java 类；内置的有 world、auth、digest、ip 和 x509</translation>
-    </message>
-    <message>
-        <source>it is not built: without it the server would be open to everybody</source>
-        <translation>未实现此功能：没有它，任何人都能访问服务器</translation>
-    </message>
-    <message>
         <source>enforce.auth.enabled is not built</source>
         <translation>未实现 enforce.auth.enabled</translation>
     </message>
@@ -1438,10 +1370,6 @@
     <message>
         <source>a Java class cannot be loaded here</source>
         <translation>这里无法加载 Java 类</translation>
-    </message>
-    <message>
-        <source>it is no key of TLS that has a meaning here</source>
-        <translation>这个 TLS 配置项在这里没有意义</translation>
     </message>
     <message>
         <source>the trace of a server tells the same</source>
@@ -2686,14 +2614,6 @@
         <translation>%1.location %2 %3</translation>
     </message>
     <message>
-        <source>%1 %2 cannot be read; check its path and its permissions</source>
-        <translation>无法读取 %1 %2；请检查它的路径和权限</translation>
-    </message>
-    <message>
-        <source>%1 %2 is too large to be a key store</source>
-        <translation>%1 %2 太大，不可能是密钥库</translation>
-    </message>
-    <message>
         <source>holds a private key that cannot be read (%1); where it is encrypted give %2.password or %2.passwordPath</source>
         <translation>中有一个无法读取的私钥（%1）；如果它已加密，请给出 %2.password 或 %2.passwordPath</translation>
     </message>
@@ -2892,10 +2812,6 @@
     <message>
         <source>the epoch&apos;s last transaction number is used up: a new epoch is due</source>
         <translation>本纪元的事务编号已用完：需要新的纪元</translation>
-    </message>
-    <message>
-        <source>There is no file %1</source>
-        <translation>没有文件 %1</translation>
     </message>
     <message>
         <source>%1 names no server: it has no line server.N=...</source>
@@ -4012,10 +3928,6 @@
         <translation>文件超过 %1 字节，比任何课程都大。</translation>
     </message>
     <message>
-        <source>%1 cannot be read: %2.</source>
-        <translation>无法读取 %1：%2。</translation>
-    </message>
-    <message>
         <source>This is no text in UTF-8. Save the file as UTF-8.</source>
         <translation>这不是 UTF-8 文本。请把文件保存为 UTF-8。</translation>
     </message>
@@ -4088,10 +4000,6 @@
         <translation>%1。请换一份副本。</translation>
     </message>
     <message>
-        <source>it holds more than it can</source>
-        <translation>解压后的内容超过上限</translation>
-    </message>
-    <message>
         <source>it ends before its last znode</source>
         <translation>它在最后一个节点之前就结束了</translation>
     </message>
@@ -4142,10 +4050,6 @@
     <message>
         <source>cannot connect to %1 through the system&apos;s proxy %2: %3. To connect directly, add the host to the proxy&apos;s exceptions</source>
         <translation>无法通过系统代理 %2 连接到 %1：%3。如需直接连接，请把该主机加入代理的例外列表</translation>
-    </message>
-    <message>
-        <source>%1 could not be read: %2.</source>
-        <translation>无法读取 %1：%2。</translation>
     </message>
     <message>
         <source>%1 was not imported. %2</source>
@@ -4212,10 +4116,6 @@
         <translation>这里应为以斜杠开头的路径。</translation>
     </message>
     <message>
-        <source>this file is not a subtree exported by Vivarium. The first line must be &quot;%1%2&quot;.</source>
-        <translation>此文件不是 Vivarium 导出的子树。第一行必须是“%1%2”。</translation>
-    </message>
-    <message>
         <source>unknown keyword &quot;%1&quot;. Use |, base64, acl, container or ttl.</source>
         <translation>未知的关键字“%1”。请使用 |、base64、acl、container 或 ttl。</translation>
     </message>
@@ -4234,10 +4134,6 @@
     <message>
         <source>The compressed data is damaged or incomplete.</source>
         <translation>压缩数据已损坏或不完整。</translation>
-    </message>
-    <message>
-        <source>There are extra bytes after the compressed stream.</source>
-        <translation>压缩流之后还有多余的字节。</translation>
     </message>
     <message>
         <source>The data is not a Snappy block.</source>
@@ -4294,6 +4190,350 @@
     <message>
         <source>Hyper-V, WSL or Docker may have reserved the port. Choose one outside the ranges that &quot;netsh interface ipv4 show excludedportrange protocol=tcp&quot; lists.</source>
         <translation>该端口可能已被 Hyper-V、WSL 或 Docker 保留。请选择“netsh interface ipv4 show excludedportrange protocol=tcp”所列范围之外的端口。</translation>
+    </message>
+    <message>
+        <source>%1 is a typographic quotation mark; remove it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a full-width space</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a no-break space</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an invisible character</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the text contains %1 (%2); remove it or type a normal space</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot read %1: %2. Check the path and the file&apos;s permissions.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is not enough memory to read %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is larger than the limit of %2. Check that it is the right file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a text file. Check that it is the right file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is not a URL; remove %1// and set up TLS separately if you need it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>remove the quotation marks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>separate servers with commas, and use no spaces within an address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>peerType=observer is ignored, because no servers are listed; this server runs standalone</source>
+        <translation>没有列出任何服务器，已忽略 peerType=observer；此服务器以单机模式运行</translation>
+    </message>
+    <message>
+        <source>%1 is ignored, because there is no server %2</source>
+        <translation>没有服务器 %2，已忽略 %1</translation>
+    </message>
+    <message>
+        <source>a key store is set, but no port uses TLS; add secureClientPort=2281</source>
+        <translation>已设置密钥库，但没有端口使用 TLS；请添加 secureClientPort=2281</translation>
+    </message>
+    <message>
+        <source>no port uses TLS</source>
+        <translation>没有端口使用 TLS</translation>
+    </message>
+    <message>
+        <source>a port already uses TLS</source>
+        <translation>已有端口使用 TLS</translation>
+    </message>
+    <message>
+        <source>the AdminServer is off</source>
+        <translation>AdminServer 未开启</translation>
+    </message>
+    <message>
+        <source>the Prometheus metrics provider is off</source>
+        <translation>Prometheus 指标未开启</translation>
+    </message>
+    <message>
+        <source>this server runs standalone</source>
+        <translation>此服务器以单机模式运行</translation>
+    </message>
+    <message>
+        <source>%1. The server does not start without the protection that was requested</source>
+        <translation>%1。无法提供所要求的保护，因此服务器不启动</translation>
+    </message>
+    <message>
+        <source>%1. The setting is ignored, because %2</source>
+        <translation>%1。由于%2，已忽略此设置</translation>
+    </message>
+    <message>
+        <source>%1 turns TLS off, which overrides %2</source>
+        <translation>%1 关闭了 TLS，覆盖了 %2 的设置</translation>
+    </message>
+    <message>
+        <source>%1: unknown key %2%3</source>
+        <translation>%1：未知的配置项 %2%3</translation>
+    </message>
+    <message>
+        <source>; write zookeeper.%1</source>
+        <translation>；请写成 zookeeper.%1</translation>
+    </message>
+    <message>
+        <source>%1. The setting is ignored</source>
+        <translation>%1。已忽略此设置</translation>
+    </message>
+    <message>
+        <source>%1: %2 is ignored; set zookeeper.ssl.trustStore.location instead</source>
+        <translation>%1：已忽略 %2；请改为设置 zookeeper.ssl.trustStore.location</translation>
+    </message>
+    <message>
+        <source>asks for SASL, which is not supported. To connect without it, set zookeeper.sasl.client=false</source>
+        <translation>要求使用 SASL，但不支持 SASL。若要不使用 SASL 连接，请设置 zookeeper.sasl.client=false</translation>
+    </message>
+    <message>
+        <source>%1: SASL is not supported, so the connection does not use it</source>
+        <translation>%1：不支持 SASL，连接不会使用它</translation>
+    </message>
+    <message>
+        <source>%1 asks for TLS, but viv does not apply the settings there; use --tls or --client-configuration</source>
+        <translation>%1 要求使用 TLS，但 viv 不会应用其中的设置；请使用 --tls 或 --client-configuration</translation>
+    </message>
+    <message>
+        <source>%1: %2 is set, but the connection is not encrypted; add zookeeper.client.secure=true</source>
+        <translation>%1：已设置 %2，但连接未加密；请添加 zookeeper.client.secure=true</translation>
+    </message>
+    <message>
+        <source>%1. No connection is made without the protection that was requested</source>
+        <translation>%1。无法提供所要求的保护，因此不建立连接</translation>
+    </message>
+    <message>
+        <source>cannot be honoured: %1</source>
+        <translation>无法满足：%1</translation>
+    </message>
+    <message>
+        <source>how often old files are removed: hours, or a number with the unit ms, s, m, h or d; 0: never</source>
+        <translation>多久清理一次旧文件：小时数，或带单位 ms、s、m、h、d 的数字；0：从不</translation>
+    </message>
+    <message>
+        <source>several addresses are not supported; using %1=%2</source>
+        <translation>不支持多个地址；使用 %1=%2</translation>
+    </message>
+    <message>
+        <source>~ and environment variables are not expanded; write the full path</source>
+        <translation>~ 和环境变量不会展开；请写完整路径</translation>
+    </message>
+    <message>
+        <source>%1: %2. Using a directory with the literal name &quot;%3&quot;</source>
+        <translation>%1：%2。按字面名称使用目录“%3”</translation>
+    </message>
+    <message>
+        <source>%1: using the existing directory whose name has the same bytes instead</source>
+        <translation>%1：改用名称字节相同的现有目录</translation>
+    </message>
+    <message>
+        <source>; TLS is enabled by secureClientPort</source>
+        <translation>；启用 TLS 要设置 secureClientPort</translation>
+    </message>
+    <message>
+        <source>; write %1%2</source>
+        <translation>；请写成 %1%2</translation>
+    </message>
+    <message>
+        <source>%1. Using the default: %2=%3</source>
+        <translation>%1。使用默认值：%2=%3</translation>
+    </message>
+    <message>
+        <source>the value of %1 is not valid UTF-8. It is read as ISO 8859-1, as Apache ZooKeeper does: %2. Save the file as UTF-8</source>
+        <translation>%1 的值不是有效的 UTF-8，已按 ISO 8859-1 读取（与 Apache ZooKeeper 相同）：%2。请将文件保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>%1. Using -D%2=%3 instead</source>
+        <translation>%1。改用 -D%2=%3</translation>
+    </message>
+    <message>
+        <source>%1 sets %2, but viv does not apply the settings there; add the setting to %3, or remove it</source>
+        <translation>%1 设置了 %2，但 viv 不会应用其中的设置；请将该设置写入 %3，或将其删除</translation>
+    </message>
+    <message>
+        <source>SASL is not supported, and ignoring this setting would admit unauthenticated connections</source>
+        <translation>不支持 SASL，忽略此设置会放行未经认证的连接</translation>
+    </message>
+    <message>
+        <source>the log goes to standard output, or to the file that --log-file names</source>
+        <translation>日志写到标准输出，或 --log-file 指定的文件</translation>
+    </message>
+    <message>
+        <source>SASL is not supported, so clients that use it will fail to authenticate</source>
+        <translation>不支持 SASL，使用 SASL 的客户端将认证失败</translation>
+    </message>
+    <message>
+        <source>TCP_NODELAY is always on</source>
+        <translation>TCP_NODELAY 始终开启</translation>
+    </message>
+    <message>
+        <source>only the schemes world, auth, digest, ip and x509 are supported; clients that use SASL or another scheme will fail to authenticate</source>
+        <translation>只支持 world、auth、digest、ip 和 x509 方案；使用 SASL 或其他方案的客户端将认证失败</translation>
+    </message>
+    <message>
+        <source>enforced authentication is not supported, and ignoring this setting would admit unauthenticated clients</source>
+        <translation>不支持强制认证，忽略此设置会放行未经认证的客户端</translation>
+    </message>
+    <message>
+        <source>TLS always uses OpenSSL</source>
+        <translation>TLS 始终使用 OpenSSL</translation>
+    </message>
+    <message>
+        <source>host names are never checked by reverse lookup</source>
+        <translation>从不通过反向解析核对主机名</translation>
+    </message>
+    <message>
+        <source>is not a valid interval; write a number of hours, or a number with a unit such as 30m</source>
+        <translation>不是有效的时间间隔；请写小时数，或带单位的数字，例如 30m</translation>
+    </message>
+    <message>
+        <source>obsolete protocols are not offered (%1); only TLSv1.2 and TLSv1.3 are supported</source>
+        <translation>不提供已过时的协议（%1）；只支持 TLSv1.2 和 TLSv1.3</translation>
+    </message>
+    <message>
+        <source>the path ends with a space, which becomes part of the name.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1.</translation>
+    </message>
+    <message>
+        <source>the path is not valid UTF-8. Save the file as UTF-8.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unknown key &quot;%1&quot;. The keys are case-sensitive: %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>use either &quot;data&quot; or &quot;dataBase64&quot;, not both.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;data&quot; must be a string or null. Write it as %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;container&quot; must be true or false.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a znode can be a container or have one time to live, not both.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the file is not valid UTF-8</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Line %1: the same key appears twice in one object. Remove one of them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>At the top level: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the text is not valid UTF-8. Save the file as UTF-8.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this file is not a subtree exported by Vivarium. It must start with &quot;%1%2&quot;, or with { if it is JSON.</source>
+        <translation>此文件不是 Vivarium 导出的子树。它必须以“%1%2”开头；如果是 JSON，则以 { 开头。</translation>
+    </message>
+    <message>
+        <source>a znode has either | lines or base64 lines, not both.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Server %1 could not be started: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A lab of %1 servers needs about %2 open files, but the limit is %3. Use fewer servers, or raise the limit (ulimit -n).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>refusing connections to port %1: the process is near its limit of %2 open files. Raise the hard limit (ulimit -Hn, or LimitNOFILE in systemd)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the next line is longer than %1 MiB</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;: %2. If it belongs to a path, put the path in quotation marks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not an undo file of version %2. It may be from a newer version of Vivarium.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expected a section name in brackets, such as [connections]</source>
+        <translation>此处应为方括号中的节名，例如 [connections]</translation>
+    </message>
+    <message>
+        <source>expected key=value</source>
+        <translation>此处应为 key=value</translation>
+    </message>
+    <message>
+        <source>a quotation mark is not closed</source>
+        <translation>引号没有闭合</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, but must be a whole number</source>
+        <translation>%1 的值是“%2”，但必须是整数</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, but must be one of: %3</source>
+        <translation>%1 的值是“%2”，但必须是以下之一：%3</translation>
+    </message>
+    <message>
+        <source>unknown key &quot;%1&quot;</source>
+        <translation>未知的键“%1”</translation>
+    </message>
+    <message>
+        <source>%1 was written by a newer version of Vivarium (schema %2; this version supports %3).</source>
+        <translation>%1 由更新版本的 Vivarium 写入（schema 为 %2；此版本支持 %3）。</translation>
+    </message>
+    <message>
+        <source>%1, line %2: %3.</source>
+        <translation>%1 第 %2 行：%3。</translation>
+    </message>
+    <message>
+        <source>the text is not valid UTF-8; save the file as UTF-8</source>
+        <translation>文本不是有效的 UTF-8；请将文件保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>the keys of a connection belong in the section [connections] and start with its number, as in %1</source>
+        <translation>连接的键应写在 [connections] 节中，并以连接的编号开头，例如 %1</translation>
+    </message>
+    <message>
+        <source>%1 is set twice for one connection</source>
+        <translation>同一个连接的 %1 设置了两次</translation>
+    </message>
+    <message>
+        <source>this connection has no hosts</source>
+        <translation>此连接没有 hosts</translation>
     </message>
 </context>
 <context>
@@ -4545,6 +4785,41 @@
     <message>
         <source>A number does not begin with 0.</source>
         <translation>数字不能以 0 开头。</translation>
+    </message>
+</context>
+<context>
+    <name>LabCommands</name>
+    <message>
+        <source>Start server %1</source>
+        <translation>启动服务器 %1</translation>
+    </message>
+    <message>
+        <source>Stop server %1</source>
+        <translation>停止服务器 %1</translation>
+    </message>
+    <message>
+        <source>Restart server %1</source>
+        <translation>重启服务器 %1</translation>
+    </message>
+    <message>
+        <source>Pause server %1</source>
+        <translation>暂停服务器 %1</translation>
+    </message>
+    <message>
+        <source>Resume server %1</source>
+        <translation>恢复服务器 %1</translation>
+    </message>
+    <message>
+        <source>Crash server %1</source>
+        <translation>使服务器 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Show details of server %1</source>
+        <translation>显示服务器 %1 的详情</translation>
+    </message>
+    <message>
+        <source>Remove server %1…</source>
+        <translation>移除服务器 %1…</translation>
     </message>
 </context>
 <context>
@@ -5144,6 +5419,29 @@
     </message>
 </context>
 <context>
+    <name>UndoConfirmation</name>
+    <message>
+        <source>Restore the previous ACL of %1?</source>
+        <translation>恢复 %1 之前的 ACL？</translation>
+    </message>
+    <message>
+        <source>Restore the previous quota of %1?</source>
+        <translation>恢复 %1 之前的配额？</translation>
+    </message>
+    <message>
+        <source>Restore the deleted znode %1?</source>
+        <translation>恢复已删除的节点 %1？</translation>
+    </message>
+    <message>
+        <source>Restore the previous value of %1?</source>
+        <translation>恢复 %1 之前的值？</translation>
+    </message>
+    <message>
+        <source>&amp;Undo the change</source>
+        <translation>撤销更改(&amp;U)</translation>
+    </message>
+</context>
+<context>
     <name>Value</name>
     <message>
         <source>empty</source>
@@ -5172,6 +5470,14 @@
     <message>
         <source>These bytes cannot be shown as %1 without a loss. Choose another encoding, or edit them in hex.</source>
         <translation>这些字节无法无损地显示为 %1。请换一种编码，或以十六进制编辑。</translation>
+    </message>
+    <message>
+        <source>not valid %1</source>
+        <translation>不是有效的 %1</translation>
+    </message>
+    <message>
+        <source>Read-only: the %1 stream is followed by unknown data (%2 B), which saving would lose or invalidate. To edit the stored bytes, choose Read as, Compression, not compressed.</source>
+        <translation>只读：%1 流之后有未知数据（%2 B），保存会使其丢失或失效。要编辑存储的字节，请依次选择“读取为”“压缩”“未压缩”。</translation>
     </message>
 </context>
 <context>
@@ -5678,6 +5984,14 @@
         <source>Us&amp;e it</source>
         <translation>使用(&amp;E)</translation>
     </message>
+    <message>
+        <source>Change the ACL of this znode?</source>
+        <translation>要更改此节点的 ACL 吗？</translation>
+    </message>
+    <message>
+        <source>Apply ACL</source>
+        <translation>应用 ACL</translation>
+    </message>
 </context>
 <context>
     <name>viv::AddressBar</name>
@@ -5963,10 +6277,6 @@
         <translation>在此所做的更改</translation>
     </message>
     <message>
-        <source>Changes that you make in this window appear here, and can be undone.</source>
-        <translation>您在此窗口中所做的更改会列在这里，并且可以撤销。</translation>
-    </message>
-    <message>
         <source>Com&amp;pare…</source>
         <translation>比较(&amp;P)…</translation>
     </message>
@@ -5997,6 +6307,14 @@
     <message>
         <source>Pending change of %1</source>
         <translation>%1 的待提交更改</translation>
+    </message>
+    <message>
+        <source>Your changes on this connection appear here, and can be undone for %1 days.</source>
+        <translation>你在此连接上所做的更改会显示在这里，%1 天内可以撤销。</translation>
+    </message>
+    <message>
+        <source>Your changes on this connection appear here, and can be undone until you close it.</source>
+        <translation>你在此连接上所做的更改会显示在这里，关闭连接前可以撤销。</translation>
     </message>
 </context>
 <context>
@@ -6052,8 +6370,20 @@
         <translation>提交，并删除 %1 个节点(&amp;O)</translation>
     </message>
     <message>
-        <source>Other pending changes that are written with it, all or nothing: %1.</source>
-        <translation>一并写入的其他待提交更改：%1 项；要么全部写入，要么全不写入。</translation>
+        <source>Commit the pending changes?</source>
+        <translation>提交待提交的更改？</translation>
+    </message>
+    <message>
+        <source>C&amp;ommit 1 change</source>
+        <translation>提交 1 项更改(&amp;O)</translation>
+    </message>
+    <message>
+        <source>C&amp;ommit %1 changes</source>
+        <translation>提交 %1 项更改(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Also written in the same transaction: %1.</source>
+        <translation>同一事务中还将写入：%1。</translation>
     </message>
 </context>
 <context>
@@ -6179,6 +6509,18 @@
     <message>
         <source>Conflicts left: %1</source>
         <translation>剩余冲突：%1</translation>
+    </message>
+    <message>
+        <source>Merge and &amp;save</source>
+        <translation>合并并保存(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Save the merged value. If it changes again without a conflict, merge and retry.</source>
+        <translation>保存合并后的值。如果它再次变化且没有冲突，则合并后重试。</translation>
+    </message>
+    <message>
+        <source>Merged; choose a value for each key that both sides changed</source>
+        <translation>已合并；请为双方都修改过的每个键选择一个值</translation>
     </message>
 </context>
 <context>
@@ -6332,14 +6674,6 @@
         <translation>ZooKeeper 配置 (*.cfg);;所有文件 (*)</translation>
     </message>
     <message>
-        <source>%1 cannot be read: %2</source>
-        <translation>无法读取 %1：%2</translation>
-    </message>
-    <message>
-        <source>%1 is too large to be a zoo.cfg.</source>
-        <translation>%1 太大，不可能是 zoo.cfg。</translation>
-    </message>
-    <message>
         <source>The chroot is not a path: %1</source>
         <translation>chroot 不是路径：%1</translation>
     </message>
@@ -6394,6 +6728,18 @@
     <message>
         <source>Violet</source>
         <translation>紫色</translation>
+    </message>
+    <message>
+        <source>Keep undo histor&amp;y on disk</source>
+        <translation>在磁盘上保留撤销历史(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>The history contains the previous values of the znodes that you change. If it is not kept on disk, it is lost when the tab closes.</source>
+        <translation>历史中含有您所更改节点以前的值。如果不保留在磁盘上，关闭标签页后就会丢失。</translation>
+    </message>
+    <message>
+        <source>The saved connections cannot be read, so these may be production servers.</source>
+        <translation>无法读取已保存的连接，因此这些可能是生产环境的服务器。</translation>
     </message>
 </context>
 <context>
@@ -6559,10 +6905,6 @@
         <translation>无法打开实验集群：%1</translation>
     </message>
     <message>
-        <source>The lab could not be opened: %1. Choose a directory that can be written, with --dir.</source>
-        <translation>无法打开实验集群：%1。请用 --dir 选择一个可写的目录。</translation>
-    </message>
-    <message>
         <source>Lab %1</source>
         <translation>实验集群 %1</translation>
     </message>
@@ -6621,6 +6963,34 @@
     <message>
         <source>Ctrl+2</source>
         <translation>Ctrl+2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Connect to finish it or to roll it back.</source>
+        <translation>连接后可以完成或回滚该操作。</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>The undo history of %1 is not saved on disk. Closing discards the only copy of deleted or overwritten data. Changes affected: %2.</source>
+        <translation>%1 的撤销历史未保存到磁盘。关闭将丢弃已删除或被覆盖数据的唯一副本。涉及的更改：%2 项。</translation>
+    </message>
+    <message>
+        <source>Close and discard the history</source>
+        <translation>关闭并丢弃历史</translation>
+    </message>
+    <message>
+        <source>Quit and discard the history</source>
+        <translation>退出并丢弃历史</translation>
+    </message>
+    <message>
+        <source>The lab could not be opened, because %1 is not a writable directory. Choose another one with --dir. Cause: %2</source>
+        <translation>无法打开实验集群，因为 %1 不是可写的目录。请用 --dir 选择其他目录。原因：%2</translation>
     </message>
 </context>
 <context>
@@ -6718,6 +7088,30 @@ Missing parents are created as persistent znodes with this ACL.</source>
     <message>
         <source>%1 was not created: these servers do not allow znodes with a time to live. Start them with extendedTypesEnabled=true, or choose another mode.</source>
         <translation>未创建 %1：这些服务器不允许带存活时间的节点。请用 extendedTypesEnabled=true 启动它们，或选择其他模式。</translation>
+    </message>
+    <message>
+        <source>Same as the parent</source>
+        <translation>与父节点相同</translation>
+    </message>
+    <message>
+        <source>Create the znode (Ctrl+Enter)</source>
+        <translation>创建节点 (Ctrl+Enter)</translation>
+    </message>
+    <message>
+        <source>Same as the parent: %1</source>
+        <translation>与父节点相同：%1</translation>
+    </message>
+    <message>
+        <source>%1 was not created. The parent&apos;s ACL cannot be copied without the admin permission on the parent. Choose another ACL, or authenticate as a user who has that permission.</source>
+        <translation>%1 未创建。没有父节点的 admin 权限，无法复制其 ACL。请选择其他 ACL，或以拥有该权限的用户身份认证。</translation>
+    </message>
+    <message>
+        <source>The znode has not been created. Discard the value that you typed?</source>
+        <translation>节点尚未创建。要放弃已输入的值吗？</translation>
+    </message>
+    <message>
+        <source>Discard value</source>
+        <translation>放弃值</translation>
     </message>
 </context>
 <context>
@@ -6922,12 +7316,35 @@ What to do: %2</source>
         <source>Detach the panel “%1”</source>
         <translation>把面板“%1”移出窗口</translation>
     </message>
+    <message>
+        <source>Collapse the panels (Ctrl+Shift+H)</source>
+        <translation>折叠面板 (Ctrl+Shift+H)</translation>
+    </message>
 </context>
 <context>
     <name>viv::DockArea</name>
     <message>
         <source>Panels</source>
         <translation>面板</translation>
+    </message>
+    <message>
+        <source>Show the panel “%1”</source>
+        <translation>显示面板“%1”</translation>
+    </message>
+</context>
+<context>
+    <name>viv::EmptyLabBar</name>
+    <message>
+        <source>Copy the connect string</source>
+        <translation>复制连接字符串</translation>
+    </message>
+    <message>
+        <source>Add sample znodes</source>
+        <translation>添加示例节点</translation>
+    </message>
+    <message>
+        <source>This lab is empty. Connect string:</source>
+        <translation>此实验集群为空。连接字符串：</translation>
     </message>
 </context>
 <context>
@@ -6943,10 +7360,6 @@ What to do: %2</source>
     <message>
         <source>What can be done with the lab</source>
         <translation>可以对实验集群执行的操作</translation>
-    </message>
-    <message>
-        <source>A lab is a ZooKeeper ensemble of your own, on this machine. Choose the tab of a lab to see its servers here.</source>
-        <translation>实验集群是您自己的 ZooKeeper 集群，运行在这台机器上。选择实验集群的标签页，即可在这里看到它的服务器。</translation>
     </message>
     <message>
         <source>Start a lab</source>
@@ -7014,6 +7427,10 @@ Another process runs it.</source>
         <source>Remove server %1</source>
         <translation>移除服务器 %1</translation>
     </message>
+    <message>
+        <source>A lab is a ZooKeeper ensemble that runs on this machine.</source>
+        <translation>实验集群是运行在这台机器上的 ZooKeeper 集群。</translation>
+    </message>
 </context>
 <context>
     <name>viv::Exhibit</name>
@@ -7051,10 +7468,6 @@ Another process runs it.</source>
 <context>
     <name>viv::FindBar</name>
     <message>
-        <source>&amp;Match case</source>
-        <translation>区分大小写(&amp;M)</translation>
-    </message>
-    <message>
         <source>Find in this value</source>
         <translation>在此值中查找</translation>
     </message>
@@ -7085,6 +7498,10 @@ Another process runs it.</source>
     <message>
         <source>%1 of %2</source>
         <translation>第 %1 个，共 %2 个</translation>
+    </message>
+    <message>
+        <source>Match cas&amp;e</source>
+        <translation>区分大小写(&amp;E)</translation>
     </message>
 </context>
 <context>
@@ -7224,6 +7641,41 @@ Another process runs it.</source>
     <message>
         <source>%1, %2 × %3</source>
         <translation>%1，%2 × %3</translation>
+    </message>
+</context>
+<context>
+    <name>viv::InterruptionBar</name>
+    <message>
+        <source>Finish…</source>
+        <translation>完成…</translation>
+    </message>
+    <message>
+        <source>Roll back…</source>
+        <translation>回滚…</translation>
+    </message>
+    <message>
+        <source>Interrupted operation</source>
+        <translation>被中断的操作</translation>
+    </message>
+    <message>
+        <source>Leave as it is</source>
+        <translation>保持现状</translation>
+    </message>
+    <message>
+        <source>Change nothing. The part that was done remains in the undo history.</source>
+        <translation>不做任何更改。已完成的部分仍保留在撤销历史中。</translation>
+    </message>
+    <message>
+        <source>Nothing was saved that could be restored.</source>
+        <translation>没有保存可供恢复的内容。</translation>
+    </message>
+    <message>
+        <source>Znodes changed so far: %1.</source>
+        <translation>已更改的节点：%1 个。</translation>
+    </message>
+    <message>
+        <source>Unlock the connection to finish or roll back.</source>
+        <translation>请先解锁连接，再完成或回滚。</translation>
     </message>
 </context>
 <context>
@@ -7423,6 +7875,38 @@ Another process runs it.</source>
     <message>
         <source>The quota of %1 was changed since. It stays as it is.</source>
         <translation>之后有人修改了 %1 的配额。它保持原样。</translation>
+    </message>
+    <message>
+        <source>The undo history could not be saved, so changes can be undone only while this connection is open. Cause: %1</source>
+        <translation>无法保存撤销历史，因此只能在此连接保持打开期间撤销更改。原因：%1</translation>
+    </message>
+    <message>
+        <source>Its progress could not be checked. Connect again to retry. Cause: %1</source>
+        <translation>无法检查其进度。请重新连接后再试。原因：%1</translation>
+    </message>
+    <message>
+        <source>The deletion of %1 was interrupted.</source>
+        <translation>删除 %1 的操作被中断。</translation>
+    </message>
+    <message>
+        <source>The import to %1 was interrupted.</source>
+        <translation>导入到 %1 的操作被中断。</translation>
+    </message>
+    <message>
+        <source>The copy to %1 was interrupted.</source>
+        <translation>复制到 %1 的操作被中断。</translation>
+    </message>
+    <message>
+        <source>The move to %1 was interrupted.</source>
+        <translation>移动到 %1 的操作被中断。</translation>
+    </message>
+    <message>
+        <source>The move of %1 was interrupted while the source was being deleted.</source>
+        <translation>移动 %1 的操作在删除源节点时被中断。</translation>
+    </message>
+    <message>
+        <source>The ACL change of %1 was interrupted.</source>
+        <translation>修改 %1 的 ACL 的操作被中断。</translation>
     </message>
 </context>
 <context>
@@ -7940,6 +8424,18 @@ Another process runs it.</source>
     <message>
         <source>&amp;Stop them</source>
         <translation>停止它们(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Leave “%1” running</source>
+        <translation>让“%1”继续运行</translation>
+    </message>
+    <message>
+        <source>&amp;Leave selected labs running</source>
+        <translation>让选中的实验集群继续运行(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop all labs</source>
+        <translation>停止所有实验集群(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -8859,6 +9355,26 @@ Another process runs it.</source>
         <source>Added. Pending changes: %1. Commit or discard them below, under Changes.</source>
         <translation>已加入。待提交的更改：%1。请在下方的“更改”中提交或放弃。</translation>
     </message>
+    <message>
+        <source>S&amp;top</source>
+        <translation>停止(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Stop merging and keep the edits</source>
+        <translation>停止合并并保留编辑</translation>
+    </message>
+    <message>
+        <source>merging…</source>
+        <translation>正在合并…</translation>
+    </message>
+    <message>
+        <source>Save your changes to this value?</source>
+        <translation>要保存对此值的更改吗？</translation>
+    </message>
+    <message>
+        <source>Save value</source>
+        <translation>保存值</translation>
+    </message>
 </context>
 <context>
     <name>viv::NodeTree</name>
@@ -9055,10 +9571,6 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>正在删除已移动的节点：%1 / %2。</translation>
     </message>
     <message>
-        <source>Moved, but %1 znodes also stay where they were. %2</source>
-        <translation>已移动，但有 %1 个节点也留在原处。%2</translation>
-    </message>
-    <message>
         <source>It was stopped.</source>
         <translation>操作已被停止。</translation>
     </message>
@@ -9085,6 +9597,46 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
     <message>
         <source>Import %1 znodes</source>
         <translation>导入 %1 个节点</translation>
+    </message>
+    <message>
+        <source>The file contains protected data, and only you can read it. Values that are not public: %1. ACLs with password digests: %2.</source>
+        <translation>该文件包含受保护的数据，只有你可以读取。非公开的值：%1 个。含密码摘要的 ACL：%2 个。</translation>
+    </message>
+    <message>
+        <source>The file now contains other subtrees. Import it again.</source>
+        <translation>该文件现在包含其他子树。请重新导入。</translation>
+    </message>
+    <message>
+        <source>Znodes may remain at %1, which could not be listed after the move. Cause: %2</source>
+        <translation>移动后无法列出 %1，其中可能仍有节点。原因：%2</translation>
+    </message>
+    <message>
+        <source>The source is on another connection and is not deleted. To delete it, repeat the move.</source>
+        <translation>源位于另一个连接上，不会被删除。要删除它，请再次移动。</translation>
+    </message>
+    <message>
+        <source>Delete the source of the move?</source>
+        <translation>删除此次移动的源节点？</translation>
+    </message>
+    <message>
+        <source>&amp;Delete the source</source>
+        <translation>删除源节点(&amp;D)</translation>
+    </message>
+    <message>
+        <source>The copy is on another connection and is not checked again.</source>
+        <translation>副本位于另一个连接上，不会再次检查。</translation>
+    </message>
+    <message>
+        <source>The connection has been closed.</source>
+        <translation>连接已关闭。</translation>
+    </message>
+    <message>
+        <source>The operation was already complete.</source>
+        <translation>该操作此前已经完成。</translation>
+    </message>
+    <message>
+        <source>The plan of this operation was not saved. Start the operation again.</source>
+        <translation>此操作的计划未保存。请重新开始该操作。</translation>
     </message>
 </context>
 <context>
@@ -9142,6 +9694,10 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
     <message>
         <source>&amp;Start all</source>
         <translation>全部启动(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Another program is using a client port of this lab.</source>
+        <translation>另一个程序正在使用此实验集群的某个客户端端口。</translation>
     </message>
 </context>
 <context>
@@ -9265,12 +9821,12 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>路径</translation>
     </message>
     <message>
-        <source>&amp;Path, with the name at its end:</source>
-        <translation>路径，以名称结尾(&amp;P)：</translation>
-    </message>
-    <message>
         <source>Znodes there belong to the servers.</source>
         <translation>那里的节点属于服务器自身。</translation>
+    </message>
+    <message>
+        <source>Destination &amp;path:</source>
+        <translation>目标路径(&amp;P)：</translation>
     </message>
 </context>
 <context>
@@ -9412,14 +9968,6 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>新建</translation>
     </message>
     <message>
-        <source>&amp;Write also over the one that exists and differs; otherwise it stays</source>
-        <translation>也覆盖已存在且内容不同的那一个；否则保留它(&amp;W)</translation>
-    </message>
-    <message>
-        <source>&amp;Write also over the %1 that exist and differ; otherwise they stay</source>
-        <translation>也覆盖已存在且内容不同的 %1 个；否则保留它们(&amp;W)</translation>
-    </message>
-    <message>
         <source>There already: %1.</source>
         <translation>已在那里：%1 个。</translation>
     </message>
@@ -9442,10 +9990,6 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
     <message>
         <source>Failed: %1.</source>
         <translation>失败：%1 个。</translation>
-    </message>
-    <message>
-        <source>The connection is lost; it goes on once there is another.</source>
-        <translation>连接已断开；重新连接后会继续。</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -9478,6 +10022,38 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
     <message>
         <source>&amp;Copy the report</source>
         <translation>复制报告(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Retry</source>
+        <translation>重试(&amp;R)</translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation>%1 → %2</translation>
+    </message>
+    <message>
+        <source>ACL to apply</source>
+        <translation>将应用的 ACL</translation>
+    </message>
+    <message>
+        <source>Show a new plan for the znodes that remain</source>
+        <translation>为剩余的节点显示新的计划</translation>
+    </message>
+    <message>
+        <source>Over&amp;write 1 changed znode</source>
+        <translation>覆盖 1 个有差异的节点(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Over&amp;write %1 changed znodes</source>
+        <translation>覆盖 %1 个有差异的节点(&amp;W)</translation>
+    </message>
+    <message>
+        <source>The connection was lost. The operation resumes after reconnecting.</source>
+        <translation>连接已断开。重新连接后操作将继续。</translation>
+    </message>
+    <message>
+        <source>Znodes that remain: %1.</source>
+        <translation>剩余节点：%1 个。</translation>
     </message>
 </context>
 <context>
@@ -9572,12 +10148,48 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>%1 有配额。</translation>
     </message>
     <message>
-        <source>%1 has no quota. A quota limits the znodes from here down, and the bytes of their values: servers warn beyond a soft limit, and refuse beyond a hard one.</source>
-        <translation>%1 没有配额。配额限制从这里往下的节点数以及值的字节数：超过软限制时服务器发出警告，超过硬限制时拒绝写入。</translation>
-    </message>
-    <message>
         <source>The quota was not changed. %1</source>
         <translation>未修改配额。%1</translation>
+    </message>
+    <message>
+        <source>The number of znodes (%1) exceeds the hard limit of %2.</source>
+        <translation>节点数 (%1) 超过了硬限制 %2。</translation>
+    </message>
+    <message>
+        <source>The number of znodes (%1) exceeds the soft limit of %2.</source>
+        <translation>节点数 (%1) 超过了软限制 %2。</translation>
+    </message>
+    <message>
+        <source>The number of bytes (%1) exceeds the hard limit of %2.</source>
+        <translation>字节数 (%1) 超过了硬限制 %2。</translation>
+    </message>
+    <message>
+        <source>The number of bytes (%1) exceeds the soft limit of %2.</source>
+        <translation>字节数 (%1) 超过了软限制 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has no quota. A quota limits the number of znodes in a subtree and the size of their values.</source>
+        <translation>%1 没有配额。配额限制子树中的节点数及其值的大小。</translation>
+    </message>
+    <message>
+        <source>Limits take effect only on servers with enforceQuota=true, which is off by default. Those servers log a warning above a soft limit and refuse writes above a hard limit.</source>
+        <translation>限制只在设置了 enforceQuota=true 的服务器上生效（默认关闭）。超过软限制时，这些服务器会在日志中发出警告；超过硬限制时会拒绝写入。</translation>
+    </message>
+    <message>
+        <source>Set the quota of this subtree?</source>
+        <translation>要设置此子树的配额吗？</translation>
+    </message>
+    <message>
+        <source>Set quota</source>
+        <translation>设置配额</translation>
+    </message>
+    <message>
+        <source>Remove the quota of this subtree?</source>
+        <translation>要移除此子树的配额吗？</translation>
+    </message>
+    <message>
+        <source>Remove quota</source>
+        <translation>移除配额</translation>
     </message>
 </context>
 <context>
@@ -9685,6 +10297,41 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+</context>
+<context>
+    <name>viv::RemainderDialog</name>
+    <message>
+        <source>Incomplete move</source>
+        <translation>移动未全部完成</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>modified after it was copied</source>
+        <translation>复制后被修改</translation>
+    </message>
+    <message>
+        <source>not copied</source>
+        <translation>未复制</translation>
+    </message>
+    <message>
+        <source>Znodes that remain at %1: %2. Not copied: %3. Modified after they were copied: %4. Copied, but not deleted: %5.</source>
+        <translation>%1 中剩余的节点：%2 个。未复制：%3 个。复制后被修改：%4 个。已复制但未删除：%5 个。</translation>
+    </message>
+    <message>
+        <source>To transfer the rest, repeat the move. Ephemeral znodes cannot be moved.</source>
+        <translation>要转移其余节点，请再次移动。临时节点无法移动。</translation>
+    </message>
+    <message>
+        <source>Znodes that differ from the destination</source>
+        <translation>与目标不一致的节点</translation>
     </message>
 </context>
 <context>
@@ -9816,6 +10463,14 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <source>too many to show them all: search for something more specific</source>
         <translation>结果太多，无法全部显示：请搜索更具体的内容</translation>
     </message>
+    <message>
+        <source>No matches.</source>
+        <translation>没有匹配项。</translation>
+    </message>
+    <message>
+        <source>No znode name matches. Select Values to search the values too.</source>
+        <translation>没有匹配的节点名称。选中“值”可同时搜索节点的值。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ServerCard</name>
@@ -9892,6 +10547,10 @@ Double click: its page</source>
     <message>
         <source>&amp;Remove it…</source>
         <translation>移除它(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>port %1   zxid %2</source>
+        <translation>端口 %1   zxid %2</translation>
     </message>
 </context>
 <context>
@@ -10078,13 +10737,17 @@ Double click: its page</source>
         <source>The znode /shop exists already, so nothing was added.</source>
         <translation>节点 /shop 已存在，因此没有添加任何内容。</translation>
     </message>
+    <message>
+        <source>%1 (production): %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>viv::Settings</name>
-    <message>
-        <source>The settings in %1 were written by a newer version of Vivarium (schema %2; this one knows %3). What you change now is not saved. Use the newer version, or another folder with --settings.</source>
-        <translation>%1 中的设置由更新版本的 Vivarium 写入（schema %2；本版本支持 %3）。您现在所做的更改不会保存。请使用更新的版本，或用 --settings 指定其他文件夹。</translation>
-    </message>
     <message>
         <source>The settings in %1 cannot be written, so what you change now is not saved. Make the folder writable, or choose another one with --settings.</source>
         <translation>无法写入 %1 中的设置，因此您现在所做的更改不会保存。请使该文件夹可写，或用 --settings 指定其他文件夹。</translation>
@@ -10092,6 +10755,22 @@ Double click: its page</source>
     <message>
         <source>The settings in %1 could not be written, so your last change holds only until you quit. Free some space on the disk, or make the file writable; then make the change again.</source>
         <translation>无法写入 %1 中的设置，因此您最后一次更改只在退出之前有效。请释放一些磁盘空间，或使该文件可写，然后再更改一次。</translation>
+    </message>
+    <message>
+        <source>The settings file %1 has been corrected. Restart Vivarium to use it. Until then, your changes are not saved.</source>
+        <translation>设置文件 %1 已改正。请重启 Vivarium 以使用它。在此之前，您的更改不会保存。</translation>
+    </message>
+    <message>
+        <source>The settings file is left unchanged, so your changes are not saved. Correct it and restart Vivarium, or choose another folder with --settings.</source>
+        <translation>设置文件保持原样，因此您的更改不会保存。请改正后重启 Vivarium，或用 --settings 选择其他文件夹。</translation>
+    </message>
+    <message>
+        <source>Until then, connections open read-only, because the file may mark them as production.</source>
+        <translation>在此之前，连接以只读方式打开，因为文件中可能将它们标记为生产环境。</translation>
+    </message>
+    <message>
+        <source>This setting is ignored.</source>
+        <translation>已忽略此设置。</translation>
     </message>
 </context>
 <context>
@@ -10181,10 +10860,6 @@ Double click: its page</source>
         <translation>值过大时只显示开头，超过(&amp;B)</translation>
     </message>
     <message>
-        <source> KB</source>
-        <translation> KB</translation>
-    </message>
-    <message>
         <source>Saving</source>
         <translation>保存</translation>
     </message>
@@ -10235,6 +10910,10 @@ Double click: its page</source>
     <message>
         <source>Reset to the default: %1</source>
         <translation>恢复默认值：%1</translation>
+    </message>
+    <message>
+        <source> kB</source>
+        <translation> kB</translation>
     </message>
 </context>
 <context>
@@ -11276,10 +11955,6 @@ The rest cannot be read. %1</source>
         <translation>以 Java 对象大纲显示的值</translation>
     </message>
     <message>
-        <source>Not saved: this was valid %1, and is not any more. %2 Save again to write it anyway.</source>
-        <translation>未保存：这原本是有效的 %1，现在不是了。%2 再次保存即照样写入。</translation>
-    </message>
-    <message>
         <source>Reading %1…</source>
         <translation>正在读取 %1…</translation>
     </message>
@@ -11394,6 +12069,10 @@ The rest cannot be read. %1</source>
     <message>
         <source>No errors: this is valid %1.</source>
         <translation>没有错误：这是有效的 %1。</translation>
+    </message>
+    <message>
+        <source>Not saved: this was valid %1, and your edit makes it invalid. %2 Save again to write it anyway.</source>
+        <translation>未保存：这原本是有效的 %1，您的编辑使其无效。%2 再次保存将强制写入。</translation>
     </message>
 </context>
 <context>
@@ -11573,12 +12252,40 @@ The rest cannot be read. %1</source>
         <translation>%1：现有内容与将要写入的内容</translation>
     </message>
     <message>
-        <source>%1 → %2</source>
-        <translation>%1 → %2</translation>
+        <source>Finish the m&amp;ove</source>
+        <translation>完成移动(&amp;O)</translation>
     </message>
     <message>
-        <source>Once all of them are there, they are deleted from where they are now.</source>
-        <translation>全部写入之后，会从现在的位置删除它们。</translation>
+        <source>The source changed, so nothing was written and this plan was updated. Changed: %1.</source>
+        <translation>源已发生变化，因此未写入任何内容，计划已更新。发生变化的节点：%1。</translation>
+    </message>
+    <message>
+        <source>The ACLs of the source are applied. Znodes with a restricted ACL: %1.</source>
+        <translation>将应用源的 ACL。ACL 受限的节点：%1 个。</translation>
+    </message>
+    <message>
+        <source>Without an identity that these ACLs name, you may be unable to read the znodes or to undo this.</source>
+        <translation>如果没有这些 ACL 中指定的身份，你可能无法读取这些节点，也无法撤销此操作。</translation>
+    </message>
+    <message>
+        <source>The source is deleted after it has been copied.</source>
+        <translation>复制完成后将删除源节点。</translation>
+    </message>
+    <message>
+        <source>The znodes that are left out remain at the source, and so do their ancestors. The rest of the source is deleted after it has been copied.</source>
+        <translation>被略过的节点及其祖先节点将保留在源位置。其余源节点将在复制完成后删除。</translation>
+    </message>
+    <message>
+        <source>Continue even if the &amp;source changes again</source>
+        <translation>即使源再次变化也继续(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Checking the source for changes…</source>
+        <translation>正在检查源是否有变化…</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the source could not be read again. %1</source>
+        <translation>无法重新读取源，因此未写入任何内容。%1</translation>
     </message>
 </context>
 <context>
@@ -11586,6 +12293,10 @@ The rest cannot be read. %1</source>
     <message>
         <source>%1 was not saved. %2</source>
         <translation>未保存 %1。%2</translation>
+    </message>
+    <message>
+        <source>%1 was not saved: another client changed it during each of %2 attempts.</source>
+        <translation>%1 未保存：%2 次尝试期间，它每次都被其他客户端修改。</translation>
     </message>
 </context>
 <context>
@@ -11622,16 +12333,8 @@ The rest cannot be read. %1</source>
 <context>
     <name>viv::ZxidChart</name>
     <message>
-        <source>Zxid progress of every server over the last minute</source>
-        <translation>最近一分钟各服务器的 zxid 进度</translation>
-    </message>
-    <message>
         <source>The progress of each server appears here once the lab runs.</source>
         <translation>实验集群运行后，这里会显示各服务器的进度。</translation>
-    </message>
-    <message>
-        <source>How far each server has got: a line for each, and beneath it a band with its state. Elections are shaded.</source>
-        <translation>各服务器的进展：每台一条线，线下的色带表示它的状态。选举期间以阴影标出。</translation>
     </message>
     <message>
         <source>epoch %1</source>
@@ -11640,6 +12343,30 @@ The rest cannot be read. %1</source>
     <message>
         <source>election</source>
         <translation>选举</translation>
+    </message>
+    <message>
+        <source>Lag and state of each server over the last minute</source>
+        <translation>最近一分钟每台服务器的落后量和状态</translation>
+    </message>
+    <message>
+        <source>The lines show how many transactions each server is behind the leader. The bands show each server&apos;s state. Elections are shaded.</source>
+        <translation>曲线表示每台服务器落后 Leader 多少个事务。色带表示每台服务器的状态。选举用阴影标出。</translation>
+    </message>
+    <message>
+        <source>Lag behind the leader (transactions)</source>
+        <translation>落后 Leader 的事务数</translation>
+    </message>
+    <message>
+        <source>in sync</source>
+        <translation>已同步</translation>
+    </message>
+    <message>
+        <source>server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
     </message>
 </context>
 </TS>

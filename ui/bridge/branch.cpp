@@ -27,8 +27,9 @@ void BranchReader::look() {
     switch (walk_->stage()) {
     case Subtree::Stage::Counted:
         if (walk_->survey().bytes <= kBytesAtMost) return walk_->perform(reading(read_));
-        return end(tr("The values take more than %1 together: choose a smaller branch.")
-                       .arg(QLocale().formattedDataSize(kBytesAtMost, 0)));
+        return end(
+            tr("The values take more than %1 together: choose a smaller branch.")
+                .arg(QLocale().formattedDataSize(kBytesAtMost, 0, QLocale::DataSizeTraditionalFormat)));
     case Subtree::Stage::Finished: return end({});
     case Subtree::Stage::Cancelled: return end(tr("Stopped; nothing was changed."));
     case Subtree::Stage::Failed: return end(walk_->problem());
