@@ -77,6 +77,8 @@ class Console : public QObject {
 
     Settings& settings() { return settings_; }
     HistoryFolder& history() { return history_; }
+    // Gives a saved lab's undo history to its new name. If `to` is empty, the history is deleted.
+    void moveLabHistory(const std::string& from, const std::string& to);
     Connections& saved() { return saved_; }
     MainWindow& window() { return *window_; }
     // Of the connection in front; null where there is none.

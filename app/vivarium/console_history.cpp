@@ -53,6 +53,19 @@ void Console::storeHistory(OpenLab& lab) {
         Journal::of(*lab.session()).storeIn(history_, std::string(kLabKeyPrefix) + lab.place().toStdString());
 }
 
+void Console::moveLabHistory(const std::string& from, const std::string& to) {
+    if (from == to) return;
+    history_.post([home = history_.path(), from, to] {
+        const zk::undo::History old(home, std::string(kLabKeyPrefix) + from);
+        if (!to.empty()) {
+            const zk::undo::History renamed(home, std::string(kLabKeyPrefix) + to);
+            for (const zk::undo::Change& change : old.load())
+                if (!renamed.save(change)) return;
+        }
+        old.erase();
+    });
+}
+
 void Console::applyHistorySettings() {
     for (Browser* browser : window_->connections().browsers())
         if (std::ranges::find(open_, browser->session(), &OpenLab::session) == open_.end())

@@ -241,6 +241,14 @@ void LabDesk::change(Dialog* dialog, const SavedLab& lab, const std::string& nam
     open ? console_.closeLab(*open, tab, work) : work();
 }
 
+zk::ensemble::Stage::Done LabDesk::movingHistory(const std::string& from, const std::string& to,
+                                                 zk::ensemble::Stage::Done done) {
+    return guarded(this, [this, from, to, done = std::move(done)](const zk::Sentence& problem) {
+        if (problem.empty()) console_.moveLabHistory(from, to);
+        done(problem);
+    });
+}
+
 void LabDesk::clone(const SavedLab& lab) {
     auto* dialog = new LabDialog(LabDialog::For::Copy, labs_.labs(), lab, front());
     if (openHere(lab) != nullptr)
@@ -257,8 +265,9 @@ void LabDesk::rename(const SavedLab& lab) {
     if (openHere(lab) != nullptr)
         dialog->note(tr("The lab is open: its servers stop for a moment, and start again."));
     connect(dialog, &LabDialog::entered, this, [this, dialog, lab](const LabOptions& named) {
-        change(dialog, lab, named.name, Console::Tab::Stays,
-               [this, lab, named](auto done) { stage_.renameLab(lab.name, named.name, done); });
+        change(dialog, lab, named.name, Console::Tab::Stays, [this, lab, named](auto done) {
+            stage_.renameLab(lab.name, named.name, movingHistory(lab.name, named.name, done));
+        });
     });
     dialog->open();
 }
@@ -270,7 +279,8 @@ void LabDesk::remove(const SavedLab& lab, bool whole) {
     connect(dialog, &LabRemovalDialog::confirmed, this, [this, dialog, lab, whole] {
         change(dialog, lab, whole ? std::string() : lab.name, Console::Tab::Closes,
                [this, lab, whole](auto done) {
-                   whole ? stage_.deleteLab(lab.name, done) : stage_.wipeLab(lab.name, done);
+                   const auto then = movingHistory(lab.name, {}, done);
+                   whole ? stage_.deleteLab(lab.name, then) : stage_.wipeLab(lab.name, then);
                });
     });
     dialog->open();

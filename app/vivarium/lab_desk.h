@@ -42,6 +42,9 @@ class LabDesk : public QObject {
     using SavedLab = zk::ensemble::SavedLab;
     using Change = std::function<void(zk::ensemble::Stage::Done)>;
 
+    // Wraps `done`: if the operation succeeded, Console::moveLabHistory() is called first.
+    zk::ensemble::Stage::Done movingHistory(const std::string& from, const std::string& to,
+                                            zk::ensemble::Stage::Done done);
     void clone(const SavedLab& lab);
     void rename(const SavedLab& lab);
     void remove(const SavedLab& lab, bool whole);

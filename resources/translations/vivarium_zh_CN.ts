@@ -4193,51 +4193,51 @@
     </message>
     <message>
         <source>%1 is a typographic quotation mark; remove it</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 是排版用的引号，请删除</translation>
     </message>
     <message>
         <source>a full-width space</source>
-        <translation type="unfinished"></translation>
+        <translation>全角空格</translation>
     </message>
     <message>
         <source>a no-break space</source>
-        <translation type="unfinished"></translation>
+        <translation>不换行空格</translation>
     </message>
     <message>
         <source>an invisible character</source>
-        <translation type="unfinished"></translation>
+        <translation>不可见字符</translation>
     </message>
     <message>
         <source>the text contains %1 (%2); remove it or type a normal space</source>
-        <translation type="unfinished"></translation>
+        <translation>文本中含有%1（%2），请删除或改用普通空格</translation>
     </message>
     <message>
         <source>Cannot read %1: %2. Check the path and the file&apos;s permissions.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法读取 %1：%2。请检查路径和文件权限。</translation>
     </message>
     <message>
         <source>There is not enough memory to read %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>内存不足，无法读取 %1。</translation>
     </message>
     <message>
         <source>%1 is larger than the limit of %2. Check that it is the right file.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 超过了 %2 的大小上限。请确认是否选对了文件。</translation>
     </message>
     <message>
         <source>%1 is not a text file. Check that it is the right file.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 不是文本文件。请确认是否选对了文件。</translation>
     </message>
     <message>
         <source>it is not a URL; remove %1// and set up TLS separately if you need it</source>
-        <translation type="unfinished"></translation>
+        <translation>它不是 URL；请删除 %1//，如需 TLS 请另行设置</translation>
     </message>
     <message>
         <source>remove the quotation marks</source>
-        <translation type="unfinished"></translation>
+        <translation>请删除引号</translation>
     </message>
     <message>
         <source>separate servers with commas, and use no spaces within an address</source>
-        <translation type="unfinished"></translation>
+        <translation>请用逗号分隔服务器，地址中不要有空格</translation>
     </message>
     <message>
         <source>peerType=observer is ignored, because no servers are listed; this server runs standalone</source>
@@ -4409,7 +4409,7 @@
     </message>
     <message>
         <source>the path ends with a space, which becomes part of the name.</source>
-        <translation type="unfinished"></translation>
+        <translation>路径以空格结尾，该空格会成为名称的一部分。</translation>
     </message>
     <message>
         <source>%1.</source>
@@ -4417,43 +4417,43 @@
     </message>
     <message>
         <source>the path is not valid UTF-8. Save the file as UTF-8.</source>
-        <translation type="unfinished"></translation>
+        <translation>路径不是有效的 UTF-8。请将文件保存为 UTF-8。</translation>
     </message>
     <message>
         <source>unknown key &quot;%1&quot;. The keys are case-sensitive: %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>未知的键“%1”。键名区分大小写：%2。</translation>
     </message>
     <message>
         <source>use either &quot;data&quot; or &quot;dataBase64&quot;, not both.</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;data&quot; 和 &quot;dataBase64&quot; 只能使用其中一个。</translation>
     </message>
     <message>
         <source>&quot;data&quot; must be a string or null. Write it as %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;data&quot; 必须是字符串或 null。请写成 %1。</translation>
     </message>
     <message>
         <source>&quot;container&quot; must be true or false.</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;container&quot; 必须是 true 或 false。</translation>
     </message>
     <message>
         <source>a znode can be a container or have one time to live, not both.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点可以是容器节点，或者有一个存活时间，但不能两者兼有。</translation>
     </message>
     <message>
         <source>the file is not valid UTF-8</source>
-        <translation type="unfinished"></translation>
+        <translation>文件不是有效的 UTF-8</translation>
     </message>
     <message>
         <source>Line %1: the same key appears twice in one object. Remove one of them.</source>
-        <translation type="unfinished"></translation>
+        <translation>第 %1 行：同一个键在一个对象中出现了两次。请删除其中一个。</translation>
     </message>
     <message>
         <source>At the top level: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>在顶层：%1</translation>
     </message>
     <message>
         <source>the text is not valid UTF-8. Save the file as UTF-8.</source>
-        <translation type="unfinished"></translation>
+        <translation>文本不是有效的 UTF-8。请将文件保存为 UTF-8。</translation>
     </message>
     <message>
         <source>this file is not a subtree exported by Vivarium. It must start with &quot;%1%2&quot;, or with { if it is JSON.</source>
@@ -4461,31 +4461,31 @@
     </message>
     <message>
         <source>a znode has either | lines or base64 lines, not both.</source>
-        <translation type="unfinished"></translation>
+        <translation>一个节点只能使用 | 行或 base64 行中的一种。</translation>
     </message>
     <message>
         <source>Server %1 could not be started: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>无法启动服务器 %1：%2</translation>
     </message>
     <message>
         <source>A lab of %1 servers needs about %2 open files, but the limit is %3. Use fewer servers, or raise the limit (ulimit -n).</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 台服务器的实验集群大约需要打开 %2 个文件，但上限是 %3。请减少服务器数量，或提高上限（ulimit -n）。</translation>
     </message>
     <message>
         <source>refusing connections to port %1: the process is near its limit of %2 open files. Raise the hard limit (ulimit -Hn, or LimitNOFILE in systemd)</source>
-        <translation type="unfinished"></translation>
+        <translation>正在拒绝端口 %1 上的连接：进程已接近 %2 个打开文件的上限。请提高硬限制（ulimit -Hn，或 systemd 的 LimitNOFILE）</translation>
     </message>
     <message>
         <source>the next line is longer than %1 MiB</source>
-        <translation type="unfinished"></translation>
+        <translation>下一行的长度超过 %1 MiB</translation>
     </message>
     <message>
         <source>&quot;%1&quot;: %2. If it belongs to a path, put the path in quotation marks</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”：%2。如果它属于路径，请给路径加上引号</translation>
     </message>
     <message>
         <source>%1 is not an undo file of version %2. It may be from a newer version of Vivarium.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 不是版本 %2 的撤销文件。它可能来自更新版本的 Vivarium。</translation>
     </message>
     <message>
         <source>expected a section name in brackets, such as [connections]</source>
@@ -10739,7 +10739,7 @@ Double click: its page</source>
     </message>
     <message>
         <source>%1 (production): %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（生产环境）：%2</translation>
     </message>
     <message>
         <source>%1: %2</source>

@@ -16,10 +16,6 @@ class QStackedLayout;
 class QToolButton;
 class QTreeView;
 
-namespace zk::formats {
-struct BranchFile;
-}
-
 namespace viv {
 
 class TreeBar;
@@ -131,8 +127,6 @@ class NodeTree : public QWidget {
     void read(const std::vector<std::string>& roots, QObject* receiver,
               std::function<void(const Branch& branch)> then);
     void write(WriteDialog::Plan plan, NodeTree* from);
-    void takeAway(const std::vector<std::string>& roots, const std::vector<std::string>& to, Images moved);
-    void askWhere(const zk::formats::BranchFile& file);
 
     QPointer<Session> session_;
     QString key_; // by which other trees know what is of this session

@@ -101,6 +101,11 @@ TEST_F(Plans, ListChangesFirstWithTheirAcls) {
     EXPECT_TRUE(shows("detail", "you may be unable to read the znodes"));
 }
 
+TEST_F(Plans, ShowTheWarningOfAnImport) {
+    planImport("/in \n  | value\n");
+    EXPECT_TRUE(shows("detail", "the path ends with a space"));
+}
+
 TEST_F(Plans, AnImportRereadsItsFile) {
     planImport("/in\n  | old\n");
     writeExport("/in\n  | new\n");

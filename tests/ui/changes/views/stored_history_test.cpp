@@ -123,6 +123,28 @@ TEST_F(StoredHistory, TurningItOffErasesTheFilesAndClosingAsks) {
     EXPECT_EQ(console->session(), nullptr);
 }
 
+TEST_F(StoredHistory, ASavedConnectionTurnsItOffWhileOpen) {
+    console->saved().put(shop);
+    connectTo(shop);
+    save("new");
+    ASSERT_EQ(files(), 1);
+    shop.keepHistory = false;
+    console->saved().put(shop);
+    EXPECT_EQ(files(), 0);
+    EXPECT_EQ(journal().onlyCopies(), 1);
+}
+
+TEST_F(StoredHistory, FollowsARenamedLabAndIsDeletedWithIt) {
+    startLab();
+    save("new");
+    reopen();
+    console->moveLabHistory("lab", "other");
+    ASSERT_EQ(files(), 1);
+    EXPECT_EQ(zk::undo::History(console->history().path(), "lab:other").load().size(), 1U);
+    console->moveLabHistory("other", {});
+    EXPECT_EQ(files(), 0);
+}
+
 TEST_F(StoredHistory, AFailedWriteIsReportedAndClosingAsks) {
     QFile obstacle(folder.filePath(QStringLiteral("history")));
     ASSERT_TRUE(obstacle.open(QIODevice::WriteOnly));
