@@ -44,7 +44,7 @@ class BackgroundLabs : public QObject {
     const QString viv_;
     QSettings& file_;
     QStringList selected_; // The places of the labs that the user wants to keep running.
-    QStringList hosted_; // since it was asked for, by their places
+    QStringList hosted_;   // since it was asked for, by their places
 };
 
 } // namespace viv

@@ -21,7 +21,7 @@ std::string branchAsJson(const acts::Images& znodes);
 // The result of reading an export file.
 struct BranchFile {
     acts::Branch branch;
-    Sentence problem; // Says what is wrong and where. If it is set, the subtree is empty.
+    Sentence problem;      // Says what is wrong and where. If it is set, the subtree is empty.
     Sentence warning = {}; // Describes the first thing that is valid, but probably a mistake.
 };
 // Parses the contents of an export file in either form.

@@ -7,7 +7,7 @@
 namespace zk::host {
 
 // The zoo.cfg, with the files that it points to: dynamicConfigFile and myid. Errors: config's own; Unreadable
-// where there is no such file.
+// if there is no such file.
 Result<config::Parsed> loadConfig(storage::Disk& disk, const std::string& file);
 // The same from this system's disk. The zoo.cfg may be a pipe.
 Result<config::Parsed> loadConfig(const std::string& file, const config::Outside& outside = {});

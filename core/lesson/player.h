@@ -61,9 +61,9 @@ class Player {
     const std::shared_ptr<Watch> watch_;
     ensemble::Subscription events_, transactions_;
     std::map<std::string, std::shared_ptr<ensemble::Dialer::Connection>> clients_;
-    Znodes znodes_;                                     // As last seen.
-    std::vector<ZnodeChange> znodeChanges_;             // Not yet returned with a step.
-    bool hasPlayed_ = false;                            // a step
+    Znodes znodes_;                         // As last seen.
+    std::vector<ZnodeChange> znodeChanges_; // Not yet returned with a step.
+    bool hasPlayed_ = false;                // a step
 };
 
 // The whole lesson: of each step what came of it, up to one that failed.

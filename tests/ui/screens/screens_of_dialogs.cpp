@@ -6,6 +6,7 @@
 #include "ui/changes/views/acl_below_dialog.h"
 #include "ui/changes/views/commit_dialog.h"
 #include "ui/changes/views/delete_dialog.h"
+#include "ui/changes/views/remainder_dialog.h"
 #include "ui/changes/views/undo_dialog.h"
 #include "ui/changes/views/write_dialog.h"
 #include "ui/common/views/question.h"
@@ -159,6 +160,11 @@ void moving(Tour& tour) {
     tour.look("write", *plan);
     tour.press("compare", plan);
     tour.look("write-compare", *tour.dialog<DiffDialog>());
+    tour.closeDialogs();
+    const zk::acts::Remainder remainder{
+        3, {tour.word("/app/config/new")}, {tour.word("/app/config/features")}};
+    (new RemainderDialog(tour.text("/app/config"), remainder, {}, &tour.window()))->open();
+    tour.look("remainder", *tour.dialog<RemainderDialog>());
 }
 
 void values(Tour& tour) {

@@ -28,6 +28,7 @@
 #include <QBuffer>
 #include <QClipboard>
 #include <QDir>
+#include <QLabel>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QTimer>

@@ -11,6 +11,7 @@
 #include "ui/window/views/welcome.h"
 
 #include <QDir>
+#include <QLabel>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QStatusBar>

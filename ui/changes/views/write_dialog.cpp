@@ -53,29 +53,29 @@ QString titleFor(WriteDialog::Why why, const QString& target) {
     }
 }
 
-QString remarksFor(const WriteDialog::Plan& plan) {
-    QStringList remarks;
+QString notesFor(const WriteDialog::Plan& plan) {
+    QStringList notes;
     if (!plan.changed.empty())
-        remarks += WriteDialog::tr(
-                       "The source changed, so nothing was written and this plan was updated. Changed: %1.")
-                       .arg(pathsText(plan.changed));
-    remarks += plan.warning;
-    remarks += leftOutText(plan.branch);
+        notes += WriteDialog::tr(
+                     "The source changed, so nothing was written and this plan was updated. Changed: %1.")
+                     .arg(pathsText(plan.changed));
+    notes += plan.warning;
+    notes += leftOutText(plan.branch);
     const Protection protection = protectionOf(plan.branch.znodes);
     if (protection.restricted > 0)
-        remarks += WriteDialog::tr("The ACLs of the source are applied. Znodes with a restricted ACL: %1.")
-                       .arg(countText(protection.restricted));
+        notes += WriteDialog::tr("The ACLs of the source are applied. Znodes with a restricted ACL: %1.")
+                     .arg(countText(protection.restricted));
     if (protection.unreadable > 0)
-        remarks += WriteDialog::tr(
+        notes += WriteDialog::tr(
             "Without an identity that these ACLs name, you may be unable to read the znodes or "
             "to undo this.");
     if (plan.why == WriteDialog::Why::Move)
-        remarks +=
+        notes +=
             plan.branch.ephemerals + plan.branch.leftOut == 0
                 ? WriteDialog::tr("The source is deleted after it has been copied.")
                 : WriteDialog::tr("The znodes that are left out remain at the source, and so do their "
                                   "ancestors. The rest of the source is deleted after it has been copied.");
-    return oneAfterTheOther(remarks);
+    return oneAfterTheOther(notes);
 }
 
 Operation operationFor(const WriteDialog::Plan& plan) {
@@ -120,7 +120,7 @@ BulkAct WriteDialog::actFor(Session& session, const Plan& plan, const std::share
     act.careful = plan.careful;
     act.dangerous = plan.why == Why::Move;
     act.buttonText = [why = plan.why](const QString& count, bool one) { return buttonFor(why, count, one); };
-    act.remark = [text = remarksFor(plan)](const Subtree::Survey&) { return text; };
+    act.remark = [text = notesFor(plan)](const Subtree::Survey&) { return text; };
     act.script = [work](const std::vector<std::string>&) { return puttingBackScript(*work->wanted); };
     act.writing = work->writing;
     act.compare = [work = std::weak_ptr(work), &session](const std::string& path) {

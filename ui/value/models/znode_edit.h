@@ -92,7 +92,7 @@ class ZnodeEdit : public QObject {
 
     struct Conflict {
         zk::client::Data theirs;
-        bool isText = false; // the three can be brought together
+        bool isText = false;                       // the three can be brought together
         std::string baseText, mineText, theirText; // JSON that can be merged by key has its stored layout.
     };
     // Reads what has come in between: conflicted() follows.
@@ -173,7 +173,7 @@ class ZnodeEdit : public QObject {
     Text accepted_;                                         // has a fault that somebody was told of
     bool isRead_ = false, isOfBase_ = true, outdated_ = false, underWay_ = false, lost_ = false;
     bool comparing_ = false, noticed_ = false;
-    int decoding_ = 0; // the newest one
+    int decoding_ = 0;   // the newest one
     int mergesLeft_ = 0; // The attempts of mergeAndSave(), including the one in progress.
     Count count_;
     std::shared_ptr<Writing> writing_, written_; // written_: until what is shown counts as read

@@ -225,6 +225,24 @@ TEST_F(StoredHistory, AnInterruptedImportIsFinishedWithoutItsFile) {
     EXPECT_EQ(bytesOf("/in/two"), "two");
 }
 
+TEST_F(StoredHistory, AnInterruptedAclChangeIsFinished) {
+    const std::vector<zk::jute::Acl> readable{{1, {"world", "anyone"}}};
+    {
+        const auto log =
+            zk::undo::OperationLog::begin(zk::undo::History(console->history().path(), "127.0.0.1:2181"),
+                                          {.kind = Operation::Kind::SetAcl,
+                                           .roots = {"/app"},
+                                           .atMs = QDateTime::currentMSecsSinceEpoch()});
+        ASSERT_TRUE(log);
+        ASSERT_TRUE((*log)->plan({{"/app", {}, readable, {}}}));
+    }
+    connectTo(shop);
+    click("finishOperation");
+    click("applyBelow");
+    EXPECT_TRUE(resolves());
+    dialer.inZooKeeper([&](FakeZooKeeper& keeper) { EXPECT_TRUE(keeper.find("/app/a/x")->acl == readable); });
+}
+
 TEST_F(StoredHistory, ADismissedInterruptionCanStillBeUndone) {
     interruptImport();
     connectTo(shop);

@@ -13,6 +13,8 @@
 #include "ui/window/views/command_palette.h"
 
 #include <QClipboard>
+#include <QLabel>
+#include <QLineEdit>
 #include <QListView>
 #include <QSignalSpy>
 #include <QStatusBar>
