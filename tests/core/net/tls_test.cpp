@@ -199,7 +199,7 @@ TEST_F(Tls, AStoreThatCannotBeUsedKeepsTheServerDownAndSaysWhy) {
         server.tls.keyStore = std::move(keys);
         expectIn(start(), why);
     };
-    fails({files / "none.pem", "", "", ""}, "cannot be read; check its path");
+    fails({files / "none.pem", "", "", ""}, "Check the path");
     fails({file("a.jks", std::string("\xFE\xED\xFE\xED\0\0\0\2", 8)), "", "", ""},
           "keytool -importkeystore -srckeystore");
     fails({file("a.p12", pkcs12(own, "secret")), "wrong", "", ""}, "does not open with this password");
@@ -229,7 +229,7 @@ TEST_F(Tls, AStoreThatCannotBeUsedKeepsTheServerDownAndSaysWhy) {
 TEST_F(Tls, AClientWhoseStoreCannotBeReadSaysSo) {
     ASSERT_EQ(start(), "");
     known.trustStore.location = files / "none.pem";
-    expectIn(refusal(known), "none.pem cannot be read");
+    expectIn(refusal(known), "Cannot read " + (files / "none.pem"));
 }
 
 TEST_F(Tls, EachSideSaysThatTheOtherDoesNotSpeakTls) {

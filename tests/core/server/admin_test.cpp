@@ -46,7 +46,7 @@ TEST(Admin, WatchesAreToldBySessionAndByPath) {
 
 TEST(Admin, TheVersionTellsApachesItsOwnAndTheDayOfTheBuild) {
     World world;
-    const std::regex form(R"(3\.9\.3-vivarium-[\d.]+, built on 20\d\d-\d\d-\d\d \d\d:\d\d UTC)");
+    const std::regex form(R"(3\.9\.5-vivarium-[\d.]+, built on 20\d\d-\d\d-\d\d \d\d:\d\d UTC)");
     const std::string version = world.node().status(admin::kUsualParts).version;
     EXPECT_TRUE(std::regex_match(version, form)) << version;
     EXPECT_NE(word(world, "srvr").find("Zookeeper version: " + version + "\n"), std::string::npos);

@@ -195,9 +195,8 @@ TEST_F(Access, WhatCouldNotBeChangedIsReported) {
     press("applyBelow");
     auto* report =
         page().findChild<AclBelowDialog*>()->findChild<QTreeView*>(QStringLiteral("first"))->model();
-    ASSERT_TRUE(wait([&] {
-        return report->index(0, 1).data().toString().contains(QStringLiteral("/app/closed was not saved"));
-    }));
+    ASSERT_TRUE(wait([&] { return report->index(0, 1).data().toString().contains(QStringLiteral("ACL")); }));
+    EXPECT_EQ(report->index(0, 0).data().toString(), QStringLiteral("/app/closed"));
     EXPECT_EQ(at("/app/closed"), readOnly);
     EXPECT_EQ(at("/app/open").front().id.scheme, "ip");
 }
