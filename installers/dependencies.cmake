@@ -25,6 +25,9 @@ find_package(Boost 1.81 QUIET ${boost_libraries})
 zk_require(Boost_FOUND "Boost 1.81 or later" boost-devel boost)
 find_package(OpenSSL 3.0 QUIET)
 zk_require(OpenSSL_FOUND "OpenSSL 3.0 or later" openssl-devel openssl)
+if(WIN32 AND OpenSSL_FOUND) # A static libcrypto needs these, also in programs that only compute digests.
+  set_property(TARGET OpenSSL::Crypto APPEND PROPERTY INTERFACE_LINK_LIBRARIES ws2_32 crypt32)
+endif()
 find_package(ZLIB QUIET)
 zk_require(ZLIB_FOUND "zlib" zlib-devel zlib)
 find_package(Snappy CONFIG QUIET) # Optional: snapshots and values compressed with Snappy.
