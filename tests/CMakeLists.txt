@@ -10,7 +10,8 @@ if(VIV_DECODERS_ONLY)
 endif()
 
 set(patterns core/*/CMakeLists.txt app/*/CMakeLists.txt sim/CMakeLists.txt interop/CMakeLists.txt fuzz/CMakeLists.txt
-    player/CMakeLists.txt tidy/CMakeLists.txt windows/CMakeLists.txt library/CMakeLists.txt installers/CMakeLists.txt setup/CMakeLists.txt)
+    player/CMakeLists.txt tidy/CMakeLists.txt windows/CMakeLists.txt library/CMakeLists.txt installers/CMakeLists.txt setup/CMakeLists.txt
+    manual/CMakeLists.txt)
 if(WIN32) # the programs themselves are tried there by Linux's clients, in windows/
   set(patterns core/*/CMakeLists.txt sim/CMakeLists.txt windows/CMakeLists.txt)
 endif()

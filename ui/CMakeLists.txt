@@ -29,8 +29,14 @@ foreach(page IN LISTS pages)
 endforeach()
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/help.qrc CONTENT "${help}  </qresource>\n</RCC>\n" @ONLY)
 
+# The English singular of every message that depends on a number.
+set(plurals ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_en.ts)
+add_custom_command(OUTPUT en.qm COMMAND ${LRELEASE} -silent ${plurals} -qm en.qm DEPENDS ${plurals} VERBATIM)
+file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/plurals.qrc
+  CONTENT "<RCC><qresource prefix=\"/plurals\"><file>en.qm</file></qresource></RCC>\n")
+
 zk_module(bridge
-  SOURCES ${bridge}
+  SOURCES ${bridge} ${CMAKE_CURRENT_BINARY_DIR}/plurals.qrc
   DEPENDS formats undo ensemble
   EXTERNAL Qt6::Core Qt6::Network Qt6Keychain::Qt6Keychain)
 target_compile_definitions(zk_bridge PUBLIC QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII)

@@ -16,7 +16,8 @@ file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc CONTENT
 set(collect_texts ${LUPDATE} -silent -extensions cpp,h -I ${PROJECT_SOURCE_DIR} -I ${PROJECT_SOURCE_DIR}/app -locations none -no-obsolete
     -source-language en core ui app/vivarium -ts)
 set_property(GLOBAL PROPERTY viv_collect_texts ${collect_texts})
-add_custom_target(translations COMMAND ${collect_texts} ${catalogue} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM)
+add_custom_target(translations WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM COMMAND ${collect_texts} ${catalogue}
+  COMMAND ${collect_texts} ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_en.ts -pluralonly)
 
 add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_anew.cpp console_history.cpp console_labs.cpp home.cpp lab_desk.cpp language.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)

@@ -1,5 +1,7 @@
 #include "vivarium/language.h"
 
+#include "ui/bridge/english_plurals.h"
+
 #include <QCoreApplication>
 #include <QLibraryInfo>
 
@@ -63,6 +65,7 @@ QString Language::firstOf(const QStringList& read) {
 }
 
 void Language::speak(const QString& chosen) {
+    installEnglishPlurals();
     const bool asSystem = chosen == QLatin1String("system");
     name_ = asSystem ? firstOf(QLocale::system().uiLanguages()) : chosen;
     const QLocale locale(name_);

@@ -1,4 +1,6 @@
 // main() of the window's tests: no display is needed, and nothing of the user's is touched.
+#include "ui/bridge/english_plurals.h"
+
 #include <gtest/gtest.h>
 
 #include <QApplication>
@@ -12,5 +14,6 @@ int main(int argc, char** argv) {
     QStandardPaths::setTestModeEnabled(true);
     QApplication application(argc, argv);
     QApplication::setApplicationName(QStringLiteral("vivarium-test"));
+    viv::installEnglishPlurals();
     return RUN_ALL_TESTS();
 }

@@ -1,0 +1,46 @@
+#!/usr/bin/env python3
+"""Checks that examples_test.py fails for each kind of broken example."""
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+RUNNER = pathlib.Path(__file__).with_name("examples_test.py")
+GOOD = "<!-- file: a.txt -->\n```ini\none\n```\n```sh\ncat a.txt  # Print it.\n```\n<!-- output -->\n```text\none\n```\n"
+
+
+class Runner(unittest.TestCase):
+    def check(self, english, chinese=None):
+        with tempfile.TemporaryDirectory() as directory:
+            manual = pathlib.Path(directory, "resources/help")
+            (manual / "zh_CN").mkdir(parents=True)
+            (manual / "a.md").write_text(english, encoding="utf-8")
+            (manual / "zh_CN/a.md").write_text(chinese or english, encoding="utf-8")
+            result = subprocess.run([sys.executable, RUNNER, directory, directory, "a.md"], capture_output=True, text=True)
+        self.assertEqual(result.returncode, int("FAILED" in result.stdout), result.stderr)
+        return result.stdout
+
+    def test_a_correct_page_passes_with_translated_comments(self):
+        self.assertRegex(self.check(GOOD, GOOD.replace("Print it.", "输出。")), r"\Aa.md: 1 run, 0 not run, .* s\n\Z")
+
+    def test_a_failing_command_is_named(self):
+        self.assertIn("failed with status 1: cat missing", self.check("```sh\ncat missing\ntrue\n```\n"))
+
+    def test_wrong_output_fails(self):
+        self.assertIn("'two' is not in the output", self.check(GOOD.replace("text\none", "text\ntwo")))
+
+    def test_a_block_that_nothing_runs_fails(self):
+        self.assertIn("no test runs this block", self.check("```cpp\nint main() {}\n```\n"))
+        self.assertIn("does not exist", self.check("<!-- tested by: nothing.py -->\n```cpp\nint main() {}\n```\n"))
+
+    def test_a_translation_with_other_commands_fails(self):
+        self.assertIn("differs from the English", self.check(GOOD, GOOD.replace("cat ", "tac ")))
+
+    def test_a_process_that_is_left_running_fails(self):
+        start = "python3 -c \"import subprocess; subprocess.Popen(['tail', '-f', '/dev/null'])\""
+        self.assertIn("left running: tail", self.check(f"```sh\n{start}\n```\n"))
+
+
+if __name__ == "__main__":
+    unittest.main()
