@@ -48,11 +48,13 @@ void Outstanding::weigh(const tree::PathKey& key, Future& znode, bool isNew) {
     const bool created = znode.exists && znode.stat.czxid == znode.zxid; // by this very transaction
     const bool ofTree = isNew ? !created : znode.exists && !znode.content;
     const tree::Znode* const inTree = ofTree ? tree_.find(key) : nullptr;
-    std::optional<std::uint32_t> treesContent;
-    if (inTree != nullptr) treesContent = tree::contentSum(key.path, inTree->data());
-    if (isNew && inTree != nullptr)
-        digest_ -= tree::znodeDigest(key.path, *treesContent, inTree->persisted());
-    if (!znode.content) znode.content = treesContent;
+    if (inTree != nullptr) {
+        const std::uint32_t known = inTree->knownDigest();
+        const bool needsContent = (isNew && known == 0) || (znode.exists && !znode.content);
+        const std::uint32_t content = needsContent ? tree::contentSum(key.path, inTree->data()) : 0;
+        if (isNew) digest_ -= known != 0 ? known : tree::znodeDigest(key.path, content, inTree->persisted());
+        if (znode.exists && !znode.content) znode.content = content;
+    }
     znode.digest = znode.exists ? tree::znodeDigest(key.path, znode.content.value_or(0), znode.stat) : 0;
     digest_ += znode.digest;
 }

@@ -154,16 +154,21 @@ void DataTree::beforeChange(Znode& node) {
         state_->weighed = &node;
         state_->weighedPath.clear();
         node.appendPath(state_->weighedPath);
-        state_->content = contentSum(state_->weighedPath, node.data());
-        state_->weight = znodeDigest(state_->weighedPath, state_->content, node.persisted());
+        state_->content.reset();
     }
-    digest_ -= state_->weight;
+    digest_ -= node.knownDigest() != 0 ? node.knownDigest() : computeDigest(node);
     state_->dataSize -= node.pathSize() + static_cast<std::size_t>(std::max(node.dataSize_, 0));
 }
 
+// Precondition: beforeChange() was last called for this znode.
+std::uint32_t DataTree::computeDigest(const Znode& node) {
+    if (!state_->content) state_->content = contentSum(state_->weighedPath, node.data());
+    return znodeDigest(state_->weighedPath, *state_->content, node.persisted());
+}
+
 void DataTree::afterChange(Znode& node) {
-    state_->weight = znodeDigest(state_->weighedPath, state_->content, node.persisted());
-    digest_ += state_->weight;
+    node.later().digest = computeDigest(node);
+    digest_ += node.knownDigest();
     state_->dataSize += node.pathSize() + static_cast<std::size_t>(std::max(node.dataSize_, 0));
 }
 

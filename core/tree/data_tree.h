@@ -125,6 +125,7 @@ class DataTree {
     void tell(Changes changes, jute::EventType type, std::string_view path, const Znode& node) const;
     void beforeChange(Znode& node);
     void afterChange(Znode& node);
+    std::uint32_t computeDigest(const Znode& node);
     jute::ErrorCode create(OpResult& result, const jute::TxnHeader& header, const Buffer& data,
                            const std::vector<jute::Acl>& acl, std::int64_t owner, std::int32_t parentCversion,
                            Changes changes);

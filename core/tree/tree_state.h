@@ -104,7 +104,7 @@ struct DataTree::State {
     // many creations is changed again and again, and of all this only its stat.
     const Znode* weighed = nullptr;
     std::string weighedPath;
-    std::uint32_t content = 0, weight = 0;
+    std::optional<std::uint32_t> content; // contentSum(), once it has been needed.
 };
 
 } // namespace zk::tree

@@ -54,7 +54,7 @@ Znode::Later& Znode::later() {
         later_ = std::make_unique<Later>();
         later_->mzxid = later_->pzxid = czxid_;
         later_->mtime = ctime_;
-        later_->inlineSize = static_cast<std::size_t>(std::max(dataSize_, 0));
+        later_->inlineSize = static_cast<std::uint32_t>(std::max(dataSize_, 0));
     }
     return *later_;
 }
@@ -86,6 +86,7 @@ void Znode::setStat(const StatPersisted& stat) {
     to.mtime = stat.mtime;
     to.version = stat.version, to.cversion = stat.cversion, to.aversion = stat.aversion;
     to.ephemeralOwner = stat.ephemeralOwner;
+    to.digest = 0;
 }
 
 StatPersisted Znode::persisted() const {

@@ -109,6 +109,8 @@ class Znode {
     // Where it stands in the order of creation.
     std::uint64_t place() const { return place_; }
     std::uint32_t hash() const { return hash_; }
+    // Returns the znodeDigest() that the last change computed, or 0 if it has to be computed.
+    std::uint32_t knownDigest() const { return later_ ? later_->digest : 0; }
 
   private:
     friend class ChildNames;
@@ -126,7 +128,8 @@ class Znode {
         std::size_t descendants = 0, descendantBytes = 0;
         Znode* firstChild = nullptr;
         std::unique_ptr<char[]> data; // null: the data lies within the znode
-        std::size_t inlineSize = 0;   // bytes that the znode has room for
+        std::uint32_t inlineSize = 0; // bytes that the znode has room for
+        std::uint32_t digest = 0;     // See knownDigest().
     };
 
     Znode() = default;
