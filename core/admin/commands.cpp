@@ -331,8 +331,8 @@ struct Answer {
 };
 
 constexpr std::string_view kRestoreAbsent =
-    "restore is not built in this server: stop it, empty its version-2 directories, put the snapshot into "
-    "dataDir/version-2 and start it again";
+    "restore is not supported. To restore a snapshot, stop the server, empty its version-2 directories, copy "
+    "the snapshot into dataDir/version-2 and start the server again";
 
 const std::vector<Answer>& answers() {
     static const std::vector<Answer> all{

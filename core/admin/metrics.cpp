@@ -11,15 +11,17 @@ constexpr int kSteps = 16; // buckets a power of two above the exact ones
 
 // Why nothing is counted here.
 constexpr std::string_view kInPlace =
-    "a request is carried out where it is read, on one thread: it waits in no such queue";
-constexpr std::string_view kNoThrottle = "a request that is late is dropped with its connection";
-constexpr std::string_view kNoDeadWatchers = "watches are removed at once, without a cleaner";
-constexpr std::string_view kNoCache = "answers are encoded straight from the tree, without a cache";
-constexpr std::string_view kNoTls = "the AdminServer speaks no TLS";
-constexpr std::string_view kNoEnsembleName = "the ensemble authentication scheme is not built";
-constexpr std::string_view kNoObserverMaster = "followers do not feed observers here";
-constexpr std::string_view kJvm = "there is no JVM";
-constexpr std::string_view kNoRestore = "no server that runs is given a snapshot to start from anew";
+    "Requests are processed on the thread that reads them, so this processing stage does not exist";
+constexpr std::string_view kNoThrottle =
+    "A request that has waited too long is dropped together with its connection";
+constexpr std::string_view kNoDeadWatchers =
+    "Obsolete watches are removed immediately, without a cleaner thread";
+constexpr std::string_view kNoCache = "The server has no response cache";
+constexpr std::string_view kNoTls = "The AdminServer does not support TLS";
+constexpr std::string_view kNoEnsembleName = "The ensemble authentication scheme is not supported";
+constexpr std::string_view kNoObserverMaster = "Followers cannot act as observer masters";
+constexpr std::string_view kJvm = "The server does not run on a JVM";
+constexpr std::string_view kNoRestore = "The restore command is not supported";
 
 } // namespace
 
@@ -84,7 +86,7 @@ const std::vector<CounterRow>& counterRows() {
         {"connection_revalidate_count", Counter::ConnectionRevalidateCount},
         {"quit_leading_due_to_disloyal_voter",
          {},
-         "a leader that loses its quorum steps down; that covers such voters"},
+         "The leader does not track disloyal voters; it steps down when it loses its quorum"},
         {"snap_count", Counter::SnapCount},
         {"unrecoverable_error_count", Counter::UnrecoverableErrorCount},
         {"unsuccessful_handshake", Counter::UnsuccessfulHandshake},
@@ -109,7 +111,7 @@ const std::vector<CounterRow>& counterRows() {
 
 const std::vector<SummaryRow>& summaryRows() {
     static const std::vector<SummaryRow> rows{
-        {"socket_closing_time", false, {}, "closing a socket is the driver's, and waits for nothing"},
+        {"socket_closing_time", false, {}, "Closing a socket never blocks the server"},
         {"proposal_process_time", false, {}, kInPlace},
         {"leader_unavailable_time", false, Summary::LeaderUnavailableTime},
         {"node_created_watch_count", false, Summary::NodeCreatedWatchCount},
@@ -135,11 +137,11 @@ const std::vector<SummaryRow>& summaryRows() {
         {"write_commit_proc_issued", false, {}, kInPlace},
         {"prep_process_time", false, {}, kInPlace},
         {"pending_session_queue_size", false, {}, kInPlace},
-        {"time_waiting_empty_pool_in_commit_processor_read_ms", false, {}, "there is no pool of threads"},
+        {"time_waiting_empty_pool_in_commit_processor_read_ms", false, {}, "The server has no thread pools"},
         {"commit_process_time", false, {}, kInPlace},
         {"dbinittime", false, Summary::Dbinittime},
         {"inflight_diff_count", false, Summary::InflightDiffCount},
-        {"netty_queued_buffer_capacity", false, {}, "there is no Netty"},
+        {"netty_queued_buffer_capacity", false, {}, "The server does not use Netty"},
         {"election_time", false, Summary::ElectionTime},
         {"commit_commit_proc_req_queued", false, {}, kInPlace},
         {"sync_processor_batch_size", false, Summary::SyncProcessorBatchSize},

@@ -11,8 +11,9 @@ Parser::Done Parser::checkRequired() {
     if (!has("dataDir"))
         return missing(Core::tr("dataDir is missing; add a line such as dataDir=/var/lib/zookeeper"));
     if (has("clientPortAddress") && !has("clientPort"))
-        return contradiction("clientPortAddress",
-                             Core::tr("clientPortAddress is given without a port; add clientPort=2181"));
+        return contradiction(
+            "clientPortAddress",
+            Core::tr("clientPortAddress is set, but clientPort is not; add clientPort=2181"));
     if (parsed_.config.standalone()) {
         if (!has("clientPort")) goWithoutClientPort();
         return {};
@@ -20,9 +21,8 @@ Parser::Done Parser::checkRequired() {
     for (const char* key : {"initLimit", "syncLimit"}) {
         if (!has(key) && invalid_.contains(key)) return invalid_.at(key).first;
         if (!has(key))
-            return missing(
-                Core::tr("%1 is missing, which servers that stand together need; add a line such as %1%2",
-                         key, key[0] == 'i' ? "=10" : "=5"));
+            return missing(Core::tr("%1 is required for an ensemble; add a line such as %1=%2", key,
+                                    key[0] == 'i' ? 10 : 5));
     }
     return {};
 }
@@ -30,19 +30,24 @@ Parser::Done Parser::checkRequired() {
 void Parser::goWithoutClientPort() {
     parsed_.config.plainClients = false;
     if (has("secureClientPort")) return;
+    const auto self = parsed_.config.self;
     parsed_.warnings.push_back(
-        Core::tr("%1: no client can connect to this server; add a line such as clientPort=2181%2", file_,
-                 (parsed_.config.self ? Core::tr(", or ;2181 to the line of server %1", *parsed_.config.self)
-                                      : Sentence())));
+        self ? Core::tr("%1: no client port is set, so clients cannot connect; add a line such as "
+                        "clientPort=2181, or append ;2181 to the server.%2 line",
+                        file_, *self)
+             : Core::tr(
+                   "%1: no client port is set, so clients cannot connect; add a line such as clientPort=2181",
+                   file_));
 }
 
 Parser::Done Parser::checkTimeouts() {
     const ServerConfig& config = parsed_.config;
     if (config.minTimeout() <= config.maxTimeout()) return {};
-    return contradiction(has("minSessionTimeout") ? "minSessionTimeout" : "maxSessionTimeout",
-                         Core::tr("the least session timeout, %1 ms, is above the greatest, %2 ms; change "
-                                  "minSessionTimeout or maxSessionTimeout (unset: 2 and 20 times tickTime)",
-                                  config.minTimeout().count(), config.maxTimeout().count()));
+    return contradiction(
+        has("minSessionTimeout") ? "minSessionTimeout" : "maxSessionTimeout",
+        Core::tr("the minimum session timeout (%1 ms) is greater than the maximum (%2 ms); change "
+                 "minSessionTimeout or maxSessionTimeout, which default to 2 and 20 times tickTime",
+                 config.minTimeout().count(), config.maxTimeout().count()));
 }
 
 Parser::Done Parser::checkServers() {
@@ -57,17 +62,19 @@ Parser::Done Parser::checkServers() {
                       [](const auto& entry) { return entry.second.role == Role::Participant; });
     const Sid first = config.servers.begin()->first;
     if (participants == 0)
-        return contradiction(serverKey(first),
-                             Core::tr("every server listed is an observer; make at least one a participant"));
+        return contradiction(
+            serverKey(first),
+            Core::tr("all listed servers are observers; make at least one of them a participant"));
     // A copied number would silently turn the members of an ensemble into standalone servers.
     if (participants == 1 && repeatedServer_) return *repeatedServer_;
     if (participants == 1 && standaloneEnabled_) {
         if (config.servers.size() > 1)
-            return contradiction(serverKey(first),
-                                 Core::tr("observers need a participant that does not run alone; add "
-                                          "standaloneEnabled=false, or more participants"));
-        warn(serverKey(first), Core::tr("only one server is listed; it runs alone (standaloneEnabled=false "
-                                        "makes an ensemble of it)"));
+            return contradiction(
+                serverKey(first),
+                Core::tr("the only participant would run standalone, so it cannot have observers; add "
+                         "standaloneEnabled=false, or add more participants"));
+        warn(serverKey(first), Core::tr("only one server is listed, so it runs standalone; to run it as an "
+                                        "ensemble, add standaloneEnabled=false"));
         if (!has("clientPort") && config.servers.begin()->second.client) {
             config.client = *config.servers.begin()->second.client;
             lines_["clientPort"] = lines_[serverKey(first)];
@@ -78,9 +85,9 @@ Parser::Done Parser::checkServers() {
         return {};
     }
     if (participants % 2 == 0)
-        warn(serverKey(first),
-             Core::tr("%1 participants bear no more failures than %2; an odd number is better", participants,
-                      participants - 1));
+        warn(serverKey(first), Core::tr("an ensemble of %1 participants tolerates no more failures than an "
+                                        "ensemble of %2; use an odd number of participants",
+                                        participants, participants - 1));
     return {};
 }
 
@@ -95,19 +102,22 @@ Parser::Done Parser::checkGroups() {
         }
         if (config.groups.empty())
             return contradiction(
-                key, Core::tr("weights count only in groups; add group lines, or remove the weights"));
+                key,
+                Core::tr(
+                    "weights apply only to servers in groups; add group.N lines, or remove the weights"));
     }
     for (const auto& [sid, group] : config.groups)
         if (!config.servers.contains(sid))
-            return contradiction(
-                "group." + std::to_string(group),
-                Core::tr("there is no server %1 for this group; add its line, or remove it here", sid));
+            return contradiction("group." + std::to_string(group),
+                                 Core::tr("the group contains server %1, which is not defined; add a "
+                                          "server.%1 line, or remove the server from the group",
+                                          sid));
     if (config.groups.empty()) return {};
     for (const auto& [sid, server] : config.servers)
         if (server.role == Role::Participant && !config.groups.contains(sid))
-            return contradiction(
-                serverKey(sid),
-                Core::tr("server %1 stands in no group although there are groups; add it to one", sid));
+            return contradiction(serverKey(sid), Core::tr("server %1 is not in any group; if groups are "
+                                                          "defined, every participant must belong to one",
+                                                          sid));
     return {};
 }
 
@@ -131,8 +141,8 @@ Parser::Done Parser::checkPorts() {
         for (const auto& [port, owner] : ports) {
             const auto [before, isNew] = owners.emplace(std::pair(host, port), std::pair(sid, owner));
             if (isNew) continue;
-            const Sentence clash = Core::tr("port %1 of %2 is both %3 and %4; give one of them another", port,
-                                            server.quorum.host, before->second.second, owner);
+            const Sentence clash = Core::tr("port %1 on %2 is used as both %3 and %4; change one of them",
+                                            port, server.quorum.host, before->second.second, owner);
             if (before->second.first == sid) return contradiction(serverKey(sid), clash);
             warn(serverKey(sid), clash);
         }
@@ -145,7 +155,8 @@ Parser::Done Parser::checkTls() {
     if (has("secureClientPortAddress") && !has("secureClientPort"))
         return contradiction(
             "secureClientPortAddress",
-            Core::tr("secureClientPortAddress is given without a port; add secureClientPort=2281"));
+            Core::tr(
+                "secureClientPortAddress is set, but secureClientPort is not; add secureClientPort=2281"));
     const bool spoken = config.secureClient || config.portUnification;
     if (!spoken && !config.tls.keyStore.location.empty())
         warn("ssl.keyStore.location",
@@ -154,19 +165,18 @@ Parser::Done Parser::checkTls() {
     config.x509Logins = true;
     const char* const why = config.secureClient ? "secureClientPort" : "client.portUnification";
     if (config.tls.keyStore.location.empty())
-        return contradiction(
-            why,
-            Core::tr(
-                "TLS needs a key and a certificate; add ssl.keyStore.location=FILE, a PEM or PKCS12 file"));
+        return contradiction(why, Core::tr("TLS requires a private key and a certificate; set "
+                                           "ssl.keyStore.location to a PEM or PKCS12 file"));
     if (config.tls.clientAuth != ClientAuth::None && config.tls.trustStore.location.empty())
         return contradiction(
-            why, Core::tr("clients' certificates could not be checked; add ssl.trustStore.location=FILE with "
-                          "the authorities that made them, or ssl.clientAuth=none"));
+            why,
+            Core::tr("client certificates cannot be verified without a trust store; set "
+                     "ssl.trustStore.location to a file of CA certificates, or set ssl.clientAuth=none"));
     if (config.plainClients && config.secureClient && config.client.port != 0 &&
         config.client.port == config.secureClient->port)
         return contradiction("secureClientPort",
-                             Core::tr("secureClientPort is the clientPort; give it another number, or write "
-                                      "client.portUnification=true in its place"));
+                             Core::tr("secureClientPort and clientPort are the same port; change one of "
+                                      "them, or replace secureClientPort with client.portUnification=true"));
     return {};
 }
 
@@ -177,13 +187,13 @@ Parser::Done Parser::checkSelf() {
     if (config.extendedTypes && self.sid > kMostWithExtendedTypes)
         return contradiction(
             "extendedTypesEnabled",
-            Core::tr("extendedTypesEnabled needs server ids up to %1, and this is server %2, whose session "
-                     "ids would look like TTLs; give it another id, or remove the key",
+            Core::tr("extendedTypesEnabled requires a server id of at most %1, but this is server %2, so its "
+                     "session ids would be mistaken for TTLs; change the id, or remove the key",
                      kMostWithExtendedTypes, self.sid));
     if (peerType_ && *peerType_ != self.role)
         warn("peerType",
-             Core::tr("peerType does not count: the line of server %1 makes it %2", self.sid,
-                      (self.role == Role::Observer ? Core::tr("an observer") : Core::tr("a participant"))));
+             Core::tr("peerType is ignored, because the server.%1 line sets the role to %2", self.sid,
+                      std::string_view(self.role == Role::Observer ? "observer" : "participant")));
     if (!has("clientPort")) {
         if (self.client)
             config.client = *self.client;
@@ -197,8 +207,8 @@ Parser::Done Parser::checkSelf() {
     };
     const bool sameHost = everywhere(config.client) || config.client.host == self.client->host;
     if (!sameHost || config.client.port != self.client->port)
-        return contradiction("clientPort", Core::tr("the client port here is not the one in the line of "
-                                                    "server %1; remove clientPort and clientPortAddress",
+        return contradiction("clientPort", Core::tr("the client address or port differs from the one in the "
+                                                    "server.%1 line; remove clientPort and clientPortAddress",
                                                     self.sid));
     if (!everywhere(*self.client)) config.client = *self.client;
     return {};
@@ -210,9 +220,9 @@ Parser::Done Parser::checkProtection() {
         const bool usesTls = config.secureClient || config.portUnification;
         if (part == Protects::Tls && !usesTls) return Core::tr("no port uses TLS");
         if (part == Protects::Plaintext && usesTls) return Core::tr("a port already uses TLS");
-        if (part == Protects::Admin && !config.admin.enabled) return Core::tr("the AdminServer is off");
+        if (part == Protects::Admin && !config.admin.enabled) return Core::tr("the AdminServer is disabled");
         if (part == Protects::Metrics && !config.prometheus.enabled)
-            return Core::tr("the Prometheus metrics provider is off");
+            return Core::tr("the Prometheus metrics provider is disabled");
         if (part == Protects::Ensemble && config.standalone()) return Core::tr("this server runs standalone");
         return {};
     };
@@ -221,7 +231,8 @@ Parser::Done Parser::checkProtection() {
         if (!why)
             return Error{
                 Errc::BadValue,
-                Core::tr("%1. The server does not start without the protection that was requested", what)};
+                Core::tr("%1. The server will not start, because it cannot apply this security setting",
+                         what)};
         parsed_.warnings.push_back(Core::tr("%1. The setting is ignored, because %2", what, why));
     }
     return {};

@@ -101,7 +101,7 @@ class ClientReader {
 
   private:
     static Error refusal(const Property& property, const Sentence& what) {
-        return {zk::Errc::Malformed, Core::tr("%1: %2 %3", placeOf(property), property.key, what)};
+        return {zk::Errc::Malformed, Core::tr("%1: %2", placeOf(property) + ": " + property.key, what)};
     }
 
     Result<void> addUnknown(const Property& property) {
@@ -111,8 +111,10 @@ class ClientReader {
         const bool isOfServerOrJava = findKey(name) != nullptr || property.key.starts_with("javax.");
         if (isOfServerOrJava && !isForClient(property)) return {};
         const auto nearest = isOfServerOrJava ? std::nullopt : nearestName(name, clientKeys());
-        const Sentence unknown = Core::tr("%1: unknown key %2%3", placeOf(property), property.key,
-                                          nearest ? Core::tr("; write zookeeper.%1", *nearest) : Sentence());
+        const Sentence unknown = nearest
+                                     ? Core::tr("%1: unknown key %2 (did you mean %3?)", placeOf(property),
+                                                property.key, "zookeeper." + std::string(*nearest))
+                                     : Core::tr("%1: unknown key %2", placeOf(property), property.key);
         Protects part = nearest ? weakenedWithout(*nearest) : suggestedProtection(name);
         if (nearest == "client.secure") part = Protects::Plaintext;
         if (meansOff(property.value) || isCommentedOut(property.key)) part = Protects::Nothing;
@@ -146,7 +148,7 @@ class ClientReader {
         const auto found = set_.find(name);
         if (found == set_.end()) return {};
         const auto value = truth(found->second.value);
-        if (!value) return refusal(found->second, Core::tr("is neither true nor false; write one of them"));
+        if (!value) return refusal(found->second, Core::tr("the value must be true or false"));
         to = *value;
         return {};
     }
@@ -154,8 +156,8 @@ class ClientReader {
     Result<void> checkSasl() {
         const auto enabled = set_.find("sasl.client"), jaas = set_.find(kJaasProperty);
         if (enabled != set_.end() && meansOff(enabled->second.value)) return {};
-        const Sentence why = Core::tr(
-            "asks for SASL, which is not supported. To connect without it, set zookeeper.sasl.client=false");
+        const Sentence why = Core::tr("this setting requires SASL, which is not supported. To connect "
+                                      "without SASL, set zookeeper.sasl.client=false");
         if (jaas != set_.end() && isForClient(jaas->second)) return refusal(jaas->second, why);
         if (const auto asking = jaas != set_.end() ? jaas : enabled; asking != set_.end())
             settings_.warnings.push_back(Core::tr(
@@ -168,8 +170,8 @@ class ClientReader {
         if (!withoutTls_.empty()) return unprotected(withoutTls_.front());
         for (const Property& property : unread)
             if (canonicalName(property.key) == "client.secure" && !meansOff(property.value))
-                return unprotected(Core::tr("%1 asks for TLS, but viv does not apply the settings there; use "
-                                            "--tls or --client-configuration",
+                return unprotected(Core::tr("%1 enables TLS, but viv does not apply settings from that "
+                                            "source; use --tls or --client-configuration",
                                             property.file));
         for (const auto& [name, property] : set_) {
             if (!name.starts_with("ssl.") || !isForClient(property) || property.key.starts_with("javax."))
@@ -183,8 +185,9 @@ class ClientReader {
     }
 
     static Error unprotected(const Sentence& what) {
-        return {zk::Errc::Malformed,
-                Core::tr("%1. No connection is made without the protection that was requested", what)};
+        return {
+            zk::Errc::Malformed,
+            Core::tr("%1. The client will not connect, because it cannot apply this security setting", what)};
     }
 
     Result<void> readTls() {
@@ -199,7 +202,7 @@ class ClientReader {
                 settings_.warnings.push_back(Core::tr("%1: %2", placeOf(property), *warning));
             if (const auto* const row = std::get_if<Unused>(&key->value);
                 row != nullptr && row->refused && !meansOff(property.value))
-                return refusal(property, Core::tr("cannot be honoured: %1", key->help));
+                return refusal(property, key->help);
         }
         if (const auto check = set_.find(kEndpointCheck); check != set_.end())
             server.tls.hostnameVerification = !check->second.value.empty();

@@ -12,10 +12,10 @@ class ConfigCategory : public boost::system::error_category {
     const char* name() const noexcept override { return "zk.config"; }
     std::string message(int code) const override {
         switch (static_cast<Errc>(code)) {
-        case Errc::BadValue: return Core::tr("a key has a value that it cannot have").english();
-        case Errc::Missing: return Core::tr("a key that must be there is not").english();
-        case Errc::Contradiction: return Core::tr("two lines contradict each other").english();
-        case Errc::Unreadable: return Core::tr("a line cannot be read").english();
+        case Errc::BadValue: return Core::tr("a configuration key has an invalid value").english();
+        case Errc::Missing: return Core::tr("a required configuration key is missing").english();
+        case Errc::Contradiction: return Core::tr("two configuration settings conflict").english();
+        case Errc::Unreadable: return Core::tr("a configuration line cannot be parsed").english();
         }
         return Core::tr("unknown configuration error").english();
     }

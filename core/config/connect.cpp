@@ -14,13 +14,13 @@ bool everywhere(const std::string& host) {
 }
 
 Error bad(const std::string& file, const Property& property, const Sentence& what) {
-    return {Errc::BadValue, Core::tr("%1:%2: %3 %4", file, property.line, property.key, what)};
+    return {Errc::BadValue, Core::tr("%1:%2: %3: %4", file, property.line, property.key, what)};
 }
 
 } // namespace
 
 Result<std::string> connectStringOf(std::string_view text, const std::string& file) {
-    const Error isNone{Errc::Missing, Core::tr("%1 is not a zoo.cfg: it names neither a server nor a "
+    const Error isNone{Errc::Missing, Core::tr("%1 is not a zoo.cfg file: it has no server.N lines and no "
                                                "clientPort; choose the file that ZooKeeper is started with",
                                                file)};
     if (decodeText(text).find('\0') != std::string::npos) return isNone;
@@ -38,19 +38,23 @@ Result<std::string> connectStringOf(std::string_view text, const std::string& fi
         if (property.key == "clientPort") {
             const auto port = wholeNumber(property.value);
             if (!port || *port < 0 || *port > UINT16_MAX)
-                return bad(file, property, Core::tr("is \"%1\"; write a port, such as 2181", property.value));
+                return bad(file, property,
+                           Core::tr("\"%1\" is not a valid port; use a number such as 2181", property.value));
             own.port = static_cast<std::uint16_t>(*port);
         }
         if (!property.key.starts_with(prefix)) continue;
         const auto sid = wholeNumber(std::string_view(property.key).substr(prefix.size()));
-        if (!sid) return bad(file, property, Core::tr("has no number; write server.1=host:2888:3888"));
+        if (!sid)
+            return bad(
+                file, property,
+                Core::tr("the key has no valid server id; use a line such as server.1=host:2888:3888"));
         auto server = parseServerLine(*sid, property.value);
         if (!server) return bad(file, property, server.error());
         servers.push_back(std::move(*server));
     }
     if (servers.empty() && !dynamicFile.empty())
-        return Error{Errc::Missing,
-                     Core::tr("%1: its servers stand in %2; choose that file", file, dynamicFile)};
+        return Error{Errc::Missing, Core::tr("%1: the servers are listed in %2; choose that file instead",
+                                             file, dynamicFile)};
     if (servers.empty() && own.port == 0) return isNone;
     if (servers.empty()) servers.push_back({0, {"127.0.0.1", 0}, {}, Role::Participant, own});
     std::string all;
@@ -61,7 +65,7 @@ Result<std::string> connectStringOf(std::string_view text, const std::string& fi
             return Error{
                 Errc::Missing,
                 Core::tr(
-                    "%1: no clientPort is named; add clientPort=2181, or the port behind each server's line",
+                    "%1: no client port is set; add clientPort=2181, or append ;2181 to each server.N line",
                     file)};
         all += (all.empty() ? "" : ",") + zk::config::text(client);
     }

@@ -16,7 +16,7 @@ struct ImageVariable {
     const char* variable;
     const char* key;
 };
-// The variables with which the images of Bitnami and Confluent turn on protection.
+// The variables that enable security features in the Bitnami and Confluent container images.
 constexpr ImageVariable kServerVariables[] = {
     {"ZOO_TLS_CLIENT_ENABLE", "secureClientPort"},
     {"ZOO_TLS_QUORUM_ENABLE", "sslQuorum"},

@@ -1,5 +1,5 @@
-// What binds a row of keys.cpp to its field: number(ZK_AT(initLimit), {1, 9, "ticks"}) reads numbers into
-// ServerConfig::initLimit, and writes them from there.
+// Helpers that bind a row of keys.cpp to a field of ServerConfig. For example, number(ZK_AT(initLimit), {1,
+// 9, "ticks"}) reads and writes ServerConfig::initLimit.
 #pragma once
 
 #include "config/parser.h"
@@ -10,10 +10,11 @@ namespace zk::config {
 
 using Written = std::optional<std::string>;
 
-// Gives the field's address in a ServerConfig that is read into, or written from.
+// Expands to a lambda that returns the address of a field in a const or mutable ServerConfig.
 #define ZK_AT(path) [](auto& config) { return &config.path; }
 
-// Parts of where clients connect: null where a configuration to be written has no such port.
+// Accessors for the host or port of the client endpoints. They return null when writing a configuration that
+// has no such endpoint.
 template <auto Part>
 constexpr auto kPlain = [](auto& config) {
     constexpr bool isWritten = std::is_const_v<std::remove_reference_t<decltype(config)>>;
@@ -54,7 +55,7 @@ Switch onOff(Field) {
             [](const ServerConfig& from) -> Written { return wordOf(Words, *Field()(from)); }};
 }
 
-// For a key that has another name under which it is written.
+// Writes no value. Use it for a key that is written under another name.
 inline Written nothing(const ServerConfig&) {
     return std::nullopt;
 }

@@ -1,5 +1,4 @@
-// What follows from the name of a key: how Apache ZooKeeper reads it, and which key an unknown name
-// resembles.
+// Classifies key names: how Apache ZooKeeper reads each key, and which known key an unknown name resembles.
 #include "config/keys.h"
 #include "config/parser.h"
 #include "config/protection.h"

@@ -19,68 +19,76 @@ constexpr const char* kX509Provider = "org.apache.zookeeper.server.auth.X509Auth
 std::vector<Key> serverKeys() {
     return {
         {"tickTime", "3000", number(ZK_AT(tickTime), {1, kMost, Core::tr("milliseconds")}),
-         Core::tr("the unit of the limits between servers; a session lasts 2 to 20 of them")},
-        {"initLimit", "", number(ZK_AT(initLimit), {1, kMost, Core::tr("ticks")}),
-         Core::tr("how long a server may take to follow a new leader; an ensemble needs it")},
-        {"syncLimit", "", number(ZK_AT(syncLimit), {1, kMost, Core::tr("ticks")}),
-         Core::tr("how far a server may fall behind its leader; an ensemble needs it")},
+         Core::tr("Length of one tick, the unit of the timeouts between servers. By default, session "
+                  "timeouts range from 2 to 20 ticks.")},
+        {"initLimit", "10", number(ZK_AT(initLimit), {1, kMost, Core::tr("ticks")}),
+         Core::tr("Time allowed for a follower to connect to a new leader and synchronise with it. An "
+                  "ensemble must set this key explicitly.")},
+        {"syncLimit", "5", number(ZK_AT(syncLimit), {1, kMost, Core::tr("ticks")}),
+         Core::tr("Time that a leader and a follower wait to hear from each other before they disconnect. An "
+                  "ensemble must set this key explicitly.")},
         {"dataDir", "", directory<&ServerConfig::dataDir>(),
-         Core::tr("where snapshots lie, and logs too unless dataLogDir is given; each server needs its own")},
+         Core::tr("Directory for snapshots, and for transaction logs unless dataLogDir is set. Required. "
+                  "Each server needs its own directory.")},
         {"dataLogDir", "dataDir", directory<&ServerConfig::dataLogDir>(),
-         Core::tr("where the transaction log lies; a disk of its own makes writes faster")},
-        {"clientPort", "", number(kPlain<&Endpoint::port>, {0, kLastPort, Core::tr("a port")}),
-         Core::tr("where clients connect in clear; 0: any free port")},
-        {"clientPortAddress", "every address", words<readHost>(kPlain<&Endpoint::host>),
-         Core::tr("the one address of this machine at which clientPort listens")},
+         Core::tr("Directory for transaction logs. A dedicated disk makes writes faster.")},
+        {"clientPort", "", number(kPlain<&Endpoint::port>, {0, kLastPort, Core::tr("port number")}),
+         Core::tr("Port for unencrypted client connections. 0 selects any free port.")},
+        {"clientPortAddress", "all addresses", words<readHost>(kPlain<&Endpoint::host>),
+         Core::tr("Local address on which clientPort listens.")},
     };
 }
 
 std::vector<Key> tlsKeys() {
     return {
-        {"secureClientPort", "", number(kSecure<&Endpoint::port>, {0, kLastPort, Core::tr("a port")}),
-         Core::tr("where clients connect with TLS; 0: any free port")},
-        {"secureClientPortAddress", "every address", words<readHost>(kSecure<&Endpoint::host>),
-         Core::tr("the one address of this machine at which secureClientPort listens")},
+        {"secureClientPort", "", number(kSecure<&Endpoint::port>, {0, kLastPort, Core::tr("port number")}),
+         Core::tr("Port for TLS client connections. 0 selects any free port.")},
+        {"secureClientPortAddress", "all addresses", words<readHost>(kSecure<&Endpoint::host>),
+         Core::tr("Local address on which secureClientPort listens.")},
         {"client.portUnification", "false", onOff(ZK_AT(portUnification)),
-         Core::tr("clientPort takes connections with TLS as well")},
+         Core::tr("Accepts both TLS and unencrypted connections on clientPort.")},
         {"ssl.keyStore.location", "", words<readText>(ZK_AT(tls.keyStore.location)),
-         Core::tr("the file with this server's key and certificate")},
+         Core::tr("File that contains this server's private key and certificate.")},
         {"ssl.keyStore.password", "", words<readText>(ZK_AT(tls.keyStore.password)),
-         Core::tr("what opens ssl.keyStore.location")},
+         Core::tr("Password of the key store.")},
         {"ssl.keyStore.passwordPath", "", words<readText>(ZK_AT(tls.keyStore.passwordPath)),
-         Core::tr("a file that holds this password; it goes before ssl.keyStore.password")},
+         Core::tr("File that contains the password of the key store. Overrides ssl.keyStore.password.")},
         {"ssl.keyStore.type", "", words<readStoreType>(ZK_AT(tls.keyStore.type)),
-         Core::tr("PEM or PKCS12; unset: as the file's name or content says")},
+         Core::tr("Format of the store: PEM or PKCS12. If unset, the format is detected from the file's name "
+                  "or content.")},
         {"ssl.trustStore.location", "", words<readText>(ZK_AT(tls.trustStore.location)),
-         Core::tr("the file with the authorities whose certificates clients may show")},
+         Core::tr("File that contains the CA certificates used to verify client certificates.")},
         {"ssl.trustStore.password", "", words<readText>(ZK_AT(tls.trustStore.password)),
-         Core::tr("what opens ssl.trustStore.location")},
+         Core::tr("Password of the trust store.")},
         {"ssl.trustStore.passwordPath", "", words<readText>(ZK_AT(tls.trustStore.passwordPath)),
-         Core::tr("a file that holds this password; it goes before ssl.trustStore.password")},
+         Core::tr("File that contains the password of the trust store. Overrides ssl.trustStore.password.")},
         {"ssl.trustStore.type", "", words<readStoreType>(ZK_AT(tls.trustStore.type)),
-         Core::tr("PEM or PKCS12; unset: as the file's name or content says")},
+         Core::tr("Format of the store: PEM or PKCS12. If unset, the format is detected from the file's name "
+                  "or content.")},
         {"ssl.enabledProtocols", "TLSv1.2,TLSv1.3", words<readProtocols>(ZK_AT(tls.protocols)),
-         Core::tr("what is spoken: TLSv1.2, TLSv1.3 or both, with a comma between")},
+         Core::tr("Comma-separated list of the allowed TLS versions: TLSv1.2, TLSv1.3 or both.")},
         {"ssl.protocol", "TLSv1.3",
          Text{[](const std::string& value, ServerConfig& to) {
                   return readNewestProtocol(value, to.tls.protocols);
               },
               nothing},
-         Core::tr("the newest that is spoken, where ssl.enabledProtocols does not say it")},
+         Core::tr("Highest TLS version to use if ssl.enabledProtocols is not set.")},
         {"ssl.ciphersuites", "", words<readNames>(ZK_AT(tls.ciphersuites)),
-         Core::tr("names of the IANA or of OpenSSL, with commas between; unset: OpenSSL's choice")},
+         Core::tr("Comma-separated list of the allowed cipher suites, by IANA or OpenSSL name. If unset, "
+                  "OpenSSL's defaults apply.")},
         {"ssl.clientAuth", "need", words<readClientAuth>(ZK_AT(tls.clientAuth)),
-         Core::tr("whether a client shows a certificate: need, want or none")},
+         Core::tr("Whether clients must present a certificate: need (required), want (optional) or none.")},
         {"ssl.authProvider", "x509",
-         Only{"x509", Core::tr("is not known here; write x509, or remove the line")},
-         Core::tr("who looks at clients' certificates")},
+         Only{"x509",
+              Core::tr("only the x509 provider is supported; set the value to x509, or remove the line")},
+         Core::tr("Authentication provider that checks client certificates.")},
         {"ssl.hostnameVerification", "true", onOff<Switch::Words::False>(ZK_AT(tls.hostnameVerification)),
-         Core::tr("of the side that connects: the certificate must be made out to the host it called")},
+         Core::tr("Makes a client check that the server's certificate matches the server's host name.")},
         {"ssl.handshakeDetectionTimeoutMillis", "5000",
          words<readHandshakeTimeout>(ZK_AT(tls.handshakeTimeout)),
-         Core::tr("the milliseconds that a client has to agree on TLS")},
+         Core::tr("Timeout for a client's TLS handshake, in milliseconds.")},
         {"client.certReload", "false", onOff(ZK_AT(tls.reload)),
-         Core::tr("keys and certificates are read anew once their files have changed")},
+         Core::tr("Reloads keys and certificates when their files change.")},
     };
 }
 
@@ -88,68 +96,73 @@ std::vector<Key> limitKeys() {
     return {
         {"maxCnxns", "0",
          number(ZK_AT(limits.maxCnxns),
-                {0, kMost, Core::tr("a number of connections, 0 for no limit,"), kDecoded, kRaised}),
-         Core::tr("how many clients may be connected, in all")},
+                {0, kMost, Core::tr("connections; 0 means no limit"), kDecoded, kRaised}),
+         Core::tr("Maximum total number of client connections.")},
         {"netty.server.outstandingHandshake.limit", "-1",
          number(ZK_AT(limits.outstandingHandshakes),
-                {-1, kMost, Core::tr("a number of handshakes, -1 for no limit,"), kDecoded, kRaised}),
-         Core::tr("how many clients may be agreeing on TLS at once")},
+                {-1, kMost, Core::tr("handshakes; -1 means no limit"), kDecoded, kRaised}),
+         Core::tr("Maximum number of concurrent TLS handshakes.")},
         {"largeRequestMaxBytes", "104857600",
          number(ZK_AT(limits.largeRequestMaxBytes), {1, kMost, Core::tr("bytes"), kDecoded}),
-         Core::tr("how large all large requests under way may be together")},
+         Core::tr("Maximum total size of the large requests in progress. See largeRequestThreshold.")},
         {"largeRequestThreshold", "-1",
          number(ZK_AT(limits.largeRequestThreshold),
-                {-1, kMost, Core::tr("bytes, -1 for no large requests,"), kDecoded, Bounds::Below::Refused,
-                 Core::tr("is not possible; give bytes, or -1 for no large requests")}),
-         Core::tr("the bytes above which a request is large; -1: none is")},
+                {-1, kMost, Core::tr("bytes; -1 disables the check"), kDecoded, Bounds::Below::Refused,
+                 Core::tr("the value must be a positive number of bytes, or -1 to disable the check for "
+                          "large requests")}),
+         Core::tr("Size above which a request counts towards largeRequestMaxBytes.")},
     };
 }
 
 std::vector<Key> throttleKeys() {
-    const Bounds weight{1, kMostTokens, Core::tr("a weight"), kDecoded};
+    const Bounds weight{1, kMostTokens, Core::tr("weight"), kDecoded};
     return {
         {"connection_throttle_tokens", "0",
          number(ZK_AT(limits.connections.tokens),
-                {0, kMostTokens, Core::tr("a number of tokens, 0 for no limit,"), kDecoded}),
-         Core::tr("how many sessions may be opened at once before others are refused")},
+                {0, kMostTokens, Core::tr("tokens; 0 means no limit"), kDecoded}),
+         Core::tr("Size of the token bucket that limits the rate of new sessions. Connections are refused "
+                  "while the bucket is empty.")},
         {"connection_throttle_fill_time", "1",
          number(ZK_AT(limits.connections.fillTime), {1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("how often connection_throttle_tokens are filled up")},
+         Core::tr("Interval at which tokens are added to the bucket.")},
         {"connection_throttle_fill_count", "1",
-         number(ZK_AT(limits.connections.fillCount),
-                {1, kMostTokens, Core::tr("a number of tokens"), kDecoded}),
-         Core::tr("how many tokens come back each time")},
+         number(ZK_AT(limits.connections.fillCount), {1, kMostTokens, Core::tr("tokens"), kDecoded}),
+         Core::tr("Number of tokens added to the bucket in each interval.")},
         {"connection_throttle_freeze_time", "-1",
          number(ZK_AT(limits.connections.freezeTime), {-1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("between two changes of the chance that a new session is refused; -1: none is refused by "
-                  "chance")},
+         Core::tr("Interval between adjustments of the probability that a new connection is dropped. -1 "
+                  "disables random dropping.")},
         {"connection_throttle_drop_increase", "0.02",
          words<readShare>(ZK_AT(limits.connections.dropIncrease)),
-         Core::tr("how much this chance rises while there are no tokens, from 0 to 1")},
+         Core::tr(
+             "Amount, from 0 to 1, by which the drop probability rises while the token bucket is empty.")},
         {"connection_throttle_drop_decrease", "0.002",
          words<readShare>(ZK_AT(limits.connections.dropDecrease)),
-         Core::tr("how much this chance falls while there are enough tokens, from 0 to 1")},
+         Core::tr(
+             "Amount, from 0 to 1, by which the drop probability falls while the bucket has enough tokens.")},
         {"connection_throttle_decrease_ratio", "0", words<readShare>(ZK_AT(limits.connections.decreaseRatio)),
-         Core::tr("which share of the tokens is enough, from 0 to 1")},
+         Core::tr("Fraction of the token bucket, from 0 to 1, that must be full before the drop probability "
+                  "falls.")},
         {"connection_throttle_weight_enabled", "false", onOff(ZK_AT(limits.connections.weighted)),
-         Core::tr("a session takes as many tokens as it weighs")},
+         Core::tr("Makes the number of tokens that a connection uses depend on its kind of session.")},
         {"connection_throttle_global_session_weight", "3",
          number(ZK_AT(limits.connections.globalWeight), weight),
-         Core::tr("the tokens that a new session takes")},
+         Core::tr("Number of tokens that a new session uses if weights are enabled.")},
         {"connection_throttle_local_session_weight", "1",
          number(ZK_AT(limits.connections.localWeight), weight),
-         Core::tr("the tokens that a local session takes; there are none")},
+         Core::tr(
+             "Number of tokens that a local session would use. Vivarium does not create local sessions.")},
         {"connection_throttle_renew_session_weight", "2",
          number(ZK_AT(limits.connections.renewWeight), weight),
-         Core::tr("the tokens that a session takes which comes back")},
+         Core::tr("Number of tokens that a reconnecting session uses if weights are enabled.")},
         {"request_throttle_max_requests", "0",
          number(ZK_AT(limits.requests.maxRequests),
-                {0, kMost, Core::tr("a number of requests, 0 for no limit,"), kDecoded, kRaised}),
-         Core::tr("how many requests may be under way before others wait")},
+                {0, kMost, Core::tr("requests; 0 means no limit"), kDecoded, kRaised}),
+         Core::tr("Maximum number of requests in progress. Further requests wait.")},
         {"request_throttle_drop_stale", "true", onOff(ZK_AT(limits.requests.dropStale)),
-         Core::tr("a request that waited is dropped where its connection is gone")},
+         Core::tr("Drops a throttled request if its connection has closed.")},
         {"request_stale_latency_check", "false", onOff(ZK_AT(limits.requests.staleLatencyCheck)),
-         Core::tr("a request that waited for longer than its session lasts is dropped, too")},
+         Core::tr("Also drops a throttled request that has waited longer than its session timeout.")},
     };
 }
 
@@ -157,81 +170,84 @@ std::vector<Key> sessionKeys() {
     return {
         {"clientPortListenBacklog", "-1",
          number(ZK_AT(clientPortListenBacklog),
-                {-1, kMost, Core::tr("a number of connections"), Bounds::Digits::Decimal, kRaised}),
-         Core::tr("clients that the system lets wait for the server to take them; -1: the system's choice")},
+                {-1, kMost, Core::tr("connections"), Bounds::Digits::Decimal, kRaised}),
+         Core::tr("Length of the operating system's queue of connections that the server has not yet "
+                  "accepted. -1 uses the system default.")},
         {"maxClientCnxns", "60",
-         number(ZK_AT(maxClientCnxns), {0, kMost, Core::tr("a number of connections, 0 for no limit,"),
-                                        Bounds::Digits::Decimal, kRaised}),
-         Core::tr("how many clients may be connected from one address")},
+         number(ZK_AT(maxClientCnxns),
+                {0, kMost, Core::tr("connections; 0 means no limit"), Bounds::Digits::Decimal, kRaised}),
+         Core::tr("Maximum number of connections from one IP address.")},
         {"minSessionTimeout", "-1", number(ZK_AT(minSessionTimeout), {-1, kMost, Core::tr("milliseconds")}),
-         Core::tr("the shortest time that a client can ask for its session; -1: 2 ticks")},
+         Core::tr("Shortest session timeout that a client can request. -1 means 2 ticks.")},
         {"maxSessionTimeout", "-1", number(ZK_AT(maxSessionTimeout), {-1, kMost, Core::tr("milliseconds")}),
-         Core::tr("the longest time that a client can ask for; -1: 20 ticks")},
+         Core::tr("Longest session timeout that a client can request. -1 means 20 ticks.")},
         {"4lw.commands.whitelist", "srvr", line<&Parser::readWhitelist>([](const ServerConfig& from) {
              std::string all;
              for (const std::string& word : from.whitelist)
                  all += (all.empty() ? "" : ", ") + word;
              return Written(all);
          }),
-         Core::tr("the four-letter words that are answered, with commas between; *: all")},
+         Core::tr("Comma-separated list of the enabled four-letter words. * enables all of them.")},
     };
 }
 
 std::vector<Key> dataKeys() {
     return {
         {"autopurge.snapRetainCount", "3",
-         number(ZK_AT(snapRetainCount), {kFewestSnapshots, kMost, Core::tr("a number of snapshots"),
-                                         Bounds::Digits::Decimal, kRaised}),
-         Core::tr(
-             "how many snapshots are kept, with the logs that go with them, when old files are removed")},
+         number(ZK_AT(snapRetainCount),
+                {kFewestSnapshots, kMost, Core::tr("snapshots"), Bounds::Digits::Decimal, kRaised}),
+         Core::tr("Number of snapshots to keep, with their transaction logs, when old files are purged.")},
         {"autopurge.purgeInterval", "0",
          Text{
              [](const std::string& value, ServerConfig& to) { return readInterval(value, to.purgeInterval); },
              [](const ServerConfig& from) { return Written(intervalText(from.purgeInterval)); }},
-         Core::tr(
-             "how often old files are removed: hours, or a number with the unit ms, s, m, h or d; 0: never")},
+         Core::tr("Interval between purges of old snapshots and logs: a number of hours, or a number with "
+                  "the unit ms, s, m, h or d. 0 disables purging.")},
         {"preAllocSize", "65536", number(ZK_AT(preallocateKilobytes), {0, kMost, Core::tr("kilobytes")}),
-         Core::tr("by how much a log file grows at a time")},
+         Core::tr("Amount of space that is preallocated each time a transaction log file grows.")},
         {"snapCount", "100000",
-         number(ZK_AT(snapCount), {2, kMost, Core::tr("a number of transactions"), kDecoded, kRaised}),
-         Core::tr("after how many transactions a snapshot is written")},
+         number(ZK_AT(snapCount), {2, kMost, Core::tr("transactions"), kDecoded, kRaised}),
+         Core::tr("Number of transactions after which the server writes a snapshot.")},
         {"jute.maxbuffer", "1048575", number(ZK_AT(jutemaxbuffer), {1, kMost, Core::tr("bytes"), kDecoded}),
-         Core::tr("the largest request, and so the largest value of a znode")},
+         Core::tr("Maximum size of a request, which also limits the size of a znode's value.")},
         {"forceSync", "yes", onOff<Switch::Words::No>(ZK_AT(forceSync)),
-         Core::tr("a write is answered once it is safe on the disk; without it a power cut can lose some")},
+         Core::tr("Flushes each write to disk before acknowledging it. If this is off, a power failure can "
+                  "lose acknowledged writes.")},
         {"closeSessionTxn.enabled", "true", onOff(ZK_AT(listsClosed)),
-         Core::tr("the end of a session lists the ephemerals that go with it; the same in every server")},
+         Core::tr("Lists the deleted ephemeral znodes in the transaction that closes a session. Must be the "
+                  "same on all servers.")},
         {"digest.enabled", "true", onOff(ZK_AT(digestEnabled)),
-         Core::tr("servers compare digests of their trees, and so notice a difference")},
+         Core::tr("Compares digests of the data tree to detect inconsistencies between servers.")},
         {"extendedTypesEnabled", "false", onOff(ZK_AT(extendedTypes)),
-         Core::tr("znodes may have a time to live")},
+         Core::tr("Enables znodes with a time to live (TTL).")},
         {"enforceQuota", "false", onOff(ZK_AT(enforceQuota)),
-         Core::tr("what goes beyond a hard quota is refused")},
+         Core::tr("Rejects writes that would exceed a hard quota.")},
         {"znode.container.checkIntervalMs", "60000",
          number(ZK_AT(containerCheckInterval), {1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("how often empty containers and znodes whose time is over are looked for")},
+         Core::tr("Interval between checks for empty container znodes and expired TTL znodes.")},
         {"znode.container.maxPerMinute", "10000",
-         number(ZK_AT(containersPerMinute), {1, kMost, Core::tr("a number of znodes"), kDecoded}),
-         Core::tr("how many empty containers and such znodes are removed in a minute")},
+         number(ZK_AT(containersPerMinute), {1, kMost, Core::tr("znodes"), kDecoded}),
+         Core::tr("Maximum number of empty container znodes and expired TTL znodes deleted per minute.")},
         {"znode.container.maxNeverUsedIntervalMs", "0",
          number(ZK_AT(containerNeverUsed), {0, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("after which time a container goes that never had a child; 0: never")},
+         Core::tr("Time after which a container znode that never had a child is deleted. 0 keeps such "
+                  "containers.")},
     };
 }
 
 std::vector<Key> accessKeys() {
     return {
         {"DigestAuthenticationProvider.superDigest", "", words<readSuperDigest>(ZK_AT(superDigest)),
-         Core::tr("user:digest of who may do everything")},
+         Core::tr("Credentials of the superuser, who bypasses all ACLs, in the form user:digest.")},
         {"DigestAuthenticationProvider.digestAlg", "SHA1", words<readDigestAlgorithm>(ZK_AT(digestAlgorithm)),
-         Core::tr("how passwords are hashed: SHA1, MD5, or SHA-256 and SHA3-256, either with 224, 384 or 512 "
-                  "too")},
+         Core::tr("Hash algorithm for passwords: SHA1, MD5, SHA-224, SHA-256, SHA-384, SHA-512, SHA3-224, "
+                  "SHA3-256, SHA3-384 or SHA3-512.")},
         {"X509AuthenticationProvider.superUser", "", words<readText>(ZK_AT(x509SuperUser)),
-         Core::tr("the name in the certificate of who may do everything")},
+         Core::tr("Distinguished name of the client certificate that has superuser rights.")},
         {"authProvider.x509", "",
          Text{[](const std::string& value, ServerConfig& to) -> Wrong {
                   if (value != kX509Provider)
-                      return Core::tr("names a Java class, which cannot be loaded here; remove the line");
+                      return Core::tr("custom Java classes cannot be loaded; remove the line");
                   to.x509Logins = true;
                   return std::nullopt;
               },
@@ -240,29 +256,32 @@ std::vector<Key> accessKeys() {
                   if (!from.x509Logins || from.secureClient || from.portUnification) return std::nullopt;
                   return std::string(kX509Provider);
               }},
-         Core::tr("ACLs may name certificates; it is so wherever clients speak TLS")},
+         Core::tr("Enables the x509 ACL scheme. The scheme is enabled automatically if any client port uses "
+                  "TLS.")},
         {"readonlymode.enabled", "false", onOff(ZK_AT(readOnlyMode)),
-         Core::tr("without a quorum, clients that allow it can still read")},
+         Core::tr(
+             "Lets a server that has lost its quorum serve reads to clients that allow read-only mode.")},
     };
 }
 
 std::vector<Key> quorumKeys() {
     return {
         {"quorumListenOnAllIPs", "false", onOff<Switch::Words::TrueOrFalse>(ZK_AT(quorumListenOnAllIPs)),
-         Core::tr("the other servers may reach this one at every address of its machine")},
+         Core::tr("Listens for other servers on all local addresses, not only on the address in the server.N "
+                  "line.")},
         {"electionPortBindRetry", "3",
-         number(ZK_AT(electionPortBindRetry), {0, kMost, Core::tr("attempts, 0 for no limit,"), kDecoded}),
-         Core::tr("how often a server looks for its own name at its start before it gives up")},
+         number(ZK_AT(electionPortBindRetry), {0, kMost, Core::tr("attempts; 0 means no limit"), kDecoded}),
+         Core::tr("Number of times that a server tries to resolve its own host name at startup before it "
+                  "gives up.")},
         {"localSessionsEnabled", "false", onOff(ZK_AT(localSessions)),
-         Core::tr(
-             "as leader, take the writes of sessions that only an Apache server knows; its own are known "
-             "to all")},
+         Core::tr("Lets a leader accept writes from the local sessions of Apache ZooKeeper servers in the "
+                  "ensemble. Vivarium's own sessions are always global.")},
         {"syncEnabled", "true", line<&Parser::readSyncEnabled>([](const ServerConfig& from) {
              return Written(from.syncEnabled ? "true" : "false");
          }),
-         Core::tr("an observer keeps logs and snapshots, and so starts faster")},
+         Core::tr("Makes an observer write transaction logs and snapshots, so that it restarts faster.")},
         {"observer.syncEnabled", "", Switch{Switch::Words::True, onOff(ZK_AT(syncEnabled)).read, nothing},
-         Core::tr("another name of syncEnabled, which goes before it")},
+         Core::tr("Alias of syncEnabled. If both are set, observer.syncEnabled applies.")},
     };
 }
 
@@ -270,103 +289,105 @@ std::vector<Key> pipelineKeys() {
     return {
         {"snapSizeLimitInKb", "4194304",
          number(ZK_AT(snapSizeLimitKilobytes),
-                {0, kMost, Core::tr("kilobytes, 0 for no limit,"), kDecoded, kRaised}),
-         Core::tr("after how many kilobytes of transactions a snapshot is written")},
+                {0, kMost, Core::tr("kilobytes; 0 means no limit"), kDecoded, kRaised}),
+         Core::tr("Amount of transaction data after which the server writes a snapshot.")},
         {"txnLogSizeLimitInKb", "-1",
          number(ZK_AT(txnLogSizeLimitKilobytes),
-                {-1, kMost, Core::tr("kilobytes, -1 for no limit,"), kDecoded, kRaised}),
-         Core::tr("how large one log file grows")},
+                {-1, kMost, Core::tr("kilobytes; -1 means no limit"), kDecoded, kRaised}),
+         Core::tr("Maximum size of one transaction log file.")},
         {"fsync.warningthresholdms", "1000",
          number(ZK_AT(fsyncWarning), {0, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("a write to the disk that takes longer is warned of")},
-        {"commitLogCount", "500",
-         number(ZK_AT(commitLogCount), {1, 1'000'000, Core::tr("a number of transactions")}),
-         Core::tr("how many of the last transactions stay in memory, for servers that come back")},
-        {"snapshotSizeFactor", "0.33", words<readFactor>(ZK_AT(snapshotSizeFactor)),
          Core::tr(
-             "up to which share of a snapshot's size a server that comes back is sent what it missed, and "
-             "no snapshot; 0: always, below 0: not beyond commitLogCount")},
+             "The server logs a warning if flushing the transaction log to disk takes longer than this.")},
+        {"commitLogCount", "500", number(ZK_AT(commitLogCount), {1, 1'000'000, Core::tr("transactions")}),
+         Core::tr("Number of recent transactions kept in memory to synchronise servers that rejoin.")},
+        {"snapshotSizeFactor", "0.33", words<readFactor>(ZK_AT(snapshotSizeFactor)),
+         Core::tr("A rejoining server receives a snapshot if the transactions that it missed exceed this "
+                  "fraction of the snapshot's size. 0 removes this limit. With a negative value, it receives "
+                  "a snapshot if it missed more than commitLogCount transactions.")},
         {"globalOutstandingLimit", "1000; none here",
-         number(ZK_AT(globalOutstandingLimit),
-                {1, kMost, Core::tr("a number of requests"), kDecoded, kRaised}),
-         Core::tr("how many requests of all clients may wait for their answers")},
+         number(ZK_AT(globalOutstandingLimit), {1, kMost, Core::tr("requests"), kDecoded, kRaised}),
+         Core::tr("Maximum number of requests, across all clients, that can wait for a response.")},
         {"maxBatchSize", "1000; none here",
          number(ZK_AT(maxBatchSize),
-                {0, kMost, Core::tr("a number of transactions, 0 for no limit,"), kDecoded, kRaised}),
-         Core::tr("how many transactions go to the disk at once")},
+                {0, kMost, Core::tr("transactions; 0 means no limit"), kDecoded, kRaised}),
+         Core::tr("Maximum number of transactions written to disk in one flush.")},
         {"flushDelay", "0", number(ZK_AT(flushDelay), {0, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("how long a write waits for others, to go to the disk with them")},
+         Core::tr("Time that the server waits for more writes before it flushes them to disk together.")},
         {"fastleader.minNotificationInterval", "200",
          number(ZK_AT(minNotificationInterval), {1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("after which silence a server tells its vote again")},
+         Core::tr("Time that a server waits for election messages before it resends its vote.")},
         {"fastleader.maxNotificationInterval", "60000",
          number(ZK_AT(maxNotificationInterval), {1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("the longest such silence: it doubles each time")},
+         Core::tr("Upper limit for the interval between resent votes, which doubles after each attempt.")},
         {"connectToLearnerMasterLimit", "0",
          number(ZK_AT(connectToLearnerMasterLimit), {0, kMost, Core::tr("ticks")}),
-         Core::tr("how long a server tries to reach its leader; 0: initLimit")},
+         Core::tr("Time for which a follower or observer tries to connect to the leader. 0 uses initLimit.")},
         {"cnxTimeout", "5000", number(ZK_AT(cnxTimeout), {1, kMost, Core::tr("milliseconds")}),
-         Core::tr("how long a server tries to reach another for an election")},
+         Core::tr("Timeout for connecting to another server's election port.")},
         {"nio.sessionlessCnxnTimeout", "10000",
          number(ZK_AT(sessionlessTimeout), {1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("after which time a connection is closed that has asked for no session")},
+         Core::tr("Time after which the server closes a connection that has not requested a session.")},
     };
 }
 
 std::vector<Key> habitKeys() {
     return {
         {"snapshot.compression.method", "", words<readCompression>(ZK_AT(snapshotCompression)),
-         Core::tr("how snapshots are written: gz or snappy; unset: as they are")},
+         Core::tr("Compression of new snapshots: gz or snappy. If unset, snapshots are not compressed.")},
         {"serializeLastProcessedZxid.enabled", "true", onOff(ZK_AT(serializeLastProcessedZxid)),
-         Core::tr("a snapshot says up to which transaction it goes, as 3.9 reads it")},
+         Core::tr("Stores the last processed zxid in each snapshot, as Apache ZooKeeper 3.9 does.")},
         {"datadir.autocreate", "true", onOff(ZK_AT(dataDirAutocreate)),
-         Core::tr("directories for the data are made where there are none")},
+         Core::tr("Creates dataDir and dataLogDir if they do not exist.")},
         {"db.autocreate", "true", onOff(ZK_AT(dbAutocreate)),
-         Core::tr("a server without data is a new one; false: it has lost its disk")},
+         Core::tr("Treats a server without data as a new server. If false, the server assumes that its data "
+                  "was lost.")},
         {"snapshot.trust.empty", "false", onOff(ZK_AT(trustEmptySnapshot)),
-         Core::tr("logs without a snapshot are taken for the whole history, as 3.4 left them")},
+         Core::tr("Starts from transaction logs that have no snapshot. This is needed to upgrade from "
+                  "ZooKeeper 3.4.")},
         {"DigestAuthenticationProvider.enabled", "true", onOff(ZK_AT(digestScheme)),
-         Core::tr("clients may log in with user and password")},
-        {"skipACL", "no", onOff<Switch::Words::Yes>(ZK_AT(skipAcl)), Core::tr("everybody may do everything")},
+         Core::tr("Lets clients authenticate with a user name and password (the digest scheme).")},
+        {"skipACL", "no", onOff<Switch::Words::Yes>(ZK_AT(skipAcl)),
+         Core::tr("Disables all ACL checks, so that every client has full access.")},
         {"leaderServes", "yes", onOff<Switch::Words::No>(ZK_AT(leaderServes)),
-         Core::tr("the leader of an ensemble takes clients too")},
+         Core::tr("Lets the leader accept client connections.")},
         {"tcpKeepAlive", "false", onOff(ZK_AT(tcpKeepAlive)),
-         Core::tr("the system looks after quiet connections between servers")},
+         Core::tr("Enables TCP keepalive on connections between servers.")},
         {"clientTcpKeepAlive", "false", onOff(ZK_AT(clientTcpKeepAlive)),
-         Core::tr("the system looks after quiet connections of clients")},
+         Core::tr("Enables TCP keepalive on client connections.")},
     };
 }
 
 std::vector<Key> adminKeys() {
     return {
         {"admin.enableServer", "true; false here", onOff(ZK_AT(admin.enabled)),
-         Core::tr("the AdminServer runs: commands over HTTP")},
+         Core::tr("Enables the AdminServer, which provides administrative commands over HTTP.")},
         {"admin.serverAddress", "0.0.0.0; 127.0.0.1 here", words<readHost>(ZK_AT(admin.at.host)),
-         Core::tr("the address at which the AdminServer listens")},
+         Core::tr("Address on which the AdminServer listens.")},
         {"admin.serverPort", "8080",
-         number(ZK_AT(admin.at.port), {0, kLastPort, Core::tr("a port"), kDecoded}),
-         Core::tr("the port of the AdminServer; 0: any free one")},
+         number(ZK_AT(admin.at.port), {0, kLastPort, Core::tr("port number"), kDecoded}),
+         Core::tr("Port of the AdminServer. 0 selects any free port.")},
         {"admin.commandURL", "/commands", words<readCommandUrl>(ZK_AT(admin.commandUrl)),
-         Core::tr("the path of the AdminServer before the name of a command")},
+         Core::tr("URL path under which the AdminServer provides its commands.")},
         {"admin.idleTimeout", "30000",
          number(ZK_AT(admin.idleTimeout), {1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("after which silence the AdminServer closes a connection")},
+         Core::tr("Time after which the AdminServer closes an idle connection.")},
         {"admin.rateLimiterIntervalInMS", "300000",
          number(ZK_AT(admin.rateLimit), {0, kMost, Core::tr("milliseconds")}),
-         Core::tr("how long the AdminServer waits between two snapshots")},
+         Core::tr("Minimum interval between two snapshots requested through the AdminServer.")},
         {"admin.snapshot.enabled", "true", onOff(ZK_AT(admin.snapshotEnabled)),
-         Core::tr("the AdminServer takes snapshots when it is asked to")},
+         Core::tr("Enables the AdminServer's snapshot command.")},
         {"metricsProvider.className", "org.apache.zookeeper.metrics.impl.DefaultMetricsProvider",
          line<&Parser::readMetricsProvider>([](const ServerConfig& from) {
              return from.prometheus.enabled ? Written(kPrometheusProvider) : std::nullopt;
          }),
-         Core::tr("metrics for Prometheus, with "
-                  "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider")},
+         Core::tr("To export metrics to Prometheus, set this key to "
+                  "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider.")},
         {"metricsProvider.httpHost", "0.0.0.0", words<readHost>(ZK_AT(prometheus.at.host)),
-         Core::tr("the address at which Prometheus asks")},
+         Core::tr("Address on which the Prometheus endpoint listens.")},
         {"metricsProvider.httpPort", "7000",
-         number(ZK_AT(prometheus.at.port), {0, kLastPort, Core::tr("a port")}),
-         Core::tr("the port at which Prometheus asks; 0: any free one")},
+         number(ZK_AT(prometheus.at.port), {0, kLastPort, Core::tr("port number")}),
+         Core::tr("Port of the Prometheus endpoint. 0 selects any free port.")},
     };
 }
 
@@ -375,56 +396,60 @@ std::vector<Key> memberKeys() {
         {"peerType", "participant", line<&Parser::readPeerType>([](const ServerConfig& from) {
              return from.role() == Role::Observer ? Written("observer") : std::nullopt;
          }),
-         Core::tr("observer or participant; the line of the server itself decides")},
+         Core::tr("Role of this server: observer or participant. The role in its server.N line overrides "
+                  "this key.")},
         {"standaloneEnabled", "true", line<&Parser::readStandaloneEnabled>([](const ServerConfig& from) {
              const bool isAlone = !from.standalone() && from.quorum().voters().size() == 1;
              return isAlone ? Written("false") : std::nullopt;
          }),
-         Core::tr(
-             "a server that is listed alone runs alone; false: it is an ensemble, which others can join")},
-        {"electionAlg", "3", Only{"3", Core::tr("is not possible; 3 is the only one left")},
-         Core::tr("how a leader is elected")},
+         Core::tr("Runs the server standalone if only one server is listed. If false, the server forms an "
+                  "ensemble of one, which other servers can join.")},
+        {"electionAlg", "3", Only{"3", Core::tr("only election algorithm 3 is supported")},
+         Core::tr("Leader election algorithm. 3 is fast leader election.")},
         {"dynamicConfigFile", "",
          // Parser::takeDynamicFile() reads it once all lines are.
          Text{[](const std::string&, ServerConfig&) { return Wrong(); }, nothing},
-         Core::tr("the file with the server, group and weight lines")},
+         Core::tr("Separate file that contains the server.N, group.N and weight.N lines.")},
         {"version", "0",
          Text{[](const std::string& value, ServerConfig& to) { return readVersion(value, to.version); },
               [](const ServerConfig& from) {
                   return from.standalone() || from.version == 0 ? std::nullopt
                                                                 : Written(versionText(from.version));
               }},
-         Core::tr("how new the server, group and weight lines are: a hexadecimal number")},
+         Core::tr("Version of the ensemble's membership, as a hexadecimal number.")},
         {"server.*", "",
-         numbered<&Parser::readServer>(Core::tr("has no id; write server.N with a number from 0 up"),
-                                       [](const Members& from) {
-                                           std::map<std::int64_t, std::string> lines;
-                                           for (const auto& [sid, server] : from.servers)
-                                               lines[sid] = text(server);
-                                           return lines;
-                                       }),
-         Core::tr("a server of the ensemble: host:quorumPort:electionPort, then :observer where it is one, "
-                  "then ;clientPort")},
+         numbered<&Parser::readServer>(
+             Core::tr("the key has no valid server id; use server.N, where N is 0 or greater"),
+             [](const Members& from) {
+                 std::map<std::int64_t, std::string> lines;
+                 for (const auto& [sid, server] : from.servers)
+                     lines[sid] = text(server);
+                 return lines;
+             }),
+         Core::tr("One member of the ensemble, as host:quorumPort:electionPort[:observer][;clientPort].")},
         {"group.*", "",
-         numbered<&Parser::readGroup>(Core::tr("has no id; write group.N with a number from 0 up"),
-                                      [](const Members& from) {
-                                          std::map<std::int64_t, std::string> lines;
-                                          for (const auto& [sid, group] : from.groups) {
-                                              std::string& sids = lines[group];
-                                              sids += (sids.empty() ? "" : ":") + std::to_string(sid);
-                                          }
-                                          return lines;
-                                      }),
-         Core::tr("the servers of a group, with colons between; a majority of most groups decides")},
+         numbered<&Parser::readGroup>(
+             Core::tr("the key has no valid group id; use group.N, where N is 0 or greater"),
+             [](const Members& from) {
+                 std::map<std::int64_t, std::string> lines;
+                 for (const auto& [sid, group] : from.groups) {
+                     std::string& sids = lines[group];
+                     sids += (sids.empty() ? "" : ":") + std::to_string(sid);
+                 }
+                 return lines;
+             }),
+         Core::tr("Colon-separated ids of the servers in a group. A quorum needs a majority of the votes in "
+                  "more than half of the groups.")},
         {"weight.*", "1",
-         numbered<&Parser::readWeight>(Core::tr("has no id; write weight.N with the id of a server"),
-                                       [](const Members& from) {
-                                           std::map<std::int64_t, std::string> lines;
-                                           for (const auto& [sid, weight] : from.weights)
-                                               lines[sid] = std::to_string(weight);
-                                           return lines;
-                                       }),
-         Core::tr("how much a server's vote counts in its group")},
+         numbered<&Parser::readWeight>(
+             Core::tr("the key has no valid server id; use weight.N, where N is the id of a server"),
+             [](const Members& from) {
+                 std::map<std::int64_t, std::string> lines;
+                 for (const auto& [sid, weight] : from.weights)
+                     lines[sid] = std::to_string(weight);
+                 return lines;
+             }),
+         Core::tr("Weight of a server's vote within its group.")},
     };
 }
 

@@ -28,7 +28,7 @@ struct Bounds {
     enum class Below { Refused, Raised };
 
     std::int64_t least = 0, most = 0;
-    Sentence unit; // as it stands behind "give": "ticks", "a port"
+    Sentence unit; // Shown in parentheses after the range: "ticks", "port number".
     Digits digits = Digits::Decimal;
     Below below = Below::Refused;
     Sentence zero = {}; // what is wrong with 0, where it stands between the two and means nothing

@@ -1,4 +1,4 @@
-// Lines that say more than one value, or depend on other lines: Parser's part for whom keys.cpp names.
+// The Parser functions for keys that have several values or depend on other keys. keys.cpp refers to them.
 #include "config/parser.h"
 
 #include <algorithm>
@@ -19,7 +19,7 @@ Parser::Done Parser::readWhitelist(const Property& property) {
     (void)readNames(property.value, parsed_.config.whitelist);
     for (const std::string& word : parsed_.config.whitelist)
         if (word != "*" && std::find(kWords.begin(), kWords.end(), word) == kWords.end())
-            warn(property, Core::tr("\"%1\" in %2 is no four-letter word", word, property.key));
+            warn(property, Core::tr("\"%1\" in %2 is not a known four-letter word", word, property.key));
     return {};
 }
 
@@ -27,10 +27,11 @@ Parser::Done Parser::readMetricsProvider(const Property& property) {
     const std::string& name = property.value;
     const std::string last = name.substr(name.rfind('.') + 1);
     if (last == "NullMetricsProvider")
-        warn(property, Core::tr("%1 cannot be none: mntr and the AdminServer tell the metrics all the same",
-                                property.key));
+        warn(property,
+             Core::tr("%1 cannot disable metrics; mntr and the AdminServer still report them", property.key));
     else if (last != "PrometheusMetricsProvider" && last != "DefaultMetricsProvider")
-        return bad(property, Core::tr("is not built in; write %1, or remove the line", kPrometheusProvider));
+        return bad(property, Core::tr("this metrics provider is not supported; use %1, or remove the line",
+                                      kPrometheusProvider));
     parsed_.config.prometheus.enabled = last == "PrometheusMetricsProvider";
     return {};
 }
@@ -45,7 +46,7 @@ Parser::Done Parser::readSyncEnabled(const Property& property) {
 Parser::Done Parser::readPeerType(const Property& property) {
     const std::string role = lowered(property.value);
     if (role != "observer" && role != "participant")
-        return bad(property, Core::tr("is neither observer nor participant; write one of them"));
+        return bad(property, Core::tr("the value must be observer or participant"));
     peerType_ = role == "observer" ? Role::Observer : Role::Participant;
     return {};
 }
@@ -62,7 +63,8 @@ Parser::Done Parser::readServer(const Property& property, Sid sid) {
     const auto multi = lines_.find("multiAddress.enabled");
     if (multi != lines_.end() && truth(multi->second.value) == true && line.find('|') != std::string::npos) {
         line = withOneAddress(line);
-        warn(property, Core::tr("several addresses are not supported; using %1=%2", property.key, line));
+        warn(property,
+             Core::tr("multiple addresses per server are not supported; using %1=%2", property.key, line));
     }
     const auto server = parseServerLine(sid, line);
     if (!server) return bad(property, server.error());
@@ -78,21 +80,21 @@ Parser::Done Parser::readGroup(const Property& property, std::int64_t group) {
         const auto colon = rest.find(':');
         const auto sid = wholeNumber(rest.substr(0, colon));
         if (!sid)
-            return bad(
-                property,
-                Core::tr("is not a list of servers; write their ids with colons between, such as 1:2:3"));
+            return bad(property,
+                       Core::tr("the value must be a colon-separated list of server ids, such as 1:2:3"));
         const auto [before, isNew] = parsed_.config.groups.emplace(*sid, group);
         if (!isNew && before->second != group)
-            return Error{Errc::Contradiction,
-                         Core::tr("%1: server %2 stands in group %3 already; a server has one group",
-                                  where(property), *sid, before->second)};
+            return Error{
+                Errc::Contradiction,
+                Core::tr("%1: server %2 is already in group %3; a server can belong to only one group",
+                         where(property), *sid, before->second)};
         if (colon == std::string_view::npos) return {};
         rest.remove_prefix(colon + 1);
     }
 }
 
 Parser::Done Parser::readWeight(const Property& property, Sid sid) {
-    const auto weight = number(property, {0, INT_MAX, Core::tr("a weight")});
+    const auto weight = number(property, {0, INT_MAX, Core::tr("weight")});
     if (!weight) return weight.error();
     parsed_.config.weights[sid] = *weight;
     return {};

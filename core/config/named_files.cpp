@@ -1,5 +1,5 @@
-// The files and directories that a zoo.cfg names: Parser's part for dynamicConfigFile, myid, dataDir,
-// dataLogDir.
+// The Parser functions for the files and directories that a zoo.cfg refers to: dynamicConfigFile, myid,
+// dataDir and dataLogDir.
 #include "base/characters.h"
 #include "base/path.h"
 #include "base/text_file.h"
@@ -12,17 +12,17 @@ namespace zk::config {
 
 namespace {
 
-// What is around or behind a directory's name that is hardly meant to be of it, with what to write; null:
-// nothing.
-std::optional<Sentence> slipIn(const std::string& name) {
-    if (const auto remark = remarkIn(name); remark != std::string::npos)
-        return Core::tr("a remark stands on a line of its own, which begins with #; write %1",
-                        name.substr(0, remark));
+// Returns advice if a directory name seems to contain a mistake, such as quotation marks or a trailing
+// comment.
+std::optional<Sentence> likelyMistake(const std::string& name) {
+    if (const auto comment = commentStart(name); comment != std::string::npos)
+        return Core::tr("a comment must be on its own line, starting with #; change the value to %1",
+                        name.substr(0, comment));
     if (name.starts_with('"') || name.starts_with('\''))
-        return Core::tr("write the name without quotation marks");
+        return Core::tr("remove the quotation marks around the path");
     if (name == "~" || name.starts_with("~/") || name.starts_with("~\\") || name.starts_with('%') ||
         name.starts_with('$') || name.find("${") != std::string::npos)
-        return Core::tr("~ and environment variables are not expanded; write the full path");
+        return Core::tr("~ and environment variables are not expanded; use the full path");
     return lookAlikeAround(name);
 }
 
@@ -34,31 +34,31 @@ Parser::Done Parser::takeDynamicFile() {
     const std::string path = named->second.value;
     for (const auto& [key, property] : lines_)
         if (isOfMembers(property.key))
-            return contradiction(key, Core::tr("%1 must stand in the dynamicConfigFile, %2; move it there, "
-                                               "or remove the line dynamicConfigFile",
+            return contradiction(key, Core::tr("%1 must be in the dynamic configuration file %2; move it "
+                                               "there, or remove the dynamicConfigFile line",
                                                key, path));
     const auto text = disk_.read(path);
-    if (!text)
+    if (!text) {
+        const Sentence problem = Core::tr("%1: the file %2 does not exist; correct dynamicConfigFile, or "
+                                          "remove it and list the servers in this file",
+                                          where(named->second), path);
+        if (pathOf(path).has_root_directory()) return Error{Errc::Missing, problem};
         return Error{Errc::Missing,
-                     Core::tr("%1: there is no file %2; correct dynamicConfigFile, or remove it and write "
-                              "the servers into this file%3",
-                              where(named->second), path,
-                              (pathOf(path).has_root_directory()
-                                   ? Sentence()
-                                   : Core::tr(" (the name counts from where the server is started)")))};
+                     Core::tr("%1. A relative path starts from the server's working directory", problem)};
+    }
     auto properties = readProperties(*text, path);
     if (!properties) return properties.error();
     for (Property& property : *properties) {
         property.file = path;
         if (property.key == "version")
-            return bad(property,
-                       Core::tr("cannot stand here: the version is the ending of this file's name"));
+            return bad(property, Core::tr("a dynamic configuration file cannot set the version, which is "
+                                          "taken from the suffix of the file's name"));
         if (!isOfMembers(property.key))
-            return bad(
-                property,
-                Core::tr("cannot stand here, but only server, group and weight lines; move it to %1", file_));
+            return bad(property, Core::tr("a dynamic configuration file can contain only server.N, group.N "
+                                          "and weight.N lines; move this line to %1",
+                                          file_));
     }
-    // An ending may be a word.
+    // The file's suffix may be a word instead of a version.
     if (readVersion(path.substr(path.rfind('.') + 1), parsed_.config.version)) parsed_.config.version = 0;
     return take(*properties);
 }
@@ -67,35 +67,39 @@ Parser::Done Parser::takeDynamicFile() {
 Parser::Done Parser::readDirectory(const Property& property, std::string ServerConfig::* to) {
     const std::string& name = property.value;
     std::string& directory = parsed_.config.*to;
-    if (name.empty()) return bad(property, Core::tr("names no directory; write its path"));
+    if (name.empty()) return bad(property, Core::tr("the value is empty; specify a directory"));
     directory = name;
     if (!disk_.exists) return {};
-    const auto remark = remarkIn(name); // unless a directory above it is called "old #1"
-    const auto end = remark == std::string::npos ? remark : name.find('/', remark);
-    if (const auto slip = slipIn(name);
-        slip && (end == std::string::npos || !disk_.exists(name.substr(0, end))))
-        warn(property,
-             Core::tr("%1: %2. Using a directory with the literal name \"%3\"", property.key, *slip, name));
+    const auto comment = commentStart(name); // It is not a comment if a parent directory is called "old #1".
+    const auto end = comment == std::string::npos ? comment : name.find('/', comment);
+    if (const auto mistake = likelyMistake(name);
+        mistake && (end == std::string::npos || !disk_.exists(name.substr(0, end))))
+        warn(property, Core::tr("%1: %2. Using a directory with the literal name \"%3\"", property.key,
+                                *mistake, name));
     if (property.notUtf8.empty()) {
         findWhatApacheLeft(property, directory);
     } else if (disk_.exists(property.notUtf8 + "/version-2") && !disk_.exists(name + "/version-2")) {
         // Version 0.1 used the bytes as the name.
         directory = property.notUtf8;
-        warn(property, Core::tr("%1: using the existing directory whose name has the same bytes instead",
-                                property.key));
+        warn(property,
+             Core::tr("%1: using the existing data directory, whose name is in the file's original encoding",
+                      property.key));
     }
     return {};
 }
 
-// Apache's server reads this file in Latin-1, so its data lies under another name than "données".
+// Apache ZooKeeper reads zoo.cfg as Latin-1, so it stores the data for a path such as "données" under a
+// different name.
 void Parser::findWhatApacheLeft(const Property& property, std::string& directory) {
     const std::string apaches = readAsLatin1(property.inJava.empty() ? directory : property.inJava);
     if (apaches == directory || !disk_.exists(apaches + "/version-2")) return;
     const bool both = disk_.exists(directory + "/version-2");
-    parsed_.warnings.push_back(Core::tr(
-        "%1: Apache ZooKeeper reads this name as %2, and there is data there%3", where(property), apaches,
-        (both ? Core::tr("; this server uses %1, which has data too", directory)
-              : Core::tr(", which this server uses"))));
+    parsed_.warnings.push_back(both ? Core::tr("%1: Apache ZooKeeper reads this path as %2. Both directories "
+                                               "contain data; this server uses %3",
+                                               where(property), apaches, directory)
+                                    : Core::tr("%1: Apache ZooKeeper reads this path as %2. That directory "
+                                               "contains data, so this server uses it",
+                                               where(property), apaches));
     if (!both) directory = apaches;
 }
 
@@ -106,24 +110,26 @@ Parser::Done Parser::findSelf() {
     if (!text)
         return Error{
             Errc::Missing,
-            Core::tr("%1 is missing; write into it which of the servers in %2 this one is, such as %3", path,
-                     file_, config.servers.begin()->first)};
+            Core::tr(
+                "%1 is missing; create it with this server's id from the server.N lines in %2, such as %3",
+                path, file_, config.servers.begin()->first)};
     std::string plain = decodeText(*text);
     plain.erase(0, plain.find_first_not_of(" \t\n"));
     plain.resize(std::min(plain.find('\n'), plain.size())); // Apache ZooKeeper reads only one line.
     plain.resize(plain.find_last_not_of(" \t") + 1);
     const auto sid = wholeNumber(plain);
     if (!sid || *sid < 0) {
-        const auto sign = lookAlike(plain);
-        return Error{Errc::BadValue,
-                     Core::tr("%1 must hold nothing but the number of this server, from 0 up%2", path,
-                              (sign ? Core::tr(": %1", *sign) : Sentence()))};
+        const auto character = lookAlike(plain);
+        const Sentence problem =
+            Core::tr("%1 must contain only this server's id, an integer of 0 or greater", path);
+        return Error{Errc::BadValue, character ? Core::tr("%1: %2", problem, *character) : problem};
     }
     if (!config.servers.contains(*sid))
         return Error{
             Errc::Contradiction,
-            Core::tr("%1 says that this is server %2, but %3 has no line server.%2; correct one of the two",
-                     path, *sid, file_)};
+            Core::tr(
+                "%1 contains the server id %2, but %3 has no server.%2 line; correct one of the two files",
+                path, *sid, file_)};
     config.self = *sid;
     return {};
 }

@@ -54,19 +54,17 @@ bool isMisspeltRequest(const Key& family, std::string_view name) {
 } // namespace
 
 Error Parser::bad(const Property& property, const Sentence& rest) const {
-    if (isSecret(property.key))
-        return {Errc::BadValue, Core::tr("%1: %2 %3", where(property), property.key, rest)};
-    const std::string setting = where(property) + ": " + property.key + "=" + property.value;
+    const std::string place = where(property) + ": " + property.key;
+    if (isSecret(property.key)) return {Errc::BadValue, Core::tr("%1: %2", place, rest)};
+    const std::string setting = place + "=" + property.value;
     if (const auto sign = lookAlike(property.value))
         return {Errc::BadValue, Core::tr("%1: %2", setting, *sign)};
     if (property.value.starts_with('"'))
-        return {Errc::BadValue, Core::tr("%1: write the value without quotation marks", setting)};
-    const bool remark =
-        remarkIn(property.value) != std::string::npos || property.value.find(" (") != std::string::npos;
-    return {Errc::BadValue,
-            Core::tr("%1 %2%3", setting, rest,
-                     (remark ? Core::tr("; a remark stands on a line of its own, which begins with #")
-                             : Sentence()))};
+        return {Errc::BadValue, Core::tr("%1: remove the quotation marks around the value", setting)};
+    const Sentence problem = Core::tr("%1: %2", setting, rest);
+    if (commentStart(property.value) == std::string::npos && property.value.find(" (") == std::string::npos)
+        return {Errc::BadValue, problem};
+    return {Errc::BadValue, Core::tr("%1. A comment must be on its own line, starting with #", problem)};
 }
 
 Result<std::int64_t> Parser::number(const Property& property, const Bounds& bounds) {
@@ -75,13 +73,13 @@ Result<std::int64_t> Parser::number(const Property& property, const Bounds& boun
     if (value && *value < bounds.least && bounds.below == Bounds::Below::Raised) {
         // To raise a number to 0 or -1 says what was meant by it: none, or no limit.
         if (bounds.least > 0)
-            warn(property,
-                 Core::tr("%1=%2 is below %3, and counts as %3", property.key, property.value, bounds.least));
+            warn(property, Core::tr("%1=%2 is below the minimum; using %3", property.key, property.value,
+                                    bounds.least));
         value = bounds.least;
     }
     if (!value || *value < bounds.least || *value > bounds.most)
-        return bad(property, Core::tr("is not possible; give %1 from %2 to %3", bounds.unit, bounds.least,
-                                      bounds.most));
+        return bad(property, Core::tr("the value must be an integer from %2 to %3 (%1)", bounds.unit,
+                                      bounds.least, bounds.most));
     if (*value == 0 && bounds.zero) return bad(property, bounds.zero);
     return *value;
 }
@@ -94,9 +92,11 @@ Result<bool> Parser::onOrOff(const Property& property, Switch::Words words) {
     const std::string value = yesOrNo ? property.value : lowered(property.value);
     if (value == on || value == off) return value == on;
     if (words == Switch::Words::TrueOrFalse)
-        return bad(property, Core::tr("is neither true nor false; write one of them"));
-    warn(property, Core::tr("%1=%2 counts as %3: only %4", property.key, property.value, (other ? on : off),
-                            (other ? Core::tr("%1 turns it off", off) : Core::tr("%1 turns it on", on))));
+        return bad(property, Core::tr("the value must be true or false"));
+    warn(property, other ? Core::tr("%1=%2 is treated as %3, because only the value %4 disables this setting",
+                                    property.key, property.value, on, off)
+                         : Core::tr("%1=%2 is treated as %3, because only the value %4 enables this setting",
+                                    property.key, property.value, off, on));
     return other;
 }
 
@@ -137,7 +137,7 @@ Parser::Done Parser::read(const Key& key, const Numbered& row, const Property& p
 
 Parser::Done Parser::read(const Key& key, const Unused& row, const Property& property) {
     if (saysTheUsual(key, row, property.value)) return {};
-    if (row.refused) return bad(property, Core::tr("cannot be honoured: %1", key.help));
+    if (row.refused) return bad(property, key.help);
     warn(property, Core::tr("%1 has no effect: %2", property.key, key.help));
     return {};
 }
@@ -147,18 +147,19 @@ void Parser::reportUnknown(const Property& property, const std::string& name) {
     const Key* const meant = findNearest(withoutPrefixInAnyCase(name));
     Protects part = requestedBy(property, withoutPrefixInAnyCase(name), meant);
     if (meant != nullptr && has(std::string(meant->name))) part = Protects::Nothing;
-    const Sentence advice =
-        character                     ? Core::tr(": %1", *character)
-        : part == Protects::Plaintext ? Core::tr("; TLS is enabled by secureClientPort")
-        : meant != nullptr
-            ? Core::tr("; write %1%2",
-                       std::string_view(property.line == 0 && !isUnprefixed(meant->name) ? "zookeeper." : ""),
-                       meant->name)
-            : Sentence();
     // A full-width equals sign makes the value part of the key.
     const std::string shown =
         property.key.substr(0, std::min(property.key.find("＝"), property.key.find("：")));
-    const Sentence unknown = Core::tr("%1: unknown key %2%3", where(property), shown, advice);
+    Sentence unknown = Core::tr("%1: unknown key %2", where(property), shown);
+    if (character) {
+        unknown = Core::tr("%1: %2", unknown, *character);
+    } else if (part == Protects::Plaintext) {
+        unknown = Core::tr("%1: unknown key %2; to enable TLS, set secureClientPort", where(property), shown);
+    } else if (meant != nullptr) {
+        const std::string prefix = property.line == 0 && !isUnprefixed(meant->name) ? "zookeeper." : "";
+        unknown = Core::tr("%1: unknown key %2 (did you mean %3?)", where(property), shown,
+                           prefix + std::string(meant->name));
+    }
     if (meant != nullptr && meant->name == "dataDir") misspeltDataDir_ = Error{Errc::Contradiction, unknown};
     if (part == Protects::Nothing)
         parsed_.warnings.push_back(Core::tr("%1. The setting is ignored", unknown));
@@ -211,13 +212,12 @@ void Parser::note(const Property& property) {
         const std::string line = std::to_string(before->second.line);
         if (key.starts_with("server.") && !repeatedServer_)
             repeatedServer_ =
-                Error{Errc::Contradiction,
-                      Core::tr("%1: %2 stands in line %3 already with another value; give each server a "
-                               "number of its own, or remove one of the two",
-                               where(property), key, line)};
+                Error{Errc::Contradiction, Core::tr("%1: %2 is already set to a different value on line %3; "
+                                                    "give each server its own id, or remove one of the lines",
+                                                    where(property), key, line)};
         if (findKey(key) != nullptr)
             parsed_.warnings.push_back(
-                Core::tr("%1: %2 stands in line %3 too, with another value; the last one counts",
+                Core::tr("%1: %2 is also set on line %3, to a different value; the last value applies",
                          where(property), key, line));
     }
     before->second = property;
@@ -250,10 +250,10 @@ void Parser::define(const std::vector<Property>& definitions) {
         if (!isNew) {
             const std::string given = "-D" + property.key, there = where(before->second);
             if (key.ends_with(".password") || key.ends_with(".superDigest"))
-                parsed_.warnings.push_back(Core::tr("%1 does not count: %2 has it too", given, there));
+                parsed_.warnings.push_back(Core::tr("%1 is ignored, because %2 overrides it", given, there));
             else if (before->second.value != property.value)
-                parsed_.warnings.push_back(Core::tr("%1=%2 does not count: %3 says %4", given, property.value,
-                                                    there, before->second.value));
+                parsed_.warnings.push_back(Core::tr("%1=%2 is ignored, because %3 sets the value to %4",
+                                                    given, property.value, there, before->second.value));
             continue;
         }
         (void)read(property, key); // An invalid option is reported by handleInvalid().
@@ -270,9 +270,9 @@ void Parser::reportUnread(const std::vector<Property>& unread) {
         const Key* const key = findKey(name);
         if (key == nullptr || has(name) || property.value.empty()) continue;
         if (meansOff(property.value) && meansOff(defaultOf(*key))) continue;
-        const Sentence what = Core::tr(
-            "%1 sets %2, but viv does not apply the settings there; add the setting to %3, or remove it",
-            property.file, name, file_);
+        const Sentence what = Core::tr("%1 sets %2, but viv does not apply settings from that source; add "
+                                       "the setting to %3, or remove it",
+                                       property.file, name, file_);
         if (const Protects part = weakenedWithout(name);
             part != Protects::Nothing && !meansOff(property.value))
             cannotHonour(part, what);

@@ -6,10 +6,10 @@
 
 namespace zk::config {
 
-// Where a remark begins behind a value, such as the blank in "/data # old"; npos: there is none.
-std::size_t remarkIn(std::string_view value);
+// Returns the position of the space before a trailing comment, as in "/data # old", or npos if there is none.
+std::size_t commentStart(std::string_view value);
 
-// A name as Apache's server has it, which reads the file in Latin-1: "é" of UTF-8 becomes "Ã©".
+// Returns the name as Apache ZooKeeper reads it. It decodes the file as Latin-1, so UTF-8 "é" becomes "Ã©".
 std::string readAsLatin1(std::string_view name);
 
 } // namespace zk::config

@@ -101,7 +101,7 @@ class PropertiesReader {
     Result<std::string> unescape(std::string_view text, int at) const {
         std::string out;
         for (std::size_t index = 0; index < text.size(); ++index) {
-            if (text[index] == '\0') return unreadable(at, Core::tr("holds a zero byte"));
+            if (text[index] == '\0') return unreadable(at, Core::tr("the line contains a zero byte"));
             if (text[index] != '\\') {
                 out.push_back(text[index]);
                 continue;
@@ -118,8 +118,8 @@ class PropertiesReader {
                 const auto [end, failure] =
                     std::from_chars(digits.data(), digits.data() + digits.size(), unit, 16);
                 if (failure != std::errc() || digits.size() != 4 || end != digits.data() + 4)
-                    return unreadable(
-                        at, Core::tr("has \\u without four hexadecimal digits; write \\\\ for a backslash"));
+                    return unreadable(at, Core::tr("\\u must be followed by four hexadecimal digits; for a "
+                                                   "literal backslash, use \\\\"));
                 appendUtf8(out, unit);
                 index += 4;
                 break;
@@ -131,7 +131,7 @@ class PropertiesReader {
     }
 
     Error unreadable(int at, const Sentence& why) const {
-        return {Errc::Unreadable, Core::tr("%1:%2: this line %3", file_, at, why)};
+        return {Errc::Unreadable, Core::tr("%1:%2: %3", file_, at, why)};
     }
 
     std::string_view text_;

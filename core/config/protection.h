@@ -1,5 +1,5 @@
-// Which settings protect a server, and which key a misspelt one resembles. A request for protection is
-// honoured or refused, so the parser needs to recognise one even under an unknown name. The functions may be
+// Identifies security settings, and finds the key that a misspelt one resembles. A security setting must be
+// applied or refused, so the parser needs to recognise one even under an unknown name. The functions may be
 // called on any thread.
 #pragma once
 

@@ -1,4 +1,4 @@
-// What of a configuration is shown to nobody.
+// Hides passwords and other secrets in configuration text.
 #include "config/config.h"
 
 #include <algorithm>
@@ -8,10 +8,10 @@ namespace zk::config {
 
 namespace {
 
-constexpr std::string_view kHidden = "***", kAroundKeys = " \t\f#!", kBehindKey = "=: \t\f";
+constexpr std::string_view kHidden = "***", kAroundKeys = " \t\f#!", kKeySeparators = "=: \t\f";
 
-// Does the line go on in the next one? It ends in a backslash that no other one takes.
-bool goesOn(std::string_view line) {
+// Returns true if the line ends in an unescaped backslash, and so continues on the next line.
+bool endsInContinuation(std::string_view line) {
     const std::size_t last = line.find_last_not_of('\\');
     return (line.size() - (last == std::string_view::npos ? 0 : last + 1)) % 2 == 1;
 }
@@ -35,16 +35,17 @@ std::string withoutSecrets(std::string_view text) {
         start = end + 1;
         const std::string_view carriage = line.ends_with('\r') ? "\r" : "";
         line.remove_suffix(carriage.size());
-        // Only a secret's own line is sure to go on: a remark and a path of Windows may end in a backslash.
-        const bool inside = std::exchange(continued, goesOn(line)) && hidden;
+        // Only a secret's line is treated as continued, because a comment or a Windows path may also end in a
+        // backslash.
+        const bool inside = std::exchange(continued, endsInContinuation(line)) && hidden;
         if (!inside) {
             const std::size_t key = std::min(line.find_first_not_of(kAroundKeys), line.size());
-            const std::size_t behind = std::min(line.find_first_of(kBehindKey, key), line.size());
-            const std::size_t value = std::min(line.find_first_not_of(kBehindKey, behind), line.size());
-            hidden = isSecret(line.substr(key, behind - key));
+            const std::size_t keyEnd = std::min(line.find_first_of(kKeySeparators, key), line.size());
+            const std::size_t value = std::min(line.find_first_not_of(kKeySeparators, keyEnd), line.size());
+            hidden = isSecret(line.substr(key, keyEnd - key));
             // After a full-width equals sign or colon, the value is part of what Java takes for the key.
             const std::size_t fullWidth = std::min(line.find("＝", key), line.find("：", key));
-            const bool mistyped = fullWidth < behind && isSecret(line.substr(key, fullWidth - key));
+            const bool mistyped = fullWidth < keyEnd && isSecret(line.substr(key, fullWidth - key));
             hidden = hidden || mistyped;
             if (hidden) (shown += line.substr(0, mistyped ? fullWidth : value)) += kHidden;
         }

@@ -9,9 +9,7 @@ namespace zk::config {
 namespace {
 
 Sentence withForm(const Sentence& fault) {
-    return Core::tr("%1; write host:quorumPort:electionPort, then :observer where it is one, then "
-                    ";clientPort where it says its client port",
-                    fault);
+    return Core::tr("%1; the format is host:quorumPort:electionPort[:observer][;clientPort]", fault);
 }
 
 std::optional<std::int64_t> number(std::string_view digits, int base) {
@@ -75,35 +73,34 @@ std::optional<std::int64_t> decodedNumber(std::string_view text) {
 
 boost::system::result<Server, Sentence> parseServerLine(Sid sid, std::string_view value) {
     if (value.find('|') != std::string_view::npos)
-        return Core::tr("names several addresses, which this server cannot use yet; give one");
+        return Core::tr("multiple addresses per server are not supported; specify only one");
     while (value.ends_with(';') || value.ends_with(':')) // Java's String.split() drops empty last parts.
         value.remove_suffix(1);
     const auto semicolon = value.find(';');
     const auto parts = splitAtColons(trimmed(value.substr(0, semicolon)));
-    if (!parts) return withForm(Core::tr("has brackets that do not match"));
+    if (!parts) return withForm(Core::tr("the square brackets do not match"));
     if (parts->size() < 3 || parts->size() > 4)
-        return withForm(Core::tr("does not have a host, a quorum port and an election port"));
+        return withForm(Core::tr("the value must contain a host, a quorum port and an election port"));
     Server server;
     server.sid = sid;
     const std::string& host = (*parts)[0];
-    if (host.empty()) return withForm(Core::tr("has no host"));
+    if (host.empty()) return withForm(Core::tr("the host is missing"));
     const auto quorum = portNumber((*parts)[1]), election = portNumber((*parts)[2]);
-    if (!quorum)
-        return Core::tr("has the quorum port \"%1\", which is no number from 1 to 65535", (*parts)[1]);
-    if (!election)
-        return Core::tr("has the election port \"%1\", which is no number from 1 to 65535", (*parts)[2]);
+    if (!quorum) return Core::tr("the quorum port \"%1\" is not a number from 1 to 65535", (*parts)[1]);
+    if (!election) return Core::tr("the election port \"%1\" is not a number from 1 to 65535", (*parts)[2]);
     server.quorum = {host, *quorum};
     server.election = {host, *election};
     if (parts->size() == 4) {
         const std::string role = lowered((*parts)[3]);
         if (role != "participant" && role != "observer")
-            return Core::tr("has the role \"%1\"; write participant or observer", (*parts)[3]);
+            return Core::tr("unknown role \"%1\"; use participant or observer", (*parts)[3]);
         server.role = role == "observer" ? Role::Observer : Role::Participant;
     }
     if (semicolon == std::string_view::npos) return server;
     const auto client = splitAtColons(trimmed(value.substr(semicolon + 1)));
     const auto port = client && client->size() <= 2 ? portNumber(client->back()) : std::nullopt;
-    if (!port) return withForm(Core::tr("has no client port from 1 to 65535 behind the semicolon"));
+    if (!port)
+        return withForm(Core::tr("the client port after the semicolon must be a number from 1 to 65535"));
     server.client = {client->size() == 2 ? client->front() : std::string(), *port};
     return server;
 }

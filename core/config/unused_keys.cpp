@@ -8,27 +8,30 @@ namespace {
 constexpr Unused kWarned, kRefused{.refused = true};
 constexpr Unused kWarnedIfTrue{.onlyTrue = true}, kRefusedIfTrue{.refused = true, .onlyTrue = true};
 
-const Sentence kNoTls = Core::tr("TLS is spoken with clients only");
-const Sentence kNoQuorumTls = Core::tr("TLS between servers is not built");
+const Sentence kNoTls = Core::tr("TLS is supported only on client ports");
+const Sentence kNoQuorumTls = Core::tr("TLS between servers is not supported");
 const Sentence kNoSasl =
     Core::tr("SASL is not supported, and ignoring this setting would admit unauthenticated connections");
-const Sentence kNoSaslHere = Core::tr("SASL is not built");
+const Sentence kNoSaslHere = Core::tr("SASL is not supported");
 const Sentence kOneThread =
-    Core::tr("a server runs on one thread, and its disk on another: there is no pool to size");
-const Sentence kNoCache = Core::tr("answers are encoded straight from the tree: there is no cache to bound");
-const Sentence kNoReconfig =
-    Core::tr("reconfiguration is not built; change the servers' files, and start the servers again");
-const Sentence kNoLogback = Core::tr("the log goes to standard output, or to the file that --log-file names");
+    Core::tr("the server has no thread pools; it uses one thread for requests and one for disk I/O");
+const Sentence kNoCache =
+    Core::tr("the server has no response cache; it encodes responses directly from the data tree");
+const Sentence kNoReconfig = Core::tr(
+    "dynamic reconfiguration is not supported; edit each server's configuration and restart the servers");
+const Sentence kNoLogback =
+    Core::tr("the server logs to standard output, or to the file given with --log-file");
 const Sentence kSaslClientsFail =
     Core::tr("SASL is not supported, so clients that use it will fail to authenticate");
-const Sentence kNoJvm = Core::tr("there is no JVM");
-const Sentence kNoMulti = Core::tr("a server has one address here");
-const Sentence kNoLocal = Core::tr("local sessions are not built; every session is global");
-const Sentence kNoWatchManager = Core::tr("there is one table of watches, cleaned at once");
+const Sentence kNoJvm = Core::tr("the server does not run on a JVM");
+const Sentence kNoMulti = Core::tr("multiple addresses per server are not supported");
+const Sentence kNoLocal = Core::tr("local sessions are not supported; every session is global");
+const Sentence kNoWatchManager =
+    Core::tr("the server has a single watch manager, which removes obsolete watches immediately");
 const Sentence kNoObserverMaster =
-    Core::tr("followers do not feed observers; each observer follows the leader");
-const Sentence kNoPipeline = Core::tr("a request of a learner takes one way here");
-const Sentence kNoAsync = Core::tr("nothing that this server sends or closes blocks");
+    Core::tr("followers cannot act as observer masters; observers always connect to the leader");
+const Sentence kNoPipeline = Core::tr("the server has no chain of request processors to bypass");
+const Sentence kNoAsync = Core::tr("the server always sends data and closes sockets asynchronously");
 
 std::vector<Key> unusedServerKeys() {
     return {
@@ -52,85 +55,92 @@ std::vector<Key> unusedServerKeys() {
         {"log.*", "", kWarned, kNoLogback},
         {"root.logger", "", kWarned, kNoLogback},
         {"console.threshold", "", kWarned, kNoLogback},
-        {"intBufferStartingSizeBytes", "1024", kWarned, Core::tr("buffers grow as they are needed")},
+        {"intBufferStartingSizeBytes", "1024", kWarned, Core::tr("buffers grow automatically as needed")},
         {"metricsProvider.httpsPort", "", kRefused, kNoTls},
         {"metricsProvider.ssl.*", "", kRefused, kNoTls},
         {"metricsProvider.exportJvmInfo", "true", kWarned, kNoJvm},
         {"metricsProvider.numWorkerThreads", "1", kWarned, kOneThread},
-        {"metricsProvider.maxQueueSize", "1000000", kWarned, Core::tr("what is measured waits in no queue")},
+        {"metricsProvider.maxQueueSize", "1000000", kWarned,
+         Core::tr("metrics are recorded directly, without a queue")},
         {"metricsProvider.workerShutdownTimeoutMs", "1000", kWarned, kOneThread},
         {"metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds", "60", kWarned,
-         Core::tr("quantiles are of everything since the start, or since srst")},
+         Core::tr("quantiles cover all samples since startup or since the last srst command")},
         {"oraclePath", "", kWarned,
-         Core::tr("the oracle of two servers is not built: a quorum of them would need both")},
+         Core::tr(
+             "the quorum oracle is not supported, so an ensemble of two servers needs both to be running")},
     };
 }
 
 std::vector<Key> unusedAdminKeys() {
     return {
         {"admin.restore.enabled", "true", kWarned,
-         Core::tr("restore is refused; see the AdminServer's commands")},
+         Core::tr("the AdminServer's restore command is not supported")},
         {"admin.needClientAuth", "false", kRefusedIfTrue, kNoTls},
         {"admin.forceHttps", "false", kRefusedIfTrue, kNoTls},
         {"admin.portUnification", "false", kWarnedIfTrue, kNoTls},
-        {"admin.httpVersion", "11", kWarned, Core::tr("the AdminServer speaks HTTP/1.1 and 1.0")},
+        {"admin.httpVersion", "11", kWarned,
+         Core::tr("the AdminServer always accepts HTTP/1.1 and HTTP/1.0")},
     };
 }
 
 std::vector<Key> unusedStorageKeys() {
     return {
         {"emulate353TTLNodes", "false", kWarnedIfTrue,
-         Core::tr("TTL znodes have the form that 3.5.4 and later give them")},
+         Core::tr("TTL znodes always use the format of ZooKeeper 3.5.4 and later")},
     };
 }
 
 std::vector<Key> unusedPipelineKeys() {
     return {
         {"maxWriteQueuePollTime", "flushDelay/3", kWarned,
-         Core::tr("the disk is given what has gathered as soon as it may be")},
+         Core::tr("the server does not poll its write queue; it flushes pending writes as soon as flushDelay "
+                  "allows")},
         {"commitProcessor.*", "", kWarned, kOneThread},
         {"maxReadBatchSize", "-1", kWarned, kOneThread},
         {"maxCommitBatchSize", "1", kWarned, kOneThread},
         {"maxResponseCacheSize", "400", kWarned, kNoCache},
         {"maxGetChildrenResponseCacheSize", "400", kWarned, kNoCache},
         {"request_throttle_stall_time", "100", kWarned,
-         Core::tr("a request that waits is let in as soon as there is room")},
-        {"request_throttle", "true", kWarned, Core::tr("request_throttle_max_requests=0 turns it off")},
+         Core::tr("a throttled request resumes as soon as there is capacity for it")},
+        {"request_throttle", "true", kWarned,
+         Core::tr("to disable request throttling, set request_throttle_max_requests=0")},
         {"request_throttler.shutdownTimeout", "10000", kWarned,
-         Core::tr("a server that stops lets nothing more in")},
+         Core::tr("the server does not wait for throttled requests when it shuts down")},
         {"request_stale_connection_check", "true", kWarned,
-         Core::tr("what a closed connection sent and nobody has begun is dropped")},
+         Core::tr("when a connection closes, the server always drops its requests that have not started")},
         {"throttled_op_wait_time", "0", kWarned,
-         Core::tr("requests wait at the door, and fail nowhere for that")},
+         Core::tr("throttled requests wait without a time limit instead of failing")},
     };
 }
 
 std::vector<Key> unusedQuorumKeys() {
     return {
         {"quorumCnxnTimeoutMs", "-1", kWarned,
-         Core::tr("a connection of the election port is kept for as long as it stands")},
+         Core::tr("connections to the election port have no read timeout")},
         {"leader.maxTimeToWaitForEpoch", "-1", kWarned,
-         Core::tr("a leader waits initLimit ticks for its quorum")},
+         Core::tr("a new leader always waits up to initLimit ticks for a quorum")},
         {"leader.maxConcurrentSnapSyncs", "10", kWarned,
-         Core::tr("snapshots for learners are streamed piece by piece, all at once")},
+         Core::tr("the leader streams snapshots to any number of followers and observers concurrently")},
         {"leader.maxConcurrentSnapshots", "10", kWarned,
-         Core::tr("snapshots for learners are streamed piece by piece, all at once")},
+         Core::tr("the leader streams snapshots to any number of followers and observers concurrently")},
         {"leader.maxConcurrentDiffSyncs", "100", kWarned,
-         Core::tr("what learners missed is sent piece by piece, to all at once")},
+         Core::tr(
+             "the leader streams missed transactions to any number of followers and observers concurrently")},
         {"leader.maxConcurrentDiffs", "100", kWarned,
-         Core::tr("what learners missed is sent piece by piece, to all at once")},
+         Core::tr(
+             "the leader streams missed transactions to any number of followers and observers concurrently")},
         {"observer.reconnectDelayMs", "0", kWarned,
-         Core::tr("an observer dials again at once, and then more slowly")},
+         Core::tr("an observer reconnects immediately, then retries at increasing intervals")},
         {"observer.election.DelayMs", "200", kWarned,
-         Core::tr("an observer waits for nothing before it votes")},
+         Core::tr("an observer starts looking for the leader without a delay")},
         {"follower.skipLearnerRequestToNextProcessor", "false", kWarnedIfTrue, kNoPipeline},
         {"forward_learner_requests_to_commit_processor_disabled", "false", kWarnedIfTrue, kNoPipeline},
         {"forceSnapshotSync", "false", kWarnedIfTrue,
-         Core::tr("a learner gets a snapshot where it lacks too much for a DIFF")},
+         Core::tr("the leader sends a snapshot only if it cannot synchronise a server with a DIFF")},
         {"leaderConnectDelayDuringRetryMs", "100", kWarned,
-         Core::tr("a learner waits longer after each failure")},
+         Core::tr("the delay before reconnecting to the leader increases automatically after each failure")},
         {"leader.ackLoggingFrequency", "1000", kWarned,
-         Core::tr("N_ack_latency always samples one transaction in a thousand")},
+         Core::tr("the acknowledgement latency metrics always sample one transaction in a thousand")},
         {"learner.asyncSending", "false", kWarnedIfTrue, kNoAsync},
         {"learner.closeSocketAsync", "false", kWarnedIfTrue, kNoAsync},
         {"leader.closeSocketAsync", "false", kWarnedIfTrue, kNoAsync},
@@ -142,19 +152,20 @@ std::vector<Key> unusedNetworkKeys() {
         {"leader.nodelay", "true", kWarned, Core::tr("TCP_NODELAY is always on")},
         {"follower.nodelay", "true", kWarned, Core::tr("TCP_NODELAY is always on")},
         {"nio.*", "", kWarned, kOneThread},
-        {"netty.*", "", kWarned, Core::tr("there is no Netty")},
-        {"serverCnxnFactory", "", kWarned, Core::tr("there is one way to take connections")},
+        {"netty.*", "", kWarned, Core::tr("the server does not use Netty")},
+        {"serverCnxnFactory", "", kWarned, Core::tr("the server has only one network implementation")},
         {"jute.maxbuffer.extrasize", "1024", kWarned,
-         Core::tr("a transaction may be as large as its request made it")},
+         Core::tr(
+             "the server needs no extra allowance for transactions that are larger than their requests")},
     };
 }
 
 std::vector<Key> unusedAccessKeys() {
     return {
         {"enableEagerACLCheck", "false", kWarnedIfTrue,
-         Core::tr("a request is judged where it becomes a transaction")},
+         Core::tr("ACLs are always checked when a request is converted into a transaction")},
         {"IPAuthenticationProvider.usexforwardedfor", "false", kWarnedIfTrue,
-         Core::tr("the ip scheme goes by the address that a connection comes from")},
+         Core::tr("the ip scheme always uses the connection's source address")},
         {"superUser*", "", kWarned, kNoSaslHere},
         {"authProvider.*", "", kWarned,
          Core::tr("only the schemes world, auth, digest, ip and x509 are supported; clients that use SASL or "
@@ -166,9 +177,9 @@ std::vector<Key> unusedAccessKeys() {
         {"enforce.auth.enabled", "false", kRefusedIfTrue,
          Core::tr("enforced authentication is not supported, and ignoring this setting would admit "
                   "unauthenticated clients")},
-        {"enforce.auth.schemes", "", kWarned, Core::tr("enforce.auth.enabled is not built")},
+        {"enforce.auth.schemes", "", kWarned, Core::tr("enforced authentication is not supported")},
         {"allowSaslFailedClients", "false", kWarnedIfTrue, kNoSaslHere},
-        {"ensembleAuthName", "", kWarned, Core::tr("the ensemble authentication scheme is not built")},
+        {"ensembleAuthName", "", kWarned, Core::tr("the ensemble authentication scheme is not supported")},
         {"kerberos.*", "", kWarned, kNoSaslHere},
         {"sasl.*", "", kWarned, kNoSaslHere},
         {"SASLAuthenticationProvider.*", "", kWarned, kNoSaslHere},
@@ -176,29 +187,34 @@ std::vector<Key> unusedAccessKeys() {
         {"requireKerberosConfig", "", kWarned, kNoSaslHere},
         {"security.auth_to_local", "", kWarned, kNoSaslHere},
         {"kinit", "", kWarned, kNoSaslHere},
-        {"fips-mode", "false", kWarned, kNoTls},
-        {"audit.enable", "false", kWarnedIfTrue, Core::tr("the audit log is not built")},
-        {"audit.impl.class", "", kWarned, Core::tr("the audit log is not built")},
+        {"fips-mode", "false", kWarned, Core::tr("this setting applies only to Java's TLS implementation")},
+        {"audit.enable", "false", kWarnedIfTrue, Core::tr("audit logging is not supported")},
+        {"audit.impl.class", "", kWarned, Core::tr("audit logging is not supported")},
         {"ssl.crl", "false", kRefusedIfTrue,
-         Core::tr("revoked certificates are not looked up; give them an authority of their own")},
+         Core::tr("certificate revocation checks are not supported; use a dedicated certificate authority "
+                  "that you can replace")},
         {"ssl.ocsp", "false", kRefusedIfTrue,
-         Core::tr("revoked certificates are not looked up; give them an authority of their own")},
+         Core::tr("certificate revocation checks are not supported; use a dedicated certificate authority "
+                  "that you can replace")},
         {"ssl.clientHostnameVerification", "false", kRefusedIfTrue,
-         Core::tr("names in clients' certificates are not compared with where the clients are")},
-        {"ssl.context.supplier.class", "", kRefused, Core::tr("a Java class cannot be loaded here")},
-        {"ssl.quorum.*", "", kWarned, Core::tr("TLS between servers is not built")},
+         Core::tr("host name verification of client certificates is not supported")},
+        {"ssl.context.supplier.class", "", kRefused, Core::tr("custom Java classes cannot be loaded")},
+        {"ssl.quorum.*", "", kWarned, Core::tr("TLS between servers is not supported")},
         {"ssl.sslProvider", "", kWarned, Core::tr("TLS always uses OpenSSL")},
         {"ssl.tcnative.*", "", kWarned, Core::tr("TLS always uses OpenSSL")},
         {"ssl.allowReverseDnsLookup", "false", kWarnedIfTrue,
-         Core::tr("host names are never checked by reverse lookup")},
+         Core::tr("host names are never verified by reverse DNS lookup")},
         {"watchManagerName", "", kWarned, kNoWatchManager},
         {"watcherCleanThreshold", "1000", kWarned, kNoWatchManager},
         {"watcherCleanIntervalInSeconds", "600", kWarned, kNoWatchManager},
         {"watcherCleanThreadsNum", "2", kWarned, kNoWatchManager},
         {"maxInProcessingDeadWatchers", "-1", kWarned, kNoWatchManager},
         {"bitHashCacheSize", "10", kWarned, kNoWatchManager},
-        {"messageTracker.*", "", kWarned, Core::tr("the trace of a server tells the same")},
-        {"pathStats.*", "", kWarned, Core::tr("read_per_namespace and write_per_namespace tell of paths")},
+        {"messageTracker.*", "", kWarned,
+         Core::tr("the server has no message tracker; its trace records the messages between servers")},
+        {"pathStats.*", "", kWarned,
+         Core::tr("path statistics are not supported; use the metrics read_per_namespace and "
+                  "write_per_namespace")},
     };
 }
 

@@ -60,11 +60,11 @@ Wrong readNames(const std::string& value, std::vector<std::string>& to) {
 }
 
 Wrong readFactor(const std::string& value, double& to) {
-    std::istringstream text(value); // std::from_chars reads whole numbers only where libc++ is Apple's
+    std::istringstream text(value); // Apple's std::from_chars cannot parse floating-point numbers.
     text.imbue(std::locale::classic());
     double factor = 0;
     if (!(text >> std::noskipws >> factor) || text.peek() != std::istringstream::traits_type::eof())
-        return Core::tr("is no number; write one such as 0.33");
+        return Core::tr("the value must be a number, such as 0.33");
     to = factor;
     return std::nullopt;
 }
@@ -72,14 +72,14 @@ Wrong readFactor(const std::string& value, double& to) {
 Wrong readShare(const std::string& value, double& to) {
     double share = 0;
     if (readFactor(value, share) || share < 0 || share > 1)
-        return Core::tr("is not possible; give a number from 0 to 1");
+        return Core::tr("the value must be a number from 0 to 1");
     to = share;
     return std::nullopt;
 }
 
 Wrong readCommandUrl(const std::string& value, std::string& to) {
     if (!value.starts_with('/') || value.size() < 2 || value.ends_with('/'))
-        return Core::tr("is no path; write one such as /commands");
+        return Core::tr("the value must be a URL path without a trailing slash, such as /commands");
     return readText(value, to);
 }
 
@@ -92,7 +92,8 @@ Wrong readCompression(const std::string& value, Compression& to) {
     else if (method == "snappy")
         to = Compression::Snappy;
     else
-        return Core::tr("is no method; write gz or snappy, or nothing for snapshots as they are");
+        return Core::tr(
+            "unknown compression method; use gz or snappy, or leave the value empty for no compression");
     return std::nullopt;
 }
 
@@ -101,7 +102,7 @@ Wrong readVersion(const std::string& value, std::uint64_t& to) {
     const char* const end = value.data() + value.size();
     const auto [stop, fault] = std::from_chars(value.data(), end, version, 16);
     if (value.empty() || fault != std::errc() || stop != end || version > INT64_MAX)
-        return Core::tr("is no version; write a hexadecimal number, or remove the line");
+        return Core::tr("the version must be a hexadecimal number; correct it, or remove the line");
     to = version;
     return std::nullopt;
 }
@@ -115,7 +116,7 @@ Wrong readInterval(const std::string& value, std::chrono::milliseconds& to) {
         to = std::chrono::milliseconds(std::clamp<std::int64_t>(*count, 0, kLongestMs / ms) * ms);
         return std::nullopt;
     }
-    return Core::tr("is not a valid interval; write a number of hours, or a number with a unit such as 30m");
+    return Core::tr("the interval must be a number of hours, or a number with a unit, such as 30m");
 }
 
 std::string intervalText(std::chrono::milliseconds interval) {
@@ -136,31 +137,32 @@ std::optional<Sentence> obsoleteProtocolWarning(std::string_view key, const std:
 Wrong readSuperDigest(const std::string& value, std::string& to) {
     const auto colon = value.find(':');
     if (!value.empty() && (colon == std::string::npos || colon == 0 || colon + 1 == value.size()))
-        return Core::tr("must be user:digest; make one with Apache's DigestAuthenticationProvider or viv");
+        return Core::tr("the value must have the form user:digest, where digest is the Base64-encoded hash "
+                        "of user:password");
     return readText(value, to);
 }
 
-// Java finds an algorithm in capitals and in small letters.
+// Java ignores the case of algorithm names.
 Wrong readDigestAlgorithm(const std::string& value, std::string& to) {
     std::string name = uppered(value);
     if (name == "SHA" || name == "SHA-1") name = "SHA1";
     if (std::find(kDigestAlgorithms.begin(), kDigestAlgorithms.end(), name) == kDigestAlgorithms.end())
-        return Core::tr(
-            "is not known here; write SHA1, SHA-256 or SHA3-256, or either with 224, 384 or 512, or MD5");
+        return Core::tr("unsupported hash algorithm; use SHA1, MD5, SHA-224, SHA-256, SHA-384, SHA-512, "
+                        "SHA3-224, SHA3-256, SHA3-384 or SHA3-512");
     to = name;
     return std::nullopt;
 }
 
 Wrong readStoreType(const std::string& value, std::string& to) {
     std::string type = uppered(value);
-    // keytool writes PKCS12 into files that are called JKS; whoever opens the file looks at its bytes.
+    // keytool writes PKCS12 even into files named .jks, so the format is detected from the content.
     if (type == "JKS") type.clear();
     if (type == "BCFKS")
-        return Core::tr("is a format of Java's own, which is not read here; convert the file with keytool "
-                        "-importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12, and "
-                        "name that one");
+        return Core::tr(
+            "this Java-specific format is not supported; convert the file with keytool -importkeystore "
+            "-srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12, and use the converted file");
     if (type != "PEM" && type != "PKCS12" && !type.empty())
-        return Core::tr("is no format of key stores; write PEM or PKCS12");
+        return Core::tr("unknown key store format; use PEM or PKCS12");
     to = type;
     return std::nullopt;
 }
@@ -168,19 +170,19 @@ Wrong readStoreType(const std::string& value, std::string& to) {
 Wrong readProtocols(const std::string& value, std::vector<std::string>& to) {
     std::vector<std::string> names;
     (void)readNames(value, names);
-    if (names.empty()) return Core::tr("names no protocol; write TLSv1.2, TLSv1.3 or both");
+    if (names.empty()) return Core::tr("no protocol is listed; use TLSv1.2, TLSv1.3 or both");
     std::erase_if(names, isObsoleteProtocol);
     for (const std::string& name : names)
         if (name != "TLSv1.2" && name != "TLSv1.3")
-            return Core::tr("names a protocol that is not spoken here; write TLSv1.2, TLSv1.3 or both");
+            return Core::tr("the list contains an unsupported protocol; use TLSv1.2, TLSv1.3 or both");
     to = names;
     return std::nullopt;
 }
 
-// As in Java: the newest that may be spoken. What is listed goes before it.
+// As in Java, this is the highest allowed version. ssl.enabledProtocols overrides it.
 Wrong readNewestProtocol(const std::string& value, std::vector<std::string>& to) {
     if (value != "TLSv1.2" && value != "TLSv1.3" && value != "TLS" && !isObsoleteProtocol(value))
-        return Core::tr("is no protocol that is spoken here; write TLSv1.3 or TLSv1.2");
+        return Core::tr("unsupported protocol; use TLSv1.3 or TLSv1.2");
     if (to.empty() && value == "TLSv1.2") to = {value};
     return std::nullopt;
 }
@@ -194,13 +196,14 @@ Wrong readClientAuth(const std::string& value, ClientAuth& to) {
     else if (who == "NEED" || who.empty())
         to = ClientAuth::Need;
     else
-        return Core::tr("is none of need, want and none; write one of them");
+        return Core::tr("the value must be need, want or none");
     return std::nullopt;
 }
 
 Wrong readHandshakeTimeout(const std::string& value, std::chrono::milliseconds& to) {
     const auto ms = decodedNumber(value);
-    if (!ms || *ms < 1 || *ms > INT_MAX) return Core::tr("is not possible; give milliseconds from 1 up");
+    if (!ms || *ms < 1 || *ms > INT_MAX)
+        return Core::tr("the value must be a positive number of milliseconds");
     to = std::chrono::milliseconds(*ms);
     return std::nullopt;
 }
@@ -216,7 +219,7 @@ std::string text(const std::vector<std::string>& names) {
     return all;
 }
 
-// As Java writes it, short.
+// Uses the shortest representation, as Java does.
 std::string text(double share) {
     char digits[32];
     return {digits, std::to_chars(digits, digits + sizeof digits, share).ptr};

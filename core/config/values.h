@@ -1,5 +1,5 @@
-// How values are read that are words: each function takes one to its field, and is named in the key's row
-// (config/keys.h). text() is the way back.
+// Parsers for the values of text keys. Each function parses a value into its field, and is referenced by the
+// key's row (see config/keys.h). The text() functions format the fields again.
 #pragma once
 
 #include "base/tls_options.h"
@@ -7,13 +7,13 @@
 
 namespace zk::config {
 
-// What is wrong with a value: the rest of a sentence that begins with it, and says what to write. Null:
-// nothing.
+// A lower-case message that explains why a value is invalid and how to correct it. Empty if the value is
+// valid.
 using Wrong = std::optional<Sentence>;
 
-Wrong readText(const std::string& value, std::string& to);               // as it stands
-Wrong readHost(const std::string& value, std::string& to);               // an IPv6 address also in brackets
-Wrong readNames(const std::string& value, std::vector<std::string>& to); // with commas between
+Wrong readText(const std::string& value, std::string& to);               // unchanged
+Wrong readHost(const std::string& value, std::string& to);               // removes IPv6 brackets
+Wrong readNames(const std::string& value, std::vector<std::string>& to); // comma-separated
 Wrong readShare(const std::string& value, double& to);                   // from 0 to 1
 Wrong readFactor(const std::string& value, double& to);                  // any number
 Wrong readCommandUrl(const std::string& value, std::string& to);
@@ -42,12 +42,12 @@ std::string text(double share);
 std::string text(Compression method);
 std::string text(ClientAuth who);
 std::string text(std::chrono::milliseconds time);
-// A version as it ends the name of a dynamic file: in hexadecimal digits.
+// Formats a version in hexadecimal, as in the suffix of a dynamic configuration file.
 std::string versionText(std::uint64_t version);
 
-// "true" or "false" in any case.
+// Parses "true" or "false", ignoring case.
 std::optional<bool> truth(std::string_view value);
-// In lower case, of ASCII letters.
+// Converts ASCII letters to lower case.
 std::string lowered(std::string text);
 
 } // namespace zk::config

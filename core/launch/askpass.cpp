@@ -105,7 +105,7 @@ AskpassDesk::~AskpassDesk() = default;
 Result<std::unique_ptr<AskpassDesk>>
 AskpassDesk::open(net::Loop& loop, std::function<void(const std::string&, Answer)> asked) {
     std::unique_ptr<AskpassDesk> desk(new AskpassDesk(loop, std::move(asked)));
-    auto listener = net::Listener::open(loop, "127.0.0.1", 0, 4, Core::tr("port for ssh's questions"));
+    auto listener = net::Listener::open(loop, "127.0.0.1", 0, 4, Core::tr("port for SSH password prompts"));
     if (!listener) return listener.error();
     desk->listener_ = std::move(*listener);
     desk->listener_->accept(

@@ -23,15 +23,15 @@ using trace::ServerState;
 
 namespace {
 
-constexpr std::chrono::minutes kAnswerPatience{1}; // a start reads all data
+constexpr std::chrono::minutes kResponseTimeout{1}; // Starting a server loads all its data.
 constexpr std::size_t kFirstLineMax = 4096;
 
 } // namespace
 
 struct ProcessServer::Process {
-    process::child child; // killed where it runs when this ends
+    process::child child; // The destructor kills the process if it is still running.
     std::shared_ptr<control::AttachedEnsemble> server;
-    ensemble::Subscription watching, transactions; // the latter while somebody listens to them
+    ensemble::Subscription watching, transactions; // `transactions` is set only while it has listeners.
 };
 
 ProcessServer::ProcessServer(std::string program, lab::Server server, local::HeldPorts& ports,
@@ -58,10 +58,10 @@ ensemble::ServerView ProcessServer::view() const {
 
 void ProcessServer::start(Done done) {
     thread_.post([this, done = std::move(done)] {
-        if (ensemble::isRunning(view().state)) return done(Core::tr("Server %1 runs already.", sid()));
-        if (process_) rest(view().state, {}); // its server has crashed in it
+        if (ensemble::isRunning(view().state)) return done(Core::tr("Server %1 is already running.", sid()));
+        if (process_) rest(view().state, {}); // The server crashed inside its process.
         Sentence problem = launch();
-        if (problem) voice().log(trace::Severity::Error, problem);
+        if (problem) makeTracer().log(trace::Severity::Error, problem);
         if (!problem) problem = act(LinkVerb::Cut, cuts_);
         if (!problem) problem = act(Verb::Start);
         if (problem) rest(ServerState::Stopped, problem);
@@ -69,7 +69,7 @@ void ProcessServer::start(Done done) {
     });
 }
 
-// Once its server has stopped, there is nothing in the process that would have to end in order.
+// After the server has stopped, the process has nothing to clean up and can be killed.
 void ProcessServer::stop(Done done) {
     thread_.post([this, done = std::move(done)] {
         const Sentence problem = process_ ? act(Verb::Stop) : Sentence();
@@ -95,8 +95,9 @@ void ProcessServer::resume(Done done) {
 
 void ProcessServer::workAtRest(server::AtRest what, Done done) {
     thread_.post([this, what, done = std::move(done)] {
-        if (ensemble::isRunning(view().state)) return done(Core::tr("Server %1 runs. Stop it first.", sid()));
-        if (process_) rest(view().state, {}); // its server has crashed in it
+        if (ensemble::isRunning(view().state))
+            return done(Core::tr("Server %1 is running. Stop it first.", sid()));
+        if (process_) rest(view().state, {}); // The server crashed inside its process.
         const auto end = workOnData(*storage::privateDisk(), what);
         if (!end) return done(end.error().sentence());
         {
@@ -106,7 +107,8 @@ void ProcessServer::workAtRest(server::AtRest what, Done done) {
             if (end->told) rest_.state = ServerState::Stopped, rest_.problem = {};
         }
         changed_();
-        if (end->told) voice().tell(trace::StateChanged{rest_.state, rest_.zxid, rest_.epoch, end->told});
+        if (end->told)
+            makeTracer().tell(trace::StateChanged{rest_.state, rest_.zxid, rest_.epoch, end->told});
         done({});
     });
 }
@@ -134,11 +136,12 @@ void ProcessServer::status(std::function<void(std::optional<admin::NodeStatus>)>
     });
 }
 
-// Did the process end by itself?
+// Also detects a process that has exited unexpectedly.
 void ProcessServer::changed() {
     changed_();
     thread_.post([this] {
-        if (process_ && view().inferred) crashed(Core::tr("The process of server %1 has ended.", sid()));
+        if (process_ && view().inferred)
+            crashed(Core::tr("The process of server %1 exited unexpectedly.", sid()));
     });
 }
 
@@ -146,26 +149,27 @@ Sentence ProcessServer::launch() {
     const lab::Server server = configured();
     ports_.release(server.config);
     boost::asio::io_context context;
-    // One at a time: what starts while this pipe can be written to keeps that end, and hides from us that
-    // ours has ended. Once ours runs, Boost has closed it here.
+    // Start one process at a time. Another child would inherit the write end of this pipe, and we would not
+    // see end-of-file when ours exits. Boost closes our copy of that end once the child is running.
     static std::mutex starting;
-    std::unique_lock alone(starting);
+    std::unique_lock startLock(starting);
     process::async_pipe out(context);
     std::error_code error;
     auto started = std::make_unique<Process>();
     started->child = process::child(
         process::exe = program_, process::args = std::vector<std::string>{kServeForParent, server.configFile},
         process::std_in<process::null, process::std_out> out, kUnseen, error);
-    alone.unlock();
-    if (error) return Core::tr("The process of server %1 cannot be started (%2): %3", sid(), program_, error);
+    startLock.unlock();
+    if (error) return Core::tr("Cannot start the process for server %1 (%2): %3", sid(), program_, error);
     std::string line;
     boost::asio::async_read_until(out, boost::asio::dynamic_buffer(line, kFirstLineMax), '\n',
                                   [](const boost::system::error_code&, std::size_t) {});
-    context.run_for(kAnswerPatience);
+    context.run_for(kResponseTimeout);
     const auto pass = readPass(line);
-    if (!pass) return Core::tr("The process of server %1 does not serve: %2", sid(), pass.error());
-    auto attached = control::attach(pass->port, pass->token, kAnswerPatience);
-    if (!attached) return Core::tr("The process of server %1 does not serve: %2", sid(), attached.error());
+    if (!pass) return Core::tr("The process of server %1 failed to initialise: %2", sid(), pass.error());
+    auto attached = control::attach(pass->port, pass->token, kResponseTimeout);
+    if (!attached)
+        return Core::tr("The process of server %1 failed to initialise: %2", sid(), attached.error());
     started->server = std::move(*attached);
     started->watching = started->server->subscribe(*this);
     {
@@ -186,12 +190,13 @@ void ProcessServer::followTransactions() {
 
 // Waits for the outcome.
 Sentence ProcessServer::ask(const Request& request) {
-    if (!process_) return Core::tr("Server %1 does not run.", sid());
-    const auto told = std::make_shared<std::promise<Sentence>>();
-    auto outcome = told->get_future();
-    request(*process_->server, [told](Sentence problem) { told->set_value(std::move(problem)); });
-    if (outcome.wait_for(kAnswerPatience) == std::future_status::ready) return outcome.get();
-    return Core::tr("The process of server %1 does not answer. Crash it, and start it again.", sid());
+    if (!process_) return Core::tr("Server %1 is not running.", sid());
+    const auto promise = std::make_shared<std::promise<Sentence>>();
+    auto outcome = promise->get_future();
+    request(*process_->server, [promise](Sentence problem) { promise->set_value(std::move(problem)); });
+    if (outcome.wait_for(kResponseTimeout) == std::future_status::ready) return outcome.get();
+    return Core::tr("The process of server %1 is not responding. Crash the server, then start it again.",
+                    sid());
 }
 
 Sentence ProcessServer::act(Verb verb) {
@@ -208,7 +213,7 @@ Sentence ProcessServer::act(LinkVerb verb, const ensemble::Links& links) {
     return problem;
 }
 
-// From now on there is no process, and this is what is known of the server.
+// Terminates the process and records the last known state of the server.
 void ProcessServer::rest(ServerState state, Sentence problem) {
     const ensemble::ServerView last = view();
     std::unique_ptr<Process> ended;
@@ -225,16 +230,17 @@ void ProcessServer::rest(ServerState state, Sentence problem) {
     changed_();
 }
 
-// Without a problem: it was killed on request.
+// An empty `problem` means that the server was killed on request.
 void ProcessServer::crashed(const Sentence& problem) {
-    trace::Tracer then = voice(); // the others may have a new leader before its process is cleared away
+    trace::Tracer then =
+        makeTracer(); // Take the time now: a new leader may be elected before the process is reaped.
     rest(ServerState::Crashed, problem);
     then.tell(trace::StateChanged{ServerState::Crashed, rest_.zxid, rest_.epoch,
                                   problem ? problem : Core::tr("killed")});
 }
 
-// Tells what the process cannot tell itself.
-trace::Tracer ProcessServer::voice() {
+// Returns a tracer for the events that the child process cannot report itself.
+trace::Tracer ProcessServer::makeTracer() {
     trace::Tracer tracer(sid(), *this);
     tracer.setTime(net::now(), net::wallNow());
     return tracer;

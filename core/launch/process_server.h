@@ -1,10 +1,10 @@
-// ProcessServer: a member of a lab whose server runs in a process of its own: a crash is a real kill -9, and
-// a server that goes wrong takes no other with it.
+// ProcessServer is a lab member whose server runs in a separate process. A crash is a real kill -9, and a
+// faulty server cannot bring down the others.
 //
-// All but kill() goes through the control port that the process opens for its one server
-// (launch/serve_for_parent.h).
+// Every operation except kill() uses the control port that the child process opens (see
+// launch/serve_for_parent.h).
 //
-// Always true: the process ends with the one that has started it, however that ends.
+// Invariant: the child process exits when its parent exits, for whatever reason.
 #pragma once
 
 #include "local/lab_member.h"
@@ -20,7 +20,7 @@ namespace zk::launch {
 
 class ProcessServer : public local::LabMember, private ensemble::Observer, private trace::Sink {
   public:
-    // `program`: one whose main() calls serveForParent(). The rest as local::MakeMember says.
+    // The main() of `program` must call serveForParent(). See local::MakeMember for the other parameters.
     ProcessServer(std::string program, lab::Server server, local::HeldPorts& ports,
                   ensemble::Observers& observers, std::function<void()> changed);
     ~ProcessServer() override;
@@ -37,7 +37,7 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
 
   private:
     struct Process;
-    // What is known of the server while it has no process.
+    // The server's last known state, used while it has no process.
     struct Rest {
         trace::ServerState state = trace::ServerState::Stopped;
         std::int64_t epoch = 0;
@@ -45,11 +45,11 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
         Sentence problem;
     };
 
-    // --- Of the process, on threads of its link ---
+    // --- Callbacks from the child process, called on the control connection's threads ---
     void event(const trace::Event& event) override { observers_.event(event); }
     void changed() override;
 
-    // --- The member's thread, which carries out one request after another ---
+    // --- These run on thread_, which performs one request at a time ---
     Sentence launch();
     void followTransactions();
     using Request = std::function<void(ensemble::Ensemble& server, Done done)>;
@@ -58,21 +58,21 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
     Sentence act(ensemble::LinkVerb verb, const ensemble::Links& links);
     void rest(trace::ServerState state, Sentence problem);
     void crashed(const Sentence& problem);
-    trace::Tracer voice();
+    trace::Tracer makeTracer();
 
     const std::string program_;
     const std::function<void()> changed_;
-    ensemble::Links cuts_; // of this server; the thread's own
+    ensemble::Links cuts_; // This server's cut links. Only thread_ uses them.
     net::LoopThread thread_;
 
-    mutable std::mutex mutex_; // of what follows, which the thread alone changes
+    mutable std::mutex mutex_; // Guards the members below. Only thread_ modifies them.
     Rest rest_;
-    // Null: none runs. Behind the rest: it tells us of changes until it is gone.
+    // Null if no process is running. Declared after rest_, because it reports changes until it is destroyed.
     std::unique_ptr<Process> process_;
-    const ensemble::Subscription wanting_; // last: it has process_ looked at
+    const ensemble::Subscription wanting_; // Declared last, because its callback reads process_.
 };
 
-// Gives each member of a lab a process of that program; empty: of this one.
+// Returns a factory that runs each lab member in a process of `program`, or of this program if it is empty.
 local::MakeMember inProcesses(std::string program = {});
 
 } // namespace zk::launch

@@ -19,8 +19,8 @@ namespace {
 
 constexpr std::string_view kServes = "serves";
 
-// The one server of this process, as an ensemble that a control port can serve. Who has started the process
-// has the others, so its links name servers that are not here, and it has no members to change.
+// Presents this process's only server as an ensemble for the control port. The parent manages the other
+// servers, so links refer to servers outside this process, and the membership cannot be changed.
 class OnlyServer : public ensemble::Group {
   public:
     explicit OnlyServer(const lab::Server& server) : Group({}, server.directory), sid_(server.sid()) {
@@ -49,17 +49,18 @@ class OnlyServer : public ensemble::Group {
     void post(std::function<void()> work) override { thread_.post(std::move(work)); }
     void refuse(std::function<void(Sentence)> done) {
         post([done = std::move(done)] {
-            done(Core::tr("This process has one server only. Change the ensemble where it is hosted."));
+            done(Core::tr(
+                "This process runs only one server. Change the ensemble from the program that started it."));
         });
     }
 
     const Sid sid_;
-    local::HeldPorts ports_; // none: the parent has held them until now
-    ensemble::Links cuts_;   // of the control port's thread
+    local::HeldPorts ports_; // Empty: the parent held the ports until now.
+    ensemble::Links cuts_;   // Used only on the control port's thread.
     net::LoopThread thread_;
 };
 
-int complain(const Error& error) {
+int printError(const Error& error) {
     std::cout << error.message() << std::endl;
     return 1;
 }
@@ -68,15 +69,15 @@ int complain(const Error& error) {
 
 std::optional<int> serveForParent(int argc, char** argv) {
     if (argc != 3 || std::string_view(argv[1]) != kServeForParent) return std::nullopt;
-    std::signal(SIGINT, SIG_IGN); // Ctrl-C reaches all processes of a terminal, and is the parent's affair
+    std::signal(SIGINT, SIG_IGN); // Ctrl-C reaches the whole process group; the parent handles it.
     const std::string file = argv[2];
     const auto parsed = host::loadConfig(file);
-    if (!parsed) return complain(parsed.error());
+    if (!parsed) return printError(parsed.error());
     host::Quit quit;
     OnlyServer server({pathOf(file).parent_path().generic_string(), file, parsed->config});
     const std::string token = lab::newToken();
     const auto control = control::ControlServer::open(server, token);
-    if (!control) return complain(control.error());
+    if (!control) return printError(control.error());
     (*control)->onLeft([&quit] { quit.request(); });
     std::cout << kServes << ' ' << (*control)->port() << ' ' << token << std::endl;
     quit.wait();
@@ -89,7 +90,8 @@ Result<ParentsPass> readPass(const std::string& printed) {
     ParentsPass pass;
     if (words >> serves >> pass.port >> pass.token && serves == kServes) return pass;
     const std::string line = printed.substr(0, printed.find('\n'));
-    return Error{Errc::Malformed, line.empty() ? Core::tr("it says nothing") : Sentence::data(line)};
+    return Error{Errc::Malformed,
+                 line.empty() ? Core::tr("the process produced no output") : Sentence::data(line)};
 }
 
 } // namespace zk::launch

@@ -1,8 +1,8 @@
-// What a ProcessServer starts: this program again, on one server's zoo.cfg. It opens a control port for the
-// server and leaves the rest to its parent, who starts the server through it; once nobody is attached to the
-// port any more, the server is stopped and the process ends.
+// The child side of ProcessServer: this program, started again with one server's zoo.cfg. It opens a control
+// port, through which the parent starts the server. When the last client detaches from the port, the server
+// stops and the process exits.
 //
-//     PROGRAM serve-for-parent ZOO_CFG     prints "serves PORT TOKEN", or what is wrong
+//     PROGRAM serve-for-parent ZOO_CFG     prints "serves PORT TOKEN", or an error message
 #pragma once
 
 #include "base/result.h"
@@ -15,16 +15,16 @@ namespace zk::launch {
 
 inline constexpr const char* kServeForParent = "serve-for-parent";
 
-// In main(), before anything else: the exit status where this program was started so, once it is to end;
-// nothing otherwise.
+// Call this first in main(). If the program was started with serve-for-parent, runs the server and returns
+// the exit status. Otherwise returns nullopt immediately.
 std::optional<int> serveForParent(int argc, char** argv);
 
-// How the control port is reached.
+// The port and token that the parent needs to attach to the child's control port.
 struct ParentsPass {
     std::uint16_t port = 0;
     std::string token;
 };
-// Of what the process has printed. Errors: Malformed, with what is wrong.
+// Parses the first line that the child printed. Fails with Malformed and the child's error message.
 Result<ParentsPass> readPass(const std::string& printed);
 
 } // namespace zk::launch

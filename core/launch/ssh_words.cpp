@@ -28,33 +28,37 @@ std::string lastLine(std::string text) {
 Ending changedKey(const std::string& printed, const std::string& host) {
     const std::string now = group(printed, "(SHA256:[A-Za-z0-9+/=]+)"),
                       where = group(printed, "Offending [^ ]+ key in ([^\r\n]+)");
-    return {Ending::Kind::ChangedKey,
-            Core::tr("THE KEY OF %1 HAS CHANGED. It shows %2, which is not the one that is known%3. Somebody "
-                     "may stand in between, so nothing was sent. Ask whoever runs that machine; only where "
-                     "the change is theirs, remove the old key with ssh-keygen -R and connect again",
-                     host, now.empty() ? Core::tr("another") : Sentence::data(now),
-                     Sentence::data(where.empty() ? "" : " (" + where + ")"))};
+    return {
+        Ending::Kind::ChangedKey,
+        Core::tr(
+            "THE HOST KEY OF %1 HAS CHANGED. The host presented %2, which does not match the saved key%3. "
+            "This could be a man-in-the-middle attack, so nothing was sent. Ask the host's administrator. "
+            "Only if they confirm the change, remove the old key with ssh-keygen -R and connect again",
+            host, now.empty() ? Core::tr("a new key") : Sentence::data(now),
+            Sentence::data(where.empty() ? "" : " (" + where + ")"))};
 }
 
 // What is to be done about it.
 Sentence remedyOf(const std::string& printed, const TunnelOptions& options) {
     if (contains(printed, "UNPROTECTED PRIVATE KEY FILE"))
-        return Core::tr("ssh ignores the key file %1 because others may read it: chmod 600 it",
+        return Core::tr("ssh ignores the key file %1 because other users can read it. Restrict its "
+                        "permissions with chmod 600",
                         options.keyFile);
     if (contains(printed, "Identity file") && contains(printed, "not accessible"))
-        return Core::tr("The key file %1 cannot be read: correct its path", options.keyFile);
+        return Core::tr("Cannot read the key file %1. Check its path", options.keyFile);
     if (contains(printed, "invalid format") || contains(printed, "error in libcrypto"))
-        return Core::tr("The key file %1 is no private key that ssh understands", options.keyFile);
-    return Core::tr("Correct the user, the key file or the password, or start ssh-agent with the right key");
+        return Core::tr("The key file %1 is not a private key in a format that ssh supports",
+                        options.keyFile);
+    return Core::tr("Check the user name, key file and password, or add the correct key to ssh-agent");
 }
 
 Ending unauthenticated(const std::string& printed, const TunnelOptions& options, const std::string& host) {
     const std::string ways = group(printed, "Permission denied \\(([^)]*)\\)");
-    const Sentence user = options.user.empty() ? Core::tr("this user") : Sentence::data(options.user);
     const Sentence remedy = remedyOf(printed, options);
     return {Ending::Kind::Authentication,
-            ways.empty() ? Core::tr("%1 does not let %2 in. %3", host, user, remedy)
-                         : Core::tr("%1 does not let %2 in (it takes: %3). %4", host, user, ways, remedy)};
+            ways.empty()
+                ? Core::tr("SSH authentication to %1 failed. %2", host, remedy)
+                : Core::tr("SSH authentication to %1 failed (accepted methods: %2). %3", host, ways, remedy)};
 }
 
 } // namespace
@@ -101,41 +105,39 @@ Ending endingOf(const std::string& printed, const TunnelOptions& options) {
     if (says("REMOTE HOST IDENTIFICATION HAS CHANGED")) return changedKey(printed, host);
     if (says("Host key verification failed") || says("No matching host key"))
         return {Kind::UnknownKey,
-                Core::tr("the key of %1 is not known, and nobody has accepted it: connect again and compare "
-                         "its fingerprint, or put it into known_hosts with ssh in a terminal",
+                Core::tr("the host key of %1 is unknown and was not accepted: connect again and verify its "
+                         "fingerprint, or run ssh in a terminal to add the key to known_hosts",
                          host)};
     if (says("Permission denied") || says("Too many authentication failures"))
         return unauthenticated(printed, options, host);
     if (says("Could not resolve hostname"))
-        return {Kind::Name, Core::tr("the name of the tunnel's machine is not known (%1): correct it, or see "
-                                     "to it that this machine's name service or ssh's configuration knows it",
+        return {Kind::Name, Core::tr("cannot resolve the name of the SSH host (%1): correct the name, or "
+                                     "define it in DNS or in your SSH configuration",
                                      host)};
     // An ssh that goes on without a forward says this, too, long before it ends for another reason.
     if (const std::string port = group(printed, "cannot listen to port: ([0-9]+)");
         !port.empty() && says("Could not request local forwarding"))
-        return {
-            Kind::Port,
-            Core::tr("ssh cannot listen on port %1 here. Where a LocalForward for %2 in ssh's configuration "
-                     "names it, end the other ssh that has it, or go by a Host block without that line",
-                     port, host)};
+        return {Kind::Port, Core::tr("ssh cannot listen on local port %1. If your SSH configuration has a "
+                                     "LocalForward line with this port for %2, stop the other ssh process "
+                                     "that uses the port, or use a Host block without that line",
+                                     port, host)};
     if (says("Could not request local forwarding"))
-        return {Kind::Port,
-                Core::tr("ssh found no free port here for its end of the tunnel: %1", lastLine(printed))};
+        return {Kind::Port, Core::tr("ssh found no free local port for the tunnel: %1", lastLine(printed))};
     if (says("Connection refused"))
-        return {
-            Kind::Refused,
-            Core::tr(
-                "nobody listens for SSH on %1 (connection refused): start sshd there, or correct the port",
-                host)};
+        return {Kind::Refused,
+                Core::tr("the SSH connection to %1 was refused: start sshd on that host, or correct the port",
+                         host)};
     if (says("timed out") || says("No route to host") || says("unreachable"))
         return {Kind::Unreachable,
-                Core::tr("%1 does not answer for SSH: a firewall may swallow it, or the machine is down (%2)",
+                Core::tr("%1 does not respond to SSH: the host may be down, or a firewall may be blocking "
+                         "the connection (%2)",
                          host,
                          says("No route to host") ? net::withNoRouteAdvice(toSentence(lastLine(printed)))
                                                   : toSentence(lastLine(printed)))};
     const std::string line = lastLine(printed);
-    return {Kind::Other, Core::tr("ssh to %1 has ended: %2. Try the same with ssh in a terminal", host,
-                                  line.empty() ? Core::tr("it says nothing") : Sentence::data(line))};
+    return {Kind::Other,
+            Core::tr("the SSH connection to %1 ended: %2. To investigate, run ssh to that host in a terminal",
+                     host, line.empty() ? Core::tr("the process produced no output") : Sentence::data(line))};
 }
 
 Sentence refusedForward(std::string_view line, const TunnelOptions& options) {
@@ -146,16 +148,18 @@ Sentence refusedForward(std::string_view line, const TunnelOptions& options) {
         why.pop_back();
     const std::string host = options.host;
     if (contains(why, "administratively prohibited"))
-        return Core::tr("%1 does not allow tunnels to there: its sshd_config has AllowTcpForwarding no, or "
-                        "PermitOpen without this server",
+        return Core::tr("%1 does not allow a tunnel to this server: its sshd_config sets AllowTcpForwarding "
+                        "no, or PermitOpen does not list the server",
                         host);
     if (contains(why, "refused"))
-        return Core::tr("%1 reaches the server's machine, and nobody listens there on that port (connection "
-                        "refused): start the server, or correct the port",
+        return Core::tr("the connection from %1 to the ZooKeeper server was refused: start the server, or "
+                        "correct the port",
                         host);
     if (contains(why, "not known") || contains(why, "not resolve") || contains(why, "No address"))
-        return Core::tr("%1 does not know the server's name: give it as that machine knows it", host);
-    return Core::tr("%1 cannot reach the server: %2", host, why);
+        return Core::tr(
+            "%1 cannot resolve the ZooKeeper server's host name: use a name that is valid on the SSH host",
+            host);
+    return Core::tr("%1 cannot reach the ZooKeeper server: %2", host, why);
 }
 
 } // namespace zk::launch

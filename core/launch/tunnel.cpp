@@ -93,7 +93,7 @@ class Tunnel : public net::Route {
     void find(const client::Address& server, Found found) override {
         const auto at = std::find(servers_.begin(), servers_.end(), server);
         if (at == servers_.end())
-            return found(refusal(Core::tr("the tunnel carries %1 servers at most, and %2 is none of them",
+            return found(refusal(Core::tr("the tunnel forwards at most %1 servers, and %2 is not one of them",
                                           kForwardsMax, client::toString(server))));
         if (!final_.empty()) return found(refusal(final_));
         const auto index = std::size_t(at - servers_.begin());
@@ -198,8 +198,8 @@ class Tunnel : public net::Route {
         const std::string path =
             ssh_.program.find('/') == std::string::npos ? program.string() : ssh_.program;
         if (path.empty())
-            return fail(Core::tr("there is no program ssh on this machine: install OpenSSH's client, or "
-                                 "connect without a tunnel"));
+            return fail(Core::tr(
+                "the ssh program was not found: install the OpenSSH client, or connect without a tunnel"));
         if (const auto made = makeEnds(); !made) return fail(made.error().sentence());
         if (version_ == 0) version_ = askVersion(path);
         process::environment environment = boost::this_process::environment();
@@ -214,9 +214,9 @@ class Tunnel : public net::Route {
                                     process::std_in<process::null, process::std_out> run->out,
                                     process::std_err > run->err, kUnseen, error);
         if (error)
-            return fail(Core::tr(
-                "ssh cannot be started (%1): %2. Install OpenSSH's client, or connect without a tunnel", path,
-                error));
+            return fail(
+                Core::tr("cannot start ssh (%1): %2. Install the OpenSSH client, or connect without a tunnel",
+                         path, error));
         run_ = run;
         readOut(run);
         readErr(run);

@@ -1,5 +1,5 @@
-// kUnseen: given to process::child, it keeps a program of the command line from opening a window. On
-// Windows it would where the program that starts it has no console, as the window has none.
+// Pass kUnseen to process::child to stop a command-line program from opening a console window. Windows opens
+// one if the parent process has none, as is the case for a GUI program.
 #pragma once
 
 #include "launch/boost_process.h"

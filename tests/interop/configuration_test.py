@@ -1,4 +1,4 @@
-"""A zoo.cfg as Apache's servers leave and read it, in ensembles of both kinds: dynamicConfigFile, db.autocreate."""
+"""dynamicConfigFile and db.autocreate in mixed ensembles of Vivarium and Apache ZooKeeper servers."""
 import re
 import unittest
 
@@ -10,7 +10,7 @@ KINDS = ["apache", "apache", "viv"]
 
 
 def config_node(server):
-    """What a server tells in /zookeeper/config, line by line."""
+    """Returns the lines of a server's /zookeeper/config."""
     client = KazooClient(server.address)
     client.start(60)
     try:
@@ -22,7 +22,7 @@ def config_node(server):
 
 class Configuration(unittest.TestCase):
     def move_servers(self, ensemble):
-        """From each zoo.cfg into a dynamic file beside it, in Apache's own form; gives its lines."""
+        """Moves the server lines of each zoo.cfg into a dynamic file in Apache's format, and returns them."""
         lines = re.findall(r"(?m)^(server\.(\d+)=[\d.]+:\d+:\d+).*$", ensemble[1].config.read_text())
         servers = [f"{line}:participant;127.0.0.1:{ensemble[int(sid)].client_port}" for line, sid in lines]
         for server in ensemble.servers:

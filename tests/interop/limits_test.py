@@ -28,7 +28,7 @@ class Server(unittest.TestCase):
         return server
 
     def connect(self, server, count):
-        """Returns the sessions that the server accepts, of so many attempts."""
+        """Tries to open the given number of sessions, and returns those that the server accepts."""
         accepted = []
         for _ in range(count):
             with contextlib.suppress(OSError):

@@ -1,11 +1,14 @@
-// resources/help/commands.md says of every word, command and metric what the code's tables say. VIV_REWRITE=1
-// writes its tables anew; what a word tells stands there by hand.
+// Checks that resources/help/commands.md lists every four-letter word, command and metric. With
+// VIV_REWRITE=1, the test regenerates the lists of metrics. The descriptions of words and commands are edited
+// in the page.
 #include "admin/commands.h"
 
 #include <cstdlib>
 #include <fstream>
 #include <gtest/gtest.h>
 #include <iterator>
+#include <map>
+#include <set>
 
 namespace zk::admin {
 namespace {
@@ -17,60 +20,72 @@ std::string contents() {
     return {std::istreambuf_iterator<char>(file), {}};
 }
 
-std::string verdict(std::string_view absent) {
-    return absent.empty() ? "yes | " : "no | " + std::string(absent);
-}
-
-std::string commandTable() {
-    std::string text = "| command | other names | request | built | remarks |\n|---|---|---|---|---|\n";
-    for (const CommandRow& row : commandRows()) {
-        std::string aliases;
-        for (std::size_t index = 1; index < row.names.size(); ++index)
-            aliases += (index > 1 ? ", `" : "`") + std::string(row.names[index]) + "`";
-        const std::string request =
-            std::string(row.post ? "POST" : "GET") + (row.authenticated ? ", with Authorization" : "");
-        text += "| `" + std::string(row.names.front()) + "` | " + aliases + " | " + request + " | " +
-                verdict(row.absent) + " |\n";
-    }
+template <class Names>
+std::string codeList(const Names& names) {
+    std::string text;
+    for (const std::string_view name : names)
+        text += (text.empty() ? "`" : ", `") + std::string(name) + "`";
     return text;
 }
 
-std::string counterTable() {
-    std::string text = "| counter | counted | why not |\n|---|---|---|\n";
+std::string metricsTable() {
+    std::set<std::string_view> counters, summaries, withQuantiles;
     for (const CounterRow& row : counterRows())
-        text += "| `" + std::string(row.name) + "` | " + verdict(row.absent) + " |\n";
-    return text;
-}
-
-std::string summaryTable() {
-    std::string text = "| summary | quantiles | measured | why not |\n|---|---|---|---|\n";
+        if (row.absent.empty()) counters.insert(row.name);
     for (const SummaryRow& row : summaryRows())
-        text += "| `" + std::string(row.name) + "` | " + (row.advanced ? "p50, p95, p99, p999" : "") + " | " +
-                verdict(row.absent) + " |\n";
+        if (row.absent.empty()) (row.advanced ? withQuantiles : summaries).insert(row.name);
+    return "| Type | Metrics |\n|---|---|\n| Counters | " + codeList(counters) + " |\n| Summaries | " +
+           codeList(summaries) + " |\n| Summaries with quantiles | " + codeList(withQuantiles) + " |\n";
+}
+
+std::string alwaysZeroTable() {
+    std::map<std::string_view, std::set<std::string_view>> byReason;
+    for (const CounterRow& row : counterRows())
+        if (!row.absent.empty()) byReason[row.absent].insert(row.name);
+    for (const SummaryRow& row : summaryRows())
+        if (!row.absent.empty()) byReason[row.absent].insert(row.name);
+    std::string text = "| Metrics | Reason |\n|---|---|\n";
+    for (const auto& [reason, names] : byReason)
+        text += "| " + codeList(names) + " | " + std::string(reason) + ". |\n";
     return text;
 }
 
-// The text with the table behind "<!-- NAME -->" in place of the one that stands there.
+// Returns the text with `table` between the markers "<!-- NAME -->" and "<!-- end of NAME -->".
 std::string with(const std::string& text, const std::string& name, const std::string& table) {
     const std::string begin = "<!-- " + name + " -->\n", end = "<!-- end of " + name + " -->\n";
     const auto from = text.find(begin), to = text.find(end);
-    if (from == std::string::npos || to == std::string::npos) return "no table " + name + " in " + kFile;
+    if (from == std::string::npos || to == std::string::npos) {
+        ADD_FAILURE() << "no table " << name << " in " << kFile;
+        return text;
+    }
     return text.substr(0, from + begin.size()) + table + text.substr(to);
 }
 
-TEST(Help, TheTablesOfCommandsAndMetricsAreTheCodes) {
+TEST(Help, TheTablesOfMetricsMatchTheCode) {
     const std::string text = contents();
     const std::string expected =
-        with(with(with(text, "commands", commandTable()), "counters", counterTable()), "summaries",
-             summaryTable());
+        with(with(text, "metrics", metricsTable()), "always zero", alwaysZeroTable());
     if (std::getenv("VIV_REWRITE") != nullptr) std::ofstream(kFile, std::ios::binary) << expected;
     EXPECT_EQ(text, expected) << "run this test with VIV_REWRITE=1";
 }
 
-TEST(Help, EveryWordHasItsLine) {
+TEST(Help, EveryCommandHasARow) {
     const std::string text = contents();
+    for (const CommandRow& row : commandRows()) {
+        const std::vector<std::string_view> aliases(row.names.begin() + 1, row.names.end());
+        const std::string start = "\n| `" + std::string(row.names.front()) + "` | " + codeList(aliases) +
+                                  (row.post ? " | POST" : " | GET") +
+                                  (row.authenticated ? ", authenticated | " : " | ") +
+                                  (row.absent.empty() ? "" : "Not supported");
+        EXPECT_NE(text.find(start), std::string::npos) << start;
+    }
+}
+
+TEST(Help, EveryWordHasARow) {
+    const std::string text = contents();
+    const std::string beforeAdminServer = text.substr(0, text.find("\n## AdminServer"));
     for (const std::string_view word : words())
-        EXPECT_NE(text.find("\n| `" + std::string(word) + "` | yes | "), std::string::npos) << word;
+        EXPECT_NE(beforeAdminServer.find("\n| `" + std::string(word) + "` | "), std::string::npos) << word;
 }
 
 } // namespace

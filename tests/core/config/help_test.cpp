@@ -1,76 +1,90 @@
-// resources/help/configuration.md says of every key what the code's table says. VIV_REWRITE=1 writes the
-// tables anew.
+// Checks that resources/help/configuration.md has one row for every key, and that the rows match the code.
+// With VIV_REWRITE=1, the test updates the existing rows. Add the row for a new key to the section where it
+// belongs.
 #include "config/keys.h"
 
-#include <algorithm>
+#include <cctype>
 #include <cstdlib>
 #include <fstream>
 #include <gtest/gtest.h>
 #include <iterator>
+#include <set>
+#include <sstream>
 
 namespace zk::config {
 namespace {
 
 const std::string kFile = std::string(VIV_TESTS_DIR) + "/../resources/help/configuration.md";
-const std::string kBegin = "<!-- the rows of core/config/keys.cpp -->\n", kEnd = "<!-- their end -->\n";
+const std::string kBegin = "<!-- keys -->", kEnd = "<!-- end of keys -->";
 
 std::string contents() {
     std::ifstream file(kFile, std::ios::binary);
     return {std::istreambuf_iterator<char>(file), {}};
 }
 
-// "a number of handshakes, -1 for no limit," says its range behind what is counted.
 std::string valueOf(const Number& row) {
     const Bounds& bounds = row.bounds;
-    const std::string unit = bounds.unit.english();
-    const auto comma = std::min(unit.find(','), unit.size());
-    std::string text = unit.substr(0, comma) + " from " + std::to_string(bounds.least);
-    text += bounds.most > 65535 ? " up" : " to " + std::to_string(bounds.most);
-    text += unit.substr(comma, unit.size() - comma - (unit.ends_with(',') ? 1 : 0));
-    return text + (bounds.digits == Bounds::Digits::Decoded ? "; 0x1F too" : "");
+    const std::string range =
+        std::to_string(bounds.least) +
+        (bounds.most > 65535 ? std::string(" or more") : " to " + std::to_string(bounds.most));
+    return range + " (" + bounds.unit.english() + ")" +
+           (bounds.digits == Bounds::Digits::Decoded ? ", decimal or hex" : "");
 }
 std::string valueOf(const Switch& row) {
     switch (row.words) {
-    case Switch::Words::TrueOrFalse: return "true or false";
-    case Switch::Words::True: return "true; all else is false";
-    case Switch::Words::False: return "false; all else is true";
-    case Switch::Words::Yes: return "yes; all else is no";
-    case Switch::Words::No: return "no; all else is yes";
+    case Switch::Words::TrueOrFalse: return "`true` or `false`";
+    case Switch::Words::True: return "`true` to enable";
+    case Switch::Words::False: return "`false` to disable";
+    case Switch::Words::Yes: return "`yes` to enable";
+    case Switch::Words::No: return "`no` to disable";
     }
     return "";
 }
 std::string valueOf(const Only& row) {
-    return std::string(row.value) + " alone";
+    return "only `" + std::string(row.value) + "`";
+}
+std::string valueOf(const Unused& row) {
+    return row.refused ? "error" : "warning";
 }
 template <class Row>
 std::string valueOf(const Row&) {
-    return "";
+    return "text";
 }
 
-// Of those that have an effect, or of the others.
-std::string table(bool unused) {
-    std::string text = unused ? "| key | default | with another value | why |\n|---|---|---|---|\n"
-                              : "| key | default | value | what it does |\n|---|---|---|---|\n";
-    for (const Key& key : keys()) {
-        const auto* const idle = std::get_if<Unused>(&key.value);
-        if (unused != (idle != nullptr)) continue;
-        const std::string value = std::visit([](const auto& row) { return valueOf(row); }, key.value);
-        text += "| `" + std::string(key.name) + "` | " +
-                (key.usual.empty() ? "unset" : std::string(key.usual)) + " | " +
-                (idle == nullptr ? value
-                 : idle->refused ? "refused if that part is in use"
-                                 : "a warning") +
-                " | " + key.help.english() + " |\n";
+// Turns "true; false here" into "false (Apache: true)".
+std::string defaultText(const Key& key) {
+    const std::string usual(key.usual);
+    const std::size_t semicolon = usual.find("; ");
+    if (semicolon == std::string::npos) return usual.empty() ? "unset" : usual;
+    const std::string ours = usual.substr(semicolon + 2, usual.rfind(" here") - semicolon - 2);
+    return (ours == "none" ? "unlimited" : ours) + " (Apache: " + usual.substr(0, semicolon) + ")";
+}
+
+std::string tableRow(const Key& key) {
+    std::string help = key.help.english();
+    help[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(help[0])));
+    if (!help.ends_with('.')) help += '.';
+    return "| `" + std::string(key.name) + "` | " + defaultText(key) + " | " +
+           std::visit([](const auto& row) { return valueOf(row); }, key.value) + " | " + help + " |";
+}
+
+TEST(Help, TheTablesOfKeysMatchTheCode) {
+    const std::string text = contents();
+    std::istringstream lines(text);
+    std::string expected;
+    std::multiset<std::string> listed;
+    bool inTables = false;
+    for (std::string line; std::getline(lines, line); expected += line + "\n") {
+        if (line == kBegin || line == kEnd) inTables = line == kBegin;
+        if (!inTables || !line.starts_with("| `")) continue;
+        const std::string name = line.substr(3, line.find('`', 3) - 3);
+        const Key* const key = findKey(name);
+        ASSERT_TRUE(key != nullptr && key->name == name) << "unknown key: " << line;
+        listed.insert(name);
+        line = tableRow(*key);
     }
-    return text;
-}
-
-TEST(Help, TheTablesOfKeysAreTheCodes) {
-    std::string text = contents();
-    const auto begin = text.find(kBegin), end = text.find(kEnd);
-    ASSERT_TRUE(begin != std::string::npos && end != std::string::npos) << kFile;
-    const std::string expected = text.substr(0, begin + kBegin.size()) + table(false) +
-                                 "\n### Keys without effect here\n\n" + table(true) + text.substr(end);
+    for (const Key& key : keys())
+        EXPECT_EQ(listed.count(std::string(key.name)), 1U) << "this row must appear once: " << tableRow(key);
     if (std::getenv("VIV_REWRITE") != nullptr) std::ofstream(kFile, std::ios::binary) << expected;
     EXPECT_EQ(text, expected) << "run this test with VIV_REWRITE=1";
 }

@@ -1,5 +1,5 @@
-// Every key does what its row says: it is read into its field, refused with what to write, and written so
-// that it reads the same again.
+// Checks every row of the key table: a valid value is read into its field and survives a round trip through
+// write(), and an invalid value is reported with advice.
 #include "config/keys.h"
 #include "config/protection.h"
 #include "tests/sentences.h"
@@ -9,11 +9,11 @@
 namespace zk::config {
 namespace {
 
-// A value for each key that is no number and no switch.
+// Example values for each key that is neither a number nor a switch.
 struct Example {
     std::string good;
-    std::string bad = {}; // empty: the key takes every text
-    // The line that write() has for `good`, where it is another; empty: there is none.
+    std::string bad = {}; // Empty if the key accepts any text.
+    // The line that write() produces for `good`, if it differs. Empty if write() produces none.
     std::optional<std::string> written = {};
 };
 
@@ -60,14 +60,14 @@ const std::map<std::string_view, Example> kExamples{
     {"weight.*", {"5", "-1"}},
 };
 
-// An ensemble's file in which the key stands in the first line.
+// Returns an ensemble's zoo.cfg with the key on the first line.
 std::string fileWith(const std::string& name, const std::string& value) {
     std::string text = name + "=" + value + "\n";
     for (const std::string line :
          {"dataDir=/data", "clientPort=2181", "secureClientPort=2281", "initLimit=10", "syncLimit=5",
           "server.1=a:1:2", "server.2=b:1:2", "server.3=c:1:2", "group.1=1:2:3", "ssl.keyStore.location=/k",
           "ssl.trustStore.location=/t"})
-        // With a secure port, x509 goes without saying.
+        // A secure port enables x509 implicitly.
         if (!line.starts_with(name + "=") && !(name == "authProvider.x509" && value.starts_with("org.") &&
                                                (line.starts_with("secure") || line.starts_with("ssl."))))
             text += line + "\n";
@@ -107,14 +107,14 @@ void expectInvalid(const Key& key, const std::string& value, const std::string& 
     }
 }
 
-// `name` with an id where the row is of a family.
+// Returns the name of the key, with the id 1 if it is a family such as server.*.
 std::string nameOf(const Key& key) {
     std::string name(key.name);
     if (name.ends_with('*')) name.back() = '1';
     return name;
 }
 
-// The value is taken, and written as `line`; what is written reads the same again.
+// Checks that the value is accepted, is written as `line`, and survives a round trip.
 void comesBack(const std::string& name, const std::string& value, const std::string& line) {
     const auto first = parsed(fileWith(name, value));
     ASSERT_TRUE(first) << first.error().message();
@@ -161,7 +161,7 @@ TEST(Keys, ANumberIsTakenWithinItsBoundsAndReportedBeyondThem) {
         if (bounds.zero) {
             expectInvalid(key, "0", " " + bounds.zero.english());
         }
-        if (name.ends_with("SessionTimeout")) continue; // the two are also held against one another
+        if (name.ends_with("SessionTimeout")) continue; // These two are also validated against each other.
         ServerConfig config;
         for (const std::int64_t value : {bounds.least, bounds.most}) {
             row.read(value, config);

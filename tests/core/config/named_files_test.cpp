@@ -1,4 +1,4 @@
-// The files and directories that a zoo.cfg names.
+// The files and directories that a zoo.cfg refers to.
 #include "config/config.h"
 #include "tests/sentences.h"
 

@@ -1,4 +1,4 @@
-// Files as editors save them and keyboards type them: what is meant is read, or the cause is named.
+// Common encodings and typing mistakes: the file is read as intended, or the message names the cause.
 #include "config/config.h"
 
 #include <gtest/gtest.h>
@@ -26,7 +26,7 @@ std::string warning(const std::string& text) {
     return result->warnings.empty() ? "" : result->warnings[0].english();
 }
 
-// As Windows saves "Unicode", with a byte-order mark or without.
+// Encodes as UTF-16, which Windows calls "Unicode", with or without a byte-order mark.
 std::string utf16(const std::string& text, bool marked, bool bigEndian) {
     std::string out = !marked ? "" : bigEndian ? "\xFE\xFF" : "\xFF\xFE";
     for (const char c : text) {

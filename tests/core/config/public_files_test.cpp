@@ -1,5 +1,5 @@
-// Configurations in the shape in which images, operators and projects ship them, tests/vectors/config: each
-// says here what it says to Apache's server.
+// The files in tests/vectors/config are modelled on those that container images, operators and other projects
+// ship. Each must mean the same to Vivarium as to Apache ZooKeeper.
 #include "config/config.h"
 
 #include <fstream>
@@ -22,7 +22,7 @@ Parsed read(const std::string& name, const std::string& myid = "1") {
     });
     EXPECT_TRUE(result) << result.error().message();
     if (!result) return {};
-    // What was understood is written whole.
+    // write() preserves every setting that was parsed.
     const auto again =
         parse(write(result->config), name, [&](const std::string&) { return std::optional(myid); });
     EXPECT_TRUE(again) << again.error().message();

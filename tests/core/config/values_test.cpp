@@ -1,4 +1,4 @@
-// Switches and numbers count as Apache's server reads them, each key in its own way.
+// Each switch and number is interpreted as Apache ZooKeeper interprets that key.
 #include "config/config.h"
 #include "config/server_line.h"
 #include "tests/sentences.h"

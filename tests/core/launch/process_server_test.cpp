@@ -28,7 +28,7 @@ class ProcessLab : public testing::Test {
         ASSERT_EQ(all(*lab, Verb::Start), "");
         ASSERT_TRUE(eventually([&] { return lab->view().servers.front().serving; }));
     }
-    // The process that has the data of this server; 0: there is none.
+    // Returns the id of the process that uses this server's data, or 0 if there is none.
     long process(Sid sid) const {
         return storage::lockOwner(directory / ("lab/server" + std::to_string(sid) + "/data")).value_or(0);
     }
@@ -111,7 +111,7 @@ TEST_F(ProcessLab, SaysWhyAServerCannotStart) {
     EXPECT_NE(lab->view().servers.front().problem.english().find(file), std::string::npos);
 }
 
-// Those that start at the same time have not got its output.
+// Processes that start concurrently must not inherit each other's output pipe.
 TEST_F(ProcessLab, AProcessThatEndsWithoutAWordIsSeenWhileOthersStart) {
     const std::string program = directory / "program", end = directory / "end";
     std::ofstream(program) << "#!/bin/sh\ncase \"$2\" in */server1/*) exit;; esac\n"
@@ -174,7 +174,7 @@ TEST_F(ProcessLab, RunsInTheBackgroundUntilItIsToldToEnd) {
     EXPECT_EQ(process(1), 0);
 }
 
-// As `viv ensemble up --processes` starts them; who hosts the lab has no time to say goodbye.
+// The servers of `viv ensemble up --processes` exit even if their parent is killed without warning.
 TEST_F(ProcessLab, NoProcessOutlivesItsParent) {
     launch::process::ipstream out;
     launch::process::child parent(
@@ -183,7 +183,7 @@ TEST_F(ProcessLab, NoProcessOutlivesItsParent) {
                                                          "--client-port", "0", "--dir", directory / "lab"},
         launch::process::std_out > out);
     std::string line;
-    ASSERT_TRUE(std::getline(out, line)); // they have started
+    ASSERT_TRUE(std::getline(out, line)); // The servers have started.
     for (const Sid sid : {1, 2, 3}) {
         EXPECT_NE(process(sid), 0);
         EXPECT_NE(process(sid), parent.id());
