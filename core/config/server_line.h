@@ -6,8 +6,7 @@
 
 namespace zk::config {
 
-// The error is the half of a sentence that says what is wrong and what to write: "has no election port; write
-// ...".
+// The error is a lower-case message that explains what is wrong with the value.
 boost::system::result<Server, Sentence> parseServerLine(Sid sid, std::string_view value);
 
 // "host:port", the host in brackets where it has colons.

@@ -232,8 +232,8 @@ void ProcessServer::rest(ServerState state, Sentence problem) {
 
 // An empty `problem` means that the server was killed on request.
 void ProcessServer::crashed(const Sentence& problem) {
-    trace::Tracer then =
-        makeTracer(); // Take the time now: a new leader may be elected before the process is reaped.
+    // Take the time now: a new leader may be elected before the process is reaped.
+    trace::Tracer then = makeTracer();
     rest(ServerState::Crashed, problem);
     then.tell(trace::StateChanged{ServerState::Crashed, rest_.zxid, rest_.epoch,
                                   problem ? problem : Core::tr("killed")});
