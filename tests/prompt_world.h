@@ -9,8 +9,8 @@
 
 namespace zk::test {
 
-// No server: one that stands alone. Each has its data in /dataN, and else what a zoo.cfg has that says no
-// more than who the members are; `adjust` may change it.
+// Returns options for an ensemble, or for a standalone server if `servers` is 0. Each server has its data in
+// /dataN and otherwise the default configuration, which `adjust` may change.
 inline sim::WorldOptions withoutDelays(int servers, std::function<void(config::ServerConfig&)> adjust = {}) {
     sim::WorldOptions options;
     options.servers = servers;
@@ -31,11 +31,11 @@ inline sim::WorldOptions withoutDelays(int servers, std::function<void(config::S
     return options;
 }
 
-// A server of the ensemble that the test plays: it says what it is told to, byte by byte, and does not
-// listen. It has one connection on the quorum port at a time.
+// An ensemble member that the test controls. It sends exactly the given bytes and ignores its input. It has
+// one quorum connection at a time.
 class PlayedServer : private sim::NetworkEnds {
   public:
-    // Before the others start. Outlives the world's last step.
+    // Construct it before the other servers start. It must outlive the world's last step.
     PlayedServer(sim::World& world, Sid sid) : world_(world), sid_(sid) {
         world.network().attach(sid, *this);
     }
@@ -50,7 +50,7 @@ class PlayedServer : private sim::NetworkEnds {
         sayOnElectionPort(to, election::encode(notification));
     }
     void dial(Sid to) { world_.network().dial(sid_, ++link_, to); }
-    // On the connection that it dialled or accepted last.
+    // Sends on the connection that was opened or accepted last.
     void say(std::string_view bytes) { world_.network().send(sid_, link_, std::string(bytes)); }
     void say(jute::PacketType type, Zxid zxid, std::optional<std::string_view> data = {}) {
         std::string bytes;

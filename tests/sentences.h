@@ -1,4 +1,4 @@
-// Sentences of core as tests compare them: in English.
+// Converts core's messages to English for comparison in tests.
 #pragma once
 
 #include "base/sentence.h"

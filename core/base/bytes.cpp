@@ -57,7 +57,7 @@ std::string shortened(std::string_view text, std::size_t most) {
     if (text.size() <= most) return std::string(text);
     while (most > 0 && (static_cast<unsigned char>(text[most]) & 0xC0) == 0x80) // within a letter
         --most;
-    return std::string(text.substr(0, most)) + "... (" + std::to_string(text.size() - most) + " bytes more)";
+    return std::string(text.substr(0, most)) + "... (" + std::to_string(text.size() - most) + " more bytes)";
 }
 
 std::string hex(std::int64_t id) {
@@ -71,7 +71,7 @@ std::string hex(Zxid zxid) {
 }
 
 void brokenPromise(const char* condition, const char* file, int line) {
-    throw BrokenPromise(std::string("broken promise: ") + condition + " (" + file + ":" +
+    throw BrokenPromise(std::string("assertion failed: ") + condition + " (" + file + ":" +
                         std::to_string(line) + ")");
 }
 

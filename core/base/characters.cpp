@@ -55,7 +55,7 @@ Sentence describe(char32_t code) {
     appendUtf8(shown, code);
     if (isQuote(code)) return Core::tr("%1 is a typographic quotation mark; remove it", shown);
     if (!isInvisible(code))
-        return Core::tr("%1 is a full-width character; write %2", shown,
+        return Core::tr("%1 is a full-width character; replace it with %2", shown,
                         code == 0x3002 ? '.' : static_cast<char>(code - kFullWidthOffset));
     char number[16];
     std::snprintf(number, sizeof number, "U+%04X", static_cast<unsigned>(code));

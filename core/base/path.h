@@ -1,5 +1,5 @@
-// pathOf: a path from text in UTF-8, which is what all of Vivarium's text is. Made from a plain string it
-// would be read in another encoding on Windows.
+// Converts UTF-8, the encoding of all text in Vivarium, to a file system path. On Windows, a path constructed
+// from a plain string would be decoded with a different encoding.
 #pragma once
 
 #include <filesystem>

@@ -14,9 +14,7 @@ namespace {
 class BaseCategory : public boost::system::error_category {
   public:
     const char* name() const noexcept override { return "zk"; }
-    std::string message(int) const override {
-        return Core::tr("the bytes do not follow their format").english();
-    }
+    std::string message(int) const override { return Core::tr("the data is malformed").english(); }
 };
 
 } // namespace

@@ -1,11 +1,11 @@
-// Sentence: what is said to people, with its data apart, so that English is one of the languages. It is a
-// text with places for data (%1, %2 ...) and what goes there: words that no language changes (a path, an
-// address, a number, what somebody else has said), or further sentences.
+// Sentence is a translatable message. It stores the English text, with placeholders (%1, %2 ...), separately
+// from its arguments. An argument is either data that is never translated (a path, an address, a number, text
+// from another program) or another Sentence.
 //
-//     return Error{Errc::Missing, Core::tr("There is no lab in %1 any more.", directory)};
+//     return Error{Errc::Missing, Core::tr("The directory %1 does not exist.", directory)};
 //
-// The command line prints english(); the window translates text() first (`fromCore` in ui/bridge/text.h).
-// Translators' tools know tr() by its name and collect its texts in the context "Core".
+// The command line prints english(). The console translates text() first (see `fromCore` in
+// ui/bridge/text.h). Qt's lupdate recognises tr() by name and collects its strings in the context "Core".
 #pragma once
 
 #include <boost/system/error_code.hpp>
@@ -21,29 +21,30 @@
 
 namespace zk {
 
-// Any thread; copies share what they hold.
+// May be used on any thread. Copies share their immutable contents.
 class Sentence {
   public:
-    Sentence() = default; // says nothing
-    // Words that are the same in every language.
+    Sentence() = default; // Creates an empty message.
+    // Returns a message that is never translated.
     static Sentence data(std::string words);
-    // A text that comes at run time, with its values: the message of an error's code, or what another program
-    // has sent. It is translated where the catalogue has it.
+    // Returns a message whose text is only known at run time, such as the message of an error code or one
+    // received from another process. It is translated if the catalogue contains the text.
     static Sentence phrase(std::string text, std::vector<Sentence> values = {});
 
     bool empty() const { return said_ == nullptr; }
     explicit operator bool() const { return !empty(); }
     std::string english() const;
-    // In another language: `translate` says a text in it, with its %1, %2 ...; data stays as it is.
+    // Returns the message in another language. `translate` must keep the placeholders. Data is not
+    // translated.
     std::string translated(std::string (*translate)(std::string_view text)) const;
 
-    // With %1, %2 ... where the values go; of data the words themselves.
+    // Returns the text with its placeholders, or the data itself if isData() is true.
     std::string_view text() const { return said_ ? std::string_view(said_->text) : std::string_view(); }
     bool isData() const { return said_ && said_->isData; }
     const std::vector<Sentence>& values() const;
 
     bool operator==(const Sentence& other) const;
-    // Is this what it says in English?
+    // Returns true if the English message equals `text`.
     bool operator==(std::string_view text) const { return english() == text; }
 
   private:
@@ -58,7 +59,7 @@ class Sentence {
     std::shared_ptr<const Said> said_;
 };
 
-// In English.
+// Writes the English message.
 inline std::ostream& operator<<(std::ostream& out, const Sentence& sentence) {
     return out << sentence.english();
 }
@@ -88,14 +89,13 @@ inline Sentence toSentence(const std::error_code& code) {
     return Sentence::phrase(code.message());
 }
 
-// The context of core's texts in the translators' catalogue.
+// The translation context of all messages in core.
 struct Core {
-#ifdef ZK_READ_BY_LUPDATE // which reads every branch, and without this calls the context now Core, now
-                          // zk::Core
+#ifdef ZK_READ_BY_LUPDATE
+    // lupdate ignores #ifdef. Without this macro it names the context sometimes Core and sometimes zk::Core.
     Q_DECLARE_TR_FUNCTIONS(Core)
 #endif
-    // A text as the source has it. It does not compile where its places are not %1 to the number of its
-    // values.
+    // A string literal whose placeholders are checked at compile time. They must be exactly %1 to %count.
     template <std::size_t count>
     class Text {
       public:
@@ -105,8 +105,7 @@ struct Core {
             for (std::size_t at = 0; at + 1 < text_.size(); ++at)
                 if (text_[at] == '%' && text_[at + 1] >= '1' && text_[at + 1] <= '9')
                     found |= std::size_t(1) << (text_[at + 1] - '1');
-            if (found != (std::size_t(1) << count) - 1)
-                throw "a place without a value, or a value without a place";
+            if (found != (std::size_t(1) << count) - 1) throw "the placeholders do not match the arguments";
         }
         std::string_view text() const { return text_; }
 
@@ -114,10 +113,10 @@ struct Core {
         std::string_view text_;
     };
 
-    // At most nine values. A literal is no value: it belongs into the text.
+    // Takes at most nine arguments. String literals are rejected as arguments; put them in the text.
     template <class... Values>
     static Sentence tr(std::type_identity_t<Text<sizeof...(Values)>> text, const Values&... values) {
-        static_assert((!std::is_array_v<Values> && ...), "this belongs into the text");
+        static_assert((!std::is_array_v<Values> && ...), "put string literals in the message text");
         return Sentence(Sentence::Said{std::string(text.text()), {toSentence(values)...}});
     }
 };

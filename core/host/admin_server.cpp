@@ -46,9 +46,9 @@ AdminServer::AdminServer(Turn& turn, net::Loop& loop, const config::ServerConfig
     const auto& admin = config.admin;
     if (admin.enabled)
         commands_ =
-            open(loop, admin.at, admin.idleTimeout, Core::tr("AdminServer's port"), &AdminServer::command);
+            open(loop, admin.at, admin.idleTimeout, Core::tr("AdminServer port"), &AdminServer::command);
     if (config.prometheus.enabled)
-        metrics_ = open(loop, config.prometheus.at, kMetricsIdle, Core::tr("port of the Prometheus metrics"),
+        metrics_ = open(loop, config.prometheus.at, kMetricsIdle, Core::tr("Prometheus metrics port"),
                         &AdminServer::metrics);
 }
 
@@ -57,7 +57,8 @@ AdminServer::open(net::Loop& loop, const config::Endpoint& at, Duration idleTime
                   void (AdminServer::*handle)(const net::HttpRequest&, const net::HttpServer::Answer&)) {
     auto listener = net::Listener::open(loop, at.host, at.port, 0, purpose);
     if (!listener) {
-        turn_.log(trace::Severity::Warning, Core::tr("%1 The server runs without it.", listener.error()));
+        turn_.log(trace::Severity::Warning,
+                  Core::tr("%1 The server will run without this port.", listener.error()));
         return nullptr;
     }
     turn_.log(trace::Severity::Info, Core::tr("The %1 is %2", purpose, (*listener)->port()));
@@ -73,7 +74,7 @@ AdminServer::open(net::Loop& loop, const config::Endpoint& at, Duration idleTime
 void AdminServer::command(const net::HttpRequest& request, const net::HttpServer::Answer& answer) {
     const std::string& url = config_.admin.commandUrl;
     if (request.path != url && !request.path.starts_with(url + "/"))
-        return answer(plain(404, "Nothing is here. The commands are at " + url + "\n"));
+        return answer(plain(404, "Not found. The admin commands are at " + url + "\n"));
     const std::string name =
         request.path.size() > url.size() ? request.path.substr(url.size() + 1) : std::string();
     const admin::CommandRow* const row = admin::findCommand(name);
@@ -128,8 +129,7 @@ net::HttpResponse AdminServer::snapshotFile(Zxid zxid, bool streaming) {
 }
 
 void AdminServer::metrics(const net::HttpRequest& request, const net::HttpServer::Answer& answer) {
-    if (request.path != "/metrics")
-        return answer(plain(404, "Nothing is here. The metrics are at /metrics\n"));
+    if (request.path != "/metrics") return answer(plain(404, "Not found. The metrics are at /metrics\n"));
     if (request.method == "POST") return answer(plain(405, "HTTP method POST is not supported here\n"));
     net::HttpResponse response =
         plain(200, admin::prometheusText(turn_.node().status(admin::partsOf("mntr"))));

@@ -40,7 +40,7 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
         // Of one that does not read its answers whole requests may wait here, too.
         if (!paused && !outputPaused && in.size() > owner.frameLimit_ + sizeof(std::int32_t)) {
             owner.turn_.log(trace::Severity::Warning,
-                            Core::tr("client %1 sent a frame of more than %2 bytes; closed",
+                            Core::tr("disconnected client %1: it sent a packet larger than %2 bytes",
                                      net::hostAndPort(address, port), owner.frameLimit_));
             owner.remove(*this);
         } else if (paused || outputPaused) {
@@ -71,7 +71,7 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
 
     void lost(const Sentence& why) override {
         if (greeting && !closing)
-            owner.turn_.log(trace::Severity::Warning, Core::tr("client %1 gets no TLS connection: %2",
+            owner.turn_.log(trace::Severity::Warning, Core::tr("TLS handshake with client %1 failed: %2",
                                                                net::hostAndPort(address, port), why));
         owner.remove(*this);
     }
@@ -147,8 +147,9 @@ void ClientLinks::written(Connection& connection) {
     if (connection.closing) {
         connection.stream->closeWhenWritten(kClosePatience);
     } else if (connection.out.size() > kUnreadLimit) {
-        turn_.log(trace::Severity::Warning, Core::tr("client %1 does not read its answers; closed",
-                                                     net::hostAndPort(connection.address, connection.port)));
+        turn_.log(trace::Severity::Warning,
+                  Core::tr("disconnected client %1: it is not reading its responses",
+                           net::hostAndPort(connection.address, connection.port)));
         remove(connection);
     } else {
         connection.next.await(net::now());

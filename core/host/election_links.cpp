@@ -174,7 +174,9 @@ void ElectionLinks::dialled(Sid to, Result<std::unique_ptr<net::Stream>> stream)
     if (cuts_.has(to)) stream = cutOffError();
     if (!stream) {
         const Sentence why = stream.error().sentence();
-        if (why != peer.trouble) turn_.log(trace::Severity::Info, Core::tr("server %1: %2", to, why));
+        if (why != peer.trouble)
+            turn_.log(trace::Severity::Info,
+                      Core::tr("cannot reach the election port of server %1: %2", to, why));
         peer.trouble = why;
         turn_.node().electionUndelivered(to);
         return;
@@ -195,14 +197,14 @@ void ElectionLinks::dialled(Sid to, Result<std::unique_ptr<net::Stream>> stream)
 void ElectionLinks::accepted(std::unique_ptr<net::Stream> stream) {
     if (newcomers_.size() >= kNewcomerLimit) {
         turn_.log(trace::Severity::Warning,
-                  Core::tr("election port: too many connections that do not say who they are; closed %1",
+                  Core::tr("rejected an election connection from %1: too many handshakes are in progress",
                            net::hostAndPort(stream->address(), stream->port())));
         return;
     }
     if (keepAlive_) stream->keepAlive();
     Newcomer& newcomer = **newcomers_.insert(std::make_unique<Newcomer>(*this, std::move(stream))).first;
     newcomer.deadline.at(net::now() + handshakePatience_, [this, &newcomer] {
-        forget(newcomer, Core::tr("it did not say who it is in time"));
+        forget(newcomer, Core::tr("timed out waiting for the peer's server ID"));
     });
     newcomer.stream->start(newcomer, newcomer.out);
 }
@@ -213,7 +215,7 @@ void ElectionLinks::forget(Newcomer& newcomer, const Sentence& why) {
     if (found == newcomers_.end()) return;
     if (!why.empty())
         turn_.log(trace::Severity::Warning,
-                  Core::tr("election port: closed %1: %2",
+                  Core::tr("closed the election connection from %1: %2",
                            net::hostAndPort(newcomer.stream->address(), newcomer.stream->port()), why));
     newcomer.deadline.cancel();
     newcomer.stream->close();
@@ -224,7 +226,9 @@ void ElectionLinks::forget(Newcomer& newcomer, const Sentence& why) {
 void ElectionLinks::greeted(Newcomer& newcomer, const election::Handshake& handshake, std::string_view rest) {
     const election::Connection rule = election::afterAccepting(self_, handshake.sid);
     if (rule == election::Connection::HangUp)
-        return forget(newcomer, Core::tr("it says that it is server %1, which we are", self_));
+        return forget(
+            newcomer,
+            Core::tr("the peer has the same server ID as this server (%1); check the myid files", self_));
     const Sid sid = handshake.sid == election::kAnonymous ? --lastAnonymous_ : handshake.sid;
     if (!peers_.contains(sid)) {
         if (peers_.size() >= kPeerLimit)
@@ -232,7 +236,7 @@ void ElectionLinks::greeted(Newcomer& newcomer, const election::Handshake& hands
                 return !one.second.isMember && !one.second.connection && !one.second.dial;
             });
         if (peers_.size() >= kPeerLimit)
-            return forget(newcomer, Core::tr("there are too many servers already"));
+            return forget(newcomer, Core::tr("too many servers are already connected"));
         peers_[sid].sid = sid;
     }
     Peer& peer = peers_.at(sid);
@@ -290,7 +294,7 @@ void ElectionLinks::down(Peer& peer, const Sentence& why) {
 void ElectionLinks::replace(Peer& peer) {
     if (!peer.connection) return;
     drop(peer);
-    turn_.log(trace::Severity::Info, Core::tr("server %1 has connected anew", peer.sid));
+    turn_.log(trace::Severity::Info, Core::tr("server %1 reconnected to the election port", peer.sid));
 }
 
 void ElectionLinks::received(Peer& peer, std::string_view bytes) {
@@ -300,9 +304,9 @@ void ElectionLinks::received(Peer& peer, std::string_view bytes) {
     while (peer.connection.get() == connection && connection->in.size() - taken >= sizeof(std::int32_t)) {
         const auto length = loadBigEndian<std::int32_t>(connection->in.data() + taken);
         if (length < 1 || length > election::kMessageLimit) {
-            const Sentence why = Core::tr("a message of %1 bytes", length);
+            const Sentence why = Core::tr("invalid message length %1", length);
             turn_.log(trace::Severity::Warning,
-                      Core::tr("election port: server %1 sent %2; closed", peer.sid, why));
+                      Core::tr("closed the election connection to server %1: %2", peer.sid, why));
             return down(peer, why);
         }
         const auto size = static_cast<std::size_t>(length);

@@ -1,7 +1,7 @@
-// The end of a program on Windows: Ctrl-C and Ctrl-Break in its console, the console's own end, that of the
-// session and that of the system. After the last three the process is ended as soon as its handler returns:
-// the handler stays until the program has ended in order, for which the system gives it some seconds.
-// Other processes ask for it by an event that is named for this one, which only its own user may set.
+// Shutdown requests on Windows: Ctrl-C, Ctrl-Break, closing the terminal, logoff and system shutdown. For the
+// last three, Windows terminates the process as soon as the handler returns. The handler therefore blocks
+// until the program has shut down cleanly, for which Windows allows a few seconds.
+// Other processes request a shutdown through a named event, which only this process's user may set.
 #include "host/quit.h"
 
 #include <csignal>
@@ -27,7 +27,7 @@ struct EndSignals::Impl {
         living = this;
         SetConsoleCtrlHandler(fromConsole, TRUE);
         event = CreateEventA(nullptr, TRUE, FALSE, endEventOf(GetCurrentProcessId()).c_str());
-        if (event != nullptr && GetLastError() != ERROR_ALREADY_EXISTS) // or it would be somebody else's
+        if (event != nullptr && GetLastError() != ERROR_ALREADY_EXISTS) // An existing event is not ours.
             RegisterWaitForSingleObject(&waiting, event, fromProcess, nullptr, INFINITE, WT_EXECUTEONLYONCE);
     }
     ~Impl() {
@@ -38,7 +38,7 @@ struct EndSignals::Impl {
         living = nullptr;
     }
 
-    // False where nobody listens any more.
+    // Calls the handler. Returns false if there is none any more.
     static bool tell(int number) {
         const std::lock_guard lock(mutex);
         if (living == nullptr) return false;
@@ -53,7 +53,7 @@ struct EndSignals::Impl {
         return TRUE;
     }
 
-    static inline std::mutex mutex; // held while the program is told
+    static inline std::mutex mutex; // Held while the handler runs.
     static inline Impl* living = nullptr;
     std::function<void(int)> arrived;
     HANDLE event = nullptr, waiting = nullptr;

@@ -60,9 +60,9 @@ class GatedFile : public storage::File {
         if (took <= shared_->slow) return;
         ++shared_->slowSyncs;
         if (shared_->warnings.size() < kWarnings)
-            shared_->warnings.push_back(Core::tr(
-                "syncing %1 took %2 ms, which every write waits for; see the disk (fsync.warningthresholdms)",
-                log_, ms));
+            shared_->warnings.push_back(Core::tr("fsync of %1 took %2 ms (over fsync.warningthresholdms), "
+                                                 "which delays all writes; check the disk",
+                                                 log_, ms));
     }
 
     std::unique_ptr<storage::File> file_;

@@ -36,7 +36,7 @@ struct Host::Impl {
             try {
                 loop.run([this] { endOfTurn(); });
             } catch (const std::exception& fault) {
-                crash(Core::tr("a fault of the server's own: %1", fault.what()));
+                crash(Core::tr("internal server error: %1", fault.what()));
             }
         }
     }
@@ -62,8 +62,8 @@ struct Host::Impl {
         if (!run) return;
         run->finishTurn();
         if (run->peek().state() == ServerState::Crashed)
-            crash(run->fault().empty() ? Core::tr("the server gave up; its log says why")
-                                       : Core::tr("the disk failed: %1", run->fault()));
+            crash(run->fault().empty() ? Core::tr("the server stopped after a fatal error; see its log")
+                                       : Core::tr("disk error: %1", run->fault()));
         else
             publish();
     }
@@ -103,7 +103,7 @@ struct Host::Impl {
     }
 
     void start(const std::function<Result<config::Parsed>()>& config, const Done& done) {
-        if (run) return done(Core::tr("Server %1 runs already.", sid));
+        if (run) return done(Core::tr("Server %1 is already running.", sid));
         tracer.setTime(net::now(), net::wallNow());
         auto parsed = config();
         if (!parsed) return fail(parsed.error().sentence(), done);
@@ -169,7 +169,7 @@ struct Host::Impl {
     }
 
     void pause(const Done& done) {
-        if (!run) return done(Core::tr("Server %1 does not run.", sid));
+        if (!run) return done(Core::tr("Server %1 is not running.", sid));
         if (!paused) {
             run->finishTurn();
             paused = true;
@@ -188,7 +188,7 @@ struct Host::Impl {
     }
 
     void workAtRest(const std::function<Result<server::DataEnd>()>& work, const Done& done) {
-        if (run) return done(Core::tr("Server %1 runs. Stop it first.", sid));
+        if (run) return done(Core::tr("Server %1 is running. Stop it first.", sid));
         const auto end = work();
         if (!end) return done(end.error().sentence());
         {

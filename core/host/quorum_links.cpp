@@ -66,7 +66,7 @@ void QuorumLinks::open() {
         [this](std::unique_ptr<net::Stream> stream) {
             if (links_.size() >= kLinkLimit) {
                 turn_.log(trace::Severity::Warning,
-                          Core::tr("quorum port: too many connections; closed %1",
+                          Core::tr("rejected a quorum connection from %1: too many connections",
                                    net::hostAndPort(stream->address(), stream->port())));
                 return;
             }
@@ -134,7 +134,7 @@ void QuorumLinks::finish(server::Ready& ready) {
         const auto found = links_.find(id);
         if (found == links_.end()) continue;
         if (found->second->output().size() > kPeerOutputLimit)
-            lose(id, Core::tr("it does not read what we send"));
+            lose(id, Core::tr("the peer is not reading the data sent to it"));
         else
             found->second->flush();
     }

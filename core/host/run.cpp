@@ -24,7 +24,7 @@ storage::Compression compressionOf(const config::ServerConfig& config) {
 
 Error storeProblem(Error problem) {
     if (problem.code == storage::Errc::Locked)
-        problem.detail = Core::tr("%1. Each server needs a dataDir of its own", problem);
+        problem.detail = Core::tr("%1. Each server needs its own dataDir", problem);
     return problem;
 }
 
@@ -119,7 +119,8 @@ Result<std::unique_ptr<net::Listener>> Run::bindOwn(const config::Endpoint& at, 
                                         at.port, 0, ofThisServer(port));
     if (listener || listener.error().code != boost::system::errc::address_not_available) return listener;
     return Error{listener.error().code,
-                 Core::tr("Server %1 is %2, which is not this machine. Is the number in %3/myid right?",
+                 Core::tr("Server %1 is configured with the address %2, which does not belong to this "
+                          "machine. Check the server ID in %3/myid.",
                           *config_.self, at.host, config_.dataDir)};
 }
 

@@ -54,7 +54,7 @@ std::vector<RunningServer> runningServers() {
     std::vector<fs::path> dead;
     std::error_code none;
     for (fs::directory_iterator entry(signs(), none), end; !none && entry != end; entry.increment(none)) {
-        if (entry->path().extension() != ".json") continue; // being written
+        if (entry->path().extension() != ".json") continue; // The file is still being written.
         auto server = readSign(entry->path());
         if (!server) continue;
         if (storage::lockOwner(server->dataDir) == server->process)
@@ -85,7 +85,7 @@ RunningSign::RunningSign(const config::ServerConfig& config, std::uint16_t clien
     tree.put("config", wholePath(config.file));
     std::error_code failed;
     fs::create_directories(signs(), failed);
-    // One for each directory, as only one server can have it.
+    // The file is named after the data directory, which only one server can use at a time.
     file_ = (signs() / (std::to_string(std::hash<std::string>()(dataDir)) + ".json")).string();
     const std::string draft = file_ + ".new";
     {

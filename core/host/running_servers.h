@@ -1,8 +1,8 @@
-// Which servers run on this machine: each that keeps its data on the disk leaves a small file in the folder
-// of its user while it runs. The lock of its data directory says whether it still does, so what a crash
-// leaves behind is no server, and goes when somebody looks.
+// The registry of servers that run on this machine. While a server with on-disk data runs, it keeps a small
+// file in a per-user directory. The lock on its data directory shows whether it is still alive, so a file
+// left by a crash is ignored, and deleted when the servers are next listed.
 //
-// A server is known to its own user only, and one that cannot write its file to nobody.
+// A server is visible only to its own user. A server that cannot write its file is not listed.
 #pragma once
 
 #include "config/config.h"
@@ -11,19 +11,19 @@ namespace zk::host {
 
 struct RunningServer {
     long process = 0;
-    std::optional<Sid> sid; // none: it stands alone
+    std::optional<Sid> sid; // Empty for a standalone server.
     config::Endpoint client;
-    std::optional<config::Endpoint> secureClient; // likewise, by TLS
-    std::string dataDir, configFile;              // whole paths; configFile empty: made by a program
+    std::optional<config::Endpoint> secureClient; // The TLS client port, if there is one.
+    std::string dataDir, configFile;              // Absolute paths. configFile is empty if no file was used.
 };
 
-// By data directory.
+// Returns the running servers, sorted by data directory.
 std::vector<RunningServer> runningServers();
 
-// Keeps the file there while it lives.
+// Registers a server for the lifetime of this object.
 class RunningSign {
   public:
-    // Ports as bound; 0: there is none.
+    // Takes the ports that were actually bound. 0 means that the server has no such port.
     RunningSign(const config::ServerConfig& config, std::uint16_t clientPort, std::uint16_t secureClientPort);
     ~RunningSign();
     RunningSign(const RunningSign&) = delete;

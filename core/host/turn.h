@@ -19,7 +19,7 @@ struct CutPeers {
 };
 inline Error cutOffError() {
     return {boost::system::errc::make_error_code(boost::system::errc::host_unreachable),
-            Core::tr("it is cut off from this one")};
+            Core::tr("the link between the two servers has been cut")};
 }
 
 class Turn {

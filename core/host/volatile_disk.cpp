@@ -14,10 +14,6 @@ namespace {
 
 constexpr std::uint64_t kFreeBytes = std::uint64_t(1) << 40;
 
-Error missing(const std::string& path, const Sentence& deed) {
-    return {storage::Errc::Missing, Core::tr("cannot %1 %2: there is no such file", deed, path)};
-}
-
 using storage::parentOf;
 
 } // namespace
@@ -75,14 +71,15 @@ VolatileDisk::~VolatileDisk() = default;
 Result<std::unique_ptr<storage::File>> VolatileDisk::open(const std::string& path) {
     const std::lock_guard lock(files_->mutex);
     const auto found = files_->contents.find(path);
-    if (found == files_->contents.end()) return missing(path, Core::tr("open"));
+    if (found == files_->contents.end())
+        return Error{storage::Errc::Missing, Core::tr("cannot open %1: no such file", path)};
     return std::make_unique<VolatileFile>(found->second);
 }
 
 Result<std::unique_ptr<storage::File>> VolatileDisk::create(const std::string& path) {
     const std::lock_guard lock(files_->mutex);
     if (!files_->directories.contains(parentOf(path)))
-        return Error{storage::Errc::Missing, Core::tr("cannot create %1: there is no such directory", path)};
+        return Error{storage::Errc::Missing, Core::tr("cannot create %1: no such directory", path)};
     auto& content = files_->contents[path];
     if (content)
         content->clear();
@@ -119,7 +116,8 @@ Result<bool> VolatileDisk::exists(const std::string& path) {
 
 Result<void> VolatileDisk::remove(const std::string& path) {
     const std::lock_guard lock(files_->mutex);
-    if (files_->contents.erase(path) == 0) return missing(path, Core::tr("remove"));
+    if (files_->contents.erase(path) == 0)
+        return Error{storage::Errc::Missing, Core::tr("cannot delete %1: no such file", path)};
     return {};
 }
 
@@ -134,7 +132,7 @@ void VolatileDisk::removeBelow(const std::string& directory) {
 Result<void> VolatileDisk::rename(const std::string& from, const std::string& to) {
     const std::lock_guard lock(files_->mutex);
     auto taken = files_->contents.extract(from);
-    if (taken.empty()) return missing(from, Core::tr("rename"));
+    if (taken.empty()) return Error{storage::Errc::Missing, Core::tr("cannot rename %1: no such file", from)};
     files_->contents[to] = std::move(taken.mapped());
     return {};
 }
@@ -147,7 +145,7 @@ Result<std::unique_ptr<storage::DirectoryLock>> VolatileDisk::lock(const std::st
     const std::lock_guard lock(files_->mutex);
     if (!files_->locked.insert(directory).second)
         return Error{storage::Errc::Locked,
-                     Core::tr("%1 is in use by another server of this process", directory)};
+                     Core::tr("%1 is in use by another server in this process", directory)};
     return std::make_unique<VolatileLock>(files_, directory);
 }
 

@@ -30,7 +30,8 @@ std::int32_t Reader::count() {
 }
 
 Error malformed(const Sentence& what, std::size_t offset) {
-    return {Errc::Malformed, Core::tr("%1 is cut short or broken at byte %2", what, offset)};
+    return {Errc::Malformed,
+            Core::tr("cannot decode %1: the data is truncated or invalid at byte %2", what, offset)};
 }
 
 void write(Writer& out, const Sentence& value) {

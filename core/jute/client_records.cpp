@@ -56,42 +56,44 @@ struct ErrorWords {
 const std::vector<ErrorWords>& errors() {
     static const std::vector<ErrorWords> all = {
         {ErrorCode::Ok, "Ok", Core::tr("ok")},
-        {ErrorCode::SystemError, "SystemError", Core::tr("the server failed")},
+        {ErrorCode::SystemError, "SystemError", Core::tr("internal server error")},
         {ErrorCode::RuntimeInconsistency, "RuntimeInconsistency",
-         Core::tr("not carried out, because another part of the multi failed")},
+         Core::tr("not applied because another operation in the multi request failed")},
         {ErrorCode::DataInconsistency, "DataInconsistency", Core::tr("the server's data is inconsistent")},
         {ErrorCode::ConnectionLoss, "ConnectionLoss",
-         Core::tr("the connection was lost; the request may or may not have been carried out")},
-        {ErrorCode::MarshallingError, "MarshallingError", Core::tr("the server could not read the request")},
-        {ErrorCode::Unimplemented, "Unimplemented", Core::tr("the server does not offer this operation")},
-        {ErrorCode::OperationTimeout, "OperationTimeout", Core::tr("the operation took too long")},
-        {ErrorCode::BadArguments, "BadArguments", Core::tr("the arguments are not valid")},
-        {ErrorCode::UnknownSession, "UnknownSession", Core::tr("the session is not known")},
+         Core::tr("the connection was lost; the request may or may not have been applied")},
+        {ErrorCode::MarshallingError, "MarshallingError",
+         Core::tr("the server could not decode the request")},
+        {ErrorCode::Unimplemented, "Unimplemented", Core::tr("the server does not support this operation")},
+        {ErrorCode::OperationTimeout, "OperationTimeout", Core::tr("the operation timed out")},
+        {ErrorCode::BadArguments, "BadArguments", Core::tr("invalid arguments")},
+        {ErrorCode::UnknownSession, "UnknownSession", Core::tr("unknown session")},
         {ErrorCode::NewConfigNoQuorum, "NewConfigNoQuorum", Core::tr("the new configuration has no quorum")},
         {ErrorCode::ReconfigInProgress, "ReconfigInProgress",
-         Core::tr("another reconfiguration is going on")},
+         Core::tr("another reconfiguration is in progress")},
         {ErrorCode::ApiError, "ApiError", Core::tr("the request was refused")},
         {ErrorCode::NoNode, "NoNode", Core::tr("the znode does not exist")},
-        {ErrorCode::NoAuth, "NoAuth", Core::tr("the ACL does not permit this")},
-        {ErrorCode::BadVersion, "BadVersion", Core::tr("the znode has another version")},
+        {ErrorCode::NoAuth, "NoAuth", Core::tr("the ACL does not permit this operation")},
+        {ErrorCode::BadVersion, "BadVersion",
+         Core::tr("the znode's version does not match the expected version")},
         {ErrorCode::NoChildrenForEphemerals, "NoChildrenForEphemerals",
          Core::tr("an ephemeral znode cannot have children")},
-        {ErrorCode::NodeExists, "NodeExists", Core::tr("the znode exists already")},
+        {ErrorCode::NodeExists, "NodeExists", Core::tr("the znode already exists")},
         {ErrorCode::NotEmpty, "NotEmpty", Core::tr("the znode has children")},
         {ErrorCode::SessionExpired, "SessionExpired", Core::tr("the session has expired")},
         {ErrorCode::InvalidCallback, "InvalidCallback", Core::tr("the callback is not valid")},
         {ErrorCode::InvalidAcl, "InvalidAcl", Core::tr("the ACL is not valid")},
         {ErrorCode::AuthFailed, "AuthFailed", Core::tr("authentication failed")},
         {ErrorCode::SessionMoved, "SessionMoved", Core::tr("the session has moved to another server")},
-        {ErrorCode::NotReadOnly, "NotReadOnly", Core::tr("the server is read-only at present")},
+        {ErrorCode::NotReadOnly, "NotReadOnly", Core::tr("the server is in read-only mode")},
         {ErrorCode::EphemeralOnLocalSession, "EphemeralOnLocalSession",
          Core::tr("a local session cannot have ephemeral znodes")},
-        {ErrorCode::NoWatcher, "NoWatcher", Core::tr("there is no such watch")},
+        {ErrorCode::NoWatcher, "NoWatcher", Core::tr("the watch does not exist")},
         {ErrorCode::RequestTimeout, "RequestTimeout", Core::tr("the request timed out")},
         {ErrorCode::ReconfigDisabled, "ReconfigDisabled", Core::tr("reconfiguration is disabled")},
         {ErrorCode::SessionClosedRequireSaslAuth, "SessionClosedRequireSaslAuth",
-         Core::tr("the server demands SASL authentication")},
-        {ErrorCode::QuotaExceeded, "QuotaExceeded", Core::tr("the quota is exceeded")},
+         Core::tr("the server requires SASL authentication")},
+        {ErrorCode::QuotaExceeded, "QuotaExceeded", Core::tr("the quota has been exceeded")},
         {ErrorCode::ThrottledOp, "ThrottledOp", Core::tr("the server is throttling requests")},
     };
     return all;
@@ -108,7 +110,7 @@ std::string_view name(ErrorCode code) {
 Sentence describe(ErrorCode code) {
     for (const auto& error : errors())
         if (error.code == code) return error.words;
-    return Core::tr("an error that ZooKeeper does not define");
+    return Core::tr("unknown ZooKeeper error code");
 }
 
 std::string_view name(EventType type) {
@@ -207,7 +209,7 @@ Result<std::vector<MultiOp>> decodeMulti(std::string_view bytes) {
         if (header.done) return ops;
         const std::size_t start = in.offset();
         if (!skipOperation(in, static_cast<OpCode>(header.type)))
-            return malformed(Core::tr("an operation of a multi"), start);
+            return malformed(Core::tr("an operation in a multi request"), start);
         ops.push_back(
             {static_cast<OpCode>(header.type), std::string(bytes.substr(start, in.offset() - start))});
     }

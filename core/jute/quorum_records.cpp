@@ -72,7 +72,7 @@ Result<std::vector<SessionTouch>> decodeTouches(std::string_view bytes) {
     std::vector<SessionTouch> touches;
     while (in.ok() && in.left() > 0)
         read(in, touches.emplace_back());
-    if (!in.ok()) return malformed(Core::tr("the sessions of a PING"), in.offset());
+    if (!in.ok()) return malformed(Core::tr("the session list in a PING packet"), in.offset());
     return touches;
 }
 
@@ -83,19 +83,19 @@ Result<std::optional<QuorumPacket>> takePacket(std::string_view& stream, std::in
     // The lengths come first, so that a packet which is not whole yet is never half copied.
     const auto dataLength = loadBigEndian<std::int32_t>(stream.data() + fixedSize);
     if (dataLength < -1 || dataLength > dataLimit)
-        return Error{Errc::Malformed, Core::tr("a quorum packet claims %1 bytes of data", dataLength)};
+        return Error{Errc::Malformed, Core::tr("invalid data length %1 in a quorum packet", dataLength)};
     const std::size_t dataEnd = fixedSize + 4 + static_cast<std::size_t>(dataLength > 0 ? dataLength : 0);
     if (stream.size() < dataEnd + 4) return Taken();
     const auto ids = loadBigEndian<std::int32_t>(stream.data() + dataEnd);
     constexpr std::int32_t idsLimit = 10'000;
     if (ids < -1 || ids > idsLimit)
-        return Error{Errc::Malformed, Core::tr("a quorum packet claims %1 identities", ids)};
+        return Error{Errc::Malformed, Core::tr("invalid identity count %1 in a quorum packet", ids)};
     std::size_t end = dataEnd + 4;
     for (std::int32_t part = 0; part < ids * 2; ++part) {
         if (stream.size() < end + 4) return Taken();
         const auto length = loadBigEndian<std::int32_t>(stream.data() + end);
         if (length < -1 || length > dataLimit)
-            return Error{Errc::Malformed, Core::tr("an identity in a quorum packet claims %1 bytes", length)};
+            return Error{Errc::Malformed, Core::tr("invalid identity length %1 in a quorum packet", length)};
         end += 4 + static_cast<std::size_t>(length > 0 ? length : 0);
     }
     if (stream.size() < end) return Taken();

@@ -61,7 +61,7 @@ Result<void> decodeTxnBody(OpCode type, Reader& in, TxnBody& body) {
     case OpCode::SetAcl: return readBody<SetAclTxn>(in, body);
     case OpCode::Check: return readBody<CheckVersionTxn>(in, body);
     case OpCode::Multi: return readBody<MultiTxn>(in, body);
-    default: return Error{Errc::Malformed, Core::tr("op %1 is no transaction", static_cast<int>(type))};
+    default: return Error{Errc::Malformed, Core::tr("unknown transaction type %1", static_cast<int>(type))};
     }
 }
 

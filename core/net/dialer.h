@@ -35,7 +35,7 @@ class BlockingSession {
         });
         if (!runUntil([&] { return answer->has_value(); }, patience))
             return Error{client::toErrorCode(jute::ErrorCode::OperationTimeout),
-                         Core::tr("no answer in time")};
+                         Core::tr("timed out waiting for a response")};
         return std::move(**answer);
     }
     void use(const std::function<void(client::Client&)>& work) { transport_->use(work); }

@@ -123,7 +123,7 @@ struct HttpServer::Connection : StreamUser, std::enable_shared_from_this<Connect
                           : error == http::error::body_limit ? 413
                                                              : 400;
         response.contentType = "text/plain;charset=utf-8";
-        response.body = "The request cannot be read: " + error.message() + "\n";
+        response.body = "Invalid HTTP request: " + error.message() + "\n";
         busy = true;
         stream->pause();
         keepAlive = false;

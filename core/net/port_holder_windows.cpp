@@ -14,7 +14,7 @@ namespace zk::net {
 
 namespace {
 
-// The process that listens on the port with addresses of this family; 0: none.
+// Returns the ID of the process that listens on the port in this address family, or 0.
 template <class Table>
 DWORD listenerOn(std::uint16_t port, ULONG family) {
     std::vector<char> bytes;
@@ -30,8 +30,8 @@ DWORD listenerOn(std::uint16_t port, ULONG family) {
     return 0;
 }
 
-// "java.exe"; empty where this user may not ask. In UTF-8, which the programs' manifest makes their code
-// page.
+// Returns a name such as "java.exe", or an empty string if access is denied. The name is in UTF-8, because
+// the manifest selects that code page.
 std::string programOf(DWORD pid) {
     const HANDLE process = OpenProcess(PROCESS_QUERY_LIMITED_INFORMATION, FALSE, pid);
     if (process == nullptr) return {};

@@ -18,7 +18,7 @@ namespace {
 constexpr std::uint16_t kSocksPort = 1080;
 constexpr std::size_t kSocksNameMax = 255;
 constexpr char kSocksVersion = 5, kNoLogin = 0, kSocksConnect = 1, kGranted = 0, kServerRefuses = 5;
-constexpr char kOfIpv4 = 1, kOfName = 3, kOfIpv6 = 4; // kinds of addresses
+constexpr char kOfIpv4 = 1, kOfName = 3, kOfIpv6 = 4; // SOCKS address types
 
 std::string inSmallLetters(std::string text) {
     for (char& letter : text)
@@ -26,14 +26,14 @@ std::string inSmallLetters(std::string text) {
     return text;
 }
 
-// Semicolons or blanks stand between them.
+// Splits a list at semicolons and spaces.
 std::vector<std::string> entriesOf(std::string list) {
     std::ranges::replace(list, ';', ' ');
     std::istringstream words(inSmallLetters(std::move(list)));
     return {std::istream_iterator<std::string>(words), {}};
 }
 
-// A star stands for any letters.
+// In the pattern, * matches any sequence of characters.
 bool fitsPattern(std::string_view name, std::string_view pattern) {
     const std::size_t star = pattern.find('*');
     if (star == std::string_view::npos) return name == pattern;
@@ -50,7 +50,7 @@ bool isThisMachine(const std::string& host) {
                   : address.is_loopback() || address.is_unspecified();
 }
 
-// "gate", "gate:1080", "[::1]:1080", each also behind "socks5://".
+// Parses "gate", "gate:1080" or "[::1]:1080", with an optional "socks5://" prefix.
 client::Address proxyAt(std::string_view text) {
     if (const auto scheme = text.find("://"); scheme != std::string_view::npos)
         text.remove_prefix(scheme + 3);
@@ -63,7 +63,7 @@ client::Address proxyAt(std::string_view text) {
     return {std::string(text), port};
 }
 
-// Version, command, a zero, the address with its kind before it, the port.
+// Encodes a CONNECT request: version, command, a zero byte, address type, address and port.
 std::string socksRequest(const client::Address& server) {
     std::string request{kSocksVersion, kSocksConnect, 0};
     const auto append = [&request](char kind, const auto& bytes) {
@@ -81,7 +81,7 @@ std::string socksRequest(const client::Address& server) {
     return request + static_cast<char>(server.port >> 8) + static_cast<char>(server.port);
 }
 
-// It has the form of the request, with the outcome in place of the command.
+// A reply has the same layout as a request, with a status in place of the command.
 bool isWholeSocksReply(std::string_view reply) {
     if (reply.size() < 5) return false;
     const std::size_t name = 1 + static_cast<unsigned char>(reply[4]);
@@ -111,7 +111,7 @@ ClientDial::ClientDial(Loop& loop, client::Address server, Duration patience, Di
         return;
     }
     done_ = std::move(done);
-    deadline_.at(now() + patience, [this] { lost(Core::tr("no answer in time")); });
+    deadline_.at(now() + patience, [this] { lost(Core::tr("timed out waiting for a response")); });
     const auto dialled = [this](Result<std::unique_ptr<Stream>> stream) {
         stream ? greet(std::move(*stream)) : lost(stream.error().sentence());
     };
@@ -119,33 +119,36 @@ ClientDial::ClientDial(Loop& loop, client::Address server, Duration patience, Di
 }
 
 void ClientDial::greet(std::unique_ptr<Stream> stream) {
-    if (server_.host.size() > kSocksNameMax) return lost(Core::tr("this name is not known here"));
+    if (server_.host.size() > kSocksNameMax) return lost(Core::tr("unknown host name"));
     stream_ = std::move(stream);
     out_ = {kSocksVersion, 1, kNoLogin};
     stream_->start(*this, out_);
     stream_->flush();
 }
 
-// Nothing of the server's is among these bytes: clients speak first.
+// All these bytes come from the proxy, because a ZooKeeper server sends nothing before its client does.
 void ClientDial::received(std::string_view bytes) {
     in_ += bytes;
     if (in_.size() < 2) return;
-    if (in_[0] != kSocksVersion) return lost(Core::tr("the proxy does not speak SOCKS 5"));
+    if (in_[0] != kSocksVersion) return lost(Core::tr("the proxy does not support SOCKS 5"));
     if (!std::exchange(asked_, true)) {
-        if (in_[1] != kNoLogin) return lost(Core::tr("the proxy wants a login"));
+        if (in_[1] != kNoLogin)
+            return lost(Core::tr("the proxy requires authentication, which is not supported"));
         in_.clear();
         out_ += socksRequest(server_);
         return stream_->flush();
     }
-    if (in_[1] == kServerRefuses) return lost(Core::tr("nobody listens there (connection refused)"));
-    if (in_[1] != kGranted) return lost(Core::tr("the proxy cannot or may not reach it"));
+    if (in_[1] == kServerRefuses)
+        return lost(Core::tr("connection refused (nothing is listening on that port)"));
+    if (in_[1] != kGranted)
+        return lost(Core::tr("the proxy cannot reach the server or does not allow the connection"));
     if (isWholeSocksReply(in_)) finish(std::move(stream_));
 }
 
 void ClientDial::lost(const Sentence& why) {
     finish(Error{make_error_code(boost::asio::error::connection_aborted),
-                 Core::tr("cannot connect to %1 through the system's proxy %2: %3. To connect directly, add "
-                          "the host to the proxy's exceptions",
+                 Core::tr("cannot connect to %1 through the system proxy %2: %3. To connect directly, add "
+                          "the host to the proxy exceptions",
                           client::toString(server_), client::toString(*proxy_), why)});
 }
 
@@ -153,7 +156,7 @@ void ClientDial::finish(Result<std::unique_ptr<Stream>> result) {
     deadline_.cancel();
     dial_.reset();
     stream_.reset();
-    std::exchange(done_, nullptr)(std::move(result)); // which may destroy this
+    std::exchange(done_, nullptr)(std::move(result)); // The callback may destroy this object.
 }
 
 } // namespace zk::net

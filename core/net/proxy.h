@@ -1,5 +1,5 @@
-// The way of clients through the system's proxy. ZooKeeper's protocol is no HTTP, so of a system's proxies
-// only that for SOCKS counts, as with Java's `useSystemProxies`. Servers call one another directly.
+// Connects clients through the system proxy. ZooKeeper does not use HTTP, so only a SOCKS proxy applies, as
+// with Java's `useSystemProxies`. Servers always connect to each other directly.
 #pragma once
 
 #include "client/client.h"
@@ -9,19 +9,20 @@
 
 namespace zk::net {
 
-// As Windows keeps them among its Internet Settings.
+// Proxy settings in the format of Windows Internet Settings.
 struct ProxySettings {
     std::string servers;    // "http=web:3128;socks=gate:1080"
-    std::string exceptions; // "*.example.org;10.*;<local>"; the last are the names without a dot
+    std::string exceptions; // "*.example.org;10.*;<local>", where <local> matches names without a dot
 };
-// What this user has turned on now; empty on other systems than Windows. Any thread.
+// Returns the user's active settings. They are empty except on Windows. May be called on any thread.
 ProxySettings systemProxies();
 
-// The SOCKS proxy that leads to this host. Nothing: it is called directly, as this machine always is.
+// Returns the SOCKS proxy for this host, or nothing for a direct connection. Loopback is always direct.
 std::optional<client::Address> proxyFor(const std::string& host, const ProxySettings& settings);
 
-// A client's Dial: through the proxy where there is one for this server, with SOCKS 5 and no login
-// (RFC 1928). The proxy then looks the name up. Reports once; destroying it gives it up. The loop's thread.
+// Opens a client connection, through the proxy if one applies. It uses SOCKS 5 without authentication
+// (RFC 1928), and the proxy resolves the host name. `done` is called once. Destroying the object cancels the
+// attempt. Use it on the loop's thread.
 class ClientDial : StreamUser {
   public:
     ClientDial(Loop& loop, client::Address server, Duration patience, Dial::Done done, std::size_t turn = 0,
@@ -38,7 +39,7 @@ class ClientDial : StreamUser {
     Dial::Done done_;
     Timer deadline_;
     std::string in_, out_;
-    bool asked_ = false; // for the server
+    bool asked_ = false; // True once the CONNECT request has been sent.
     std::unique_ptr<Dial> dial_;
     std::unique_ptr<Stream> stream_;
 };

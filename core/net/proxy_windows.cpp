@@ -1,4 +1,4 @@
-// Scripts that choose a proxy (PAC) are not run: they speak of the web's addresses.
+// Proxy auto-configuration (PAC) scripts are not run, because they apply to web URLs.
 #include "net/proxy.h"
 
 #include <windows.h>

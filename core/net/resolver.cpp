@@ -24,8 +24,8 @@ struct Resolver::Question : std::enable_shared_from_this<Question> {
     }
 
     std::mutex mutex;
-    Loop* loop = nullptr; // under the mutex; null: nobody wants the answer
-    Found found;          // the loop's thread's
+    Loop* loop = nullptr; // Guarded by the mutex. Null after the lookup has been cancelled.
+    Found found;          // Used only on the loop's thread.
 };
 
 void Resolver::resolve(const std::string& host, std::uint16_t port, Found found) {

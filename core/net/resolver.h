@@ -1,5 +1,5 @@
-// Resolver: looks a name up on a thread of its own. Asio's has one thread for all names of a loop, so a name
-// server that is silent about one of them would hold up the others, and the end of the program.
+// Resolves a host name on its own thread. Asio's resolver uses one thread for all lookups of a loop, so one
+// lookup that hangs would delay the others, and the program's exit.
 #pragma once
 
 #include "net/sockets.h"
@@ -8,7 +8,7 @@
 
 namespace zk::net {
 
-// The loop's thread; it does not outlive the loop without cancel().
+// Use it on the loop's thread. Cancel or destroy it before the loop is destroyed.
 class Resolver {
   public:
     using Endpoints = std::vector<boost::asio::ip::tcp::endpoint>;
@@ -16,8 +16,8 @@ class Resolver {
 
     explicit Resolver(Loop& loop) : loop_(loop) {}
     ~Resolver() { cancel(); }
-    // `found` comes once, in a later turn, and not after cancel(). Errors: those of getaddrinfo, which also
-    // bounds how long the thread lives; that of a system which gives no more threads.
+    // Calls `found` once, in a later turn of the loop, unless cancel() is called first. It fails if
+    // getaddrinfo fails or no thread can be created. The thread lives until getaddrinfo returns.
     void resolve(const std::string& host, std::uint16_t port, Found found);
     void cancel();
 

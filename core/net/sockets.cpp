@@ -130,8 +130,7 @@ struct Listener::Impl : std::enable_shared_from_this<Impl> {
                 if (self->acceptor.is_open()) self->next();
                 return;
             }
-            self->trouble(Core::tr("a connection to port %1 could not be accepted: %2; trying again",
-                                   self->port, error));
+            self->trouble(Core::tr("cannot accept a connection on port %1: %2; retrying", self->port, error));
             self->pause.at(now() + kAcceptPause, [self] { self->next(); });
         });
     }
@@ -207,12 +206,12 @@ Sentence cannotListen(const Sentence& purpose, const std::string& where, std::ui
             "The %1 cannot be opened on %2: the port is in use by %3. Stop it or choose another port.",
             purpose, where, holder ? holder : Core::tr("another program"));
     if (denied)
-        return Core::tr("The %1 cannot be opened on %2: the system does not allow it. %3", purpose, where,
+        return Core::tr("The %1 cannot be opened on %2: permission denied. %3", purpose, where,
                         deniedPortAdvice());
     if (error == boost::system::errc::address_not_available)
-        return Core::tr(
-            "The %1 cannot be opened on %2: this is no address of this machine. Choose one that is.", purpose,
-            where);
+        return Core::tr("The %1 cannot be opened on %2: the address does not belong to this machine. Choose "
+                        "a local address.",
+                        purpose, where);
     if (isUnknownName(error))
         return Core::tr(
             "The %1 cannot be opened on %2: unknown host name. Add it to %3, or use its IP address.", purpose,
@@ -308,8 +307,9 @@ struct Dial::Impl : Attempt<std::unique_ptr<Stream>>, std::enable_shared_from_th
 
     void start(const std::string& host, std::uint16_t port, Duration patience, std::size_t turn) {
         where = hostAndPort(host, port);
-        deadline.at(now() + patience,
-                    [self = shared_from_this()] { self->fail({}, Core::tr("no answer in time")); });
+        deadline.at(now() + patience, [self = shared_from_this()] {
+            self->fail({}, Core::tr("timed out waiting for a response"));
+        });
         error_code isName;
         if (const auto address = asio::ip::make_address(host, isName); !isName)
             return connect({{address, port}}, 0);
@@ -318,8 +318,8 @@ struct Dial::Impl : Attempt<std::unique_ptr<Stream>>, std::enable_shared_from_th
             [self = shared_from_this(), turn](const error_code& error, Resolver::Endpoints found) {
                 if (error)
                     return self->fail(error, isUnknownName(error)
-                                                 ? Core::tr("this name is not known here")
-                                                 : Core::tr("the name is not known: %1", error));
+                                                 ? Core::tr("unknown host name")
+                                                 : Core::tr("cannot resolve the host name: %1", error));
                 self->connect(std::move(found), turn);
             });
     }
@@ -398,12 +398,13 @@ struct Lookup::Impl : Attempt<std::vector<std::string>>, std::enable_shared_from
     void start(const std::string& host, Duration patience) {
         deadline.at(now() + patience, [self = shared_from_this(), host] {
             self->finish(Error{make_error_code(asio::error::timed_out),
-                               Core::tr("no name server answers for %1", host)});
+                               Core::tr("the DNS lookup of %1 timed out", host)});
         });
         resolver.resolve(
             host, 0, [self = shared_from_this(), host](const error_code& error, const auto& found) {
                 if (error)
-                    return self->finish(Error{error, Core::tr("the name %1 is not known: %2", host, error)});
+                    return self->finish(
+                        Error{error, Core::tr("cannot resolve the host name %1: %2", host, error)});
                 std::vector<std::string> addresses;
                 for (const auto& each : found) {
                     const std::string text = each.address().to_string();

@@ -33,7 +33,7 @@ void keepFromChildren(Stream::Impl::tcp::socket::native_handle_type socket) {
     SetHandleInformation(reinterpret_cast<HANDLE>(static_cast<SOCKET>(socket)), HANDLE_FLAG_INHERIT, 0);
 }
 
-// It is allowed as it is, and SO_REUSEADDR would let two servers share a port.
+// Windows allows rebinding after a restart by default. SO_REUSEADDR would let two servers share a port.
 boost::system::error_code allowRestart(Stream::Impl::tcp::acceptor&) {
     return {};
 }

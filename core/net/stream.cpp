@@ -27,10 +27,10 @@ std::string plainAddress(const asio::ip::address& address) {
 } // namespace
 
 Sentence sentence(const error_code& error) {
-    if (error == asio::error::eof) return Core::tr("the other side closed the connection");
-    if (error == asio::error::connection_reset) return Core::tr("the other side reset the connection");
+    if (error == asio::error::eof) return Core::tr("the peer closed the connection");
+    if (error == asio::error::connection_reset) return Core::tr("the peer reset the connection");
     if (error == asio::error::connection_refused)
-        return Core::tr("nobody listens there (connection refused)");
+        return Core::tr("connection refused (nothing is listening on that port)");
     if (error == asio::error::host_unreachable) return withNoRouteAdvice(toSentence(error));
     return toSentence(error);
 }
@@ -51,7 +51,7 @@ void Stream::Impl::start(StreamUser& by, std::string& from) {
     if (!guarded) return read();
     phase = security.alsoPlain ? Phase::Sounding : Phase::Greeting;
     deadline.at(now() + security.patience, [self = shared_from_this()] {
-        if (self->phase != Phase::Open) self->end(Core::tr("the TLS handshake was not over in time"));
+        if (self->phase != Phase::Open) self->end(Core::tr("the TLS handshake timed out"));
     });
     session = std::make_unique<TlsSession>(security.context, *this, security.host, security.shown);
     if (security.context->side() == TlsContext::Side::Client)
@@ -121,8 +121,7 @@ void Stream::Impl::sound() {
     error_code error;
     const std::size_t size = socket.receive(asio::buffer(&first, 1), tcp::socket::message_peek, error);
     if (error == asio::error::would_block) return read();
-    if (error || size == 0)
-        return end(error ? sentence(error) : Core::tr("the other side closed the connection"));
+    if (error || size == 0) return end(error ? sentence(error) : Core::tr("the peer closed the connection"));
     if (first == kTlsHandshakeByte) {
         phase = Phase::Greeting;
         return greet();
@@ -211,8 +210,9 @@ void Stream::Impl::closeWhenWritten(Duration patience) {
     if (user == nullptr || closing) return;
     closing = paused = true;
     if (phase != Phase::Open) return end(Core::tr("closed"));
-    deadline.at(now() + patience,
-                [self = shared_from_this()] { self->end(Core::tr("closed before everything was written")); });
+    deadline.at(now() + patience, [self = shared_from_this()] {
+        self->end(Core::tr("the connection was closed before all data was sent"));
+    });
     write();
 }
 

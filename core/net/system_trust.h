@@ -1,11 +1,11 @@
-// The authorities that this system trusts.
+// Loads the certificate authorities that the operating system trusts.
 #pragma once
 
 #include <openssl/ssl.h>
 
 namespace zk::net {
 
-// Whom they vouch for is trusted with this context. What goes wrong is left among OpenSSL's errors.
+// Adds the system's authorities to the context. Failures are left in OpenSSL's error queue.
 void trustSystem(SSL_CTX* context);
 
 } // namespace zk::net

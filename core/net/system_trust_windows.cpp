@@ -1,4 +1,4 @@
-// Windows keeps its authorities in a store of its own, where OpenSSL looks only from version 3.2 on.
+// Windows has its own certificate store, which OpenSSL can read only from version 3.2 on.
 #include "net/system_trust.h"
 
 #include <openssl/x509.h>

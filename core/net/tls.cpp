@@ -21,18 +21,19 @@ Result<void> useKey(SSL_CTX* context, const TlsOptions& options) {
     if (!store) return store.error();
     const std::string& file = options.keyStore.location;
     if (!store->key)
-        return refusal(Core::tr(
-            "ssl.keyStore.location %1 holds no private key; put it there, before its certificate", file));
+        return refusal(Core::tr("ssl.keyStore.location %1 contains no private key; add the key to the file, "
+                                "before its certificate",
+                                file));
     if (store->certificates.empty() ||
         X509_check_private_key(store->certificates[0].get(), store->key.get()) != 1) {
         takeOpensslError();
-        return refusal(Core::tr(
-            "ssl.keyStore.location %1 holds no certificate of its private key; put it there, behind the key",
-            file));
+        return refusal(Core::tr("ssl.keyStore.location %1 contains no certificate that matches its private "
+                                "key; add the certificate to the file, after the key",
+                                file));
     }
     if (SSL_CTX_get_security_level(context) >= 2 && EVP_PKEY_get_security_bits(store->key.get()) < 112)
-        return refusal(Core::tr("the key of the certificate in ssl.keyStore.location %1 is too short: make a "
-                                "new one with an RSA key of 2048 bits or more",
+        return refusal(Core::tr("the private key in ssl.keyStore.location %1 is too short; create a new "
+                                "certificate with an RSA key of at least 2048 bits",
                                 file));
     if (SSL_CTX_use_certificate(context, store->certificates[0].get()) != 1 ||
         SSL_CTX_use_PrivateKey(context, store->key.get()) != 1)
@@ -53,7 +54,7 @@ Result<void> useTrust(SSL_CTX* context, const TlsOptions& options, TlsContext::S
     if (!store) return store.error();
     if (store->certificates.empty())
         return refusal(
-            Core::tr("ssl.trustStore.location %1 holds no certificates", options.trustStore.location));
+            Core::tr("ssl.trustStore.location %1 contains no certificates", options.trustStore.location));
     X509_STORE* const trusted = SSL_CTX_get_cert_store(context);
     // Whom it holds is trusted, also where that is no authority of its own, as Java does.
     X509_STORE_set_flags(trusted, X509_V_FLAG_PARTIAL_CHAIN);
@@ -89,9 +90,9 @@ Result<void> useProtocols(SSL_CTX* context, const TlsOptions& options) {
         for (const std::string& asked : options.ciphersuites) {
             const std::string name = opensslName(context, asked);
             if (name.empty())
-                return refusal(Core::tr(
-                    "ssl.ciphersuites: %1 is not known; openssl ciphers -stdname lists those that are",
-                    asked));
+                return refusal(Core::tr("ssl.ciphersuites: unknown cipher suite %1; run \"openssl ciphers "
+                                        "-stdname\" to list the valid names",
+                                        asked));
             std::string& list = name.starts_with("TLS_") ? newerSuites : olderSuites;
             list += (list.empty() ? "" : ":") + name;
         }
@@ -103,8 +104,8 @@ Result<void> useProtocols(SSL_CTX* context, const TlsOptions& options) {
     }
     if (!older && !newer)
         return refusal(
-            Core::tr("ssl.ciphersuites and ssl.enabledProtocols leave nothing to speak: suites of TLSv1.3 "
-                     "are those named TLS_AES_... and TLS_CHACHA20_..., all others are of TLSv1.2"));
+            Core::tr("no cipher suite in ssl.ciphersuites works with ssl.enabledProtocols; TLSv1.3 needs a "
+                     "TLS_AES_* or TLS_CHACHA20_* suite, and TLSv1.2 needs one of the others"));
     SSL_CTX_set_min_proto_version(context, older ? TLS1_2_VERSION : TLS1_3_VERSION);
     SSL_CTX_set_max_proto_version(context, newer ? TLS1_3_VERSION : TLS1_2_VERSION);
     return {};
@@ -137,7 +138,8 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::make(const TlsOptions& opt
     impl->side = side;
     impl->context.reset(SSL_CTX_new(side == Side::Server ? TLS_server_method() : TLS_client_method()));
     SSL_CTX* const context = impl->context.get();
-    if (context == nullptr) return refusal(Core::tr("OpenSSL gives no context: %1", takeOpensslError()));
+    if (context == nullptr)
+        return refusal(Core::tr("cannot create an OpenSSL context: %1", takeOpensslError()));
     if (auto done = useProtocols(context, options); !done) return done.error();
     if (auto done = useKey(context, options); !done) return done.error();
     if (auto done = useTrust(context, options, side); !done) return done.error();
@@ -186,9 +188,9 @@ std::shared_ptr<const TlsContext> TlsSource::context(Sentence& trouble, Sentence
     auto made = TlsContext::make(options_, side_);
     if (made) {
         context_ = std::move(*made);
-        news = Core::tr("the key store and the trust store have changed and were read again");
+        news = Core::tr("reloaded the key store and trust store after a file changed");
     } else {
-        trouble = Core::tr("%1; what was read before counts on", made.error());
+        trouble = Core::tr("%1; the previously loaded certificates remain in use", made.error());
     }
     return context_;
 }

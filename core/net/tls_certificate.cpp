@@ -118,7 +118,7 @@ Result<std::vector<CertificateInfo>> certificatesIn(const KeyStore& store) {
     std::vector<CertificateInfo> all;
     for (const auto& one : read->certificates)
         all.push_back(describe(one.get()));
-    if (all.empty()) return Error{Errc::Malformed, Core::tr("%1 holds no certificate", store.location)};
+    if (all.empty()) return Error{Errc::Malformed, Core::tr("%1 contains no certificates", store.location)};
     return all;
 }
 

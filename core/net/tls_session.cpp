@@ -74,13 +74,13 @@ Sentence unaccepted(long code, const std::string& subject, const TlsContext& con
     const std::string reason = X509_verify_cert_error_string(code);
     switch (code) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
-        return Core::tr("%1 has expired: it, or one that it rests on, must be renewed", whose);
+        return Core::tr("%1 or a certificate in its chain has expired and must be renewed", whose);
     case X509_V_ERR_CERT_NOT_YET_VALID:
-        return Core::tr("%1 is not valid yet: are the clocks of both machines right?", whose);
+        return Core::tr("%1 is not valid yet; check the clocks on both machines", whose);
     case X509_V_ERR_HOSTNAME_MISMATCH:
     case X509_V_ERR_IP_ADDRESS_MISMATCH:
-        return Core::tr("%1 is not made out to %2; connect by a name that stands in it, or see to it that %2 "
-                        "does (ssl.hostnameVerification=false accepts any)",
+        return Core::tr("%1 does not match the host name %2; connect with a name that the certificate lists, "
+                        "or reissue it for %2 (ssl.hostnameVerification=false disables this check)",
                         whose, host);
     case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
@@ -89,12 +89,13 @@ Sentence unaccepted(long code, const std::string& subject, const TlsContext& con
     case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
         return store.empty()
-                   ? Core::tr("%1 was not made by an authority that this system trusts; name yours with "
-                              "ssl.trustStore.location (%2)",
+                   ? Core::tr("%1 was not issued by a certificate authority that this system trusts; set "
+                              "ssl.trustStore.location to your CA certificate (%2)",
                               whose, reason)
-                   : Core::tr("%1 was not made by an authority that ssl.trustStore.location %2 holds (%3)",
-                              whose, store, reason);
-    default: return Core::tr("%1 is not accepted: %2", whose, reason);
+                   : Core::tr(
+                         "%1 was not issued by a certificate authority in ssl.trustStore.location %2 (%3)",
+                         whose, store, reason);
+    default: return Core::tr("%1 was rejected: %2", whose, reason);
     }
 }
 
@@ -103,26 +104,26 @@ Sentence alerted(int alert, TlsContext::Side side) {
     const std::string name = SSL_alert_desc_string_long(alert);
     switch (alert) {
     case SSL_AD_UNKNOWN_CA:
-        return Core::tr("the other side does not accept our certificate: it does not trust the authority "
-                        "that made it (%1)",
-                        name);
+        return Core::tr("the peer rejected our certificate because it does not trust the issuer (%1)", name);
     case SSL_AD_CERTIFICATE_EXPIRED:
-        return Core::tr("the other side does not accept our certificate: it has expired");
+        return Core::tr("the peer rejected our certificate because the certificate has expired");
     case SSL_AD_BAD_CERTIFICATE:
     case SSL_AD_UNSUPPORTED_CERTIFICATE:
     case SSL_AD_CERTIFICATE_REVOKED:
-    case SSL_AD_CERTIFICATE_UNKNOWN:
-        return Core::tr("the other side does not accept our certificate (%1)", name);
+    case SSL_AD_CERTIFICATE_UNKNOWN: return Core::tr("the peer rejected our certificate (%1)", name);
     case TLS13_AD_CERTIFICATE_REQUIRED:
-        return Core::tr("the other side asks for a certificate of ours; give one with ssl.keyStore.location");
+        return Core::tr("the peer requires a client certificate; set ssl.keyStore.location");
     case SSL_AD_HANDSHAKE_FAILURE:
         return side == TlsContext::Side::Client
-                   ? Core::tr("the other side finds no protocol and cipher that both have, or asks for a "
-                              "certificate of ours (ssl.keyStore.location)")
-                   : Core::tr("the other side finds no protocol and cipher that both have");
+                   ? Core::tr(
+                         "the TLS handshake failed: either there is no common protocol version and cipher "
+                         "suite, or the server requires a client certificate (ssl.keyStore.location)")
+                   : Core::tr(
+                         "the TLS handshake failed: there is no common protocol version and cipher suite");
     case SSL_AD_PROTOCOL_VERSION:
-        return Core::tr("the other side speaks none of our protocols; compare ssl.enabledProtocols");
-    default: return Core::tr("the other side ends it: %1", name);
+        return Core::tr(
+            "the peer supports none of the enabled TLS versions; compare ssl.enabledProtocols on both sides");
+    default: return Core::tr("the peer closed the connection with a TLS alert: %1", name);
     }
 }
 
@@ -200,9 +201,9 @@ TlsSession::Step TlsSession::outcome(int result) {
         }
     }
     fault_ = SSL_is_init_finished(ssl)
-                 ? Core::tr("the other side closed the connection")
-                 : Core::tr("the other side closed the connection within the TLS handshake; does it speak "
-                            "TLS on this port, and does it ask for a certificate of ours?");
+                 ? Core::tr("the peer closed the connection")
+                 : Core::tr("the peer closed the connection during the TLS handshake; check that the port "
+                            "uses TLS and whether it requires a client certificate");
     impl_->open = false;
     return Step::Closed;
 }
@@ -220,18 +221,19 @@ Sentence TlsSession::sentence() const {
     case SSL_R_WRONG_VERSION_NUMBER:
     case SSL_R_HTTP_REQUEST:
     case SSL_R_PACKET_LENGTH_TOO_LONG:
-    case SSL_R_UNEXPECTED_MESSAGE: return Core::tr("the other side does not speak TLS");
+    case SSL_R_UNEXPECTED_MESSAGE: return Core::tr("the peer is not using TLS");
     case SSL_R_UNSUPPORTED_PROTOCOL:
     case SSL_R_NO_PROTOCOLS_AVAILABLE:
-        return Core::tr("the other side speaks none of our protocols; compare ssl.enabledProtocols");
-    case SSL_R_NO_SHARED_CIPHER: return Core::tr("no cipher that both sides have; compare ssl.ciphersuites");
+        return Core::tr(
+            "the peer supports none of the enabled TLS versions; compare ssl.enabledProtocols on both sides");
+    case SSL_R_NO_SHARED_CIPHER:
+        return Core::tr("there is no common cipher suite; compare ssl.ciphersuites on both sides");
     case SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE:
-        return Core::tr("the client shows no certificate, and ssl.clientAuth=need asks for one");
+        return Core::tr("the client sent no certificate, but ssl.clientAuth=need requires one");
     default: break;
     }
     const char* const text = ERR_reason_error_string(error);
-    return Core::tr("TLS failed: %1",
-                    (text != nullptr ? Sentence::data(text) : Core::tr("no reason is given")));
+    return Core::tr("TLS error: %1", (text != nullptr ? Sentence::data(text) : Core::tr("unknown cause")));
 }
 
 TlsSession::Step TlsSession::handshake() {

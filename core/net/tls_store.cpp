@@ -16,7 +16,7 @@ namespace zk::net {
 namespace {
 
 Error refusal(const std::string& purpose, const std::string& file, const Sentence& what) {
-    return {Errc::Malformed, Core::tr("%1.location %2 %3", purpose, file, what)};
+    return {Errc::Malformed, Core::tr("cannot load %1.location %2: %3", purpose, file, what)};
 }
 
 Result<std::string> content(const std::string& file, const std::string& key) {
@@ -82,16 +82,17 @@ Result<Store> readPem(const KeyStore& from, const std::string& bytes, std::strin
         store.certificates.emplace_back(one);
     ERR_clear_error();
     Result<std::string> apart = bytes;
-    if (!from.keyLocation.empty()) apart = content(from.keyLocation, purpose + "'s key");
+    if (!from.keyLocation.empty()) apart = content(from.keyLocation, purpose);
     if (!apart) return apart.error();
     *apart = pemText(*apart);
     const Owned<BIO> in = reader(*apart);
     store.key.reset(PEM_read_bio_PrivateKey(in.get(), nullptr, givePassword, &password));
     if (!store.key && apart->find("PRIVATE KEY-----") != std::string::npos)
-        return refusal(purpose, from.keyLocation.empty() ? from.location : from.keyLocation,
-                       Core::tr("holds a private key that cannot be read (%1); where it is encrypted give "
-                                "%2.password or %2.passwordPath",
-                                takeOpensslError(), purpose));
+        return refusal(
+            purpose, from.keyLocation.empty() ? from.location : from.keyLocation,
+            Core::tr(
+                "the private key cannot be read (%1); if it is encrypted, set %2.password or %2.passwordPath",
+                takeOpensslError(), purpose));
     ERR_clear_error();
     return store;
 }
@@ -118,13 +119,12 @@ Result<Store> readPkcs12(const KeyStore& from, const std::string& bytes, const s
                                                                &PKCS12_free);
     if (!file) {
         ERR_clear_error();
-        return refusal(purpose, from.location, Core::tr("is neither a PEM nor a PKCS12 file"));
+        return refusal(purpose, from.location, Core::tr("the file is not in PEM or PKCS12 format"));
     }
     if (PKCS12_verify_mac(file.get(), password.c_str(), static_cast<int>(password.size())) != 1) {
         ERR_clear_error();
-        return refusal(
-            purpose, from.location,
-            Core::tr("does not open with this password; correct %1.password or %1.passwordPath", purpose));
+        return refusal(purpose, from.location,
+                       Core::tr("the password is wrong; check %1.password or %1.passwordPath", purpose));
     }
     Store store;
     if (parsePkcs12(file.get(), password, store)) return store;
@@ -132,7 +132,8 @@ Result<Store> readPkcs12(const KeyStore& from, const std::string& bytes, const s
     OSSL_PROVIDER_try_load(nullptr, "legacy", 1);
     ERR_clear_error();
     if (parsePkcs12(file.get(), password, store)) return store;
-    return refusal(purpose, from.location, Core::tr("cannot be read: %1", takeOpensslError()));
+    return refusal(purpose, from.location,
+                   Core::tr("the PKCS12 file cannot be parsed: %1", takeOpensslError()));
 }
 
 // The names of RFC 2253's table; every other type is written as its number, and its value as it is encoded.
@@ -216,7 +217,7 @@ std::string takeOpensslError() {
     const unsigned long code = ERR_peek_last_error();
     ERR_clear_error();
     const char* const reason = code == 0 ? nullptr : ERR_reason_error_string(code);
-    return reason != nullptr ? reason : "no reason is given";
+    return reason != nullptr ? reason : "unknown cause";
 }
 
 namespace {
@@ -262,10 +263,9 @@ Result<Store> readStore(const KeyStore& from, const std::string& purpose) {
         }
         return refusal(
             purpose, from.location,
-            Core::tr(
-                "is a JKS file, a format of Java's own that is not read here; convert it with keytool "
-                "-importkeystore -srckeystore %1 -destkeystore %1.p12 -deststoretype PKCS12, and name %1.p12",
-                from.location));
+            Core::tr("JKS files are not supported; convert the file with \"keytool -importkeystore "
+                     "-srckeystore %1 -destkeystore %1.p12 -deststoretype PKCS12\" and use %1.p12",
+                     from.location));
     }();
     if (store) ownFirst(*store);
     return store;

@@ -97,7 +97,9 @@ void Transport::find(const client::Address& server, Found found) {
     server_ = server;
     if (lost_) {
         session_->disconnected(
-            now(), Core::tr("this program opens no tunnels: connect directly, or with the console"));
+            now(),
+            Core::tr(
+                "this program does not support SSH tunnels; connect directly or use the Vivarium console"));
         return pump();
     }
     if (!route_) return found(server);

@@ -17,14 +17,15 @@ Result<DataEnd> look(storage::Store& store) {
     return DataEnd{epoch->value_or(last->epoch()), *last, {}};
 }
 
-// Creates /only-on-N or, where it is there, writes to it.
+// Logs a transaction that creates /only-on-N, or updates it if it exists.
 Result<DataEnd> advance(storage::Store& store, config::ServerConfig config, WallTime wall) {
     const auto recovered = recover(store, config);
     if (!recovered) return recovered.error();
     const Sid sid = config.self.value_or(1);
     if (recovered->lastLogged.value < 0)
-        return Error{storage::Errc::Missing,
-                     Core::tr("Server %1 has no data that a transaction could follow. Start it first.", sid)};
+        return Error{storage::Errc::Missing, Core::tr("Cannot add a transaction to server %1 because it has "
+                                                      "no data yet. Start the server once first.",
+                                                      sid)};
     constexpr SessionId kNobody = 0;
     config.skipAcl = true;
     Sessions sessions(config.tickTime, config.standalone());
@@ -39,21 +40,21 @@ Result<DataEnd> advance(storage::Store& store, config::ServerConfig config, Wall
     request.op = isThere ? jute::OpCode::SetData : jute::OpCode::Create;
     request.body = body;
     request.identities = &identities;
-    // What the leader of the epoch would write that it knows.
+    // Use the zxid that the leader of the server's current epoch would assign next.
     const Zxid zxid = std::max(recovered->tree->lastZxid().next(), Zxid(recovered->currentEpoch, 1));
     Preparer preparer(*recovered->tree, sessions, config);
     if (auto done = store.append(zxid, preparer.prepare(request, zxid, wall, {})); !done) return done.error();
     if (auto done = store.sync(); !done) return done.error();
-    return DataEnd{recovered->currentEpoch, zxid, Core::tr("has a transaction that nobody else has")};
+    return DataEnd{recovered->currentEpoch, zxid, Core::tr("logged a transaction that no other server has")};
 }
 
 } // namespace
 
 Result<DataEnd> workAtRest(storage::Disk& disk, storage::StoreOptions options,
                            const config::ServerConfig& config, AtRest what, WallTime wall) {
-    if (what == AtRest::Wipe) { // also where it could not be opened any more
+    if (what == AtRest::Wipe) { // This works even if the store is too damaged to open.
         if (auto done = storage::Store::wipe(disk, std::move(options)); !done) return done.error();
-        return DataEnd{0, {}, Core::tr("its disk was wiped")};
+        return DataEnd{0, {}, Core::tr("the server's data was wiped")};
     }
     const auto store = storage::Store::open(disk, std::move(options));
     if (!store) return store.error();

@@ -1,6 +1,5 @@
-// What can be done to the data of a server that does not run: it can be looked at, wiped, or made newer than
-// that of all others. The store's lock sees to it that nobody else has the data meanwhile. May block: on the
-// thread that works the server's disk.
+// Operations on the data of a stopped server: inspect it, wipe it, or put it ahead of the other servers. The
+// store's lock ensures exclusive access. The calls may block, so make them on the server's disk thread.
 #pragma once
 
 #include "base/time.h"
@@ -10,20 +9,20 @@
 namespace zk::server {
 
 enum class AtRest {
-    Look,    // changes no transaction
-    Wipe,    // everything but its id goes: it starts as a new one
-    Advance, // its log gets one more transaction: a leader logs it, and is gone before anybody hears of it
+    Look,    // Changes no transaction.
+    Wipe,    // Deletes everything except the server ID.
+    Advance, // Appends one transaction, as if a leader had logged it and crashed before sending it.
 };
 
-// What the server will bring into an election.
+// The epoch and zxid that the server will vote with.
 struct DataEnd {
     std::int64_t epoch = 0;
     Zxid zxid;
-    Sentence told; // what has been done to it; empty: nothing
+    Sentence told; // Describes the change. Empty if nothing was changed.
 };
 
-// Errors: the store's, Locked among them. After Advance it has the znode /only-on-N, or a newer version of
-// it. Whoever asks for that sees to it that nobody else uses the zxid (ensemble/group.cpp).
+// Returns the store's errors, including Locked. Advance creates or updates the znode /only-on-N. The caller
+// must ensure that no other server uses the same zxid (see ensemble/group.cpp).
 Result<DataEnd> workAtRest(storage::Disk& disk, storage::StoreOptions options,
                            const config::ServerConfig& config, AtRest what, WallTime wall);
 

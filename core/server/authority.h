@@ -1,5 +1,5 @@
-// Authority: what only a leader has, or a server that stands alone. It decides for everybody which sessions
-// live, which transaction a request becomes, and which containers go.
+// Authority is the state that only a leader or a standalone server has. It decides when sessions expire,
+// turns requests into transactions, and selects the containers to delete.
 #pragma once
 
 #include "server/prepare.h"
@@ -8,8 +8,8 @@
 namespace zk::server {
 
 struct Authority {
-    // Begins with the tree's sessions; each has its whole timeout from now on. One that is gone and has left
-    // ephemerals behind ends at once, for everybody. Tree and configuration outlive it.
+    // Starts with the tree's sessions, each with a full timeout. A session that no longer exists but still
+    // owns ephemeral znodes expires at once. The tree and the configuration must outlive this object.
     Authority(const tree::DataTree& tree, const config::ServerConfig& config, Instant now)
         : sessions(config.tickTime, config.standalone(), config.localSessions ? config.self : std::nullopt),
           preparer(tree, sessions, config), reaper(config, now) {

@@ -1,4 +1,4 @@
-// Connections and sessions: how they begin and end, and who their clients are.
+// Opens and closes connections and sessions, and authenticates clients.
 #include "server/clients.h"
 
 #include "tree/acl.h"
@@ -33,7 +33,7 @@ void Clients::serve(Service service) {
     admitEarly();
 }
 
-// Who waits for one already waits on.
+// Connections that are already waiting for a leader keep waiting.
 void Clients::awaitLeader() {
     if (isServed())
         dropAll();
@@ -41,7 +41,7 @@ void Clients::awaitLeader() {
         turnsAwayAt_ = common_.now + kAwaitsLeader;
 }
 
-// Who came too early is read from again.
+// Resumes reading from the connections that were waiting for a leader.
 void Clients::admitEarly() {
     for (const std::uint64_t id : std::exchange(early_, {}))
         if (Connection* const connection = find(id)) resume(*connection);
@@ -78,37 +78,37 @@ void Clients::resume(Connection& connection) {
 void Clients::accepted(ClientLink& link) {
     const config::Limits& limits = common_.config.limits;
     const int fromThere = ++perAddress_[link.address];
-    if (link.greeting) ++greeting_;
+    if (link.greeting) ++handshakes_;
     Connection& connection = connections_.try_emplace(link.id, link).first->second;
     connection.establishedMs = common_.wall.ms;
     connection.lastHeard = common_.now;
     sessionless_.emplace_back(common_.now + common_.config.sessionlessTimeout, link.id);
     if (service_ == Service::Over) return refuse(connection, Core::tr("this server has stopped"));
-    if (link.greeting && limits.outstandingHandshakes > 0 && greeting_ > limits.outstandingHandshakes) {
+    if (link.greeting && limits.outstandingHandshakes > 0 && handshakes_ > limits.outstandingHandshakes) {
         ++common_.counters[Counter::TlsHandshakeExceeded];
         return refuse(
             connection,
-            Core::tr("too many TLS handshakes at once, netty.server.outstandingHandshake.limit is %1",
+            Core::tr("too many TLS handshakes in progress (netty.server.outstandingHandshake.limit is %1)",
                      limits.outstandingHandshakes));
     }
     if (limits.maxCnxns > 0 && connections_.size() > static_cast<std::size_t>(limits.maxCnxns)) {
         ++common_.counters[Counter::ConnectionRejected];
-        return refuse(connection, Core::tr("too many connections, maxCnxns is %1", limits.maxCnxns));
+        return refuse(connection, Core::tr("too many connections (maxCnxns is %1)", limits.maxCnxns));
     }
     if (fromThere > common_.config.maxClientCnxns && common_.config.maxClientCnxns > 0) {
         ++common_.counters[Counter::ConnectionRejected];
-        refuse(connection, Core::tr("too many connections from this address, maxClientCnxns is %1",
+        refuse(connection, Core::tr("too many connections from this address (maxClientCnxns is %1)",
                                     common_.config.maxClientCnxns));
     }
 }
 
-// The TLS handshake is over, or there is to be none.
-void Clients::greeted(ClientLink& link) {
-    if (std::exchange(link.greeting, false)) --greeting_;
+// Called when the TLS handshake has ended, or the connection turns out not to use TLS.
+void Clients::handshakeEnded(ClientLink& link) {
+    if (std::exchange(link.greeting, false)) --handshakes_;
 }
 
 void Clients::secured(ClientLink& link, const std::string* subject) {
-    greeted(link);
+    handshakeEnded(link);
     link.secure = true;
     Connection* const connection = find(link.id);
     if (connection == nullptr || subject == nullptr || !common_.config.x509Logins) return;
@@ -122,7 +122,7 @@ void Clients::closeSessionless() {
         Connection* const connection = find(sessionless_.front().second);
         if (connection == nullptr || connection->stage != Connection::Stage::New) continue;
         ++common_.counters[Counter::SessionlessConnectionsExpired];
-        refuse(*connection, Core::tr("it has not opened a session in time"));
+        refuse(*connection, Core::tr("timed out waiting for the client to open a session"));
     }
 }
 
@@ -134,20 +134,20 @@ void Clients::closed(ClientLink& link) {
     if (connection.session != 0)
         common_.tracer.tell(trace::ClientDisconnected{connection.session, addressOf(link)});
     if (link.greeting && !link.closing) ++common_.counters[Counter::UnsuccessfulHandshake];
-    greeted(link);
+    handshakeEnded(link);
     close(connection);
     const auto fromThere = perAddress_.find(link.address);
     if (fromThere != perAddress_.end() && --fromThere->second <= 0) perAddress_.erase(fromThere);
     connections_.erase(place);
     --closing_;
-    // The link is the driver's to free from here on: no duty may name it, nor the one that close() has just
-    // made.
+    // The driver may free the link from now on, so remove every reference to it, including the one that
+    // close() has just added.
     std::erase(common_.ready.dirty, &link);
     std::erase(common_.ready.resumed, &link);
     link.dirty = false;
 }
 
-// The connection says and hears nothing more, but what stands in its output still goes out.
+// Stops reading and responding. Output that is already buffered is still sent.
 void Clients::close(Connection& connection) {
     if (connection.stage == Connection::Stage::Closed) return;
     connection.stage = Connection::Stage::Closed;
@@ -158,7 +158,7 @@ void Clients::close(Connection& connection) {
     connection.listing.reset();
     connection.link.listing = false;
     if (std::exchange(connection.throttledSince, {}) && std::erase(throttled_, connection.link.id) == 0)
-        pipeline_.giveBackPlace(); // it had been called in
+        pipeline_.giveBackPlace(); // readOn() had reserved a slot for it.
     watches_.remove(connection.link.id);
     const auto place = bySession_.find(connection.session);
     if (place != bySession_.end() && place->second == connection.link.id) bySession_.erase(place);
@@ -168,7 +168,7 @@ void Clients::close(Connection& connection) {
 
 void Clients::refuse(Connection& connection, const Sentence& why) {
     common_.tracer.log(trace::Severity::Warning,
-                       Core::tr("client %1 is disconnected: %2", addressOf(connection.link), why));
+                       Core::tr("disconnected client %1: %2", addressOf(connection.link), why));
     close(connection);
 }
 
@@ -182,19 +182,19 @@ void Clients::dropAll() {
         close(connection);
 }
 
-// --- What they send ---
+// --- Input ---
 
 namespace {
 
-// What a request is about, for the log, as far as its first bytes tell: " (create of /a)".
-Sentence intent(const Connection& connection, std::string_view bytes) {
-    if (connection.stage == Connection::Stage::New) return {};
+// Appends the request's operation and path to a log message, if the first bytes contain them.
+Sentence withRequest(const Sentence& why, const Connection& connection, std::string_view bytes) {
+    if (connection.stage == Connection::Stage::New) return why;
     jute::Reader in(bytes);
     in.i32();
     const auto op = static_cast<jute::OpCode>(in.i32());
     const std::string_view path = in.ustring();
-    if (!in.ok() || !path.starts_with('/')) return {};
-    return Core::tr(" (%1 of %2)", jute::name(op), path);
+    if (!in.ok() || !path.starts_with('/')) return why;
+    return Core::tr("%1 (request: %2 %3)", why, jute::name(op), path);
 }
 
 } // namespace
@@ -203,7 +203,7 @@ std::size_t Clients::received(ClientLink& link, std::string_view bytes) {
     Connection* const found = find(link.id);
     if (found == nullptr) return bytes.size();
     Connection& connection = *found;
-    greeted(link);
+    handshakeEnded(link);
     constexpr std::size_t lengthSize = 4;
     std::size_t taken = 0;
     while (connection.stage != Connection::Stage::Closed && !link.paused && link.out.size() < kOutputLimit) {
@@ -219,18 +219,19 @@ std::size_t Clients::received(ClientLink& link, std::string_view bytes) {
         const auto length = loadBigEndian<std::int32_t>(rest.data());
         const std::size_t largest = common_.config.jutemaxbuffer;
         if (length < 0 || static_cast<std::size_t>(length) > largest) {
-            refuse(connection, Core::tr("a frame claims %1 bytes, jute.maxbuffer is %2%3", length, largest,
-                                        intent(connection, rest.substr(lengthSize))));
+            const Sentence why =
+                Core::tr("packet length %1 is out of range; jute.maxbuffer is %2", length, largest);
+            refuse(connection, withRequest(why, connection, rest.substr(lengthSize)));
             break;
         }
         const auto size = static_cast<std::size_t>(length);
         if (pipeline_.tooMuch(size)) {
             ++common_.counters[Counter::LargeRequestsRejected];
-            refuse(connection,
-                   Core::tr("a request of %1 bytes is too much now: large ones hold %2 bytes, "
-                            "largeRequestMaxBytes is %3%4",
-                            length, pipeline_.largeBytes(), common_.config.limits.largeRequestMaxBytes,
-                            intent(connection, rest.substr(lengthSize))));
+            const Sentence why =
+                Core::tr("no room for a request of %1 bytes; large requests already use %2 bytes, and "
+                         "largeRequestMaxBytes is %3",
+                         length, pipeline_.largeBytes(), common_.config.limits.largeRequestMaxBytes);
+            refuse(connection, withRequest(why, connection, rest.substr(lengthSize)));
             break;
         }
         if (rest.size() < lengthSize + size || !admit(connection, rest.substr(lengthSize, size))) break;
@@ -256,31 +257,30 @@ void Clients::frame(Connection& connection, std::string_view payload) {
 void Clients::connect(Connection& connection, std::string_view payload) {
     const auto request = jute::decodeConnectRequest(payload);
     if (!request)
-        return refuse(connection, Core::tr("its first message is no ConnectRequest: %1", request.error()));
+        return refuse(connection,
+                      Core::tr("the first packet is not a valid ConnectRequest: %1", request.error()));
     if (!isServed()) {
         ++common_.counters[Counter::CnxnClosedWithoutZkServerRunning];
-        return refuse(connection, Core::tr("this server is not serving requests now"));
+        return refuse(connection, Core::tr("this server is not currently serving requests"));
     }
     if (!tokens_.take(common_.now, request->sessionId != 0, common_.rng)) {
         ++common_.counters[Counter::ConnectionDropCount];
-        return refuse(
-            connection,
-            Core::tr("too many sessions are opened in a short time, connection_throttle_tokens is %1",
-                     common_.config.limits.connections.tokens));
+        return refuse(connection,
+                      Core::tr("sessions are being opened too quickly (connection_throttle_tokens is %1)",
+                               common_.config.limits.connections.tokens));
     }
     ++common_.counters[Counter::ConnectionRequestCount];
     common_.measures[Summary::ConnectionTokenDeficit].add(tokens_.deficit());
     if (service_ == Service::Readers && !request->readOnly.value_or(false))
-        return refuse(connection,
-                      Core::tr("it wants to write, and without a quorum only those who read are served"));
+        return refuse(connection, Core::tr("this server has no quorum and accepts only read-only clients"));
     const tree::DataTree& tree = history_.tree();
-    // Who serves in an epoch has all that went before it. A leader of Apache's tells an epoch's first number
-    // before anything is written.
+    // A server that serves in an epoch has all earlier transactions. An Apache leader reports the epoch's
+    // first zxid to clients before anything is written in that epoch.
     const Zxid last = std::max(tree.lastZxid(), Zxid(history_.currentEpoch(), 0));
     if (request->lastZxidSeen > last)
-        return refuse(connection,
-                      Core::tr("it has seen %1 and this server is only at %2: it must try another server",
-                               hex(request->lastZxidSeen), hex(last)));
+        return refuse(connection, Core::tr("the client has seen zxid %1, but this server's last zxid is %2; "
+                                           "the client must try another server",
+                                           hex(request->lastZxidSeen), hex(last)));
     connection.seen = request->lastZxidSeen;
     connection.saysReadOnly = request->readOnly.has_value();
     const auto least = static_cast<std::int32_t>(common_.config.minTimeout().count());
@@ -289,11 +289,11 @@ void Clients::connect(Connection& connection, std::string_view payload) {
     connection.stage = Connection::Stage::Opening;
     pause(connection);
     if (request->sessionId == 0) return openSession(connection);
-    // It may still be alive in the ensemble: neither may its client be told that it has ended, nor be served
-    // without it.
+    // The session may still be alive in the ensemble, so this server can neither report it as expired nor
+    // serve it.
     if (service_ == Service::Readers && tree.sessions().contains(request->sessionId))
         return refuse(connection,
-                      Core::tr("its session belongs to the whole ensemble, which cannot be asked now"));
+                      Core::tr("the client's session cannot be validated while this server has no quorum"));
     reopenSession(connection, *request);
 }
 
@@ -308,8 +308,8 @@ void Clients::openSession(Connection& connection) {
 void Clients::reopenSession(Connection& connection, const jute::ConnectRequest& request) {
     const SessionId session = request.sessionId;
     ++common_.counters[Counter::ConnectionRevalidateCount];
-    // The password first: Apache closes the session's older connection before it looks, so that anybody can
-    // cut a client off.
+    // Check the password first. Apache closes the session's previous connection before it checks, which lets
+    // anyone disconnect a client.
     if (request.password.value_or("") != passwordOf(session)) {
         common_.tracer.log(trace::Severity::Warning, Core::tr("wrong password for session %1 from %2",
                                                               hex(session), connection.link.address));
@@ -326,7 +326,7 @@ void Clients::opened(std::uint64_t connection, bool valid) {
     if (waiting != nullptr && waiting->stage == Connection::Stage::Opening) finishOpen(*waiting, valid);
 }
 
-// Answers the ConnectRequest: a session that is not valid gets zeros and the end of the connection.
+// Responds to the ConnectRequest. For an invalid session it sends zeros and closes the connection.
 void Clients::finishOpen(Connection& connection, bool valid) {
     jute::ConnectResponse response;
     response.timeoutMs = valid ? connection.timeoutMs : 0;
@@ -345,13 +345,13 @@ void Clients::finishOpen(Connection& connection, bool valid) {
 
 void Clients::expired(SessionId session) {
     if (Connection* const connection = connectionOf(session))
-        refuse(*connection, Core::tr("its session has expired"));
+        refuse(*connection, Core::tr("the client's session has expired"));
 }
 
 // --- Identities ---
 
-// An auth packet counts at once and is answered ahead of what waits, as Apache does. A scheme that proves
-// nothing to this server ends the connection.
+// As in Apache, an auth packet takes effect at once, and its response overtakes pending requests. An
+// unsupported scheme closes the connection.
 void Clients::authenticate(Connection& connection, std::int32_t xid, std::string_view body) {
     const auto packet = jute::decode<jute::AuthPacket>(body);
     ErrorCode err = ErrorCode::Ok;
@@ -368,7 +368,7 @@ void Clients::authenticate(Connection& connection, std::int32_t xid, std::string
         };
         if (!common_.config.superDigest.empty() && id == common_.config.superDigest) prove({"super", ""});
         prove({"digest", id});
-    } else if (packet->scheme != "ip") { // the address is an identity of every connection already
+    } else if (packet->scheme != "ip") { // Every connection already has its address as an identity.
         err = ErrorCode::AuthFailed;
     }
     Reply reply(connection.output(), xid, Zxid(), err);
@@ -378,15 +378,14 @@ void Clients::authenticate(Connection& connection, std::int32_t xid, std::string
     dirty(connection.link);
     if (err == ErrorCode::Ok) return;
     ++authFailures_;
-    refuse(connection, Core::tr("authentication failed, scheme \"%1\"",
+    refuse(connection, Core::tr("authentication with the scheme \"%1\" failed",
                                 packet ? shortened(packet->scheme, trace::kForeignLimit) : std::string()));
 }
 
-// Without a login configuration there is nobody to answer a token: null comes back, at once, as Apache does
-// it.
+// Responds at once with a null token, as Apache does when it has no login configuration.
 void Clients::sasl(Connection& connection, std::int32_t xid, std::string_view body) {
     jute::Reader in(body);
-    if (!in.buffer()) return refuse(connection, Core::tr("a SASL request without a token"));
+    if (!in.buffer()) return refuse(connection, Core::tr("the SASL request has no token"));
     Reply reply(connection.link.out, xid, Zxid());
     jute::Writer(connection.link.out).i32(-1);
     reply.finish();

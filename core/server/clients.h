@@ -1,9 +1,9 @@
-// Clients: the connections of a server, their sessions and requests. It reads what they send, answers reads
-// from the tree, hands writes to the role that the server has, and writes every answer in the order of the
-// requests, watch events ahead of the answers that show the change.
+// Clients manages a server's client connections, sessions and requests. It serves reads from the tree and
+// passes writes to the server's Role. Responses are sent in request order, and a watch event is sent before
+// any response that shows the change.
 //
 // Rules: Apache's NIOServerCnxn, ZooKeeperServer, FinalRequestProcessor and CommitProcessor; protocol.md,
-// "Handshake", "ACL schemes" and "Requests and their answers".
+// "Handshake", "ACL schemes" and "Requests and responses".
 #pragma once
 
 #include "server/admission.h"
@@ -17,41 +17,42 @@
 
 namespace zk::server {
 
-// Whom a server serves now.
+// The clients that the server currently accepts.
 enum class Service {
     Nobody,
-    Readers, // there is no quorum: those who said that they only read
+    Readers, // There is no quorum, so only read-only clients are accepted.
     Everybody,
-    Over, // the server has ended
+    Over, // The server has stopped.
 };
 
-// Who comes while a leader is being looked for waits for it, for so long since that began: longer than an
-// election takes, and less than a client waits for an answer. After that it is turned away, and may find a
-// server that has a leader.
+// A client that connects during an election waits for a leader until this long after the election began. This
+// is longer than a normal election and shorter than a client's timeout. The client is then disconnected, so
+// that it can try another server.
 inline constexpr std::chrono::milliseconds kAwaitsLeader{400};
 
-// What clients ask of the role that their server has. It answers through Clients, at once or later.
+// The interface through which Clients calls the server's Role. The Role calls back at once or later.
 class Requests {
   public:
     virtual ~Requests() = default;
-    // Makes a session of this number; Clients::opened() follows.
+    // Creates a session with this ID, then calls Clients::opened().
     virtual void openSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) = 0;
-    // Asks whether this session lives on; Clients::opened() follows.
+    // Checks whether the session is still alive, then calls Clients::opened().
     virtual void reopenSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) = 0;
-    // The session's client was heard from. SessionExpired: the session is gone or closing. SessionMoved:
-    // another server has it by now.
+    // Records activity on the session. Returns SessionExpired if it is closed or closing, and SessionMoved if
+    // it has moved to another server.
     virtual jute::ErrorCode touch(SessionId session, std::int32_t timeoutMs) = 0;
-    // Clients::committed() follows once it is.
+    // Submits a write. Clients::committed() is called once it is committed.
     virtual void write(const WriteRequest& request, const Origin& origin) = 0;
-    // Clients::synced() follows, once all that the leader has committed so far is applied here.
+    // Calls Clients::synced() once this server has applied everything that the leader has committed so far.
     virtual void sync(const WriteRequest& request, const Origin& origin) = 0;
-    // A session of one who only reads ends.
+    // Closes a read-only session.
     virtual void closeReader(SessionId session) = 0;
 };
 
 class Clients {
   public:
-    // Answers the four-letter word that these bytes begin with; null: there must be more of them.
+    // Returns the response to the four-letter word at the start of `bytes`, or nothing if it needs more
+    // input.
     using Word = std::function<std::optional<std::string>(std::string_view bytes)>;
 
     Clients(Common& common, const History& history, Requests& requests, Word word);
@@ -59,32 +60,32 @@ class Clients {
     void start();
     void tick();
     Instant wakeAt() const;
-    // Once a turn: reads on from those who waited for room, and goes on with long answers.
+    // Resumes throttled connections for which the pipeline has room. Call it once per turn.
     void readOn();
-    // Would it let anybody in?
+    // Returns true if readOn() would resume a connection.
     bool mayReadOn() const { return !throttled_.empty() && pipeline_.hasRoom(); }
     void continueListings();
 
-    // --- What the driver tells; see Node ---
+    // --- Calls from the driver; see Node ---
     void accepted(ClientLink& link);
     void secured(ClientLink& link, const std::string* subject);
     std::size_t received(ClientLink& link, std::string_view bytes);
     void closed(ClientLink& link);
 
-    // --- What the role tells ---
+    // --- Calls from the Role ---
     void serve(Service service);
     bool isServed() const { return service_ == Service::Readers || service_ == Service::Everybody; }
-    // Ends every connection, and serves nobody.
+    // Closes every connection and stops serving.
     void dropAll();
-    // A leader is looked for, perhaps once more: ends the connections of those who were served.
+    // Called when an election starts or restarts. Closes the connections that were being served.
     void awaitLeader();
-    // The session that a connection asked for is open, or is not to be had.
+    // Completes a connection's session request. `valid` is false if the session cannot be opened.
     void opened(std::uint64_t connection, bool valid);
-    // Tells whoever watches what a transaction has changed, and then who asked for it that it is done.
-    // `origin`: nobody's where no client of ours asked.
+    // Sends the watch events for a transaction, then the response to the client that requested it. `origin`
+    // is empty if the request did not come from a client of this server.
     void committed(const Origin& origin, const jute::TxnHeader& header, const tree::Applied& applied);
     void synced(const Origin& origin);
-    // The session of one who only reads has expired.
+    // Called when a read-only session has expired.
     void expired(SessionId session);
     bool hasWatches() const { return !watches_.empty(); }
 
@@ -94,7 +95,7 @@ class Clients {
 
   private:
     // --- clients.cpp: connections and sessions ---
-    void greeted(ClientLink& link);
+    void handshakeEnded(ClientLink& link);
     void closeSessionless();
     void frame(Connection& connection, std::string_view payload);
     void connect(Connection& connection, std::string_view payload);
@@ -103,7 +104,7 @@ class Clients {
     void finishOpen(Connection& connection, bool valid);
     void authenticate(Connection& connection, std::int32_t xid, std::string_view body);
     void sasl(Connection& connection, std::int32_t xid, std::string_view body);
-    void refuse(Connection& connection, const Sentence& why); // closes it, with a line in the log
+    void refuse(Connection& connection, const Sentence& why); // Logs the reason and closes the connection.
     void close(Connection& connection);
     void pause(Connection& connection);
     void resume(Connection& connection);
@@ -111,12 +112,12 @@ class Clients {
     Connection* find(std::uint64_t connection);
     Connection* connectionOf(SessionId session);
 
-    // --- clients_requests.cpp: requests and their answers, in order ---
+    // --- clients_requests.cpp: requests and responses ---
     void request(Connection& connection, std::string_view payload);
     bool admit(Connection& connection, std::string_view payload);
     void admitEarly();
     bool entersPipeline(const Connection& connection, std::string_view payload) const;
-    // More requests wait than globalOutstandingLimit allows: who has one under way is not read from.
+    // Returns true at globalOutstandingLimit. Connections with a request in flight are then paused.
     bool isOverLimit() const {
         const int limit = common_.config.globalOutstandingLimit;
         return limit > 0 && pipeline_.requests() >= limit;
@@ -137,11 +138,11 @@ class Clients {
     void countResponse(std::size_t size);
     void notify(Connection& connection, std::string& out, jute::EventType type, const std::string& path,
                 Zxid zxid);
-    void tellWatchers(const std::vector<tree::Change>& changes, Zxid zxid);
+    void notifyWatchers(const std::vector<tree::Change>& changes, Zxid zxid);
     void sessionOpened(const Origin& origin, SessionId session);
     void sessionClosed(const Origin& origin, SessionId session);
 
-    // --- clients_listings.cpp: answers that are too long for one turn ---
+    // --- clients_listings.cpp: responses that are too long for one turn ---
     void beginListing(Connection& connection, Reply& reply, const tree::Znode& znode, bool withStat);
     void endListing(Connection& connection);
 
@@ -154,23 +155,23 @@ class Clients {
     Requests& requests_;
     Word word_;
     Service service_ = Service::Nobody;
-    Instant turnsAwayAt_{};            // while it serves nobody
-    std::vector<std::uint64_t> early_; // connections that wait for that, or for a leader
+    Instant turnsAwayAt_{};            // Without a leader, clients are rejected from this time on.
+    std::vector<std::uint64_t> early_; // Connections that wait for a leader until then.
 
     std::unordered_map<std::uint64_t, Connection> connections_;
-    std::size_t closing_ = 0; // of them: Stage::Closed, and not gone yet
+    std::size_t closing_ = 0; // The number of connections in Stage::Closed.
     std::unordered_map<SessionId, std::uint64_t> bySession_;
     std::unordered_map<std::string, int> perAddress_;
-    std::deque<std::pair<Instant, std::uint64_t>> sessionless_; // until when -> the connection
-    int greeting_ = 0;                                          // connections within their TLS handshake
+    std::deque<std::pair<Instant, std::uint64_t>> sessionless_; // Deadline and connection ID.
+    int handshakes_ = 0;                                        // TLS handshakes in progress.
     std::optional<SessionIds> ids_;
     SessionTokens tokens_;
     Pipeline pipeline_;
-    std::deque<std::uint64_t> throttled_; // connections whose next request waits for room, the first first
-    std::vector<std::uint64_t> listings_; // connections that have one
+    std::deque<std::uint64_t> throttled_; // Connections that wait for room in the pipeline, oldest first.
+    std::vector<std::uint64_t> listings_; // Connections with a listing in progress.
     tree::Watches watches_;
 
-    std::int64_t authFailures_ = 0; // srst leaves them
+    std::int64_t authFailures_ = 0; // Not reset by srst.
     Latency latency_;
     std::int64_t packetsReceived_ = 0, packetsSent_ = 0, bytesReceived_ = 0, bytesSent_ = 0, watchBytes_ = 0;
     Sizes responses_;

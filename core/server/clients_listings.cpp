@@ -44,7 +44,7 @@ void Clients::continueListings() {
             common_.ready.wakeAt = common_.now;
         }
         if (connection->listing->behind.size() > kOutputLimit) {
-            refuse(*connection, Core::tr("it does not read its answers"));
+            refuse(*connection, Core::tr("the client is not reading its responses"));
             continue;
         }
         listings_.push_back(id);

@@ -1,5 +1,4 @@
-// Requests: which are answered at once and which go to the role, and how answers and watch events are written
-// in order.
+// Serves each request directly or passes it to the Role, and writes responses and watch events in order.
 #include "server/clients.h"
 #include "server/reads.h"
 #include "tree/acl.h"
@@ -34,18 +33,18 @@ Way wayOf(OpCode op) {
     case OpCode::SetWatches2: return Way::SetWatches;
     case OpCode::Auth: return Way::Auth;
     case OpCode::Sasl: return Way::Sasl;
-    // A check stands in a multi; alone it is no operation, since 3.9.3 and 3.8.5.
+    // Since Apache 3.9.3 and 3.8.5, check is valid only inside a multi.
     default: return isRead(op) ? Way::Read : Way::Unknown;
     }
 }
 
-// A read whose path and data Apache counts.
+// Returns true for the reads whose path and data Apache counts in its metrics.
 bool isOfOneZnode(OpCode op) {
     return op == OpCode::GetData || op == OpCode::Exists || op == OpCode::GetChildren ||
            op == OpCode::GetChildren2;
 }
 
-// How much of an answer of this size is data: what Apache counts of a read.
+// Returns the number of bytes in a read response that Apache counts as data.
 std::size_t dataBytes(OpCode op, std::size_t answer) {
     constexpr std::size_t header = 16, count = 4, stat = 68;
     const std::size_t rest = op == OpCode::GetData || op == OpCode::GetChildren2 ? header + count + stat
@@ -54,14 +53,14 @@ std::size_t dataBytes(OpCode op, std::size_t answer) {
     return answer > rest ? answer - rest : 0;
 }
 
-constexpr std::size_t kHeaderSize = 8; // of a request
+constexpr std::size_t kHeaderSize = 8; // The size of a request header.
 
 } // namespace
 
-// --- What comes in ---
+// --- Requests ---
 
-// May this be taken up now? Otherwise it waits, unread: a session for a leader, and where requests are
-// throttled, a request for room in the pipeline, until readOn() calls it in and keeps its place free.
+// Returns true if the request can be processed now. Otherwise leaves it unread: a session request waits for a
+// leader, and a throttled request waits until readOn() reserves a slot for it in the pipeline.
 bool Clients::admit(Connection& connection, std::string_view payload) {
     if (connection.stage == Connection::Stage::New && service_ == Service::Nobody &&
         common_.now < turnsAwayAt_) {
@@ -77,7 +76,7 @@ bool Clients::admit(Connection& connection, std::string_view payload) {
     if (since && rules.dropStale && rules.staleLatencyCheck &&
         common_.now - *since > std::chrono::milliseconds(connection.timeoutMs)) {
         ++common_.counters[Counter::StaleRequestsDropped];
-        refuse(connection, Core::tr("its request has waited for longer than its session's timeout"));
+        refuse(connection, Core::tr("a request was queued for longer than the session timeout"));
         return false;
     }
     if (since) common_.measures.add(Summary::RequestThrottleQueueTime, common_.now - *since);
@@ -102,16 +101,16 @@ void Clients::request(Connection& connection, std::string_view payload) {
     jute::Reader in(payload);
     const std::int32_t xid = in.i32();
     const auto op = static_cast<OpCode>(in.i32());
-    if (!in.ok()) return refuse(connection, Core::tr("a request without a header"));
+    if (!in.ok()) return refuse(connection, Core::tr("the request header is missing or incomplete"));
     const std::string_view body = in.rest();
     const Way way = wayOf(op);
     if (way == Way::Auth) return authenticate(connection, xid, body);
     if (way == Way::Sasl) return sasl(connection, xid, body);
     const ErrorCode session = requests_.touch(connection.session, connection.timeoutMs);
     if (session == ErrorCode::SessionExpired) return;
-    // A write finds it out while it is prepared.
+    // For a write, a moved session is detected while the transaction is prepared.
     if (session == ErrorCode::SessionMoved && way != Way::Write)
-        return refuse(connection, Core::tr("its session has moved to another server"));
+        return refuse(connection, Core::tr("the client's session has moved to another server"));
     if (service_ == Service::Readers) {
         if (op == OpCode::CloseSession) return closeReader(connection, xid);
         if (way == Way::Write || way == Way::Sync || op == OpCode::Check)
@@ -124,7 +123,7 @@ void Clients::request(Connection& connection, std::string_view payload) {
     enqueue(connection, xid, op, Pending::Kind::Waiting, payload.size()).bytes = body;
 }
 
-// Will this request be on its way for a while, or wait behind one that is?
+// Returns true if the request completes asynchronously, or must wait for one that does.
 bool Clients::entersPipeline(const Connection& connection, std::string_view payload) const {
     if (service_ == Service::Readers) return false;
     if (!connection.pending.empty() || connection.listing) return true;
@@ -166,9 +165,9 @@ void Clients::submitSync(Connection& connection, std::int32_t xid, std::string_v
                    {connection.link.id, pending.number});
 }
 
-// --- What goes out ---
+// --- Responses ---
 
-// Counts an answer that has just been written.
+// Updates the statistics for a response that has just been written.
 void Clients::answered(Connection& connection, OpCode op, std::int32_t xid, Zxid zxid, Instant since) {
     const std::int64_t latencyMs =
         std::chrono::duration_cast<std::chrono::milliseconds>(common_.now - since).count();
@@ -177,7 +176,7 @@ void Clients::answered(Connection& connection, OpCode op, std::int32_t xid, Zxid
     ++connection.sent;
     connection.latency.add(latencyMs);
     connection.lastOp = op;
-    if (xid >= 0) connection.lastCxid = xid; // not of a ping, an auth or a setWatches
+    if (xid >= 0) connection.lastCxid = xid; // Ping, auth and setWatches have negative xids.
     connection.lastZxid = zxid;
     connection.lastResponseMs = common_.wall.ms;
 }
@@ -190,10 +189,10 @@ void Clients::countResponse(std::size_t size) {
 void Clients::answerUnknown(Connection& connection, std::string& out, std::int32_t xid, OpCode op) {
     Reply reply(out, xid, Zxid(-1), ErrorCode::Unimplemented);
     reply.finish();
-    refuse(connection, Core::tr("an unknown operation, %1", static_cast<int>(op)));
+    refuse(connection, Core::tr("unknown operation code %1", static_cast<int>(op)));
 }
 
-// Answers what needs no transaction.
+// Responds to a request that needs no transaction.
 void Clients::answerRead(Connection& connection, std::string& out, std::int32_t xid, OpCode op,
                          std::string_view body, Instant since) {
     const Way way = wayOf(op);
@@ -227,7 +226,7 @@ void Clients::answerRead(Connection& connection, std::string& out, std::int32_t 
     if (err == ErrorCode::Ok && isOfOneZnode(op)) common_.measures.readOf(body, dataBytes(op, size));
 }
 
-// The answer of a request that changes nothing, in its turn.
+// Sends a response without a body, after the responses to earlier requests.
 void Clients::answerEmpty(Connection& connection, std::int32_t xid, OpCode op, ErrorCode err) {
     const Zxid zxid = std::max(history_.tree().lastZxid(), connection.seen);
     std::string bytes;
@@ -250,8 +249,7 @@ void Clients::closeReader(Connection& connection, std::int32_t xid) {
         connection.closesWhenAnswered = true;
 }
 
-// Writes the answer of a request that was on its way; where others wait before it, it is kept until their
-// turn is over.
+// Writes the response to an asynchronous request. It is buffered while earlier requests are still pending.
 template <class Write>
 void Clients::answer(const Origin& origin, Write write) {
     Connection* const found = find(origin.connection);
@@ -289,7 +287,7 @@ void Clients::answer(const Origin& origin, Write write) {
     drain(connection);
 }
 
-// Answers what waits at the front, up to the next request that is on its way.
+// Responds to the requests at the front of the queue, up to the first one that is still in flight.
 void Clients::drain(Connection& connection) {
     Measures& measures = common_.measures;
     std::int64_t reads = 0;
@@ -333,16 +331,16 @@ void Clients::synced(const Origin& origin) {
 }
 
 void Clients::committed(const Origin& origin, const jute::TxnHeader& header, const tree::Applied& applied) {
-    tellWatchers(applied.changes, header.zxid);
+    notifyWatchers(applied.changes, header.zxid);
     const auto type = static_cast<OpCode>(header.type);
     if (type == OpCode::CreateSession) return sessionOpened(origin, header.clientId);
     const ErrorCode err = headerError(applied);
     if (err == ErrorCode::SessionMoved) {
-        // An error of the connection, not of the request: a late renewal through another server may have
-        // taken the session from the client's present one. Without an answer the client connects anew and has
-        // it back.
+        // This error concerns the connection: a delayed reconnect through another server may have taken the
+        // session from the client's current server. If we close without a response, the client reconnects and
+        // gets its session back.
         if (Connection* const connection = find(origin.connection))
-            refuse(*connection, Core::tr("its session has moved to another server"));
+            refuse(*connection, Core::tr("the client's session has moved to another server"));
         return;
     }
     answer(origin, [&](std::string& out, const Pending& pending) {
@@ -371,7 +369,7 @@ void Clients::sessionClosed(const Origin& origin, SessionId session) {
     common_.tracer.tell(trace::SessionClosed{session, origin.connection != 0});
     Connection* const connection = connectionOf(session);
     if (connection == nullptr) return;
-    // Its own closeSession may have overtaken a sync: then the answers go out first.
+    // The client's closeSession may have overtaken a sync. In that case, send the pending responses first.
     if (connection->link.id == origin.connection && (!connection->pending.empty() || connection->listing))
         connection->closesWhenAnswered = true;
     else
@@ -390,7 +388,7 @@ void Clients::notify(Connection& connection, std::string& out, jute::EventType t
     ++connection.sent;
 }
 
-void Clients::tellWatchers(const std::vector<tree::Change>& changes, Zxid zxid) {
+void Clients::notifyWatchers(const std::vector<tree::Change>& changes, Zxid zxid) {
     if (watches_.empty()) return;
     for (const tree::Change& change : changes) {
         std::size_t fired = 0;

@@ -1,4 +1,4 @@
-// What a server tells about its clients, for the four-letter words, the admin commands and the window.
+// Reports client statistics for the four-letter words, the admin commands and the console.
 #include "server/clients.h"
 
 #include <algorithm>
@@ -9,7 +9,7 @@ using jute::OpCode;
 
 namespace {
 
-// Apache's abbreviation of an operation: four capitals.
+// Returns Apache's four-letter abbreviation of an operation.
 std::string abbreviation(OpCode op) {
     switch (op) {
     case OpCode::CreateSession: return "SESS";
@@ -59,7 +59,7 @@ void Clients::describe(admin::NodeStatus& status, admin::Parts parts) const {
     status.serving = isServed();
     status.readOnly = service_ == Service::Readers;
     status.openConnections = connections_.size() - closing_;
-    status.outstandingHandshakes = greeting_;
+    status.outstandingHandshakes = handshakes_;
     status.authFailures = authFailures_;
     status.dropProbability = tokens_.dropProbability();
     status.outstanding = pipeline_.requests();

@@ -1,5 +1,5 @@
-// Common: what the parts of a server (clients, history, snapshots, role) have in common: the configuration,
-// the time of this turn, the ways to the disk and to the driver, and what is counted for operators.
+// Common is the state shared by Clients, History, Snapshots and Role: the configuration, the current time,
+// the queues to the disk and the driver, and the metrics.
 #pragma once
 
 #include "base/rng.h"
@@ -22,13 +22,13 @@ struct Common {
 
     const config::ServerConfig config;
     const Sid sid;
-    Membership members; // empty where it stands alone
+    Membership members; // Empty for a standalone server.
     trace::Tracer tracer;
     Rng rng;
     Instant now{}, startedAt{};
     WallTime wall{};
     StoreQueue store;
-    Ready ready; // what the driver is to do after this turn
+    Ready ready; // The work for the driver after this turn.
     Measures measures;
     admin::Counters counters;
 };

@@ -75,7 +75,7 @@ void History::writeMembers() {
 
 std::shared_ptr<tree::View> History::view() const {
     struct Holder {
-        std::shared_ptr<tree::DataTree> tree; // outlives the view
+        std::shared_ptr<tree::DataTree> tree; // Declared first, so that it outlives the view.
         std::unique_ptr<tree::View> view;
     };
     auto holder = std::make_shared<Holder>(Holder{tree_, tree_->view()});
@@ -150,7 +150,7 @@ History::Committed History::apply(const Waiting& committed, bool watched) {
 }
 
 void History::remember(const Waiting& applied) {
-    if (!common_.config.standalone()) { // alone there is nobody to catch up
+    if (!common_.config.standalone()) { // A standalone server has no learners to catch up.
         committedLog_.push_back({applied.zxid, applied.bytes});
         if (committedLog_.size() > common_.config.commitLogCount) committedLog_.pop_front();
     }

@@ -1,8 +1,8 @@
-// History: the transactions of a server, from the log to the tree.
+// History tracks a server's transactions from the log to the tree.
 //
-// A transaction comes in as it is logged: made here, or proposed by the leader. It waits undecoded until it
-// is committed, and is then applied to the tree, in order. The last ones that were applied are kept for
-// learners that missed them.
+// A transaction is added when it is logged, whether it was prepared here or proposed by the leader. It stays
+// encoded until it is committed, and is then applied to the tree in zxid order. The most recent committed
+// transactions are kept for learners that need to catch up.
 #pragma once
 
 #include "server/common.h"
@@ -15,66 +15,66 @@ namespace zk::server {
 
 class History : public zab::History {
   public:
-    // A transaction that is not applied yet. Thousands of them may wait: they take little room so.
+    // A transaction that has not been applied yet. It stays encoded to save memory, as there can be
+    // thousands.
     struct Waiting {
         Zxid zxid;
-        zab::TxnBytes bytes; // which can be decoded
+        zab::TxnBytes bytes; // Known to be decodable.
         Origin origin;
-        std::vector<Origin> syncs{}; // of a server that stands alone: to be answered right behind it
+        std::vector<Origin> syncs{}; // Standalone only: sync requests that complete after this transaction.
     };
     struct Committed {
-        const jute::Txn& txn; // until the next one is applied
+        const jute::Txn& txn; // Valid until the next transaction is applied.
         tree::Applied result;
     };
 
     History(Common& common, Recovered recovered);
 
-    // Takes what the disk holds after the log was cut; the epochs stay. No view of the tree before may be
-    // written any further.
+    // Adopts the state read from disk after the log was truncated, but keeps the epochs. Snapshots of the
+    // previous tree must not be continued.
     void adopt(Recovered recovered);
-    // Puts a leader's snapshot in place of everything, on the disk too. As with adopt().
+    // Replaces all state, in memory and on disk, with a leader's snapshot. The rule of adopt() applies.
     void install(std::unique_ptr<tree::DataTree> tree);
-    // Is something in the tree that neither the log nor a snapshot on the disk holds?
+    // Returns true if the tree contains changes that are in neither the log nor a snapshot on disk.
     bool lacksLog() const { return lacksLog_; }
-    // Writes the tree to the disk as it is, ahead of what is logged from now on.
+    // Writes the current tree to disk before any later transaction is logged.
     void save();
-    // Writes the ensemble's members into /zookeeper/config. Not of a server that stands alone.
+    // Writes the ensemble's members to /zookeeper/config. Not for a standalone server.
     void writeMembers();
 
     const tree::DataTree& tree() const { return *tree_; }
     std::shared_ptr<tree::DataTree> sharedTree() const { return tree_; }
-    // The tree as it is now, however it changes. It keeps the tree alive.
+    // Returns a point-in-time view of the tree. The view keeps the tree alive.
     std::shared_ptr<tree::View> view() const;
 
     // --- The log ---
-    // The last transaction that is logged or on its way to the log; what this server votes with.
+    // Returns the last zxid that is logged or queued for the log. The server votes with it.
     Zxid lastLogged() const { return lastLogged_; }
     std::int64_t currentEpoch() const { return currentEpoch_; }
     std::int64_t acceptedEpoch() const { return acceptedEpoch_; }
     void setCurrentEpoch(std::int64_t epoch);
     void setAcceptedEpoch(std::int64_t epoch);
-    // The number before that of the next proposal.
+    // Returns the zxid that precedes the next proposal.
     Zxid lastProposed() const { return lastProposed_; }
     void setLastProposed(Zxid zxid) { lastProposed_ = zxid; }
-    // A transaction that was made here: from now on it waits. Its bytes, to be logged and sent.
+    // Adds a transaction that was prepared here. Returns its bytes, to be logged and sent.
     zab::TxnBytes propose(Zxid zxid, std::string_view txn, Origin origin);
-    // One that the leader proposes. False where it cannot be read: in the log it would keep this server from
-    // ever starting again.
+    // Adds a transaction that the leader proposed. Returns false if it cannot be decoded, because logging it
+    // would prevent this server from starting again.
     bool keep(const zab::LogEntry& entry);
-    // Logs one that waits. `onDisk`: an observer may do without.
+    // Logs a waiting transaction. `onDisk` is false on an observer that keeps no log.
     void log(Zxid zxid, zab::TxnBytes bytes, bool onDisk);
 
     // --- The tree ---
-    // Those that were proposed and are not applied, the oldest first.
+    // Returns the transactions that were proposed but not applied, oldest first.
     const std::deque<Waiting>& waiting() const { return waiting_; }
-    // Answers a sync of a client right behind the last of those that wait. Precondition: there is one.
-    void syncBehindLast(Origin origin) { waiting_.back().syncs.push_back(origin); }
-    // The first of those that wait is committed: it waits no longer, and is to be applied.
+    // Schedules a sync response after the last waiting transaction. Precondition: waiting() is not empty.
+    void syncAfterLast(Origin origin) { waiting_.back().syncs.push_back(origin); }
+    // Removes the oldest waiting transaction once it is committed, and returns it for apply().
     Waiting takeFirst();
-    // `watched`: somebody may wait for the changes. Otherwise nobody lists them.
+    // Applies a transaction. The changes for watch events are collected only if `watched` is true.
     Committed apply(const Waiting& committed, bool watched);
-    // The role ends: what is logged becomes part of the tree without anybody here who waits for it, and the
-    // rest is forgotten.
+    // Called when a role ends. Applies the logged transactions without notifying clients, and drops the rest.
     void settle();
 
     Zxid lastProcessed() const override { return tree_->lastZxid(); }
@@ -82,7 +82,7 @@ class History : public zab::History {
     Zxid logBegins() const override { return logBegins_; }
     std::unique_ptr<zab::SnapshotSource> openSnapshot() override;
 
-    // How much was applied since the last snapshot was begun.
+    // The amount applied since the last snapshot was started.
     struct Volume {
         std::uint64_t transactions = 0, bytes = 0;
     };
@@ -104,7 +104,7 @@ class History : public zab::History {
     std::deque<zab::LogEntry> committedLog_;
     std::deque<Waiting> waiting_;
     TxnRoom txnRoom_;
-    jute::Txn applying_; // its memory serves the next
+    jute::Txn applying_; // Reused to avoid allocations.
     Zxid logBegins_, lastLogged_, lastProposed_;
     std::int64_t currentEpoch_ = 0, acceptedEpoch_ = 0;
     bool lacksLog_ = false;

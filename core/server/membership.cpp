@@ -8,7 +8,7 @@ namespace {
 
 using Servers = std::map<Sid, config::Server>;
 
-// Hosts have several names, and clients' ports may stand elsewhere.
+// Ignores host names and client ports: a host can have several names, and client ports can be set elsewhere.
 bool sameRoles(const Servers& some, const Servers& others) {
     return std::equal(some.begin(), some.end(), others.begin(), others.end(),
                       [](const auto& one, const auto& other) {
@@ -39,7 +39,7 @@ Result<void> Membership::propose(std::string_view text) {
     auto members = config::parseMembers(text);
     if (!members) return members.error();
     if (members->servers.empty() || members->version <= newest().version) return {};
-    if (proposed_) agreed_ = std::move(*proposed_); // there is one change at a time
+    if (proposed_) agreed_ = std::move(*proposed_); // Only one change is in progress at a time.
     proposed_ = std::move(*members);
     count();
     return {};
@@ -49,7 +49,7 @@ void Membership::agree(config::Members members) {
     if (members.servers.empty() || members.version <= agreed_.version) return;
     if (proposed_ && proposed_->version <= members.version) proposed_.reset();
     agreed_ = std::move(members);
-    isNews_ = true;
+    changed_ = true;
     count();
 }
 
@@ -57,7 +57,7 @@ bool Membership::agreeUpTo(Zxid zxid) {
     if (!proposed_ || proposed_->version > static_cast<std::uint64_t>(zxid.value)) return false;
     agreed_ = std::move(*proposed_);
     proposed_.reset();
-    isNews_ = true;
+    changed_ = true;
     count();
     return true;
 }
@@ -77,14 +77,13 @@ void Membership::recover(std::string_view agreed, std::string_view proposed) {
     count();
 }
 
-Sentence Membership::whatToWrite() const {
+Sentence Membership::outdatedConfigWarning() const {
     if (sameRoles(newest().servers, config_.servers)) return {};
     std::string lines = config::quorumText(newest());
     std::replace(lines.begin(), lines.end(), '\n', ' ');
-    return Core::tr(
-        "the ensemble was reconfigured after %1 was written, and its newest members count: write them "
-        "there (%2); to make other lines count, give them a higher version",
-        config_.file.empty() ? "zoo.cfg" : config_.file, lines);
+    return Core::tr("the server list in %1 is out of date because the ensemble was reconfigured; update it "
+                    "to the list in use (%2), or give it a higher version to override that list",
+                    config_.file.empty() ? "zoo.cfg" : config_.file, lines);
 }
 
 } // namespace zk::server

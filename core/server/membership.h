@@ -1,12 +1,12 @@
-// Membership: who belongs to the ensemble, as far as this server knows.
+// Membership is this server's view of the ensemble's members.
 //
-// It begins with what the zoo.cfg lists. Servers of Apache's change the members while they run: by a
-// transaction ("reconfig"), or, where only the version grows, in a leader's first words. From when a change
-// is logged until it is known to be committed two lists count, and a quorum is one of each, so that nobody
-// can lead by one of them alone.
+// It starts with the servers in zoo.cfg. Apache servers can change the members at run time, with a reconfig
+// transaction or, if only the version increases, in the NEWLEADER packet. Between logging a change and
+// learning that it is committed, both member lists apply. A quorum then needs a majority of each, so that no
+// leader can be elected by one list alone.
 //
-// The zoo.cfg stays as it is. What a start finds in the data goes before it where it is newer, unless the
-// data is another ensemble's: a copy, say, that is opened elsewhere. Texts are those of config::quorumText().
+// zoo.cfg is never rewritten. At startup, a newer member list in the data overrides it, unless the data
+// belongs to another ensemble (for example, it is a copy). Texts have the format of config::quorumText().
 #pragma once
 
 #include "config/config.h"
@@ -17,43 +17,43 @@ namespace zk::server {
 
 class Membership {
   public:
-    explicit Membership(const config::ServerConfig& config); // which outlives it
+    explicit Membership(const config::ServerConfig& config); // `config` must outlive this object.
 
     const config::Members& agreed() const { return agreed_; }
     const config::Members& newest() const { return proposed_ ? *proposed_ : agreed_; }
     const Quorum& quorum() const { return quorum_; }
-    // Has this server a vote?
+    // Returns true if this server is a voter.
     bool votes() const { return quorum_.isVoter(config_.self.value_or(1)); }
-    // The members of both lists, with their newest addresses.
+    // Returns the members of both lists, with their newest addresses.
     std::map<Sid, config::Server> everyone() const;
 
-    // A change that may not be committed yet. Older ones are passed over. Errors: a text that cannot be read.
+    // Records a change that may not be committed yet. Ignores older versions. Fails if the text is invalid.
     Result<void> propose(std::string_view text);
-    // One that is committed.
+    // Records a committed change.
     void agree(config::Members members);
-    // All is committed up to this transaction; the version of members is that of the one that made them. True
-    // where a change was among it.
+    // Commits the proposed change if its version, the zxid of its transaction, is at most `zxid`. Returns
+    // true if it did.
     bool agreeUpTo(Zxid zxid);
-    // Have the members changed since this was last asked?
-    bool takeNews() { return std::exchange(isNews_, false); }
+    // Returns true if the members have changed since the last call.
+    bool takeChanged() { return std::exchange(changed_, false); }
 
-    // What a start, or the cutting of the log, finds: the members that the tree said before the last change
-    // in the log, and those of that change. Either may be empty.
+    // Restores the state after startup or log truncation. `agreed` is the tree's member list before the last
+    // change in the log, and `proposed` is that change. Either may be empty.
     void recover(std::string_view agreed, std::string_view proposed);
-    // What belongs into the zoo.cfg, empty where others have not changed the members since.
-    Sentence whatToWrite() const;
+    // Returns a warning with the lines that zoo.cfg should contain, or an empty message if it is up to date.
+    Sentence outdatedConfigWarning() const;
 
-    // Does this list speak of the same ensemble as ours: is a server where we know it to be?
+    // Returns true if the list describes our ensemble, that is, if any server has the address that we know.
     bool isOurs(const config::Members& members) const;
 
   private:
-    void count(); // makes the quorum anew
+    void count(); // Recomputes the quorum.
 
     const config::ServerConfig& config_;
     config::Members agreed_;
     std::optional<config::Members> proposed_;
     Quorum quorum_;
-    bool isNews_ = false;
+    bool changed_ = false;
 };
 
 } // namespace zk::server

@@ -62,7 +62,7 @@ Ready Node::Impl::take() {
     common.ready.wakeAt = kNever;
     role.pump();
     clients.readOn();
-    role.commitAlone(handsBatch());
+    role.commitStandalone(handsBatch());
     common.ready.wakeAt = wakeAt();
     clients.continueListings();
     // What was committed or answered just now may have made room for them.

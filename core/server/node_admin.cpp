@@ -81,7 +81,7 @@ std::optional<admin::CommandResponse> Node::Impl::refusal(const admin::CommandRo
     if (row.effect != Effect::Snapshot) return {};
     // It holds what the ACLs of single znodes keep from everybody else.
     if (std::find(identities.begin(), identities.end(), jute::Id{"super", ""}) == identities.end())
-        return admin::failed(request.name, 403, "Not authorized: snapshots are for the super user");
+        return admin::failed(request.name, 403, "Not authorized: only the super user can take snapshots");
     if (!common.config.admin.snapshotEnabled) return admin::plain(name, 503);
     if (common.now < snapshotsAllowedFrom) {
         ++common.counters[Counter::SnapshotRateLimitedCount];

@@ -1,10 +1,10 @@
-// Node::Impl: the four parts of a server and how they hang together.
+// Node::Impl connects the four parts of a server.
 //
 //     Clients --Requests--> Role --> History, Snapshots
 //        ^___________________|
 //
-// Clients hand writes to the role; the role has them logged and committed, applies them to the history's tree
-// and tells the clients. All of them share what stands in Common. Beside that the node answers operators.
+// Clients passes writes to the Role. The Role has them logged and committed, applies them to History's tree
+// and notifies Clients. All parts share Common. Node::Impl itself handles status queries and admin commands.
 #pragma once
 
 #include "server/role.h"
@@ -41,7 +41,7 @@ struct Node::Impl {
 
     WallTime startedWall{};
     std::int64_t traceMask = kUsualTraceMask;
-    Instant snapshotsAllowedFrom{}; // an AdminServer's
+    Instant snapshotsAllowedFrom{}; // Rate limit of the AdminServer's snapshot command.
     std::function<void(admin::NodeStatus&, admin::Parts)> completeStatus;
     std::function<void()> resetDriver;
 };

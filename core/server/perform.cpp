@@ -68,7 +68,7 @@ class Performer {
                     // Old files that stay do no harm.
                     if (const auto purged = store_.purge(purge.keep); !purged)
                         performed_.warnings.push_back(
-                            Core::tr("old files could not be removed: %1", purged.error()));
+                            Core::tr("cannot purge old snapshots and logs: %1", purged.error()));
                     return {};
                 }},
             duty);

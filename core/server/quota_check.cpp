@@ -5,6 +5,19 @@
 
 namespace zk::server {
 
+namespace {
+
+Sentence describeExcess(std::string_view path, bool isCount, bool isHard, std::int64_t used,
+                        std::int64_t limit) {
+    if (isCount)
+        return isHard ? Core::tr("quota exceeded on %1: znode count %2, hard limit %3", path, used, limit)
+                      : Core::tr("quota exceeded on %1: znode count %2, soft limit %3", path, used, limit);
+    return isHard ? Core::tr("quota exceeded on %1: byte count %2, hard limit %3", path, used, limit)
+                  : Core::tr("quota exceeded on %1: byte count %2, soft limit %3", path, used, limit);
+}
+
+} // namespace
+
 using jute::ErrorCode;
 
 // A quota's own znodes hold what every server reads while it applies transactions: what cannot be read, or
@@ -23,22 +36,16 @@ ErrorCode Preparer::checkQuota(std::string_view path, std::int64_t count, std::i
     if (outstanding_.tree().find(tree::quotaStatsPath(of)) == nullptr) return ErrorCode::Ok;
     const tree::QuotaNumbers limits = outstanding_.tree().quotaNumbers(tree::quotaLimitsPath(of));
     const tree::QuotaNumbers now = outstanding_.tree().quotaNumbers(tree::quotaStatsPath(of));
-    const auto exceeds = [&](const Sentence& what, std::int64_t change, std::int64_t present,
-                             std::int64_t soft, std::int64_t hard) {
+    const auto exceeds = [&](bool isCount, std::int64_t change, std::int64_t present, std::int64_t soft,
+                             std::int64_t hard) {
         const std::int64_t limit = hard > -1 ? hard : soft;
         if (change == 0 || limit < 0 || present + change <= limit) return false;
-        const Sentence sentence = hard > -1
-                                      ? Core::tr("the quota of %1 is exceeded: %2 %3, the hard limit is %4",
-                                                 of, present + change, what, limit)
-                                      : Core::tr("the quota of %1 is exceeded: %2 %3, the soft limit is %4",
-                                                 of, present + change, what, limit);
+        const Sentence sentence = describeExcess(of, isCount, hard > -1, present + change, limit);
         excesses_.push_back({sentence, std::string(path), hard > -1});
         return hard > -1;
     };
-    // Made once: each write below a quota comes here.
-    static const Sentence kZnodes = Core::tr("znodes"), kBytes = Core::tr("bytes");
-    const bool refused = exceeds(kZnodes, count, now.count(), limits.count(), limits.countHardLimit()) ||
-                         exceeds(kBytes, bytes, now.bytes(), limits.bytes(), limits.byteHardLimit());
+    const bool refused = exceeds(true, count, now.count(), limits.count(), limits.countHardLimit()) ||
+                         exceeds(false, bytes, now.bytes(), limits.bytes(), limits.byteHardLimit());
     return refused ? ErrorCode::QuotaExceeded : ErrorCode::Ok;
 }
 

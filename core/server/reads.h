@@ -1,5 +1,5 @@
 // Reads: the requests that a server answers from its own tree and its own table of watches, decoded and
-// encoded in place. Rules: Apache's FinalRequestProcessor of 3.9; protocol.md, "Requests and their answers"
+// encoded in place. Rules: Apache's FinalRequestProcessor of 3.9; protocol.md, "Requests and responses"
 // and "Watches".
 #pragma once
 

@@ -37,8 +37,9 @@ class TreeTaker : public storage::SnapshotTaker {
 void checkDigest(const std::optional<storage::StoredSnapshot>& snapshot, Recovered& recovered) {
     if (!snapshot || !snapshot->digest || snapshot->digestZxid != recovered.tree->lastZxid()) return;
     if (*snapshot->digest == recovered.tree->digest()) return;
-    recovered.warnings.push_back(Core::tr("%1: the tree at %2 has another digest than the snapshot says",
-                                          snapshot->file, hex(snapshot->digestZxid)));
+    recovered.warnings.push_back(Core::tr(
+        "%1: the digest of the data tree at zxid %2 does not match the digest stored in the snapshot",
+        snapshot->file, hex(snapshot->digestZxid)));
 }
 
 std::string membersIn(const tree::DataTree& tree) {
@@ -54,7 +55,7 @@ Result<void> replayLog(storage::Store& store, const std::optional<storage::Store
     const auto take = [&](Zxid zxid, std::string_view bytes) -> Result<void> {
         if (const auto read = jute::decodeTxn(bytes, txn); !read)
             return Error{storage::Errc::Corrupt,
-                         Core::tr("transaction %1 in the log: %2", hex(zxid), read.error())};
+                         Core::tr("transaction %1 in the log is invalid: %2", hex(zxid), read.error())};
         if (txn.header.type == static_cast<std::int32_t>(jute::OpCode::Reconfig)) {
             recovered.members = membersIn(*recovered.tree);
             recovered.proposedMembers = std::get<jute::SetDataTxn>(txn.body).data.value_or("");
@@ -96,21 +97,21 @@ Result<void> readEpochs(storage::Store& store, const config::ServerConfig& confi
     // a prefix of that history, so we may vote with it.
     if (ofLog > recovered.currentEpoch && ofLog <= recovered.acceptedEpoch) {
         if (auto written = store.setCurrentEpoch(ofLog); !written) return written;
-        recovered.warnings.push_back(
-            Core::tr("the last logged transaction, %1, is newer than the current epoch, %2: a crash came "
-                     "between them, and the current epoch is now %3",
-                     hex(recovered.lastLogged), recovered.currentEpoch, ofLog));
+        recovered.warnings.push_back(Core::tr("the last logged transaction (%1) is newer than the current "
+                                              "epoch (%2) because of a crash; the current epoch is now %3",
+                                              hex(recovered.lastLogged), recovered.currentEpoch, ofLog));
         recovered.currentEpoch = ofLog;
     }
     if (ofLog > recovered.currentEpoch)
         return Error{storage::Errc::Corrupt,
-                     Core::tr("the current epoch, %1, is older than the last logged transaction, %2: the "
-                              "file currentEpoch does not belong to this log",
+                     Core::tr("the current epoch (%1) is older than the last logged transaction (%2); the "
+                              "currentEpoch file does not match the transaction log",
                               recovered.currentEpoch, hex(recovered.lastLogged))};
     if (recovered.acceptedEpoch < recovered.currentEpoch)
-        return Error{storage::Errc::Corrupt, Core::tr("the accepted epoch, %1, is less than the current "
-                                                      "epoch, %2: the epoch files do not belong together",
-                                                      recovered.acceptedEpoch, recovered.currentEpoch)};
+        return Error{storage::Errc::Corrupt,
+                     Core::tr("the accepted epoch (%1) is less than the current epoch (%2); the "
+                              "acceptedEpoch and currentEpoch files are inconsistent",
+                              recovered.acceptedEpoch, recovered.currentEpoch)};
     return {};
 }
 
@@ -123,25 +124,25 @@ Result<void> beginEmpty(storage::Store& store, const config::ServerConfig& confi
     if (!lastLogged) return lastLogged.error();
     if (lastLogged->value != 0) {
         if (config.trustEmptySnapshot) return {};
-        return Error{storage::Errc::Missing,
-                     Core::tr("there are transaction logs up to %1 but no whole snapshot that they start "
-                              "from: put the snapshot back, or empty the data directory so that the ensemble "
-                              "fills it anew; or, where this is the data of ZooKeeper 3.4, which began "
-                              "without one, add snapshot.trust.empty=true for one start",
-                              hex(*lastLogged))};
+        return Error{
+            storage::Errc::Missing,
+            Core::tr("found transaction logs up to zxid %1, but no valid snapshot. Restore the snapshot, or "
+                     "empty the data directory so that the server resynchronises from the ensemble. If the "
+                     "data comes from ZooKeeper 3.4, start once with snapshot.trust.empty=true",
+                     hex(*lastLogged))};
     }
     if (config.dbAutocreate || initialize)
         return writeFirstSnapshot(store, *recovered.tree, config.digestEnabled);
     const std::string directory = config.dataLogDir.empty() ? config.dataDir : config.dataLogDir;
     if (config.standalone())
         return Error{storage::Errc::Missing,
-                     Core::tr("there is no data in %1, and db.autocreate is false: put the data there; or, "
-                              "for a new server, make the file %2/initialize and start it again",
+                     Core::tr("%1 contains no data, and db.autocreate is false. Restore the data or, for a "
+                              "new server, create the file %2/initialize and start the server again",
                               config.dataDir, directory)};
     recovered.warnings.push_back(
-        Core::tr("there is no data in %1, and db.autocreate is false: this server waits for a leader to fill "
-                 "it, and does not vote before; where the whole ensemble is new, make the file %2/initialize "
-                 "and start it again",
+        Core::tr("%1 contains no data, and db.autocreate is false, so this server will not vote until it has "
+                 "synchronised with a leader. If the whole ensemble is new, create the file %2/initialize "
+                 "and restart the server",
                  config.dataDir, directory));
     recovered.lastLogged = kNoData;
     return {};
@@ -174,8 +175,9 @@ Result<Recovered> recover(storage::Store& store, const config::ServerConfig& con
     if (!*snapshot && recovered.replayed > 0) {
         if (auto written = writeFirstSnapshot(store, *recovered.tree, config.digestEnabled); !written)
             return written.error();
-        recovered.warnings.push_back(Core::tr("there was no snapshot, and the log has been trusted from its "
-                                              "first transaction on; remove snapshot.trust.empty now"));
+        recovered.warnings.push_back(
+            Core::tr("no snapshot was found, so the data was recovered from the transaction log alone; you "
+                     "can now remove snapshot.trust.empty"));
     }
     if (auto epochs = readEpochs(store, config, recovered); !epochs) return epochs.error();
     for (Sentence& warning : store.takeWarnings())

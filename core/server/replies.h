@@ -1,5 +1,5 @@
 // Replies: answers in wire form, written straight into a connection's output. A frame's length is patched in
-// last. Rules: protocol.md, "Headers" and "Requests and their answers".
+// last. Rules: protocol.md, "Headers" and "Requests and responses".
 #pragma once
 
 #include "tree/data_tree.h"

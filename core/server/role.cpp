@@ -1,4 +1,4 @@
-// From one state to the next: elections, what the disk has done, and the end.
+// State transitions: elections, completed disk operations and shutdown.
 #include "server/role.h"
 
 #include "base/assert.h"
@@ -12,20 +12,20 @@ using trace::ServerState;
 
 namespace {
 
-// A learner may be ahead of us in knowing that we lead: what it says first is kept, up to this many bytes.
+// A learner may connect before this server knows that it is the leader. This much of its input is buffered.
 constexpr std::size_t kEarlyBytes = 64 * 1024;
-// And for so long: of servers that poll, one may decide a second before the other. Who elected us before we
-// began anew would else wait at our port until initLimit.
-constexpr Duration kEarlyPatience = std::chrono::seconds(2);
-// Of those who only read with an election that may yet succeed; a tick at least.
-constexpr Duration kReadersPatience = std::chrono::seconds(2);
+// How long such a connection is kept. Servers that poll can finish an election a second apart. Without a
+// limit, a learner that elected this server before it restarted would wait until initLimit.
+constexpr Duration kEarlyLinkTimeout = std::chrono::seconds(2);
+// How long an election runs before read-only mode starts. The delay is at least one tick.
+constexpr Duration kReadOnlyDelay = std::chrono::seconds(2);
 
 } // namespace
 
 ServerState Role::state() const {
     return std::visit(Overloaded{[](const Looking&) { return ServerState::Looking; },
                                  [](const ReadOnly&) { return ServerState::Looking; },
-                                 [](const Alone&) { return ServerState::Standalone; },
+                                 [](const Standalone&) { return ServerState::Standalone; },
                                  [](const Leading&) { return ServerState::Leading; },
                                  [](const Following& following) {
                                      return following.observes ? ServerState::Observing
@@ -41,7 +41,7 @@ bool Role::isServing() const {
 }
 
 Authority* Role::authority() {
-    if (auto* const alone = as<Alone>()) return &alone->authority;
+    if (auto* const standalone = as<Standalone>()) return &standalone->authority;
     auto* const leading = as<Leading>();
     return leading != nullptr && leading->authority ? &*leading->authority : nullptr;
 }
@@ -52,7 +52,7 @@ Sessions* Role::sessions() {
     return decides == nullptr ? nullptr : &decides->sessions;
 }
 
-void Role::tellState(ServerState state, Sentence why) {
+void Role::reportState(ServerState state, Sentence why) {
     common_.tracer.tell(
         trace::StateChanged{state, history_.lastLogged(), history_.currentEpoch(), std::move(why)});
 }
@@ -61,8 +61,8 @@ void Role::start() {
     unavailableSince_ = common_.now;
     const config::ServerConfig& config = common_.config;
     if (config.standalone()) {
-        tellState(ServerState::Standalone);
-        state_.emplace<Alone>(history_, common_);
+        reportState(ServerState::Standalone);
+        state_.emplace<Standalone>(history_, common_);
         return serve();
     }
     history_.writeMembers();
@@ -113,8 +113,8 @@ Instant Role::wakeAt() const {
 
 void Role::pump() {
     for (bool more = true; more;) {
-        more = common_.members.takeNews();
-        if (more) heedMembers();
+        more = common_.members.takeChanged();
+        if (more) applyMembers();
         if (election_) more = pumpElection() || more;
         if (is<Leading>()) more = pumpLeader() || more;
         if (is<Following>()) more = pumpLearner() || more;
@@ -123,7 +123,7 @@ void Role::pump() {
 
 // --- Looking for a leader ---
 
-// Ends what this server does with others now: no links.
+// Leaves the current role and closes its links.
 void Role::leave() {
     ++term_;
     if (isServing()) unavailableSince_ = common_.now;
@@ -142,19 +142,18 @@ void Role::lookForLeader(Sentence why) {
     history_.settle();
     ++common_.counters[Counter::LookingCount];
     lookingSince_ = common_.now;
-    tellState(ServerState::Looking, std::move(why));
+    reportState(ServerState::Looking, std::move(why));
     if (common_.config.readOnlyMode)
-        looking.readersAt = common_.now + std::max<Duration>(kReadersPatience, common_.config.tickTime);
+        looking.readersAt = common_.now + std::max<Duration>(kReadOnlyDelay, common_.config.tickTime);
     spreadMembers();
-    // While the log is being cut nobody knows what it ends with: the vote waits.
+    // The last zxid is unknown while the log is being truncated, so the vote has to wait.
     if (!truncating_) election_->start(common_.now, history_.lastLogged(), history_.currentEpoch());
 }
 
 void Role::serveReaders() {
     state_.emplace<ReadOnly>(common_.config.tickTime);
     clients_.serve(Service::Readers);
-    common_.tracer.log(trace::Severity::Warning,
-                       Core::tr("no leader is found: clients that only read are served from now on"));
+    common_.tracer.log(trace::Severity::Warning, Core::tr("no leader found; switching to read-only mode"));
 }
 
 void Role::endReadOnly() {
@@ -169,12 +168,12 @@ bool Role::pumpElection() {
     common_.ready.wakeAt = std::min(common_.ready.wakeAt, ready.wakeAt);
     if (ready.undone && !isLooking() && !isServing()) {
         lookForLeader(
-            Core::tr("the votes that made server %1 the leader have changed", election_->vote().leader));
+            Core::tr("the votes that elected server %1 as leader have changed", election_->vote().leader));
         return true;
     }
     if (!ready.decided || !isLooking() || truncating_) return false;
     common_.measures.add(Summary::ElectionTime, common_.now - lookingSince_);
-    // It was an observer without a log. From now on others rely on what it has.
+    // This server was an observer without a log. As a voter, it must have its data on disk.
     if (history_.lacksLog() && common_.members.votes()) {
         snapshots_.abandon();
         history_.save();
@@ -190,12 +189,12 @@ void Role::electionMessage(Sid from, std::string_view payload) {
     if (!election_) return;
     const auto notification = election::decodeNotification(payload);
     if (notification) {
-        hearOfMembers(from, notification->config);
+        adoptMembersFromVote(from, notification->config);
         election_->receive(common_.now, from, *notification);
         return;
     }
-    common_.tracer.log(trace::Severity::Warning, Core::tr("a message from server %1 on the election port: %2",
-                                                          from, notification.error()));
+    common_.tracer.log(trace::Severity::Warning,
+                       Core::tr("invalid election message from server %1: %2", from, notification.error()));
 }
 
 void Role::electionUndelivered(Sid to) {
@@ -206,12 +205,12 @@ void Role::electionConnected(Sid peer) {
     if (election_) election_->reachable(peer);
 }
 
-// --- Serving, and its end ---
+// --- Starting and stopping service ---
 
 void Role::serve() {
     Measures& measures = common_.measures;
     const Duration unavailable = common_.now - unavailableSince_;
-    if (!is<Alone>()) measures.add(Summary::UnavailableTime, unavailable);
+    if (!is<Standalone>()) measures.add(Summary::UnavailableTime, unavailable);
     if (is<Leading>()) measures.add(Summary::LeaderUnavailableTime, unavailable);
     if (const auto* const following = as<Following>())
         measures.add(state() == ServerState::Observing ? Summary::ObserverSyncTime
@@ -220,7 +219,7 @@ void Role::serve() {
     failedFollows_ = 0;
     needsTree_ = false;
     servingSince_ = common_.now;
-    // A leader may be told not to.
+    // With leaderServes=no, a leader accepts no clients.
     if (!is<Leading>() || common_.config.leaderServes) clients_.serve(Service::Everybody);
     common_.tracer.tell(trace::Serving{history_.currentEpoch()});
 }
@@ -231,7 +230,7 @@ void Role::end(ServerState state, Sentence why) {
     election_.reset();
     state_.emplace<Over>(state);
     clients_.serve(Service::Over);
-    tellState(state, std::move(why));
+    reportState(state, std::move(why));
 }
 
 void Role::stop() {
@@ -246,15 +245,15 @@ void Role::crash(Sentence why) {
 
 // --- The disk ---
 
-// Carries out what Zab wants on the disk.
+// Performs a disk operation that Zab requested.
 void Role::persist(zab::Persist& duty) {
     std::visit(Overloaded{[&](zab::Append& append) {
-                              // It waits in the history since it was prepared here or came from the leader.
+                              // History has held it since it was prepared here or received from the leader.
                               history_.log(append.entry.zxid, std::move(append.entry.txn), logs());
                           },
                           [&](zab::Truncate& truncate) {
                               truncating_ = true;
-                              snapshots_.abandon(); // of the tree that goes
+                              snapshots_.abandon(); // The tree is about to be replaced.
                               common_.store.push(TruncateLog{truncate.last});
                           },
                           [&](zab::InstallSnapshot& snapshot) { install(snapshot.zxid); },
@@ -263,8 +262,7 @@ void Role::persist(zab::Persist& duty) {
                duty);
 }
 
-// Makes the tree that a leader sent the current one, in memory at once and on the disk ahead of all that
-// follows.
+// Installs the tree that the leader sent: in memory at once, and on disk before any later transaction.
 void Role::install(Zxid zxid) {
     auto* const following = as<Following>();
     ZK_ASSERT(following != nullptr && following->sink.done());
@@ -284,7 +282,7 @@ bool Role::survives(Performed& performed) {
         common_.tracer.log(trace::Severity::Warning, std::move(warning));
     if (state() == ServerState::Crashed) return false;
     if (!performed.result)
-        crash(Core::tr("the disk failed, so this server stops: %1", performed.result.error()));
+        crash(Core::tr("stopping the server because of a disk error: %1", performed.result.error()));
     return performed.result.has_value();
 }
 
@@ -323,7 +321,7 @@ void Role::stored(std::uint64_t batch, Performed performed) {
             following->learner.truncated(common_.now, truncated ? Result<void>() : *performed.notTruncated);
         following->learner.synced(common_.now, durable);
     }
-    pump(); // a server that stands alone commits what is durable in take(), the next batch being on its way
+    pump(); // A standalone server commits later, in take(), once the next batch has been submitted.
 }
 
 // --- Links on the quorum port ---
@@ -333,7 +331,7 @@ void Role::quorumAccepted(LinkId link, std::string address) {
     if (auto* const leading = as<Leading>())
         leading->leader.accepted(common_.now, link);
     else if (isLooking())
-        earlyUntil_ = std::min(earlyUntil_, common_.now + kEarlyPatience);
+        earlyUntil_ = std::min(earlyUntil_, common_.now + kEarlyLinkTimeout);
     else
         hangUp(link);
 }
@@ -351,7 +349,7 @@ void Role::quorumReceived(LinkId link, std::string_view bytes) {
         place->second.early += bytes;
     else
         hangUp(link);
-    pump(); // what has been committed is applied ahead of the next input
+    pump(); // Apply committed transactions before the next input.
 }
 
 void Role::quorumWritable(LinkId link) {

@@ -1,8 +1,8 @@
-// Role: what a server does among the others, or alone. It looks for a leader, leads or follows, and carries
-// what Zab asks for between the links, the disk and the tree; its clients' writes and syncs go through it.
+// Role runs a server as leader, follower, observer or standalone server, and elects a leader when necessary.
+// It connects Zab to the quorum links, the disk and the tree. All client writes and syncs pass through it.
 //
-// What state the server is in is one variant: each of its structs holds what that state needs and no other
-// does. The election goes on in all of them, since others may still ask for our vote.
+// The current state is a variant (see state.h). The election object stays active in every state of an
+// ensemble member, because other servers may still ask for its vote.
 //
 // Rules: Apache's QuorumPeer; protocol.md, "Election port" and "Quorum port".
 #pragma once
@@ -19,20 +19,20 @@ namespace zk::server {
 
 class Role final : public Requests {
   public:
-    // The clients are made after it, and outlive every call.
+    // `clients` may be constructed after this object, but must be alive during every call.
     Role(Common& common, History& history, Snapshots& snapshots, Clients& clients)
         : common_(common), history_(history), snapshots_(snapshots), clients_(clients) {}
 
     void start();
     void tick();
-    // Carries out what the machines ask for, until they ask for nothing more.
+    // Performs the actions that the state machines request, until none are left.
     void pump();
-    // A batch of duties is durable, or has failed.
+    // Called when a batch of disk operations is durable or has failed.
     void stored(std::uint64_t batch, Performed performed);
     void snapshotStored(Performed performed);
-    // A server that stands alone commits what is durable, a bounded number at a time. `hands`: a batch goes
-    // to the disk in this turn.
-    void commitAlone(bool hands);
+    // Commits a bounded number of durable transactions on a standalone server. `hands` is true if a batch is
+    // submitted to the disk in this turn.
+    void commitStandalone(bool hands);
     void stop();
     Instant wakeAt() const;
 
@@ -40,7 +40,7 @@ class Role final : public Requests {
     bool isServing() const;
     bool isOver() const { return is<Over>(); }
 
-    // --- The others; see Node ---
+    // --- Input from other servers; see Node ---
     void electionMessage(Sid from, std::string_view payload);
     void electionUndelivered(Sid to);
     void electionConnected(Sid peer);
@@ -63,9 +63,9 @@ class Role final : public Requests {
 
   private:
     struct QuorumLink {
-        std::string address; // of one that came in
-        WallTime since{};    // likewise
-        std::string early;   // what came while nobody could take it
+        std::string address; // Incoming links only.
+        WallTime since{};    // Incoming links only.
+        std::string early;   // Input that arrived before this server became the leader.
         std::optional<Missed> missed{};
     };
 
@@ -81,14 +81,14 @@ class Role final : public Requests {
     const One* as() const {
         return std::get_if<One>(&state_);
     }
-    // Null where others decide.
+    // Returns null unless this server is an established leader or standalone.
     Authority* authority();
     const Authority* authority() const { return const_cast<Role*>(this)->authority(); }
-    // Those that this server watches over; null where others do.
+    // Returns the sessions that this server expires, or null if it expires none.
     Sessions* sessions();
     const Sessions* sessions() const { return const_cast<Role*>(this)->sessions(); }
     bool isLooking() const { return is<Looking>() || is<ReadOnly>(); }
-    // An observer may do without a log.
+    // Returns false for an observer that keeps no transaction log.
     bool logs() const { return common_.config.syncEnabled || state() != trace::ServerState::Observing; }
 
     std::int32_t packetDataLimit() const {
@@ -96,8 +96,8 @@ class Role final : public Requests {
             std::clamp<std::size_t>(common_.config.largestTxn(), jute::kPacketDataLimit, INT32_MAX));
     }
 
-    // --- role.cpp: from one state to the next ---
-    void tellState(trace::ServerState state, Sentence why = {});
+    // --- role.cpp: state transitions ---
+    void reportState(trace::ServerState state, Sentence why = {});
     void lookForLeader(Sentence why);
     void leave();
     void end(trace::ServerState state, Sentence why);
@@ -113,10 +113,10 @@ class Role final : public Requests {
     void hangUp(LinkId link);
     void hangUpAll();
 
-    // --- role_members.cpp: members that others change ---
+    // --- role_members.cpp: reconfiguration by other servers ---
     void spreadMembers();
-    void heedMembers();
-    void hearOfMembers(Sid from, const std::string& text);
+    void applyMembers();
+    void adoptMembersFromVote(Sid from, const std::string& text);
 
     // --- role_status.cpp ---
     void describeLearners(admin::NodeStatus& status) const;
@@ -127,7 +127,7 @@ class Role final : public Requests {
     bool pumpLeader();
     void serveLearners(zab::LeaderReady& ready);
 
-    // --- role_missed.cpp: what a learner missed, from the log ---
+    // --- role_missed.cpp: catching up a learner from the log ---
     void readMissed(const zab::MissedAsk& wanted);
     void missedRead(LogPiece piece);
 
@@ -152,14 +152,14 @@ class Role final : public Requests {
     Clients& clients_;
 
     State state_;
-    std::unique_ptr<election::Election> election_; // null where the server stands alone, or is over
-    std::uint64_t term_ = 0;  // counts the states taken; what belongs to an older one is dropped
-    bool truncating_ = false; // nobody knows what the log ends with
-    bool needsTree_ = false;  // the log could not be cut as a leader wanted: it is to send its tree instead
-    int failedFollows_ = 0;   // since the last time that this server served
-    std::unordered_map<LinkId, QuorumLink> links_; // open ones
+    std::unique_ptr<election::Election> election_; // Null if the server is standalone or has stopped.
+    std::uint64_t term_ = 0;  // Counts state changes. Results from an earlier state are dropped.
+    bool truncating_ = false; // The log is being truncated, so its last zxid is unknown.
+    bool needsTree_ = false;  // Truncation failed, so the leader has to send a snapshot.
+    int failedFollows_ = 0;   // Counted since this server last served clients.
+    std::unordered_map<LinkId, QuorumLink> links_; // The open links.
     LinkId lastLink_ = 0;
-    Instant earlyUntil_ = kNever; // then those who came while we look for a leader are sent away
+    Instant earlyUntil_ = kNever; // When learners that connected during the election are disconnected.
 
     Instant lookingSince_{}, unavailableSince_{}, servingSince_{};
     std::map<std::string, std::int64_t> quotaRefusals_; // by top-level znode

@@ -1,11 +1,11 @@
-// A server that follows, or observes: the link to its leader, and what comes over it.
+// The follower and observer roles: the link to the leader and its packets.
 #include "server/role.h"
 
 namespace zk::server {
 
 namespace {
 
-// A leader may learn later than its followers that it leads, and Apache's listens from then on only.
+// A leader may finish the election after its followers, and an Apache leader only starts listening then.
 constexpr Duration kDialDelay = std::chrono::milliseconds(20),
                    kDialPatience = std::chrono::milliseconds(1200);
 // Back-off after failed attempts to follow: kRetryDelay for each after the first, at most kRetryLimit.
@@ -33,7 +33,7 @@ void Role::follow(const election::Decision& decision) {
     ++term_;
     endReadOnly();
     hangUpAll();
-    tellState(decision.state);
+    reportState(decision.state);
     const config::ServerConfig& config = common_.config;
     zab::LearnerOptions options;
     options.self = common_.sid;
@@ -44,7 +44,7 @@ void Role::follow(const election::Decision& decision) {
     options.initLimit = config.initLimit;
     options.syncLimit = config.syncLimit;
     options.packetDataLimit = packetDataLimit();
-    // Who has logged nothing gets a snapshot.
+    // A learner that reports an empty log gets a snapshot.
     Following& following =
         state_.emplace<Following>(options, needsTree_ ? Zxid() : history_.lastLogged(), history_, common_);
     const int limit = config.connectToLearnerMasterLimit;
@@ -91,7 +91,7 @@ bool Role::pumpLearner() {
     for (zab::Persist& duty : ready.persist) {
         const auto* const append = std::get_if<zab::Append>(&duty);
         if (append != nullptr && !history_.keep(append->entry)) {
-            lookForLeader(Core::tr("the leader's transaction %1 cannot be read", hex(append->entry.zxid)));
+            lookForLeader(Core::tr("cannot decode transaction %1 from the leader", hex(append->entry.zxid)));
             return true;
         }
         persist(duty);

@@ -1,4 +1,4 @@
-// A server that leads: the learners, and what their clients ask.
+// The leader role: the learners and the requests that they forward.
 #include "server/role.h"
 
 namespace zk::server {
@@ -12,7 +12,7 @@ Leading::Leading(zab::LeaderOptions options, History& history, Common& common)
 void Role::lead() {
     ++term_;
     endReadOnly();
-    tellState(trace::ServerState::Leading);
+    reportState(trace::ServerState::Leading);
     const config::ServerConfig& config = common_.config;
     zab::LeaderOptions options;
     options.self = common_.sid;
@@ -73,7 +73,7 @@ bool Role::pumpLeader() {
            !ready.revalidate.empty() || ready.established;
 }
 
-// What the learners' clients ask of their leader.
+// Handles the client requests that learners have forwarded.
 void Role::serveLearners(zab::LeaderReady& ready) {
     Leading& leading = *as<Leading>();
     if (!leading.authority) return;
@@ -93,7 +93,7 @@ void Role::serveLearners(zab::LeaderReady& ready) {
         propose({one.request.session, one.request.cxid, one.request.type, one.request.body, &one.authinfo,
                  one.link},
                 {});
-        if (!is<Leading>()) return; // the epoch's numbers were used up
+        if (!is<Leading>()) return; // The epoch ran out of zxids.
     }
 }
 

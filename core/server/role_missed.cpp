@@ -1,13 +1,13 @@
-// A learner that was away for long is sent what it missed, from the log on the disk; or a snapshot, where the
-// log does not lead on from where it is, takes too long to look through, or holds more than that share of a
-// snapshot which the configuration allows (snapshotSizeFactor, as in Apache's LearnerHandler).
+// Catches up a learner that is far behind, from the transaction log on disk. The learner gets a snapshot
+// instead if the log does not continue from its zxid, takes too long to scan, or is too large compared with
+// a snapshot (snapshotSizeFactor, as in Apache's LearnerHandler).
 #include "server/role.h"
 
 namespace zk::server {
 
 namespace {
 
-// What a znode takes in a snapshot beside its path and its data.
+// The size of a znode in a snapshot, excluding its path and data.
 constexpr std::size_t kZnodeBytes = 76;
 
 bool isWorthIt(std::size_t bytes, const tree::DataTree& tree, double factor) {
@@ -35,7 +35,7 @@ void Role::missedRead(LogPiece piece) {
         missed.bytes += piece.bytes;
         const config::ServerConfig& config = common_.config;
         const double factor = config.snapshotSizeFactor;
-        // The learner hears nothing meanwhile, and gives up after initLimit.
+        // The learner receives nothing during the scan, and times out after initLimit.
         const bool isLate = common_.now - missed.since > config.tickTime * config.initLimit / 2;
         if (!piece.leadsOn || isLate || factor < 0 || !isWorthIt(missed.bytes, history_.tree(), factor))
             return leading->leader.missed(common_.now, piece.learner, {});

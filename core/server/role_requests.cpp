@@ -1,6 +1,6 @@
-// From a request to its commit. Whoever has the authority makes a transaction of each write, logs it and
-// sends it to the learners; a learner sends the write to its leader. Once a transaction is committed it is
-// applied, and its client is answered.
+// The path from a request to its commit. A leader or standalone server turns each write into a transaction,
+// logs it and sends it to any learners. A learner forwards writes to the leader. Once a transaction is
+// committed, it is applied and the client gets its response.
 #include "server/role.h"
 
 #include "base/assert.h"
@@ -18,7 +18,7 @@ const std::vector<jute::Id> kNobody;
 
 } // namespace
 
-// --- What clients ask ---
+// --- Client requests ---
 
 void Role::openSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) {
     if (auto* const readOnly = as<ReadOnly>()) {
@@ -71,7 +71,7 @@ void Role::sync(const WriteRequest& request, const Origin& origin) {
     } else if (history_.waiting().empty()) {
         clients_.synced(origin);
     } else {
-        history_.syncBehindLast(origin);
+        history_.syncAfterLast(origin);
     }
 }
 
@@ -81,14 +81,15 @@ void Role::closeReader(SessionId session) {
 
 // --- Transactions ---
 
-// Makes a transaction of the request, and sends it on its way to the disk and the followers. Precondition:
-// this server has the authority. It may have lost it afterwards.
+// Turns the request into a transaction and sends it to the disk and the followers. Precondition: authority()
+// is not null. It may be null afterwards.
 void Role::propose(const WriteRequest& request, const Origin& origin) {
     Preparer& preparer = authority()->preparer;
     auto* const leading = as<Leading>();
     Zxid zxid = history_.lastProposed().next();
     if (leading != nullptr && zxid.counter() == UINT32_MAX)
-        return lookForLeader(Core::tr("the epoch's last transaction number is used up: a new epoch is due"));
+        return lookForLeader(
+            Core::tr("the zxid counter for this epoch is exhausted, so a new election is required"));
     if (zxid.counter() == 0) zxid = zxid.next();
     zab::TxnBytes txn =
         history_.propose(zxid, preparer.prepare(request, zxid, common_.wall, common_.now), origin);
@@ -99,7 +100,7 @@ void Role::propose(const WriteRequest& request, const Origin& origin) {
     common_.tracer.tell(trace::Proposed{zxid});
 }
 
-// One line a second at most: whoever exceeds a quota does so again and again.
+// Logs at most one line per second, because a client that exceeds a quota usually keeps doing so.
 void Role::quotaExceeded(const QuotaExcess& excess) {
     if (excess.refused) {
         const std::string name = excess.path.substr(1, excess.path.find('/', 1) - 1);
@@ -118,12 +119,12 @@ void Role::expireSessions() {
     for (const SessionId session : authority()->sessions.takeExpired(common_.now)) {
         ++common_.counters[Counter::StaleSessionsExpired];
         propose({session, 0, OpCode::CloseSession, {}, &kNobody, kOwnerNone}, {});
-        if (authority() == nullptr) return; // the last transaction number of an epoch was used up
+        if (authority() == nullptr) return; // The epoch ran out of zxids.
     }
 }
 
 void Role::removeContainers() {
-    while (Authority* const decides = authority()) { // as above
+    while (Authority* const decides = authority()) { // The epoch can run out of zxids here too.
         const auto path = decides->reaper.next(history_.tree(), common_.now, common_.wall);
         if (!path) return;
         propose({0, 0, OpCode::DeleteContainer, jute::encode(jute::PathRecord{*path}), &kNobody, kOwnerSelf},
@@ -134,17 +135,18 @@ void Role::removeContainers() {
 // --- Commits ---
 
 bool Role::mayCommit() const {
-    return is<Alone>() && !history_.waiting().empty() &&
+    return is<Standalone>() && !history_.waiting().empty() &&
            history_.waiting().front().zxid <= common_.store.durable();
 }
 
-// The next batch goes to the disk first, but a disk that is as fast as we are must not keep us from
-// answering. Commits go in bounded batches, so that replies leave early. The bound grows with the backlog.
-void Role::commitAlone(bool hands) {
-    auto* const alone = as<Alone>();
-    if (alone == nullptr) return;
-    const bool commits = !hands || alone->handedLast;
-    alone->handedLast = hands && !alone->handedLast;
+// Submitting the next disk batch has priority, but only every other turn, so that a fast disk cannot starve
+// responses. Commits are made in bounded batches, so that responses leave early. The bound grows with the
+// backlog.
+void Role::commitStandalone(bool hands) {
+    auto* const standalone = as<Standalone>();
+    if (standalone == nullptr) return;
+    const bool commits = !hands || standalone->handedLast;
+    standalone->handedLast = hands && !standalone->handedLast;
     std::size_t left =
         commits ? std::clamp(history_.waiting().size() / 2, kCommitsInATurn, kMostCommitsInATurn) : 0;
     for (; left > 0 && mayCommit(); --left) {
@@ -157,8 +159,8 @@ void Role::commitAlone(bool hands) {
     common_.ready.again = mayCommit();
 }
 
-// In an ensemble Zab says what is committed. A sync is answered between the transactions that were there
-// before it and those behind, as its leader saw them.
+// Applies the transactions that Zab has committed. Each sync completes at the position in the transaction
+// order at which the leader received it.
 void Role::commitAndSync(const std::vector<zab::LogEntry>& committed,
                          const std::vector<zab::DueSync>& syncs) {
     auto due = syncs.begin();
@@ -168,7 +170,7 @@ void Role::commitAndSync(const std::vector<zab::LogEntry>& committed,
         if (applied == committed.size()) return;
         const Zxid zxid = committed[applied].zxid;
         if (zxid <= history_.tree().lastZxid())
-            continue; // applied when this server began to look for a leader
+            continue; // It was applied when this server started the election.
         ZK_ASSERT(!history_.waiting().empty() && history_.waiting().front().zxid == zxid);
         apply(history_.takeFirst());
     }
@@ -191,8 +193,8 @@ void Role::apply(const History::Waiting& committed) {
     const bool serving = isServing(), changesMembers = common_.members.agreeUpTo(committed.zxid);
     if (decides != nullptr) decides->preparer.applied(committed.zxid);
     common_.measures.applied(txn, is<Leading>(), following != nullptr);
-    // Before it serves, its tree may be ahead: an Apache leader's snapshot holds some of what follows it
-    // already.
+    // Before the server serves clients, its tree may be ahead, because an Apache leader's snapshot can
+    // already include later transactions.
     if (result.digestDiffers && serving) {
         ++common_.counters[Counter::DigestMismatchesCount];
         common_.tracer.tell(trace::DigestMismatch{committed.zxid});
@@ -205,7 +207,7 @@ void Role::apply(const History::Waiting& committed) {
         if (following != nullptr) following->writes.erase(txn.header.clientId);
     }
     if (!serving || !logs()) return;
-    // A start would not know that a change of the members was committed, had it to read it in the log.
+    // Take a snapshot, because after a restart the log alone does not show that the change was committed.
     if (changesMembers) snapshots_.write([](std::optional<Zxid>) {});
     snapshots_.beginIfDue();
 }

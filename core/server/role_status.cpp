@@ -1,4 +1,4 @@
-// What a server tells about its role, for the four-letter words, the admin commands and the window.
+// Reports the server's role for the four-letter words, the admin commands and the console.
 #include "server/role.h"
 
 namespace zk::server {
@@ -36,7 +36,7 @@ void Role::describeLearners(admin::NodeStatus& status) const {
     status.leader = common_.sid;
     if (leading.authority) {
         status.leaderUptimeMs = millisecondsBetween(servingSince_, common_.now);
-        // As an Apache leader tells it: the epoch has begun before anything is written in it.
+        // Like Apache, report the new epoch even before its first transaction.
         status.zxid = std::max(status.zxid, Zxid(leading.leader.epoch(), 0));
     }
     status.pendingSyncs = static_cast<std::int64_t>(leading.syncs.size());

@@ -16,7 +16,8 @@ void Snapshots::tick() {
     purgeAt_ = common_.now + common_.config.purgeInterval;
 }
 
-// Half of each limit, and by chance up to all of it: not every server is to write its snapshot at once.
+// Picks a random threshold between half and all of each limit, so that servers take snapshots at different
+// times.
 void Snapshots::chooseThreshold() {
     const auto between = [this](std::uint64_t half) {
         return half + common_.rng.below(std::max<std::uint64_t>(half, 1));
@@ -34,26 +35,26 @@ void Snapshots::beginIfDue() {
     begin();
 }
 
-void Snapshots::write(Told told) {
-    next_.push_back(std::move(told));
+void Snapshots::write(Done done) {
+    next_.push_back(std::move(done));
     if (!view_) begin();
 }
 
 void Snapshots::stopBeginning() {
-    tell(std::exchange(next_, {}), {});
+    notify(std::exchange(next_, {}), {});
 }
 
 void Snapshots::abandon() {
     if (!view_) return;
     view_.reset();
     common_.store.push(AbandonSnapshot{});
-    tell(std::exchange(waiting_, {}), {});
-    tell(std::exchange(next_, {}), {});
+    notify(std::exchange(waiting_, {}), {});
+    notify(std::exchange(next_, {}), {});
 }
 
-void Snapshots::tell(std::vector<Told> whom, std::optional<Zxid> zxid) {
-    for (const Told& told : whom)
-        told(zxid);
+void Snapshots::notify(std::vector<Done> callbacks, std::optional<Zxid> zxid) {
+    for (const Done& done : callbacks)
+        done(zxid);
 }
 
 void Snapshots::begin() {
@@ -79,10 +80,10 @@ void Snapshots::backgroundDone() {
         then();
 }
 
-// One piece is on its way to the disk at a time, so that transactions pass between two of them.
+// Only one piece is queued at a time, so that transactions can be logged between pieces.
 void Snapshots::writePiece() {
     std::string piece;
-    piece.reserve(kSnapshotPieceBytes + kSnapshotPieceBytes / 64); // with room for the znode that fills it
+    piece.reserve(kSnapshotPieceBytes + kSnapshotPieceBytes / 64); // The last znode may exceed the size.
     const bool more = view_->next(piece, kSnapshotPieceBytes);
     if (!piece.empty()) common_.store.push(SnapshotPiece{std::move(piece)});
     if (more) {
@@ -97,7 +98,7 @@ void Snapshots::writePiece() {
     afterWritten(
         [this, zxid = view_->zxid(), since = since_, waiting = std::exchange(waiting_, {})]() mutable {
             common_.measures.add(Summary::Snapshottime, common_.now - since);
-            tell(std::move(waiting), zxid);
+            notify(std::move(waiting), zxid);
             if (!view_ && !next_.empty()) begin();
             common_.tracer.tell(trace::SnapshotTaken{zxid});
         });

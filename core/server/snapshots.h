@@ -1,6 +1,6 @@
-// Snapshots: when a server writes one of its tree, the one that is being written, and who waits for it.
+// Snapshots schedules and writes snapshots of the tree, and notifies the callers that wait for one.
 //
-// A snapshot is written while the server serves on, a piece at a time. The driver may write the pieces in
+// A snapshot is written in pieces while the server keeps serving. The driver may write the pieces in
 // the background, so that the log does not wait for them.
 #pragma once
 
@@ -12,25 +12,25 @@ namespace zk::server {
 
 class Snapshots {
   public:
-    // Told the snapshot's zxid once it is durable; null where it was given up.
-    using Told = std::function<void(std::optional<Zxid>)>;
+    // Receives the snapshot's zxid once it is durable, or nothing if the snapshot was abandoned.
+    using Done = std::function<void(std::optional<Zxid>)>;
 
     Snapshots(Common& common, History& history) : common_(common), history_(history) {}
 
     void start();
-    // Old snapshots and logs are removed when their time has come.
+    // Purges old snapshots and logs when the purge interval has passed.
     void tick();
     Instant wakeAt() const { return purgeAt_; }
 
-    // Begins one where enough was applied since the last. Call only while the server serves.
+    // Starts a snapshot if enough has been applied since the last one. Call it only while serving.
     void beginIfDue();
-    // Writes one of the tree as it is now, behind the one that is being written. As above.
-    void write(Told told);
-    // The server serves no longer: none begins, and who waits for one to begin is told so.
+    // Writes a snapshot, after the one in progress if there is one. Call it only while serving.
+    void write(Done done);
+    // Called when the server stops serving. Cancels the snapshots that have not started yet.
     void stopBeginning();
-    // The tree goes: what is being written of it is given up.
+    // Abandons the snapshot in progress, because the tree is being replaced.
     void abandon();
-    // The driver has moved duties to the background, or has finished them. See Performed::snapshotPending.
+    // Called when the driver starts or finishes background writes. See Performed::snapshotPending.
     void backgroundBegun() { ++inBackground_; }
     void backgroundDone();
 
@@ -40,13 +40,13 @@ class Snapshots {
     // Runs `then` once everything that is queued now has been written, in the background too.
     void afterWritten(std::function<void()> then);
     void chooseThreshold();
-    static void tell(std::vector<Told> whom, std::optional<Zxid> zxid);
+    static void notify(std::vector<Done> callbacks, std::optional<Zxid> zxid);
 
     Common& common_;
     History& history_;
-    std::shared_ptr<tree::View> view_; // being written; null: none is
-    Instant since_{};                  // when that was begun
-    std::vector<Told> waiting_, next_; // for that one, and for the one after it
+    std::shared_ptr<tree::View> view_; // The snapshot in progress, or null.
+    Instant since_{};                  // When it was started.
+    std::vector<Done> waiting_, next_; // Callbacks for this snapshot and the next.
     std::size_t inBackground_ = 0;
     std::vector<std::function<void()>> afterBackground_;
     History::Volume threshold_;

@@ -1,4 +1,4 @@
-// What state a server is in: one variant. Each of its structs holds what that state needs and no other does.
+// The states of a server, as a variant. Each struct holds the data that only its state needs.
 #pragma once
 
 #include "server/authority.h"
@@ -11,10 +11,10 @@
 
 namespace zk::server {
 
-// Transactions that a server which stands alone commits in a turn.
+// Bounds for the number of transactions that a standalone server commits in one turn.
 inline constexpr std::size_t kCommitsInATurn = 128, kMostCommitsInATurn = 1024;
 
-// Builds the tree of a SNAP stream.
+// Builds a tree from a SNAP stream.
 class TreeSink : public zab::SnapshotSink {
   public:
     explicit TreeSink(tree::TreeOptions options) : loader_(options) {}
@@ -26,7 +26,7 @@ class TreeSink : public zab::SnapshotSink {
     tree::Loader loader_;
 };
 
-// What a learner lacks, while it is read from the log: once to see what it weighs, then to be sent.
+// The part of the log that a learner lacks. It is read twice: to measure its size, and then to send it.
 struct Missed {
     storage::LogPlace begin, next;
     Instant since;
@@ -35,50 +35,49 @@ struct Missed {
 };
 
 struct Looking {
-    Instant readersAt = kNever; // then those who only read are served without a leader
+    Instant readersAt = kNever; // When read-only mode starts.
 };
-// Likewise without a leader. The sessions are this server's own: no other knows them, and they end when a
-// leader is found.
+// Read-only mode during an election. The sessions are local to this server and end when a leader is found.
 struct ReadOnly {
     explicit ReadOnly(std::chrono::milliseconds tick) : sessions(tick, true) {}
     Sessions sessions;
 };
-struct Alone {
-    Alone(const History& history, const Common& common)
+struct Standalone {
+    Standalone(const History& history, const Common& common)
         : authority(history.tree(), common.config, common.now) {}
     Authority authority;
-    bool handedLast = false; // the turn before handed out a batch instead of committing
+    bool handedLast = false; // The previous turn submitted a batch instead of committing.
 };
 struct Leading {
     Leading(zab::LeaderOptions options, History& history, Common& common);
     zab::Leader leader;
-    std::optional<Authority> authority;    // once it is established: from then on it serves
-    std::map<std::uint64_t, Origin> syncs; // of its own clients, by the leader's token
+    std::optional<Authority> authority;    // Set once the leader is established and serves clients.
+    std::map<std::uint64_t, Origin> syncs; // Syncs of local clients, keyed by the leader's token.
     std::uint64_t lastSync = 0;
 };
 struct Following {
-    // `lastLogged`: what the leader is told that our log ends with.
+    // `lastLogged` is the last zxid that this server reports to the leader.
     Following(const zab::LearnerOptions& options, Zxid lastLogged, const History& history, Common& common);
     Sid leader;
-    bool observes; // has no vote
+    bool observes; // True for an observer.
     TreeSink sink;
     zab::Learner learner;
     Instant since;
     bool serves = false;
-    // The link to the leader, and when it is dialled again.
+    // The link to the leader, and the schedule for reconnecting.
     LinkId link = 0;
     bool linkUp = false;
     Instant dialAt = kNever, dialUntil = kNever;
-    // What our clients asked of the leader, until it is answered.
+    // Requests that were forwarded to the leader and have not completed yet.
     struct Write {
         std::int32_t cxid = 0;
         Origin origin;
     };
     std::unordered_map<SessionId, std::deque<Write>> writes;
     std::deque<Origin> syncs;
-    std::unordered_map<SessionId, std::uint64_t> revalidating; // -> connection
+    std::unordered_map<SessionId, std::uint64_t> revalidating; // The values are connection IDs.
 
-    // Who of our clients asked for this transaction.
+    // Removes and returns the local request that caused this transaction, if there is one.
     Origin takeOrigin(const jute::TxnHeader& header);
 };
 struct Over {
@@ -86,6 +85,6 @@ struct Over {
     trace::ServerState state; // Stopped or Crashed
 };
 
-using State = std::variant<Looking, ReadOnly, Alone, Leading, Following, Over>;
+using State = std::variant<Looking, ReadOnly, Standalone, Leading, Following, Over>;
 
 } // namespace zk::server

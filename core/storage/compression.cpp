@@ -20,7 +20,7 @@ constexpr std::string_view kSnappyMark = kSnappyHeader.substr(0, 8);
 constexpr std::size_t kSnappyBlock = 32 * 1024;
 
 Error corrupt(const std::string& path, const Sentence& what) {
-    return {Errc::Corrupt, Core::tr("%1 is damaged: %2", path, what)};
+    return {Errc::Corrupt, Core::tr("%1 is corrupt: %2", path, what)};
 }
 
 class GzDecompressor : public Decompressor {
@@ -43,13 +43,14 @@ class GzDecompressor : public Decompressor {
         }
         ended_ = state == Z_STREAM_END;
         if (!ended_ && state != Z_BUF_ERROR) return noStream(); // else it wants more
-        if (ended_ && stream_.avail_in > 0) return corrupt(path_, Core::tr("there are bytes behind its end"));
+        if (ended_ && stream_.avail_in > 0)
+            return corrupt(path_, Core::tr("unexpected data after the end of the gzip stream"));
         return {};
     }
     Result<void> finish() override { return ended_ ? Result<void>() : noStream(); }
 
   private:
-    Error noStream() const { return corrupt(path_, Core::tr("it is no gzip stream, or not a whole one")); }
+    Error noStream() const { return corrupt(path_, Core::tr("invalid or truncated gzip stream")); }
     const std::string path_;
     z_stream stream_{};
     bool ended_ = false;
@@ -90,7 +91,7 @@ class SnappyDecompressor : public Decompressor {
         std::string_view left = pending_;
         if (!begun_) {
             if (!left.starts_with(kSnappyMark.substr(0, left.size())))
-                return corrupt(path_, Core::tr("it does not begin as a snappy stream does"));
+                return corrupt(path_, Core::tr("invalid Snappy header"));
             if (left.size() < kSnappyHeader.size()) return {};
             left.remove_prefix(kSnappyHeader.size());
             begun_ = true;
@@ -98,11 +99,11 @@ class SnappyDecompressor : public Decompressor {
         std::string block;
         while (left.size() >= kLength) {
             const auto length = loadBigEndian<std::int32_t>(left.data());
-            if (length <= 0) return corrupt(path_, Core::tr("a block of it is no snappy"));
+            if (length <= 0) return corrupt(path_, Core::tr("invalid Snappy block"));
             const auto size = static_cast<std::size_t>(length);
             if (left.size() < kLength + size) break;
             if (!snappy::Uncompress(left.data() + kLength, size, &block))
-                return corrupt(path_, Core::tr("a block of it is no snappy"));
+                return corrupt(path_, Core::tr("invalid Snappy block"));
             out += block;
             left.remove_prefix(kLength + size);
         }
@@ -111,8 +112,8 @@ class SnappyDecompressor : public Decompressor {
     }
     Result<void> finish() override {
         if (begun_ && pending_.empty()) return {};
-        return corrupt(path_, begun_ ? Core::tr("it ends within a block")
-                                     : Core::tr("it does not begin as a snappy stream does"));
+        return corrupt(path_, begun_ ? Core::tr("the last Snappy block is truncated")
+                                     : Core::tr("invalid Snappy header"));
     }
 
   private:
@@ -186,8 +187,10 @@ Result<std::unique_ptr<Decompressor>> decompressorFor(Compression method, const 
 #ifdef VIV_SNAPPY
     return std::make_unique<SnappyDecompressor>(path);
 #else
-    return Error{Errc::Corrupt,
-                 Core::tr("%1 cannot be read: this build has no snappy; build it with libsnappy", path)};
+    return Error{
+        Errc::Corrupt,
+        Core::tr("cannot read %1: this build does not support Snappy; rebuild Vivarium with libsnappy",
+                 path)};
 #endif
 }
 

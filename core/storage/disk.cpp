@@ -1,5 +1,7 @@
 #include "storage/disk.h"
 
+#include "storage/disk_error.h"
+
 #include "base/text_file.h"
 
 namespace zk::storage {
@@ -11,10 +13,10 @@ class StorageCategory : public boost::system::error_category {
     const char* name() const noexcept override { return "zk.storage"; }
     std::string message(int code) const override {
         switch (static_cast<Errc>(code)) {
-        case Errc::Io: return Core::tr("the disk refused an operation").english();
-        case Errc::Corrupt: return Core::tr("a file does not hold what was written to it").english();
-        case Errc::Locked: return Core::tr("another process uses this directory").english();
-        case Errc::Missing: return Core::tr("a file that should be there is not").english();
+        case Errc::Io: return Core::tr("a disk operation failed").english();
+        case Errc::Corrupt: return Core::tr("a data file is corrupt").english();
+        case Errc::Locked: return Core::tr("the directory is in use by another process").english();
+        case Errc::Missing: return Core::tr("a required file is missing").english();
         }
         return Core::tr("unknown storage error").english();
     }
@@ -60,6 +62,29 @@ Result<void> replaceFile(Disk& disk, const std::string& path, std::string_view b
 
 Result<void> replaceFilePrivately(Disk& disk, const std::string& path, std::string_view bytes) {
     return replaceWith(disk, path, bytes, true);
+}
+
+Sentence describeFailure(DiskOperation operation, const std::string& path, const Sentence& cause) {
+    switch (operation) {
+    case DiskOperation::Open: return Core::tr("cannot open %1: %2", path, cause);
+    case DiskOperation::Read: return Core::tr("cannot read %1: %2", path, cause);
+    case DiskOperation::Write: return Core::tr("cannot write %1: %2", path, cause);
+    case DiskOperation::Create: return Core::tr("cannot create %1: %2", path, cause);
+    case DiskOperation::Remove: return Core::tr("cannot delete %1: %2", path, cause);
+    case DiskOperation::Rename: return Core::tr("cannot rename %1: %2", path, cause);
+    case DiskOperation::Replace: return Core::tr("cannot replace %1: %2", path, cause);
+    case DiskOperation::List: return Core::tr("cannot list the directory %1: %2", path, cause);
+    case DiskOperation::Sync: return Core::tr("cannot sync %1: %2", path, cause);
+    case DiskOperation::Truncate: return Core::tr("cannot truncate %1: %2", path, cause);
+    case DiskOperation::Lock: return Core::tr("cannot lock %1: %2", path, cause);
+    case DiskOperation::SetPermissions: return Core::tr("cannot set the permissions of %1: %2", path, cause);
+    case DiskOperation::Stat: return Core::tr("cannot access %1: %2", path, cause);
+    case DiskOperation::FreeSpace:
+        return Core::tr("cannot determine the free disk space in %1: %2", path, cause);
+    case DiskOperation::MakeDirectory: return Core::tr("cannot create the directory %1: %2", path, cause);
+    case DiskOperation::SyncDirectory: return Core::tr("cannot sync the directory %1: %2", path, cause);
+    }
+    return cause;
 }
 
 } // namespace zk::storage

@@ -81,8 +81,8 @@ class Disk {
 
 // What to do about data that is damaged or lacks a part.
 inline Sentence remedy() {
-    return Core::tr("restore the files from a copy; or, where this server is one of an ensemble, empty its "
-                    "directory, and it takes the data from the others");
+    return Core::tr("restore the files from a backup or, if the server is part of an ensemble, empty its "
+                    "data directory so that it resynchronises from the leader");
 }
 
 // The disk of this system.

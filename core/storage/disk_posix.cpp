@@ -4,6 +4,7 @@
 #if !defined(_WIN32)
 
 #include "storage/disk.h"
+#include "storage/disk_error.h"
 #include "storage/full_sync_posix.h"
 
 #include <algorithm>
@@ -22,28 +23,27 @@ namespace zk::storage {
 
 namespace {
 
-constexpr const char* kRead = "read";
-
-Sentence advice(std::string_view verb, int code) {
+Sentence withAdvice(const Sentence& failure, DiskOperation operation, int code) {
     switch (code) {
     case ENOSPC:
-    case EDQUOT: return Core::tr("; make room on the disk");
+    case EDQUOT: return Core::tr("%1; free some disk space", failure);
     case EACCES:
     case EPERM:
     case EROFS:
-        return verb == kRead ? Core::tr("; let this user read it")
-                             : Core::tr("; let this user write there, or choose another directory");
+        return operation == DiskOperation::Read
+                   ? Core::tr("%1; give this user read permission", failure)
+                   : Core::tr("%1; give this user write permission, or choose another directory", failure);
     case EMFILE:
-    case ENFILE: return Core::tr("; raise the limit of open files");
-    default: return Sentence();
+    case ENFILE: return Core::tr("%1; raise the limit on open files", failure);
+    default: return failure;
     }
 }
 
-// "cannot write /data/log.1: No space left on device; make room on the disk"
-Error systemError(const char* verb, const std::string& path, int code) {
+// "cannot write /data/log.1: No space left on device; free some disk space"
+Error systemError(DiskOperation operation, const std::string& path, int code) {
+    const Sentence cause = toSentence(std::error_code(code, std::generic_category()));
     return {code == ENOENT ? Errc::Missing : Errc::Io,
-            Core::tr("cannot %1 %2: %3%4", Sentence::phrase(verb), path,
-                     std::error_code(code, std::generic_category()), advice(verb, code))};
+            withAdvice(describeFailure(operation, path, cause), operation, code)};
 }
 
 // A descriptor that closes itself.
@@ -69,9 +69,10 @@ auto retrying(Call call) {
     return result;
 }
 
-Result<Descriptor> openDescriptor(const char* verb, const std::string& path, int flags, mode_t mode = 0644) {
+Result<Descriptor> openDescriptor(DiskOperation operation, const std::string& path, int flags,
+                                  mode_t mode = 0644) {
     const int value = retrying([&] { return ::open(path.c_str(), flags | O_CLOEXEC, mode); });
-    if (value < 0) return systemError(verb, path, errno);
+    if (value < 0) return systemError(operation, path, errno);
     return Descriptor(value);
 }
 
@@ -96,7 +97,7 @@ class PosixFile : public File {
             const auto written = retrying([&] {
                 return ::pwrite(descriptor_.get(), bytes.data(), bytes.size(), static_cast<off_t>(offset));
             });
-            if (written < 0) return systemError("write", path_, errno);
+            if (written < 0) return systemError(DiskOperation::Write, path_, errno);
             bytes.remove_prefix(static_cast<std::size_t>(written));
             offset += static_cast<std::uint64_t>(written);
         }
@@ -104,19 +105,19 @@ class PosixFile : public File {
     }
 
     Result<void> sync() override {
-        if (syncDescriptor(descriptor_.get()) != 0) return systemError("sync", path_, errno);
+        if (syncDescriptor(descriptor_.get()) != 0) return systemError(DiskOperation::Sync, path_, errno);
         return {};
     }
 
     Result<void> truncate(std::uint64_t size) override {
         if (retrying([&] { return ::ftruncate(descriptor_.get(), static_cast<off_t>(size)); }) != 0)
-            return systemError("truncate", path_, errno);
+            return systemError(DiskOperation::Truncate, path_, errno);
         return {};
     }
 
     Result<std::uint64_t> size() override {
         struct stat status{};
-        if (::fstat(descriptor_.get(), &status) != 0) return systemError("look at", path_, errno);
+        if (::fstat(descriptor_.get(), &status) != 0) return systemError(DiskOperation::Stat, path_, errno);
         return static_cast<std::uint64_t>(status.st_size);
     }
 
@@ -131,7 +132,7 @@ class PosixFile : public File {
                 return ::pread(descriptor_.get(), bytes.data() + filled, bytes.size() - filled,
                                static_cast<off_t>(offset + filled));
             });
-            if (got < 0) return systemError(kRead, path_, errno);
+            if (got < 0) return systemError(DiskOperation::Read, path_, errno);
             if (got == 0) break;
             filled += static_cast<std::size_t>(got);
         }
@@ -169,26 +170,27 @@ class PosixDisk : public Disk {
         : fileMode_(isPrivate ? 0600 : 0644), directoryMode_(isPrivate ? 0700 : 0755) {}
 
     Result<std::unique_ptr<File>> open(const std::string& path) override {
-        auto descriptor = openDescriptor("open", path, O_RDWR);
+        auto descriptor = openDescriptor(DiskOperation::Open, path, O_RDWR);
         if (!descriptor) return descriptor.error();
         return std::make_unique<PosixFile>(std::move(*descriptor), path);
     }
 
     Result<std::unique_ptr<File>> openToRead(const std::string& path) override {
-        auto descriptor = openDescriptor(kRead, path, O_RDONLY);
+        auto descriptor = openDescriptor(DiskOperation::Read, path, O_RDONLY);
         if (!descriptor) return descriptor.error();
         return std::make_unique<PosixFile>(std::move(*descriptor), path);
     }
 
     Result<std::unique_ptr<File>> create(const std::string& path) override {
-        auto descriptor = openDescriptor("create", path, O_RDWR | O_CREAT | O_TRUNC, fileMode_);
+        auto descriptor = openDescriptor(DiskOperation::Create, path, O_RDWR | O_CREAT | O_TRUNC, fileMode_);
         if (!descriptor) return descriptor.error();
         return std::make_unique<PosixFile>(std::move(*descriptor), path);
     }
 
     Result<std::unique_ptr<File>> createPrivate(const std::string& path) override {
-        if (::unlink(path.c_str()) != 0 && errno != ENOENT) return systemError("replace", path, errno);
-        auto descriptor = openDescriptor("create", path, O_RDWR | O_CREAT | O_EXCL, 0600);
+        if (::unlink(path.c_str()) != 0 && errno != ENOENT)
+            return systemError(DiskOperation::Replace, path, errno);
+        auto descriptor = openDescriptor(DiskOperation::Create, path, O_RDWR | O_CREAT | O_EXCL, 0600);
         if (!descriptor) return descriptor.error();
         return std::make_unique<PosixFile>(std::move(*descriptor), path);
     }
@@ -199,7 +201,7 @@ class PosixDisk : public Disk {
         if (::stat(other.c_str(), &status) != 0) return create(path);
         auto file = createPrivate(path);
         if (file && ::chmod(path.c_str(), status.st_mode & 0777) != 0)
-            return systemError("protect", path, errno);
+            return systemError(DiskOperation::SetPermissions, path, errno);
         return file;
     }
 
@@ -209,7 +211,7 @@ class PosixDisk : public Disk {
             if (::mkdir(part.c_str(), directoryMode_) == 0) {
                 if (auto done = syncDirectory(parentOf(part)); !done) return done;
             } else if (const int code = errno; !isDirectory(part)) {
-                return systemError("make the directory", part, code == EEXIST ? ENOTDIR : code);
+                return systemError(DiskOperation::MakeDirectory, part, code == EEXIST ? ENOTDIR : code);
             }
             if (end == std::string::npos) return {};
         }
@@ -220,7 +222,7 @@ class PosixDisk : public Disk {
                                                             [](DIR* open) { return ::closedir(open); });
         if (!directory) {
             if (errno == ENOENT) return std::vector<std::string>();
-            return systemError("list", path, errno);
+            return systemError(DiskOperation::List, path, errno);
         }
         std::vector<std::string> names;
         errno = 0;
@@ -228,7 +230,7 @@ class PosixDisk : public Disk {
             const std::string name = entry->d_name;
             if (name != "." && name != "..") names.push_back(name);
         }
-        if (errno != 0) return systemError("list", path, errno);
+        if (errno != 0) return systemError(DiskOperation::List, path, errno);
         std::sort(names.begin(), names.end());
         return names;
     }
@@ -237,47 +239,47 @@ class PosixDisk : public Disk {
         struct stat status{};
         if (::stat(path.c_str(), &status) == 0) return true;
         if (errno == ENOENT || errno == ENOTDIR) return false;
-        return systemError("look at", path, errno);
+        return systemError(DiskOperation::Stat, path, errno);
     }
 
     Result<void> remove(const std::string& path) override {
-        if (::unlink(path.c_str()) != 0) return systemError("remove", path, errno);
+        if (::unlink(path.c_str()) != 0) return systemError(DiskOperation::Remove, path, errno);
         return {};
     }
 
     Result<void> rename(const std::string& from, const std::string& to) override {
-        if (::rename(from.c_str(), to.c_str()) != 0) return systemError("rename", from, errno);
+        if (::rename(from.c_str(), to.c_str()) != 0) return systemError(DiskOperation::Rename, from, errno);
         return {};
     }
 
     Result<void> syncDirectory(const std::string& path) override {
-        const auto descriptor = openDescriptor("sync the directory", path, O_RDONLY | O_DIRECTORY);
+        const auto descriptor = openDescriptor(DiskOperation::SyncDirectory, path, O_RDONLY | O_DIRECTORY);
         if (!descriptor) return descriptor.error();
         if (retrying([&] { return ::fsync(descriptor->get()); }) != 0)
-            return systemError("sync the directory", path, errno);
+            return systemError(DiskOperation::SyncDirectory, path, errno);
         return {};
     }
 
     Result<std::unique_ptr<DirectoryLock>> lock(const std::string& directory) override {
         const std::string path = lockFile(directory);
         // Not through a link: who may write into the directory could have any file of ours overwritten.
-        auto descriptor = openDescriptor("lock", path, O_RDWR | O_CREAT | O_NOFOLLOW, 0600);
+        auto descriptor = openDescriptor(DiskOperation::Lock, path, O_RDWR | O_CREAT | O_NOFOLLOW, 0600);
         if (!descriptor) return descriptor.error();
         if (retrying([&] { return ::flock(descriptor->get(), LOCK_EX | LOCK_NB); }) != 0) {
-            if (errno != EWOULDBLOCK) return systemError("lock", path, errno);
+            if (errno != EWOULDBLOCK) return systemError(DiskOperation::Lock, path, errno);
             return heldByAnother(directory, descriptor->get());
         }
         (void)::fchmod(descriptor->get(), 0600); // whoever can open it can hold it
         const std::string owner = std::to_string(::getpid()) + "\n";
         if (::ftruncate(descriptor->get(), 0) != 0 ||
             ::pwrite(descriptor->get(), owner.data(), owner.size(), 0) != static_cast<ssize_t>(owner.size()))
-            return systemError("write", path, errno);
+            return systemError(DiskOperation::Write, path, errno);
         return std::make_unique<PosixLock>(std::move(*descriptor));
     }
 
     Result<std::uint64_t> freeBytes(const std::string& path) override {
         struct statvfs status{};
-        if (::statvfs(path.c_str(), &status) != 0) return systemError("look at the disk of", path, errno);
+        if (::statvfs(path.c_str(), &status) != 0) return systemError(DiskOperation::FreeSpace, path, errno);
         return static_cast<std::uint64_t>(status.f_bavail) * status.f_frsize;
     }
 
@@ -290,7 +292,7 @@ class PosixDisk : public Disk {
     static Error heldByAnother(const std::string& directory, int descriptor) {
         const std::string pid = ownerIn(descriptor);
         return {Errc::Locked,
-                Core::tr("%1 is in use by %2; stop it, or attach to it", directory,
+                Core::tr("%1 is in use by %2; stop that process or attach to it", directory,
                          (pid.empty() ? Core::tr("another process") : Core::tr("process %1", pid)))};
     }
 
@@ -308,7 +310,7 @@ std::unique_ptr<Disk> privateDisk() {
 }
 
 std::optional<long> lockOwner(const std::string& directory) {
-    const auto descriptor = openDescriptor(kRead, lockFile(directory), O_RDONLY | O_NOFOLLOW);
+    const auto descriptor = openDescriptor(DiskOperation::Read, lockFile(directory), O_RDONLY | O_NOFOLLOW);
     if (!descriptor) return std::nullopt;
     // Who gets it finds it free, and gives it back at once.
     if (retrying([&] { return ::flock(descriptor->get(), LOCK_SH | LOCK_NB); }) == 0) return std::nullopt;

@@ -4,6 +4,7 @@
 #if defined(_WIN32)
 
 #include "storage/disk.h"
+#include "storage/disk_error.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -45,19 +46,20 @@ std::wstring systemName(const std::string& path) {
     return whole.starts_with(L"\\\\") ? L"\\\\?\\UNC" + whole.substr(1) : L"\\\\?\\" + whole;
 }
 
-Sentence advice(DWORD code) {
+Sentence withAdvice(const Sentence& failure, DWORD code) {
     switch (code) {
     case ERROR_DISK_FULL:
-    case ERROR_HANDLE_DISK_FULL: return Core::tr("; make room on the disk");
+    case ERROR_HANDLE_DISK_FULL: return Core::tr("%1; free some disk space", failure);
     case ERROR_ACCESS_DENIED:
-    case ERROR_WRITE_PROTECT: return Core::tr("; let this user write there, or choose another directory");
-    case ERROR_SHARING_VIOLATION: return Core::tr("; close the program that has it open");
-    default: return Sentence();
+    case ERROR_WRITE_PROTECT:
+        return Core::tr("%1; give this user write permission, or choose another directory", failure);
+    case ERROR_SHARING_VIOLATION: return Core::tr("%1; close the program that is using the file", failure);
+    default: return failure;
     }
 }
 
-// "cannot write C:/data/log.1: there is not enough space on the disk (112); make room on the disk"
-Error systemError(const char* verb, const std::string& path, DWORD code = GetLastError()) {
+// "cannot write C:/data/log.1: there is not enough space on the disk (112); free some disk space"
+Error systemError(DiskOperation operation, const std::string& path, DWORD code = GetLastError()) {
     wchar_t text[256] = L"";
     const DWORD size = FormatMessageW(FORMAT_MESSAGE_FROM_SYSTEM | FORMAT_MESSAGE_IGNORE_INSERTS, nullptr,
                                       code, 0, text, 256, nullptr);
@@ -65,9 +67,9 @@ Error systemError(const char* verb, const std::string& path, DWORD code = GetLas
     while (!reason.empty() && (reason.back() == '\n' || reason.back() == '\r' || reason.back() == '.'))
         reason.pop_back();
     const bool missing = code == ERROR_FILE_NOT_FOUND || code == ERROR_PATH_NOT_FOUND;
-    return {missing ? Errc::Missing : Errc::Io,
-            Core::tr("cannot %1 %2: %3 (%4)%5", Sentence::phrase(verb), path,
-                     reason.empty() ? Core::tr("error") : Sentence::data(reason), code, advice(code))};
+    const Sentence cause = reason.empty() ? Core::tr("Windows error %1", code)
+                                          : Sentence::data(reason + " (" + std::to_string(code) + ")");
+    return {missing ? Errc::Missing : Errc::Io, withAdvice(describeFailure(operation, path, cause), code)};
 }
 
 // Calls `attempt` until it returns true, for up to two seconds. Virus scanners, the indexer and backup
@@ -117,7 +119,7 @@ class WindowsFile : public File {
             DWORD written = 0;
             const auto size = static_cast<DWORD>(std::min<std::size_t>(bytes.size(), kMost));
             if (!WriteFile(handle_.get(), bytes.data(), size, &written, &place))
-                return systemError("write", path_);
+                return systemError(DiskOperation::Write, path_);
             bytes.remove_prefix(written);
             offset += written;
         }
@@ -125,7 +127,7 @@ class WindowsFile : public File {
     }
 
     Result<void> sync() override {
-        if (!FlushFileBuffers(handle_.get())) return systemError("sync", path_);
+        if (!FlushFileBuffers(handle_.get())) return systemError(DiskOperation::Sync, path_);
         return {};
     }
 
@@ -133,13 +135,13 @@ class WindowsFile : public File {
         FILE_END_OF_FILE_INFO end{};
         end.EndOfFile.QuadPart = static_cast<LONGLONG>(size);
         if (!SetFileInformationByHandle(handle_.get(), FileEndOfFileInfo, &end, sizeof end))
-            return systemError("truncate", path_);
+            return systemError(DiskOperation::Truncate, path_);
         return {};
     }
 
     Result<std::uint64_t> size() override {
         LARGE_INTEGER size{};
-        if (!GetFileSizeEx(handle_.get(), &size)) return systemError("look at", path_);
+        if (!GetFileSizeEx(handle_.get(), &size)) return systemError(DiskOperation::Stat, path_);
         return static_cast<std::uint64_t>(size.QuadPart);
     }
 
@@ -155,7 +157,7 @@ class WindowsFile : public File {
             const auto most = static_cast<DWORD>(std::min<std::size_t>(bytes.size() - filled, kMost));
             if (!ReadFile(handle_.get(), bytes.data() + filled, most, &got, &place)) {
                 if (GetLastError() == ERROR_HANDLE_EOF) break;
-                return systemError("read", path_);
+                return systemError(DiskOperation::Read, path_);
             }
             if (got == 0) break;
             filled += got;
@@ -195,13 +197,13 @@ class WindowsLock : public DirectoryLock {
 class WindowsDisk : public Disk {
   public:
     Result<std::unique_ptr<File>> open(const std::string& path) override {
-        return openFile("open", path, OPEN_EXISTING);
+        return openFile(DiskOperation::Open, path, OPEN_EXISTING);
     }
     Result<std::unique_ptr<File>> openToRead(const std::string& path) override {
-        return openFile("read", path, OPEN_EXISTING, GENERIC_READ);
+        return openFile(DiskOperation::Read, path, OPEN_EXISTING, GENERIC_READ);
     }
     Result<std::unique_ptr<File>> create(const std::string& path) override {
-        return openFile("create", path, CREATE_ALWAYS);
+        return openFile(DiskOperation::Create, path, CREATE_ALWAYS);
     }
 
     Result<void> makeDirectories(const std::string& named) override {
@@ -215,7 +217,7 @@ class WindowsDisk : public Disk {
                 const DWORD code = GetLastError();
                 const DWORD attributes = GetFileAttributesW(systemName(part).c_str());
                 if (attributes == INVALID_FILE_ATTRIBUTES || !(attributes & FILE_ATTRIBUTE_DIRECTORY))
-                    return systemError("make the directory", named.substr(0, end), code);
+                    return systemError(DiskOperation::MakeDirectory, named.substr(0, end), code);
             }
             if (end == std::string::npos) return {};
         }
@@ -228,7 +230,7 @@ class WindowsDisk : public Disk {
         if (search == INVALID_HANDLE_VALUE) {
             const DWORD code = GetLastError();
             if (code == ERROR_FILE_NOT_FOUND || code == ERROR_PATH_NOT_FOUND) return names;
-            return systemError("list", path, code);
+            return systemError(DiskOperation::List, path, code);
         }
         do {
             const std::string name = narrow(entry.cFileName);
@@ -236,7 +238,7 @@ class WindowsDisk : public Disk {
         } while (FindNextFileW(search, &entry));
         const DWORD code = GetLastError();
         FindClose(search);
-        if (code != ERROR_NO_MORE_FILES) return systemError("list", path, code);
+        if (code != ERROR_NO_MORE_FILES) return systemError(DiskOperation::List, path, code);
         std::sort(names.begin(), names.end());
         return names;
     }
@@ -245,12 +247,13 @@ class WindowsDisk : public Disk {
         if (GetFileAttributesW(systemName(path).c_str()) != INVALID_FILE_ATTRIBUTES) return true;
         const DWORD code = GetLastError();
         if (code == ERROR_FILE_NOT_FOUND || code == ERROR_PATH_NOT_FOUND) return false;
-        return systemError("look at", path, code);
+        return systemError(DiskOperation::Stat, path, code);
     }
 
     Result<void> remove(const std::string& path) override {
         const std::wstring name = systemName(path);
-        if (!retryWhileBusy([&] { return DeleteFileW(name.c_str()); })) return systemError("remove", path);
+        if (!retryWhileBusy([&] { return DeleteFileW(name.c_str()); }))
+            return systemError(DiskOperation::Remove, path);
         return {};
     }
 
@@ -258,7 +261,7 @@ class WindowsDisk : public Disk {
         const std::wstring source = systemName(from), target = systemName(to);
         constexpr DWORD flags = MOVEFILE_REPLACE_EXISTING | MOVEFILE_WRITE_THROUGH;
         if (!retryWhileBusy([&] { return MoveFileExW(source.c_str(), target.c_str(), flags); }))
-            return systemError("rename", from);
+            return systemError(DiskOperation::Rename, from);
         return {};
     }
 
@@ -269,7 +272,7 @@ class WindowsDisk : public Disk {
         Handle handle(CreateFileW(systemName(path).c_str(), GENERIC_READ | GENERIC_WRITE, FILE_SHARE_READ,
                                   nullptr, OPEN_ALWAYS, FILE_ATTRIBUTE_NORMAL, nullptr));
         if (handle.get() == INVALID_HANDLE_VALUE) {
-            if (GetLastError() != ERROR_SHARING_VIOLATION) return systemError("lock", path);
+            if (GetLastError() != ERROR_SHARING_VIOLATION) return systemError(DiskOperation::Lock, path);
             return heldByAnother(directory, path);
         }
         WindowsFile file(std::move(handle), path);
@@ -282,24 +285,25 @@ class WindowsDisk : public Disk {
     Result<std::uint64_t> freeBytes(const std::string& path) override {
         ULARGE_INTEGER bytes{};
         if (!GetDiskFreeSpaceExW(systemName(path).c_str(), &bytes, nullptr, nullptr))
-            return systemError("look at the disk of", path);
+            return systemError(DiskOperation::FreeSpace, path);
         return static_cast<std::uint64_t>(bytes.QuadPart);
     }
 
   private:
-    static Result<std::unique_ptr<File>> openFile(const char* verb, const std::string& path, DWORD how,
+    static Result<std::unique_ptr<File>> openFile(DiskOperation operation, const std::string& path, DWORD how,
                                                   DWORD access = GENERIC_READ | GENERIC_WRITE) {
         Handle handle(CreateFileW(systemName(path).c_str(), access,
                                   FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr, how,
                                   FILE_ATTRIBUTE_NORMAL, nullptr));
-        if (handle.get() == INVALID_HANDLE_VALUE) return systemError(verb, path);
+        if (handle.get() == INVALID_HANDLE_VALUE) return systemError(operation, path);
         return std::make_unique<WindowsFile>(std::move(handle), path);
     }
 
     static Error heldByAnother(const std::string& directory, const std::string& path) {
         const std::string pid = ownerIn(path);
         const Sentence owner = pid.empty() ? Core::tr("another process") : Core::tr("process %1", pid);
-        return {Errc::Locked, Core::tr("%1 is in use by %2; stop it, or attach to it", directory, owner)};
+        return {Errc::Locked,
+                Core::tr("%1 is in use by %2; stop that process or attach to it", directory, owner)};
     }
 };
 

@@ -16,7 +16,7 @@ Result<std::optional<std::int64_t>> readEpoch(Disk& disk, const std::string& pat
     const auto [end, failure] = std::from_chars(digits.data(), digits.data() + digits.size(), epoch);
     if (failure != std::errc() || end != digits.data() + digits.size() || epoch < 0)
         return Error{Errc::Corrupt,
-                     Core::tr("%1 is damaged at offset %2: it must hold an epoch, a number from 0 up", path,
+                     Core::tr("%1 is corrupt at offset %2: expected an epoch (a non-negative integer)", path,
                               end - digits.data())};
     return std::optional<std::int64_t>(epoch);
 }

@@ -90,8 +90,8 @@ struct MemoryDisk::State {
     bool refuses() { return next() != Fate::Goes; }
 
     Error error(const std::string& path) const {
-        return {Errc::Io, crashed ? Core::tr("the disk crashed: %1", path)
-                                  : Core::tr("the disk failed on request: %1", path)};
+        return {Errc::Io, crashed ? Core::tr("simulated disk crash: %1", path)
+                                  : Core::tr("simulated disk failure: %1", path)};
     }
 
     void change(NameChange step) {
@@ -213,7 +213,7 @@ Result<std::unique_ptr<File>> MemoryDisk::open(const std::string& path) {
     if (state_->refuses()) return state_->error(path);
     const auto found = state_->names.find(path);
     if (found == state_->names.end())
-        return Error{Errc::Missing, Core::tr("cannot open %1: there is no such file", path)};
+        return Error{Errc::Missing, Core::tr("cannot open %1: no such file", path)};
     return std::make_unique<MemoryFile>(state_, found->second, path);
 }
 
@@ -221,7 +221,7 @@ Result<std::unique_ptr<File>> MemoryDisk::create(const std::string& path) {
     const State::Fate fate = state_->next();
     if (fate != State::Fate::Goes && fate != State::Fate::Crashes) return state_->error(path);
     if (!state_->directories.contains(parentOf(path)))
-        return Error{Errc::Missing, Core::tr("cannot create %1: there is no such directory", path)};
+        return Error{Errc::Missing, Core::tr("cannot create %1: no such directory", path)};
     auto& inode = state_->names[path];
     if (inode) {
         inode->apply({Change::Kind::Truncate, 0, {}});
@@ -261,7 +261,7 @@ Result<void> MemoryDisk::remove(const std::string& path) {
     const State::Fate fate = state_->next();
     if (fate != State::Fate::Goes && fate != State::Fate::Crashes) return state_->error(path);
     if (!state_->names.contains(path))
-        return Error{Errc::Missing, Core::tr("cannot remove %1: there is no such file", path)};
+        return Error{Errc::Missing, Core::tr("cannot delete %1: no such file", path)};
     state_->change({parentOf(path), path, {}, {}});
     if (fate == State::Fate::Crashes) return state_->error(path);
     return {};
@@ -272,7 +272,7 @@ Result<void> MemoryDisk::rename(const std::string& from, const std::string& to) 
     if (fate != State::Fate::Goes && fate != State::Fate::Crashes) return state_->error(from);
     const auto found = state_->names.find(from);
     if (found == state_->names.end())
-        return Error{Errc::Missing, Core::tr("cannot rename %1: there is no such file", from)};
+        return Error{Errc::Missing, Core::tr("cannot rename %1: no such file", from)};
     state_->change({parentOf(to), from, to, found->second});
     if (fate == State::Fate::Crashes) return state_->error(from);
     return {};
@@ -294,7 +294,7 @@ Result<std::unique_ptr<DirectoryLock>> MemoryDisk::lock(const std::string& direc
     if (state_->refuses()) return state_->error(directory);
     if (!state_->locked.insert(directory).second)
         return Error{Errc::Locked,
-                     Core::tr("%1 is in use by another server; stop it, or attach to it", directory)};
+                     Core::tr("%1 is in use by another server; stop that server or attach to it", directory)};
     return std::make_unique<MemoryLock>(state_, directory);
 }
 

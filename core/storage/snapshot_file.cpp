@@ -25,11 +25,11 @@ constexpr std::size_t kReadAtOnce = 256 * 1024;
 constexpr std::uint64_t kSyncedAtOnce = 1024 * 1024;
 
 Error corrupt(const std::string& path, std::uint64_t offset, const Sentence& what) {
-    return {Errc::Corrupt, Core::tr("%1 is damaged at offset %2: %3", path, offset, what)};
+    return {Errc::Corrupt, Core::tr("%1 is corrupt at offset %2: %3", path, offset, what)};
 }
 
 Error badSeal(const std::string& path, std::uint64_t offset) {
-    return corrupt(path, offset, Core::tr("the checksum behind it is not that of the bytes before it"));
+    return corrupt(path, offset, Core::tr("the snapshot checksum does not match"));
 }
 
 bool beginsAsSnapshot(std::string_view bytes) {
@@ -80,12 +80,13 @@ class SnapshotReader {
         }
         tail_ += bytes;
         if (tail_.size() <= kLongestTail) return {};
-        return corrupt(path_, summed_ + kLongestTail, Core::tr("there are bytes behind its end"));
+        return corrupt(path_, summed_ + kLongestTail,
+                       Core::tr("unexpected data after the end of the gzip stream"));
     }
 
     Result<StoredSnapshot> finish(Zxid zxid) {
         if (header_.size() < kSnapshotHeader) return noSnapshot();
-        if (tail_.empty()) return corrupt(path_, summed_, Core::tr("it ends before its last znode"));
+        if (tail_.empty()) return corrupt(path_, summed_, Core::tr("the snapshot is truncated"));
         jute::Reader in(tail_);
         if (!seal(in)) return badSeal(path_, summed_);
         StoredSnapshot snapshot{zxid, {}, {}, path_};
@@ -103,12 +104,13 @@ class SnapshotReader {
             in.i64(); // the last processed zxid: the one in the file's name
             if (!seal(in)) return badSeal(path_, summed_);
         }
-        if (in.left() > 0) return corrupt(path_, summed_, Core::tr("there are bytes behind its end"));
+        if (in.left() > 0)
+            return corrupt(path_, summed_, Core::tr("unexpected data after the end of the gzip stream"));
         return snapshot;
     }
 
   private:
-    Error noSnapshot() const { return corrupt(path_, 0, Core::tr("it does not begin as a snapshot does")); }
+    Error noSnapshot() const { return corrupt(path_, 0, Core::tr("invalid snapshot header")); }
     void sum(std::string_view bytes) {
         adler_ = adler32(bytes, adler_);
         summed_ += bytes.size();
@@ -145,7 +147,7 @@ Result<void> checkSnapshot(Disk& disk, const std::string& path) {
         last += bytes;
         const std::size_t known = last.size() - std::min(last.size(), kSealBytes);
         if (summed == 0 && known > 0 && !beginsAsSnapshot(last))
-            return corrupt(path, 0, Core::tr("it does not begin as a snapshot does"));
+            return corrupt(path, 0, Core::tr("invalid snapshot header"));
         adler = adler32(std::string_view(last).substr(0, known), adler);
         summed += known;
         last.erase(0, known);

@@ -121,7 +121,7 @@ class DiskStore : public Store {
         if (!done)
             broken_.set(
                 {done.error().code,
-                 Core::tr("%1; nothing more is written until the server starts again", done.error())});
+                 Core::tr("%1; no more data will be written until the server is restarted", done.error())});
         return done;
     }
 
@@ -143,8 +143,8 @@ Result<void> DiskStore::prepare() {
     log_.limitSize(options_.logSizeLimit);
     log_.prefill(options_.prefillBytes);
     if (!isBuilt(options_.compression))
-        return Error{Errc::Missing, Core::tr("snapshots cannot be compressed with snappy: this build has no "
-                                             "snappy; write gz, or nothing")};
+        return Error{Errc::Missing, Core::tr("this build does not support Snappy compression; set "
+                                             "snapshot.compression.method to gz, or remove the setting")};
     if (auto done = requireDirectories(); !done) return done;
     if (auto done = lockDirectories(); !done) return done;
     if (auto done = refuseMisplaced(); !done) return done;
@@ -182,10 +182,9 @@ Result<void> DiskStore::requireDirectories() {
         const auto there = disk_.exists(directory);
         if (!there) return there.error();
         if (!*there)
-            return Error{
-                Errc::Missing,
-                Core::tr("%1 is not there, and datadir.autocreate is false: make it, or remove that line",
-                         directory)};
+            return Error{Errc::Missing, Core::tr("%1 does not exist, and datadir.autocreate is false; create "
+                                                 "the directory or remove the setting",
+                                                 directory)};
     }
     return {};
 }
@@ -222,7 +221,7 @@ Result<void> DiskStore::refuseMisplaced() {
     if (snapDir_ == logDir_) return {};
     const auto refuse = [](const NamedFile& file, const char* key, const std::string& directory) {
         return Error{Errc::Missing,
-                     Core::tr("%1 is not in %2, where %3 says that it is; move it there, or correct %3",
+                     Core::tr("%1 belongs in %2, according to %3; move the file there or correct %3",
                               file.path, directory, key)};
     };
     const auto logs = filesNamed(disk_, snapDir_, "log");
@@ -256,11 +255,12 @@ Result<void> DiskStore::mendLastLog() {
         if (scan->last) {
             lastRecord_ = scan->last;
             if (!scan->torn) return {};
-            warnings_.push_back(Core::tr("%1; it was never acknowledged and has been cut", *scan->torn));
+            warnings_.push_back(
+                Core::tr("%1; the record was never acknowledged and has been discarded", *scan->torn));
             return cutLog(path, scan->end);
         }
         warnings_.push_back(
-            Core::tr("%1 holds no transaction, a crash left it so; it has been removed", path));
+            Core::tr("deleted the empty transaction log %1, which was left by a crash", path));
         if (auto done = disk_.remove(path); !done) return done;
         if (auto done = disk_.syncDirectory(logDir_); !done) return done;
     }
@@ -290,7 +290,7 @@ DiskStore::newestWhole(const std::function<Result<StoredSnapshot>(const NamedFil
         }
         if (!newestDamage) newestDamage = snapshot.error();
         damaged_.push_back(file.zxid);
-        warnings_.push_back(Core::tr("%1; an older snapshot is tried", snapshot.error()));
+        warnings_.push_back(Core::tr("%1; trying an older snapshot", snapshot.error()));
         snapshots->pop_back();
     }
     wholeSnapshot_.reset();
@@ -300,8 +300,8 @@ DiskStore::newestWhole(const std::function<Result<StoredSnapshot>(const NamedFil
     if (std::any_of(damaged_.begin(), damaged_.end(), [&](Zxid damaged) {
             return damaged > leadsTo && !(options_.alone && damaged.counter() == 0);
         }))
-        return Error{newestDamage->code,
-                     Core::tr("%1, and no log leads as far; %2", *newestDamage, remedy())};
+        return Error{newestDamage->code, Core::tr("%1, and the transaction logs end before this snapshot; %2",
+                                                  *newestDamage, remedy())};
     snapshotsRead_ = true;
     return whole;
 }
@@ -328,8 +328,9 @@ Result<void> DiskStore::replay(Zxid after, const std::function<Result<void>(Zxid
         if (!scan) return scan.error();
         if (!scan->torn) continue;
         if (index + 1 == logs->size()) // it was whole when the store was opened
-            return Error{Errc::Corrupt, Core::tr("%1; it was whole before", *scan->torn)};
-        warnings_.push_back(Core::tr("%1; the next log goes on behind it", *scan->torn));
+            return Error{Errc::Corrupt,
+                         Core::tr("%1; the file was intact when the server opened it", *scan->torn)};
+        warnings_.push_back(Core::tr("%1; continuing with the next log file", *scan->torn));
     }
     return {};
 }
@@ -340,8 +341,9 @@ Result<LogScan> DiskStore::replayLog(const std::string& path, Zxid& last, bool& 
     return scanLog(disk_, path, [&](Zxid zxid, std::string_view txn, std::uint64_t end) -> Result<void> {
         if (zxid <= last) {
             if (zxid > after)
-                warnings_.push_back(Core::tr("%1 holds transaction %2 behind %3; it has been passed over",
-                                             path, hex(zxid), hex(last)));
+                warnings_.push_back(
+                    Core::tr("%1: skipped transaction %2, which appears out of order after %3", path,
+                             hex(zxid), hex(last)));
             return {};
         }
         // Behind a snapshot that a leader sent, the log goes on without what led there.
@@ -349,9 +351,9 @@ Result<LogScan> DiskStore::replayLog(const std::string& path, Zxid& last, bool& 
             return one > last && one < zxid && one.counter() != 0;
         });
         if (skips || !follows(last, zxid)) {
-            const Sentence gap = Core::tr("transaction %1 follows %2, those between them are missing; %3",
-                                          hex(zxid), hex(last), remedy());
-            if (!begun) return Error{Errc::Missing, Core::tr("in %1 %2", path, gap)};
+            const Sentence gap = Core::tr("the transactions between zxid %1 and zxid %2 are missing; %3",
+                                          hex(last), hex(zxid), remedy());
+            if (!begun) return Error{Errc::Missing, Core::tr("%1: %2", path, gap)};
             return Error{Errc::Corrupt, Core::tr("%1 at offset %2: %3", path, end - txn.size() - 13, gap)};
         }
         begun = true;
@@ -378,7 +380,8 @@ Result<std::optional<std::int64_t>> DiskStore::currentEpoch() {
     const auto next = readEpoch(disk_, currentEpochPath() + ".tmp");
     if (!next || *next != lastRecord_->epoch()) return epoch;
     warnings_.push_back(
-        Core::tr("%1.tmp holds the epoch of the last transaction; it has been taken", currentEpochPath()));
+        Core::tr("recovered the current epoch from %1.tmp, which matches the last logged transaction",
+                 currentEpochPath()));
     if (auto done = setCurrentEpoch(**next); !done) return done.error();
     return *next;
 }
@@ -386,8 +389,10 @@ Result<std::optional<std::int64_t>> DiskStore::currentEpoch() {
 Result<void> DiskStore::append(Zxid zxid, std::string_view txn) {
     if (broken_) return *broken_;
     if (lastRecord_ && zxid <= *lastRecord_)
-        return Error{Errc::Corrupt,
-                     Core::tr("transaction %1 cannot be logged behind %2", hex(zxid), hex(*lastRecord_))};
+        return Error{
+            Errc::Corrupt,
+            Core::tr("cannot log transaction %1: it is not newer than the last logged transaction, %2",
+                     hex(zxid), hex(*lastRecord_))};
     lastRecord_ = zxid;
     return fatal(log_.append(zxid, txn));
 }
@@ -438,7 +443,7 @@ Result<void> DiskStore::truncate(Zxid last) {
         return Error{
             Errc::Missing,
             Core::tr(
-                "cannot go back to transaction %1: %2 has no such transaction, or no snapshot as old; %3",
+                "cannot roll back to zxid %1: the transaction is not in %2, or no snapshot is old enough; %3",
                 hex(last), logDir_, remedy())};
     log_.close();
     snapshotsRead_ = false;

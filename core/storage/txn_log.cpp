@@ -71,16 +71,15 @@ class LogReader {
     // May the records from `offset` on, up to the next that is not whole, have come in one write?
     Result<bool> isOneWrite(std::uint64_t offset);
     LogScan torn(LogScan scan) const {
-        scan.torn =
-            Core::tr("%1 ends in a record that was not written to its end, at offset %2", path_, scan.end);
+        scan.torn = Core::tr("%1 ends with an incomplete record at offset %2", path_, scan.end);
         return scan;
     }
     Error corrupt(std::uint64_t offset, const Sentence& what) const {
-        return {Errc::Corrupt, Core::tr("%1 is damaged at offset %2: %3; %4", path_, offset, what, remedy())};
+        return {Errc::Corrupt, Core::tr("%1 is corrupt at offset %2: %3; %4", path_, offset, what, remedy())};
     }
 
     Error badChecksum(std::uint64_t offset) const {
-        return corrupt(offset, Core::tr("the checksum of the record there is wrong"));
+        return corrupt(offset, Core::tr("the record's checksum does not match"));
     }
 
     File& file_;
@@ -100,7 +99,7 @@ Result<std::string_view> LogReader::view(std::uint64_t offset, std::size_t size)
         window_ = std::move(*bytes);
         windowAt_ = offset;
         if (window_.size() < size)
-            return Error{Errc::Io, Core::tr("%1 became shorter while it was read", path_)};
+            return Error{Errc::Io, Core::tr("%1 was truncated while it was being read", path_)};
     }
     return std::string_view(window_).substr(static_cast<std::size_t>(offset - windowAt_), size);
 }
@@ -136,8 +135,7 @@ Result<LogScan> LogReader::scan(const TakeRecord& take) {
     if (!header->starts_with(std::string_view(usual).substr(0, kHeaderUsed))) {
         // What a torn write leaves is a beginning of the header, and zeros.
         const std::string_view written = header->substr(0, header->find_last_not_of('\0') + 1);
-        if (!usual.starts_with(written))
-            return corrupt(0, Core::tr("it does not begin as a transaction log does"));
+        if (!usual.starts_with(written)) return corrupt(0, Core::tr("invalid transaction log header"));
         return finish(scan);
     }
     if (header->size() < kLogHeader) return finish(scan);
@@ -190,7 +188,8 @@ Result<LogScan> LogReader::finish(LogScan scan) {
     const auto lacking = lacksSector(scan.end, **next);
     if (!lacking) return lacking.error();
     if (*lacking) return torn(scan);
-    return corrupt(scan.end, Core::tr("no whole record begins there, but one does at offset %1", **next));
+    return corrupt(scan.end,
+                   Core::tr("the record is invalid, but a valid record follows at offset %1", **next));
 }
 
 // What is left of the checksum then still is that of the transaction.
@@ -319,7 +318,8 @@ Result<bool> readOn(Disk& disk, const std::string& directory, LogPlace& place, s
         const bool isIt = zxid == place.after;
         // In an epoch the next number vouches for the one before it.
         if (!isIt && zxid != place.after.next() && !(place.isKnown && follows(place.after, zxid)))
-            return Error{Errc::Missing, Core::tr("no log leads on from transaction %1", hex(place.after))};
+            return Error{Errc::Missing,
+                         Core::tr("no transaction log continues from zxid %1", hex(place.after))};
         place.isKnown = true;
         place.after = zxid;
         if (!isIt) take(zxid, txn);
@@ -386,7 +386,8 @@ Result<void> LogWriter::startFile() {
     const auto there = disk_.exists(path);
     if (!there) return there.error();
     if (*there)
-        return Error{Errc::Corrupt, Core::tr("%1 exists already; a new log must not replace it", path)};
+        return Error{Errc::Corrupt,
+                     Core::tr("cannot create the transaction log %1: the file already exists", path)};
     auto file = disk_.create(path);
     if (!file) return file.error();
     file_ = std::move(*file);

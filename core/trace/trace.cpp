@@ -36,14 +36,15 @@ Sentence words(const Started&) {
 }
 Sentence words(const StateChanged& changed) {
     const Sentence what =
-        Core::tr("%1 at %2, epoch %3", name(changed.state), hex(changed.zxid), changed.epoch);
+        Core::tr("%1 at zxid %2, epoch %3", name(changed.state), hex(changed.zxid), changed.epoch);
     return changed.why ? Core::tr("%1: %2", what, changed.why) : what;
 }
 Sentence words(const VoteSent& sent) {
-    return Core::tr("vote to %1: %2", sent.to, words(sent.vote));
+    return Core::tr("vote sent to server %1: %2", sent.to, words(sent.vote));
 }
 Sentence words(const VoteReceived& received) {
-    return Core::tr("vote from %1 (%2): %3", received.from, name(received.state), words(received.vote));
+    return Core::tr("vote from server %1 (%2): %3", received.from, name(received.state),
+                    words(received.vote));
 }
 Sentence words(const ElectionDecided& decided) {
     return Core::tr("election decided: %1", words(decided.vote));
@@ -52,14 +53,14 @@ Sentence words(const EpochProposed& proposed) {
     return Core::tr("epoch %1 proposed", proposed.epoch);
 }
 Sentence words(const EpochAgreed& agreed) {
-    return Core::tr("epoch %1 agreed by a quorum", agreed.epoch);
+    return Core::tr("epoch %1 accepted by a quorum", agreed.epoch);
 }
 Sentence words(const SyncStarted& started) {
-    return Core::tr("synchronising server %1 by %2 to %3", started.learner, name(started.way),
+    return Core::tr("synchronising server %1 using %2, up to zxid %3", started.learner, name(started.way),
                     hex(started.zxid));
 }
 Sentence words(const SyncFinished& finished) {
-    return Core::tr("server %1 is up to date at %2", finished.learner, hex(finished.zxid));
+    return Core::tr("server %1 is up to date at zxid %2", finished.learner, hex(finished.zxid));
 }
 Sentence words(const Serving& serving) {
     return Core::tr("serving clients in epoch %1", serving.epoch);
@@ -77,9 +78,9 @@ Sentence words(const SessionOpened& opened) {
     return Core::tr("session %1 opened, timeout %2 ms", hex(opened.session), opened.timeoutMs);
 }
 Sentence words(const SessionClosed& closed) {
-    return closed.byItsClient ? Core::tr("session %1 closed: by its client", hex(closed.session))
-                              : Core::tr("session %1 closed: by expiry, or by a client of another server",
-                                         hex(closed.session));
+    return closed.byItsClient
+               ? Core::tr("session %1 closed by its client", hex(closed.session))
+               : Core::tr("session %1 expired or was closed through another server", hex(closed.session));
 }
 Sentence words(const LinkUp& link) {
     return link.port == Port::Election ? Core::tr("election link to server %1 is up", link.peer)
@@ -87,14 +88,14 @@ Sentence words(const LinkUp& link) {
 }
 Sentence words(const LinkDown& link) {
     return link.port == Port::Election
-               ? Core::tr("link to server %1 is down: election: %2", link.peer, link.why)
-               : Core::tr("link to server %1 is down: quorum: %2", link.peer, link.why);
+               ? Core::tr("election link to server %1 is down: %2", link.peer, link.why)
+               : Core::tr("quorum link to server %1 is down: %2", link.peer, link.why);
 }
 Sentence words(const LogTruncated& truncated) {
-    return Core::tr("log truncated after %1", hex(truncated.zxid));
+    return Core::tr("log truncated after zxid %1", hex(truncated.zxid));
 }
 Sentence words(const SnapshotTaken& taken) {
-    return Core::tr("snapshot taken at %1", hex(taken.zxid));
+    return Core::tr("snapshot taken at zxid %1", hex(taken.zxid));
 }
 Sentence words(const ClientConnected& client) {
     return Core::tr("client %1 connected, session %2", client.address, hex(client.session));
@@ -103,7 +104,7 @@ Sentence words(const ClientDisconnected& client) {
     return Core::tr("client %1 disconnected", client.address);
 }
 Sentence words(const DigestMismatch& mismatch) {
-    return Core::tr("the tree's digest differs from the leader's at %1", hex(mismatch.zxid));
+    return Core::tr("the data tree's digest differs from the leader's at zxid %1", hex(mismatch.zxid));
 }
 
 // "PROPOSAL 0x100000001"; only its name where it speaks of no zxid.

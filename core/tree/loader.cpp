@@ -97,7 +97,7 @@ Result<std::size_t> Loader::feed(std::string_view bytes) {
         const auto size = loadRecord(unread.substr(at));
         if (!size)
             return Error{Errc::Malformed,
-                         Core::tr("%1, at byte %2 of the snapshot's body", size.error(), state.offset + at)};
+                         Core::tr("%1 (at byte %2 of the snapshot data)", size.error(), state.offset + at)};
         if (*size == 0) break;
         at += *size;
     }
@@ -124,12 +124,12 @@ boost::system::result<std::size_t, Sentence> Loader::loadRecord(std::string_view
         size = measureNode(bytes);
     else
         size.skip(4);
-    if (size.fault()) return Core::tr("a length is negative or too large");
+    if (size.fault()) return Core::tr("a length field is negative or too large");
     if (!size.whole()) return std::size_t{0};
     jute::Reader in(bytes.substr(0, size.size()));
     if (state.part == Part::SessionCount || state.part == Part::AclCount) {
         state.left = in.i32();
-        if (state.left < 0) return Core::tr("a count is negative");
+        if (state.left < 0) return Core::tr("the session or ACL count is negative");
         state.part = state.part == Part::SessionCount ? Part::Sessions : Part::Acls;
     } else if (state.part == Part::Sessions) {
         const SessionId session = in.i64();
@@ -139,7 +139,7 @@ boost::system::result<std::size_t, Sentence> Loader::loadRecord(std::string_view
         const std::int64_t id = in.i64();
         std::vector<jute::Acl> acl;
         jute::read(in, acl);
-        if (id < 1 || id > INT32_MAX) return Core::tr("an ACL has the number %1", id);
+        if (id < 1 || id > INT32_MAX) return Core::tr("invalid ACL ID %1", id);
         state.tree->state_->acls.load(static_cast<std::int32_t>(id), std::move(acl));
         --state.left;
     } else if (Sentence what = loadNode(in); !what.empty()) {
@@ -155,7 +155,7 @@ Sentence Loader::loadNode(jute::Reader& in) {
     DataTree& tree = *state_->tree;
     const std::string_view path = in.ustring();
     if (path == "/") {
-        if (!tree.find("/zookeeper")) return Core::tr("the root or /zookeeper is missing");
+        if (!tree.find("/zookeeper")) return Core::tr("the root znode or /zookeeper is missing");
         state_->part = State::Part::Done;
         return {};
     }
@@ -163,13 +163,14 @@ Sentence Loader::loadNode(jute::Reader& in) {
     const std::int64_t aclId = in.i64();
     StatPersisted stat;
     jute::read(in, stat);
-    if (!in.ok()) return Core::tr("a znode is cut short");
-    if (aclId < -1 || aclId > INT32_MAX) return Core::tr("the znode %1 names the ACL %2", path, aclId);
+    if (!in.ok()) return Core::tr("a znode record is truncated");
+    if (aclId < -1 || aclId > INT32_MAX)
+        return Core::tr("the znode %1 has the invalid ACL ID %2", path, aclId);
     if (!path.empty() && !isValidPath(path)) return pathFault(path);
     const PathKey key(path);
-    if (tree.find(key)) return Core::tr("the znode %1 stands there twice", path);
+    if (tree.find(key)) return Core::tr("the znode %1 appears twice", path);
     Znode* const parent = path.empty() ? nullptr : tree.state_->nodes.find(key.parent());
-    if (!path.empty() && !parent) return Core::tr("the znode %1 comes before its parent", path);
+    if (!path.empty() && !parent) return Core::tr("the znode %1 appears before its parent", path);
     tree.insert(key, data, static_cast<std::int32_t>(aclId), stat, parent);
     tree.state_->acls.useId(static_cast<std::int32_t>(aclId));
     return {};

@@ -1,5 +1,6 @@
-// Memory that the system has back at once. The heap of a process keeps what was given back in its midst, so
-// that a tree of millions of znodes would leave its memory behind. Any thread.
+// Memory blocks that are returned to the operating system as soon as they are freed. The heap keeps freed
+// memory that is surrounded by live allocations, so a large tree would not shrink after deletions. The
+// functions may be called on any thread.
 #pragma once
 
 #include <cstddef>
@@ -8,7 +9,7 @@ namespace zk::tree {
 
 inline constexpr std::size_t kPages = 256 * 1024;
 
-// So many bytes, at an address that is a multiple of that. Throws std::bad_alloc.
+// Allocates kPages bytes, aligned to kPages. Throws std::bad_alloc on failure.
 void* takePages();
 void giveBackPages(void* pages) noexcept;
 

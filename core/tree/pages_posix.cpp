@@ -21,7 +21,7 @@ std::size_t beyondMultiple(const char* place) {
 
 } // namespace
 
-// Systems put one mapping right below the one before, so that the first try mostly stands where it should.
+// The kernel usually places a mapping directly below the previous one, so the first attempt is often aligned.
 void* takePages() {
     char* const first = map(kPages);
     if (beyondMultiple(first) == 0) return first;

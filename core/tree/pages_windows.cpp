@@ -21,7 +21,7 @@ void* takePages() {
             VirtualAlloc(reinterpret_cast<void*>(place), kPages, MEM_RESERVE | MEM_COMMIT, PAGE_READWRITE);
         if (pages != nullptr) return pages;
         if (GetLastError() != ERROR_INVALID_ADDRESS)
-            throw std::bad_alloc(); // else another thread was quicker
+            throw std::bad_alloc(); // Otherwise another thread took the address first.
     }
 }
 

@@ -49,16 +49,17 @@ bool isValidPath(std::string_view path) {
 }
 
 Sentence pathFault(std::string_view path) {
-    if (path.empty()) return Core::tr("A path has at least one character.");
-    if (path.front() != '/') return Core::tr("A path begins with /.");
+    if (path.empty()) return Core::tr("The path must not be empty.");
+    if (path.front() != '/') return Core::tr("The path must start with a slash (/).");
     if (path == "/") return {};
-    if (path.back() == '/') return Core::tr("A path other than / does not end with /.");
+    if (path.back() == '/') return Core::tr("The path must not end with a slash (/).");
     for (std::size_t start = 1; start <= path.size();) {
         const std::size_t end = std::min(path.find('/', start), path.size());
         const std::string_view name = path.substr(start, end - start);
-        const auto where = [start] { return Core::tr(" at byte %1.", start); };
-        if (name.empty()) return Core::tr("An empty node name stands%1", where());
-        if (name == "." || name == "..") return Core::tr("The relative name %1 stands%2", name, where());
+        if (name.empty()) return Core::tr("The path contains an empty znode name at byte %1.", start);
+        if (name == "." || name == "..")
+            return Core::tr("The path contains \"%1\" at byte %2. Relative paths are not allowed.", name,
+                            start);
         start = end + 1;
     }
     for (std::size_t at = 1; at < path.size();) {
@@ -68,7 +69,7 @@ Sentence pathFault(std::string_view path) {
             continue;
         }
         if (isForbidden(nextCodePoint(path, at)))
-            return Core::tr("A character that no path may have stands at byte %1.", start);
+            return Core::tr("The path contains an invalid character at byte %1.", start);
     }
     return {};
 }

@@ -47,7 +47,7 @@ void Leader::Impl::drop(LinkId id, const Sentence& why, bool close) {
     if (found->second.step != Step::Unknown)
         tracer.tell(trace::LinkDown{found->second.sid, trace::Port::Quorum, why});
     else if (close)
-        tracer.log(trace::Severity::Warning, Core::tr("refused a connection on the quorum port: %1", why));
+        tracer.log(trace::Severity::Warning, Core::tr("rejected a connection on the quorum port: %1", why));
     links.erase(found);
     std::erase_if(syncs, [id](const WaitingSync& sync) { return sync.link == id; });
     if (close) ready.close.push_back(id);
@@ -58,7 +58,7 @@ void Leader::Impl::stepDown(Sentence why) {
     phase = Phase::Over;
     phaseEnds = kNever;
     while (!links.empty())
-        drop(links.begin()->first, Core::tr("the leader steps down"));
+        drop(links.begin()->first, Core::tr("the leader is stepping down"));
     ready.steppedDown = std::move(why);
 }
 
@@ -86,7 +86,7 @@ void Leader::Impl::received(LinkId id, std::string_view bytes) {
 Fault Leader::Impl::handle(Link& link, jute::QuorumPacket& packet) {
     const auto type = static_cast<PacketType>(packet.type);
     const auto unexpected = [&] {
-        return Core::tr("an unexpected %1 packet (type %2)", name(type), packet.type);
+        return Core::tr("received an unexpected %1 packet (type %2)", name(type), packet.type);
     };
     if (link.upToDate) link.deadline = now + ticks(options.syncLimit);
     if (link.step != Step::Unknown) tellOf({link.sid, type, packet.zxid}, tracer);
@@ -123,10 +123,11 @@ void Leader::Impl::dropSilent() {
     std::vector<std::pair<LinkId, Sentence>> gone;
     for (const auto& [id, link] : links) {
         if (now >= link.deadline)
-            gone.emplace_back(id, Core::tr("it has been silent for too long"));
+            gone.emplace_back(id, Core::tr("timed out waiting for a packet from the peer"));
         else if (link.unacknowledged != Zxid() && link.upToDate &&
                  now >= link.unacknowledgedSince + ticks(options.syncLimit))
-            gone.emplace_back(id, Core::tr("it has not acknowledged %1 in time", hex(link.unacknowledged)));
+            gone.emplace_back(id, Core::tr("the follower did not acknowledge proposal %1 within syncLimit",
+                                           hex(link.unacknowledged)));
     }
     for (const auto& [id, why] : gone)
         drop(id, why);
@@ -135,10 +136,13 @@ void Leader::Impl::dropSilent() {
 void Leader::Impl::tick() {
     if (phase == Phase::Over) return;
     if (now >= phaseEnds) {
-        const Sentence what = phase == Phase::Discovery    ? Core::tr("announce itself")
-                              : phase == Phase::AgreeEpoch ? Core::tr("accept the new epoch")
-                                                           : Core::tr("synchronise");
-        return stepDown(Core::tr("no quorum of servers came to %1 within initLimit", what));
+        const Sentence why =
+            phase == Phase::Discovery
+                ? Core::tr("timed out waiting for a quorum of servers to connect (initLimit)")
+            : phase == Phase::AgreeEpoch
+                ? Core::tr("timed out waiting for a quorum of servers to accept the new epoch (initLimit)")
+                : Core::tr("timed out waiting for a quorum of servers to synchronise (initLimit)");
+        return stepDown(why);
     }
     if (now >= nextPing) {
         nextPing = now + options.tick / 2;
@@ -152,7 +156,7 @@ void Leader::Impl::tick() {
         for (const auto& [id, link] : links)
             if (link.step != Step::Unknown && !link.observer) alive.insert(link.sid);
         if (!options.quorum.contains(alive))
-            stepDown(Core::tr("no quorum of servers was heard from within syncLimit"));
+            stepDown(Core::tr("the leader lost its quorum: too few servers responded within syncLimit"));
     }
 }
 

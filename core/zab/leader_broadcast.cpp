@@ -32,8 +32,9 @@ Fault Leader::Impl::acknowledged(Link& link, Zxid zxid) {
     // Older servers acknowledge what a DIFF brought them, and NEWLEADER twice.
     if (zxid.counter() == 0 || zxid.epoch() < epoch || zxid <= link.acknowledged) return {};
     if (zxid > lastProposed)
-        return Core::tr("it acknowledged %1, which was never proposed; the last one is %2", hex(zxid),
-                        hex(lastProposed));
+        return Core::tr(
+            "the follower acknowledged zxid %1, which was never proposed; the last proposal is %2", hex(zxid),
+            hex(lastProposed));
     link.acknowledged = zxid;
     timeAck(link.sid, link.timed, zxid);
     if (zxid >= link.unacknowledged) {
@@ -129,7 +130,7 @@ Fault Leader::Impl::steady(Link& link, jute::QuorumPacket& packet) {
         ready.revalidate.push_back({link.id, link.sid, ask->session, ask->timeoutMs});
         return {};
     }
-    return Core::tr("an unexpected %1 packet (type %2)", name(type), packet.type);
+    return Core::tr("received an unexpected %1 packet (type %2)", name(type), packet.type);
 }
 
 } // namespace zk::zab

@@ -11,18 +11,21 @@ namespace zk::zab {
 using jute::PacketType;
 
 Fault Leader::Impl::announced(Link& link, const jute::QuorumPacket& packet) {
-    if (!packet.data) return Core::tr("it announced itself without its id");
+    if (!packet.data) return Core::tr("the peer did not send its server ID");
     const auto info = jute::decodeLearnerInfo(*packet.data);
     if (!info) return info.error().sentence();
-    if (info->sid == options.self) return Core::tr("it announced itself with our own id, %1", info->sid);
+    if (info->sid == options.self)
+        return Core::tr("the peer has the same server ID as this server (%1); check the myid files",
+                        info->sid);
     if (info->configVersion > options.configVersion)
-        return Core::tr("server %1 has configuration %2, which is newer than ours, %3", info->sid,
-                        hex(info->configVersion), hex(options.configVersion));
+        return Core::tr(
+            "server %1 has configuration version %2, which is newer than this server's version %3", info->sid,
+            hex(info->configVersion), hex(options.configVersion));
     const auto older = std::find_if(links.begin(), links.end(), [&](const auto& other) {
         return other.second.step != Step::Unknown && other.second.sid == info->sid;
     });
     if (older != links.end())
-        drop(older->first, Core::tr("a newer connection of the same server replaces it"));
+        drop(older->first, Core::tr("the connection was replaced by a newer one from the same server"));
 
     link.sid = info->sid;
     link.observer = packet.type == static_cast<std::int32_t>(PacketType::ObserverInfo);
@@ -61,7 +64,8 @@ void Leader::Impl::checkDiscovery() {
 }
 
 Fault Leader::Impl::epochTaken(Link& link, const jute::QuorumPacket& packet) {
-    if (!packet.data || packet.data->size() < 4) return Core::tr("its ACKEPOCH does not say its epoch");
+    if (!packet.data || packet.data->size() < 4)
+        return Core::tr("the peer's ACKEPOCH packet contains no epoch");
     const std::int64_t theirs = loadBigEndian<std::int32_t>(packet.data->data());
     link.last = packet.zxid;
     link.step = Step::EpochTaken;
@@ -74,8 +78,8 @@ Fault Leader::Impl::epochTaken(Link& link, const jute::QuorumPacket& packet) {
         if (theirs > currentEpoch || (theirs == currentEpoch && packet.zxid > lastLogged)) {
             // The others may be enough: it comes again once the epoch has been agreed.
             ahead.insert(link.sid);
-            Sentence why =
-                Core::tr("server %1 is ahead of us: epoch %2, %3", link.sid, theirs, hex(packet.zxid));
+            Sentence why = Core::tr("server %1 is ahead of the leader (epoch %2, zxid %3)", link.sid, theirs,
+                                    hex(packet.zxid));
             std::set<Sid> others = options.quorum.voters();
             for (const Sid sid : ahead)
                 others.erase(sid);
@@ -105,7 +109,7 @@ void Leader::Impl::checkAgreement() {
 
 Fault Leader::Impl::newLeaderAcknowledged(Link& link) {
     if (link.step != Step::Synchronising || link.snapshot)
-        return Core::tr("it acknowledged NEWLEADER before it was sent");
+        return Core::tr("the peer acknowledged NEWLEADER before the leader sent it");
     link.step = Step::Synced;
     link.unacknowledgedSince = now;
     tracer.tell(trace::SyncFinished{link.sid, link.last});

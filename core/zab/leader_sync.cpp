@@ -85,7 +85,8 @@ void Leader::Impl::missed(Link& link, const std::vector<LogEntry>& entries) {
     link.logAsked = false;
     if (entries.empty()) {
         if (begins) return startSnapshot(link);
-        return drop(link.id, Core::tr("the log on the disk ends before what it lacks"));
+        return drop(link.id,
+                    Core::tr("the leader's log does not contain all the transactions that the peer needs"));
     }
     const Zxid last = history.lastProcessed();
     link.step = Step::ReadingLog;

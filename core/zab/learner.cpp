@@ -51,7 +51,7 @@ void Learner::Impl::consume() {
             continue;
         }
         auto packet = jute::takePacket(left, options.packetDataLimit);
-        if (!packet) return fail(Core::tr("the leader's stream is damaged: %1", packet.error()));
+        if (!packet) return fail(Core::tr("received invalid data from the leader: %1", packet.error()));
         if (!*packet) break;
         handle(**packet);
     }
@@ -79,7 +79,7 @@ void Learner::Impl::handle(jute::QuorumPacket& packet) {
         if (static_cast<PacketType>(packet.type) == PacketType::UpToDate) return upToDate();
         return broadcast(packet);
     case Stage::Serving: return broadcast(packet);
-    default: return fail(Core::tr("the leader spoke before we announced ourselves"));
+    default: return fail(Core::tr("the leader sent a packet before this server started the handshake"));
     }
 }
 
@@ -101,7 +101,7 @@ void Learner::Impl::broadcast(jute::QuorumPacket& packet) {
         return;
     case PacketType::Revalidate: {
         const auto reply = jute::decode<jute::RevalidateReply>(data);
-        if (!reply) return fail(Core::tr("the leader's stream is damaged: %1", reply.error()));
+        if (!reply) return fail(Core::tr("received invalid data from the leader: %1", reply.error()));
         ready.revalidated.push_back(*reply);
         return;
     }
@@ -117,14 +117,15 @@ void Learner::Impl::broadcast(jute::QuorumPacket& packet) {
 bool Learner::Impl::checkProposal(const jute::QuorumPacket& packet, std::string_view txn) {
     const auto header = jute::decode<jute::TxnHeader>(txn);
     if (!header || header->zxid != packet.zxid) {
-        fail(Core::tr("the leader's proposal %1 does not hold the transaction of that zxid",
+        fail(Core::tr("the leader's proposal %1 does not contain a transaction with that zxid",
                       hex(packet.zxid)));
         return false;
     }
     const bool nextOfEpoch = packet.zxid == lastLogged.next() && packet.zxid.counter() != 0;
     const bool firstOfEpoch = packet.zxid.epoch() > lastLogged.epoch() && packet.zxid.counter() == 1;
     if ((nextOfEpoch || firstOfEpoch) && packet.zxid.epoch() <= epoch) return true;
-    fail(Core::tr("the leader proposed %1 where our log ends with %2", hex(packet.zxid), hex(lastLogged)));
+    fail(Core::tr("the leader proposed zxid %1 out of order; this server's last logged zxid is %2",
+                  hex(packet.zxid), hex(lastLogged)));
     return false;
 }
 
@@ -150,9 +151,10 @@ void Learner::Impl::propose(Zxid zxid, std::string txn) {
 void Learner::Impl::commit(Zxid zxid) {
     if (isInSnapshot(zxid)) return;
     if (pending.empty() || pending.front().zxid != zxid)
-        return fail(Core::tr("the leader committed %1 where %2", hex(zxid),
-                             (pending.empty() ? Core::tr("nothing is pending")
-                                              : Core::tr("%1 is due", hex(pending.front().zxid)))));
+        return fail(pending.empty()
+                        ? Core::tr("the leader committed zxid %1, but no proposal is pending", hex(zxid))
+                        : Core::tr("the leader committed zxid %1, but the next pending proposal is %2",
+                                   hex(zxid), hex(pending.front().zxid)));
     (stage == Stage::CatchingUp ? early : ready.committed).push_back(std::move(pending.front()));
     pending.pop_front();
     tracer.tell(trace::Committed{zxid});
@@ -168,10 +170,10 @@ void Learner::Impl::inform(Zxid zxid, std::string txn) {
 void Learner::Impl::checkLeader(std::string_view named) {
     if (stage == Stage::Failed) return;
     if (named.size() < kSidBytes)
-        return fail(Core::tr("the leader changed the members without naming their leader"));
+        return fail(Core::tr("the leader committed a reconfiguration without specifying the next leader"));
     const auto leader = loadBigEndian<Sid>(named.data());
     if (leader == options.leader) return;
-    fail(Core::tr("the ensemble's members have changed, and server %1 leads them", leader));
+    fail(Core::tr("the ensemble was reconfigured, and server %1 is the new leader", leader));
     ready.successor = leader;
 }
 
@@ -208,14 +210,15 @@ void Learner::received(Instant now, std::string_view bytes) {
 
 void Learner::closed(Instant now, const Sentence& why) {
     impl_->now = now;
-    impl_->fail(Core::tr("the connection to leader %1 ended: %2", impl_->options.leader, why));
+    impl_->fail(Core::tr("lost the connection to the leader (server %1): %2", impl_->options.leader, why));
 }
 
 void Learner::tick(Instant now) {
     impl_->now = now;
     if (impl_->stage == Stage::Failed || impl_->stage == Stage::Rebuilding) return;
     if (now < impl_->lastHeard + impl_->patience()) return;
-    impl_->fail(Core::tr("leader %1 has been silent for too long", impl_->options.leader));
+    impl_->fail(
+        Core::tr("timed out waiting for a packet from the leader (server %1)", impl_->options.leader));
 }
 
 void Learner::truncated(Instant now, Result<void> result) {

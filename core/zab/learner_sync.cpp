@@ -11,11 +11,12 @@ using jute::PacketType;
 
 void Learner::Impl::leaderInfo(const jute::QuorumPacket& packet) {
     if (static_cast<PacketType>(packet.type) != PacketType::LeaderInfo)
-        return fail(Core::tr("the leader answered with a %1 packet where LEADERINFO was due",
+        return fail(Core::tr("expected LEADERINFO from the leader, but received %1",
                              name(static_cast<PacketType>(packet.type))));
     epoch = packet.zxid.epoch();
     if (epoch < acceptedEpoch)
-        return fail(Core::tr("the leader offers epoch %1, but we have accepted %2", epoch, acceptedEpoch));
+        return fail(Core::tr("the leader proposed epoch %1, but this server has already accepted epoch %2",
+                             epoch, acceptedEpoch));
     std::string data;
     const bool fresh = epoch > acceptedEpoch;
     jute::Writer(data).i32(fresh ? static_cast<std::int32_t>(currentEpoch) : -1);
@@ -32,16 +33,17 @@ void Learner::Impl::startSync(const jute::QuorumPacket& packet) {
     const auto type = static_cast<PacketType>(packet.type);
     if (type == PacketType::Ping) return;
     if (type != PacketType::Diff && type != PacketType::Trunc && type != PacketType::Snap)
-        return fail(Core::tr("the leader sent a %1 packet where DIFF, TRUNC or SNAP was due", name(type)));
+        return fail(Core::tr("expected DIFF, TRUNC or SNAP from the leader, but received %1", name(type)));
     tracer.tell(trace::SyncStarted{options.self, type, packet.zxid});
     if (type == PacketType::Diff) return enter(Stage::CatchingUp);
     if (packet.zxid.value < 0 || packet.zxid.epoch() > epoch)
-        return fail(Core::tr("the leader of epoch %1 wants to bring us to %2, which lies beyond its epoch",
+        return fail(Core::tr("the leader of epoch %1 asked this server to synchronise to zxid %2, which is "
+                             "not valid in that epoch",
                              epoch, hex(packet.zxid)));
     rebuildTo = packet.zxid;
     if (type == PacketType::Snap) return enter(sink.done() ? Stage::Trailing : Stage::Streaming);
     if (packet.zxid > lastLogged)
-        return fail(Core::tr("the leader asks to truncate the log to %1, but it ends with %2",
+        return fail(Core::tr("the leader asked to truncate the log to zxid %1, but the log ends at zxid %2",
                              hex(packet.zxid), hex(lastLogged)));
     ready.persist.push_back(Truncate{packet.zxid});
     enter(Stage::Rebuilding);
@@ -63,7 +65,7 @@ bool Learner::Impl::skipTrailer(std::string_view& left) {
     jute::Writer(expected).bytes(kSnapshotTrailer);
     if (left.size() < expected.size()) return false;
     if (!left.starts_with(expected)) {
-        fail(Core::tr("the leader's snapshot does not end as a snapshot does"));
+        fail(Core::tr("the leader's snapshot has an invalid end marker"));
         return false;
     }
     left.remove_prefix(expected.size());
@@ -75,7 +77,8 @@ bool Learner::Impl::skipTrailer(std::string_view& left) {
 void Learner::Impl::rebuilt(const Result<void>& result) {
     if (stage != Stage::Rebuilding) return;
     if (!result)
-        return fail(Core::tr("our own log could not be brought to %1: %2", hex(rebuildTo), result.error()));
+        return fail(
+            Core::tr("cannot synchronise this server's data to zxid %1: %2", hex(rebuildTo), result.error()));
     lastLogged = rebuildTo;
     enter(Stage::CatchingUp);
     consume();
@@ -83,8 +86,9 @@ void Learner::Impl::rebuilt(const Result<void>& result) {
 
 void Learner::Impl::newLeader(const jute::QuorumPacket& packet) {
     if (packet.zxid != Zxid(epoch, 0))
-        return fail(
-            Core::tr("the leader declared itself at %1 where epoch %2 was agreed", hex(packet.zxid), epoch));
+        return fail(Core::tr(
+            "the leader sent NEWLEADER with zxid %1, which is not the start of the accepted epoch %2",
+            hex(packet.zxid), epoch));
     for (LogEntry& entry : early) {
         log(entry);
         ready.committed.push_back(std::move(entry));

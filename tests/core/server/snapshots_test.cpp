@@ -17,7 +17,7 @@ class SnapshotsTest : public Parts {
         authority->preparer.applied(created.zxid);
     }
     std::size_t taken() const { return trace.count<trace::SnapshotTaken>(); }
-    Snapshots::Told into(std::vector<std::optional<Zxid>>& told) {
+    Snapshots::Done into(std::vector<std::optional<Zxid>>& told) {
         return [&told](std::optional<Zxid> zxid) { told.push_back(zxid); };
     }
 
