@@ -139,17 +139,22 @@ void ClientDial::received(std::string_view bytes) {
         return stream_->flush();
     }
     if (in_[1] == kServerRefuses)
-        return lost(Core::tr("connection refused (nothing is listening on that port)"));
+        return fail(make_error_code(boost::asio::error::connection_refused),
+                    Core::tr("connection refused (nothing is listening on that port)"));
     if (in_[1] != kGranted)
         return lost(Core::tr("the proxy cannot reach the server or does not allow the connection"));
     if (isWholeSocksReply(in_)) finish(std::move(stream_));
 }
 
 void ClientDial::lost(const Sentence& why) {
-    finish(Error{make_error_code(boost::asio::error::connection_aborted),
-                 Core::tr("cannot connect to %1 through the system proxy %2: %3. To connect directly, add "
-                          "the host to the proxy exceptions",
-                          client::toString(server_), client::toString(*proxy_), why)});
+    fail(make_error_code(boost::asio::error::connection_aborted), why);
+}
+
+void ClientDial::fail(const boost::system::error_code& code, const Sentence& why) {
+    finish(
+        Error{code, Core::tr("cannot connect to %1 through the system proxy %2: %3. To connect directly, add "
+                             "the host to the proxy exceptions",
+                             client::toString(server_), client::toString(*proxy_), why)});
 }
 
 void ClientDial::finish(Result<std::unique_ptr<Stream>> result) {

@@ -32,6 +32,7 @@ class ClientDial : StreamUser {
     void greet(std::unique_ptr<Stream> stream);
     void received(std::string_view bytes) override;
     void lost(const Sentence& why) override;
+    void fail(const boost::system::error_code& code, const Sentence& why);
     void finish(Result<std::unique_ptr<Stream>> result);
 
     const client::Address server_;

@@ -26,6 +26,7 @@ namespace zk::net {
 
 class TlsContext;
 struct TlsPeer;
+enum class TlsFault;
 
 class Loop {
   public:
@@ -80,6 +81,8 @@ class StreamUser {
     virtual void received(std::string_view bytes) = 0;
     // The TLS handshake is through; it comes before everything else. Not called where TLS is not spoken.
     virtual void secured(const TlsPeer&) {}
+    // Called before lost() if the TLS handshake fails. It must not close or destroy the stream.
+    virtual void handshakeFailed(TlsFault) {}
     // Everything that stood in `out` has been written.
     virtual void drained() {}
     // The connection is gone, also where closeWhenWritten() has finished; the last call. Who has only closed

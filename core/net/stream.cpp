@@ -139,7 +139,9 @@ void Stream::Impl::greet() {
     case TlsSession::Step::WantsRead: return read();
     case TlsSession::Step::WantsWrite: return awaitWritable(&Impl::greet);
     case TlsSession::Step::Closed:
-    case TlsSession::Step::Failed: return end(session->fault());
+    case TlsSession::Step::Failed:
+        if (user != nullptr) user->handshakeFailed(session->faultKind());
+        return end(session->fault());
     case TlsSession::Step::Done: break;
     }
     phase = Phase::Open;

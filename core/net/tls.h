@@ -67,6 +67,16 @@ struct TlsPeer {
     std::string cipher;
 };
 
+// The cause of a failed TLS handshake, for callers that give their own advice.
+enum class TlsFault {
+    Other,
+    UntrustedIssuer, // The peer's certificate is not signed by a trusted authority.
+    WrongHost,       // The peer's certificate does not match the host name.
+    OutsideValidity, // The peer's certificate has expired or is not yet valid.
+    OwnCertificate,  // The peer requires a certificate from this side, or rejects it.
+    Closed,          // The peer closed the connection without giving a reason.
+};
+
 class TlsSession {
   public:
     // What carries the bytes. Gives how many, or an error; would_block where it has to wait.
@@ -98,6 +108,7 @@ class TlsSession {
     TlsPeer peer() const;
     // After Failed, and after Closed within the handshake: the sentence.
     const Sentence& fault() const { return fault_; }
+    TlsFault faultKind() const { return faultKind_; }
 
   private:
     struct Impl;
@@ -106,6 +117,7 @@ class TlsSession {
 
     std::unique_ptr<Impl> impl_;
     Sentence fault_;
+    TlsFault faultKind_ = TlsFault::Other;
 };
 
 // What stands in a PEM or PKCS12 file, to be looked at. Errors: as TlsContext::make's.

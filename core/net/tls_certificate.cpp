@@ -113,7 +113,7 @@ CertificateInfo describe(const X509* certificate) {
 }
 
 Result<std::vector<CertificateInfo>> certificatesIn(const KeyStore& store) {
-    const auto read = readStore(store, "the file");
+    const auto read = readStore(store, "");
     if (!read) return read.error();
     std::vector<CertificateInfo> all;
     for (const auto& one : read->certificates)

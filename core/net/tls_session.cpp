@@ -127,6 +127,39 @@ Sentence alerted(int alert, TlsContext::Side side) {
     }
 }
 
+// Classifies the last error in OpenSSL's queue.
+TlsFault classifyTlsError(const SSL* ssl) {
+    const unsigned long error = ERR_peek_last_error();
+    const int reason = ERR_GET_REASON(error);
+    if (ERR_GET_LIB(error) != ERR_LIB_SSL) return TlsFault::Other;
+    if (reason == SSL_R_CERTIFICATE_VERIFY_FAILED) {
+        switch (SSL_get_verify_result(ssl)) {
+        case X509_V_ERR_CERT_HAS_EXPIRED:
+        case X509_V_ERR_CERT_NOT_YET_VALID: return TlsFault::OutsideValidity;
+        case X509_V_ERR_HOSTNAME_MISMATCH:
+        case X509_V_ERR_IP_ADDRESS_MISMATCH: return TlsFault::WrongHost;
+        case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
+        case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
+        case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
+        case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
+        case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
+        case X509_V_ERR_CERT_SIGNATURE_FAILURE: return TlsFault::UntrustedIssuer;
+        default: return TlsFault::Other;
+        }
+    }
+    switch (reason - SSL_AD_REASON_OFFSET) {
+    case SSL_AD_UNKNOWN_CA:
+    case SSL_AD_CERTIFICATE_EXPIRED:
+    case SSL_AD_BAD_CERTIFICATE:
+    case SSL_AD_UNSUPPORTED_CERTIFICATE:
+    case SSL_AD_CERTIFICATE_REVOKED:
+    case SSL_AD_CERTIFICATE_UNKNOWN:
+    case TLS13_AD_CERTIFICATE_REQUIRED:
+    case SSL_AD_HANDSHAKE_FAILURE: return TlsFault::OwnCertificate;
+    default: return TlsFault::Other;
+    }
+}
+
 } // namespace
 
 struct TlsSession::Impl {
@@ -195,11 +228,13 @@ TlsSession::Step TlsSession::outcome(int result) {
         // The wire's own end says enough; OpenSSL's errors are what the protocol found wrong.
         if (ERR_peek_error() != 0) {
             fault_ = sentence();
+            faultKind_ = classifyTlsError(ssl);
             ERR_clear_error();
             impl_->open = false;
             return Step::Failed;
         }
     }
+    faultKind_ = TlsFault::Closed;
     fault_ = SSL_is_init_finished(ssl)
                  ? Core::tr("the peer closed the connection")
                  : Core::tr("the peer closed the connection during the TLS handshake; check that the port "

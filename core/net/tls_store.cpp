@@ -16,13 +16,15 @@ namespace zk::net {
 namespace {
 
 Error refusal(const std::string& purpose, const std::string& file, const Sentence& what) {
+    if (purpose.empty()) return {Errc::Malformed, Core::tr("cannot load %1: %2", file, what)};
     return {Errc::Malformed, Core::tr("cannot load %1.location %2: %3", purpose, file, what)};
 }
 
-Result<std::string> content(const std::string& file, const std::string& key) {
+Result<std::string> content(const std::string& file, const std::string& purpose, const char* suffix) {
     auto bytes = readBytes(file, kKeyStoreLimit);
-    if (!bytes) return Error{Errc::Malformed, Core::tr("%1: %2", key, bytes.error())};
-    return bytes;
+    if (bytes) return bytes;
+    if (purpose.empty()) return Error{Errc::Malformed, bytes.error().sentence()};
+    return Error{Errc::Malformed, Core::tr("%1: %2", purpose + suffix, bytes.error())};
 }
 
 // Decodes a PEM file and removes indentation, which OpenSSL does not accept.
@@ -36,7 +38,7 @@ std::string pemText(std::string_view bytes) {
 // As Apache reads it: the whole file, without the end of its line.
 Result<std::string> passwordOf(const KeyStore& store, const std::string& purpose) {
     if (store.passwordPath.empty()) return store.password;
-    auto text = content(store.passwordPath, purpose + ".passwordPath");
+    auto text = content(store.passwordPath, purpose, ".passwordPath");
     if (text) *text = decodeText(*text);
     if (text && text->ends_with('\n')) text->pop_back();
     return text;
@@ -82,7 +84,7 @@ Result<Store> readPem(const KeyStore& from, const std::string& bytes, std::strin
         store.certificates.emplace_back(one);
     ERR_clear_error();
     Result<std::string> apart = bytes;
-    if (!from.keyLocation.empty()) apart = content(from.keyLocation, purpose);
+    if (!from.keyLocation.empty()) apart = content(from.keyLocation, purpose, "");
     if (!apart) return apart.error();
     *apart = pemText(*apart);
     const Owned<BIO> in = reader(*apart);
@@ -123,8 +125,11 @@ Result<Store> readPkcs12(const KeyStore& from, const std::string& bytes, const s
     }
     if (PKCS12_verify_mac(file.get(), password.c_str(), static_cast<int>(password.size())) != 1) {
         ERR_clear_error();
-        return refusal(purpose, from.location,
-                       Core::tr("the password is wrong; check %1.password or %1.passwordPath", purpose));
+        return refusal(
+            purpose, from.location,
+            purpose.empty()
+                ? Core::tr("the password is wrong")
+                : Core::tr("the password is wrong; check %1.password or %1.passwordPath", purpose));
     }
     Store store;
     if (parsePkcs12(file.get(), password, store)) return store;
@@ -251,7 +256,7 @@ std::string issuerName(const X509* certificate) {
 }
 
 Result<Store> readStore(const KeyStore& from, const std::string& purpose) {
-    auto bytes = content(from.location, purpose + ".location");
+    auto bytes = content(from.location, purpose, ".location");
     if (!bytes) return bytes.error();
     auto password = passwordOf(from, purpose);
     if (!password) return password.error();

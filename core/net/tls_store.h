@@ -29,7 +29,8 @@ struct Store {
     std::vector<Owned<X509>> certificates; // where there is a key, its own is the first
 };
 
-// What the file holds. `purpose` names the key of the configuration in errors: "ssl.keyStore".
+// Reads the store. `purpose` is the configuration key that errors name, such as "ssl.keyStore". It is empty
+// if the file does not come from a configuration.
 Result<Store> readStore(const KeyStore& store, const std::string& purpose);
 
 // "CN=a,OU=x+O=b": RFC 2253 as Java's X500Principal.getName() writes it, which is what x509 ACLs hold.

@@ -132,9 +132,13 @@ void Transport::sound(const client::Address& server, const client::Address& at) 
 }
 
 void Transport::dial(const client::Address& server, const client::Address& at) {
-    const auto done = [this, server](Result<std::unique_ptr<Stream>> stream) {
+    const auto done = [this, server, direct = at == server](Result<std::unique_ptr<Stream>> stream) {
         if (!stream) {
-            session_->disconnected(now(), stream.error().sentence());
+            // The error names the address that was dialled. With a tunnel, that is not the server's.
+            if (direct)
+                session_->connectFailed(now(), stream.error().sentence());
+            else
+                session_->disconnected(now(), stream.error().sentence());
             return pump();
         }
         dialled(server, std::move(*stream));

@@ -1,5 +1,5 @@
-// Clients that close their half of the connection right behind what they say, as `nc -N`, socat, probes and
-// `zkServer.sh status` do: they get the whole answer. Plain sockets, so that the end comes with the words.
+// Clients that half-close the connection right after their request must get the whole response. `nc -N`,
+// socat, health probes and `zkServer.sh status` do this. Raw sockets let the FIN arrive with the request.
 #include "fixture.h"
 #include "tests/core/net/certificates.h"
 
@@ -16,13 +16,13 @@ namespace zk::host {
 namespace {
 
 using boost::asio::ip::tcp;
-constexpr int kTimes = 50; // the end of the input and the words may come together, or one after the other
+constexpr int kTimes = 50; // The request and the FIN may arrive together or separately.
 
 struct HalfClosing {
     explicit HalfClosing(std::uint16_t port) {
         socket.connect({boost::asio::ip::make_address("127.0.0.1"), port});
     }
-    // All that comes after it; "(reset)" behind it where the connection does not end in good order.
+    // Returns the whole response, followed by "(reset)" if the connection is not closed cleanly.
     std::string say(std::string_view words) {
         boost::asio::write(socket, boost::asio::buffer(words));
         socket.shutdown(tcp::socket::shutdown_send);
@@ -35,7 +35,7 @@ struct HalfClosing {
     tcp::socket socket{context};
 };
 
-// A TLS client whose goodbye follows its words.
+// A TLS client that sends close_notify right after its request.
 struct HalfClosingByTls : HalfClosing, TlsSession::Wire {
     HalfClosingByTls(std::uint16_t port, const TlsOptions& options)
         : HalfClosing(port),
@@ -51,7 +51,7 @@ struct HalfClosingByTls : HalfClosing, TlsSession::Wire {
         if (session.handshake() != TlsSession::Step::Done) return session.fault().english();
         (void)session.write(words, size);
         session.goodbye();
-        boost::system::error_code gone; // a quick server has answered and closed before the goodbye
+        boost::system::error_code gone; // A fast server may already have closed the connection.
         socket.shutdown(tcp::socket::shutdown_send, gone);
         std::string answer, piece(65536, '\0');
         while (session.read(piece.data(), piece.size(), size) == TlsSession::Step::Done)
@@ -88,7 +88,7 @@ class HalfClosed : public testing::Test {
 TEST_F(HalfClosed, EveryWordIsAnswered) {
     start();
     BlockingSession session(optionsFor({host.view().clientPort}));
-    for (int index = 0; index < 130; ++index) // the first digest that hash tells is of the 128th
+    for (int index = 0; index < 130; ++index) // hash reports its first digest after 128 transactions.
         ASSERT_TRUE(create(session, "/a" + std::to_string(index), "x"));
     const std::map<std::string, std::string> begins{{"conf", "clientPort="},
                                                     {"cons", " /127.0.0.1:"},
@@ -148,7 +148,7 @@ TEST_F(HalfClosed, SoItIsByHttp) {
             const std::string answer = get("ruok", keep);
             EXPECT_TRUE(answer.ends_with("{\n  \"command\" : \"ruok\",\n  \"error\" : null\n}")) << answer;
         }
-    // This answer comes later, in pieces from a file.
+    // This response is streamed from a file later.
     const std::string snapshot = get("snapshot", "Authorization: digest super:root\r\n");
     const auto body = snapshot.find("\r\n\r\n") + 4;
     EXPECT_EQ(snapshot.substr(body, 4), "ZKSN");

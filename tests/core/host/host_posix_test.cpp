@@ -11,7 +11,7 @@ TEST(Host, GoesOnWhenFileHandlesHaveRunOut) {
     Server server(standalone(directory));
     ASSERT_EQ(server.start(), "");
     Raw early(server.port());
-    // Accepted before the handles are gone: else it takes one of those that are left for the other.
+    // Wait until it is accepted. Otherwise it would use a descriptor that is meant for the other connection.
     ASSERT_TRUE(eventually([&] {
         std::promise<std::size_t> connections;
         server.host.status([&](const std::optional<admin::NodeStatus>& status) {
@@ -36,7 +36,7 @@ TEST(Host, GoesOnWhenFileHandlesHaveRunOut) {
     EXPECT_TRUE(early.closed());
 }
 
-// On Windows that clock tells the time of day.
+// On Windows, that clock measures wall time.
 TEST(Host, SleepsOnceNothingIsUnderWay) {
     Directory directory;
     Server server(standalone(directory));

@@ -1,4 +1,4 @@
-// A server alone on a Host, in calls that wait.
+// A standalone server on a Host, with blocking calls.
 #pragma once
 
 #include "fixture.h"

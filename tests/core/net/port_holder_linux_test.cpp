@@ -1,4 +1,4 @@
-// Who has a port. Wine does not tell, and macOS is not asked.
+// Finding the process that uses a port. Wine does not report it, and it is not implemented for macOS.
 #include "tests/core/host/hosts.h"
 
 namespace zk::net {

@@ -1,4 +1,4 @@
-// Which hosts are called through a proxy, and what is said to one.
+// Proxy selection and the SOCKS handshake.
 #include "tests/core/host/fixture.h"
 
 #include "net/clock.h"
@@ -18,7 +18,7 @@ std::string wayTo(const std::string& host, const ProxySettings& settings) {
     return proxy ? client::toString(*proxy) : "directly";
 }
 
-// A proxy that gives one of its answers to whatever it hears, and leads nowhere.
+// A fake proxy that sends the next canned response for each input and forwards nothing.
 struct ScriptedProxy : StreamUser {
     explicit ScriptedProxy(std::deque<std::string> script) : answers(std::move(script)) {
         listener = *Listener::open(loop, "127.0.0.1", 0, 1, Core::tr("a proxy's port"));
@@ -38,7 +38,7 @@ struct ScriptedProxy : StreamUser {
     }
     void lost(const Sentence&) override {}
 
-    // "connected", or why not.
+    // Returns "connected" or the error message.
     std::string call(const std::string& host, Duration patience = kPatience) {
         std::string told;
         const ClientDial dial(

@@ -1,4 +1,4 @@
-// A server's clients, with a role that only notes what it is asked.
+// Tests Clients with a fake role that only records its calls.
 #include "parts.h"
 
 #include "server/clients.h"
@@ -49,7 +49,7 @@ class ClientsTest : public Parts {
     void send(std::int32_t xid, OpCode op, const auto& record) {
         frame(jute::encode(jute::RequestHeader{xid, static_cast<std::int32_t>(op)}) + jute::encode(record));
     }
-    // The numbers and errors of what was answered since the last time.
+    // Returns the xids and error codes of the responses since the last call.
     std::vector<std::pair<std::int32_t, ErrorCode>> answers() {
         std::vector<std::pair<std::int32_t, ErrorCode>> all;
         jute::Reader in(link.out);
@@ -100,7 +100,7 @@ TEST_F(ClientsTest, ASessionThatHasMovedEndsItsConnection) {
     EXPECT_TRUE(link.closing);
 }
 
-// Somebody who comes while the server looks for a leader.
+// A client that connects during an election.
 class EarlyClient : public ClientsTest {
   protected:
     EarlyClient() {

@@ -28,7 +28,7 @@ TEST_F(HistoryTest, OnlyWhatIsLoggedOutlivesTheRole) {
     EXPECT_TRUE(history->waiting().empty());
 }
 
-// An observer may get a vote, and lead: what it did without a log for it cannot read there.
+// An observer can become a voter and then the leader. It cannot read unlogged transactions from its log.
 TEST_F(HistoryTest, TheLogBeginsBehindWhatIsNotOnTheDisk) {
     const Zxid logged = propose("/logged");
     history->log(logged, history->waiting().front().bytes, true);

@@ -1,11 +1,11 @@
-// A server whose ensemble is changed by others: whom it elects and follows then. And what it says of its log.
+// Tests whom a server elects and follows after a reconfiguration, and which last zxid it reports.
 #include "driver.h"
 
 namespace zk::server::testing {
 
 namespace {
 
-// The text of these members, each at its usual place.
+// Returns the membership text for these servers, with their default addresses.
 std::string membersText(const std::vector<Sid>& sids, std::uint64_t version) {
     config::Members members;
     members.version = version;
@@ -18,7 +18,7 @@ std::string membersText(const std::vector<Sid>& sids, std::uint64_t version) {
     return quorumText(members);
 }
 
-// What an Apache leader of epoch 1 says when somebody changes the members,
+// The packet with which an Apache leader of epoch 1 proposes a reconfiguration.
 std::string proposalOf(const std::string& members) {
     jute::Txn txn;
     txn.header = {7, 1, Zxid(1, 1), 1000, static_cast<std::int32_t>(OpCode::Reconfig)};
@@ -30,7 +30,7 @@ std::string proposalOf(const std::string& members) {
 std::string proposal(const std::vector<Sid>& sids) {
     return proposalOf(membersText(sids, 0x100000001));
 }
-// and when that is committed.
+// The packet that commits it.
 std::string activation(Sid leader) {
     std::string id, said;
     jute::Writer(id).i64(leader);
@@ -40,7 +40,7 @@ std::string activation(Sid leader) {
 
 } // namespace
 
-// Server 1 lists itself, 2 and 3; the test plays all others.
+// Server 1 is configured with servers 1 to 3. The test controls all the others.
 class Members : public ::testing::Test {
   protected:
     Members()
@@ -57,7 +57,7 @@ class Members : public ::testing::Test {
     test::PlayedServer& other(Sid sid) { return others.at(static_cast<std::size_t>(sid - 2)); }
     trace::ServerState state() const { return world.node(1)->state(); }
 
-    // Do these servers and server 1 elect the first of them?
+    // Returns true if these servers and server 1 elect the first server in the list.
     bool elects(const std::vector<Sid>& sids, const std::string& members = "") {
         leader = sids.front();
         election::Notification vote;
@@ -82,7 +82,7 @@ class Members : public ::testing::Test {
         hear(said);
         EXPECT_TRUE(world.node(1)->serving());
     }
-    // Servers 2 and 3 say that the latter leads.
+    // Servers 2 and 3 report that server 3 is the leader.
     void hearOfLeader() {
         election::Notification vote;
         vote.vote = {3, Zxid(), 1, 1};
@@ -196,7 +196,7 @@ TEST_F(Members, ThatAreLookedForElsewhereSayWhatToWrite) {
                                        "into the line server.1"));
 }
 
-// Its log holds nothing but a snapshot of transaction 5.
+// The server has an empty log and a snapshot of transaction 5.
 TEST_F(Members, WhoseLogCannotBeCutAreGivenTheLeadersTree) {
     tree::DataTree leaders;
     std::string said;
@@ -208,7 +208,7 @@ TEST_F(Members, WhoseLogCannotBeCutAreGivenTheLeadersTree) {
     zab::appendPacket(said, jute::PacketType::NewLeader, Zxid(1, 0), "version=0");
     hear(said);
     loseLeader();
-    const auto endOfLog = [&](std::int64_t epoch) { // as it is told to the leader of this epoch
+    const auto endOfLog = [&](std::int64_t epoch) { // As reported to the leader of this epoch.
         EXPECT_TRUE(elects({3}));
         std::string info;
         zab::appendPacket(info, jute::PacketType::LeaderInfo, Zxid(epoch, 0), std::string("\0\1\0\0", 4));
@@ -228,7 +228,7 @@ TEST_F(Members, WhoseLogCannotBeCutAreGivenTheLeadersTree) {
     EXPECT_EQ(endOfLog(3), Zxid()) << "who has nothing is given everything";
 }
 
-// Transactions 1 to 20 are on their way to the disk, behind them a snapshot of the tree that they make.
+// Transactions 1 to 20 are queued for the disk, followed by a snapshot that includes them.
 TEST_F(Members, WhoseLogIsCutGiveUpTheSnapshotThatTheyWrite) {
     world.machine(1).config.snapCount = 16;
     restart();
@@ -260,7 +260,7 @@ TEST_F(Members, WhoseLogIsCutGiveUpTheSnapshotThatTheyWrite) {
     zab::appendPacket(said, jute::PacketType::NewLeader, Zxid(2, 0), "version=0");
     zab::appendPacket(said, jute::PacketType::UpToDate, zab::kNoZxid);
     hear(said);
-    while (!batch.empty()) { // one at a time: each meets what came meanwhile
+    while (!batch.empty()) { // One at a time, so that new input can arrive in between.
         world.workDisk(1);
         world.runFor(Duration(0));
     }

@@ -1,4 +1,4 @@
-// The parts of a server by themselves, on a disk in memory that works when it is told to.
+// The parts of a server in isolation, on an in-memory disk that the test drives.
 #pragma once
 
 #include "driver.h"
@@ -20,7 +20,7 @@ class Parts : public ::testing::Test {
         authority->sessions.open(kSession, 10000, common->now);
     }
 
-    // Proposes the creation of a znode, as a server that stands alone does.
+    // Proposes the creation of a znode, as a standalone server does.
     Zxid propose(const std::string& path, Origin origin = {}) {
         const Zxid zxid = history->lastProposed().next();
         const std::string body = jute::encode(jute::CreateRequest{path, "", jute::openAcl(), 0});
@@ -31,7 +31,7 @@ class Parts : public ::testing::Test {
                          origin);
         return zxid;
     }
-    // Carries out everything that the disk was given.
+    // Performs all queued disk operations.
     void workTheDisk() {
         while (common->store.ready()) {
             std::vector<StoreDuty> duties = common->store.take();

@@ -1,4 +1,4 @@
-// When a snapshot is written, and who is told of it.
+// Snapshot scheduling and completion callbacks.
 #include "parts.h"
 
 #include "server/snapshots.h"
@@ -41,7 +41,7 @@ TEST_F(SnapshotsTest, OneBeginsOnceEnoughWasAppliedSinceTheLast) {
 }
 
 TEST_F(SnapshotsTest, WhoAsksWhileOneIsWrittenGetsTheNext) {
-    for (int number = 0; number < 100; ++number) // of more than one piece
+    for (int number = 0; number < 100; ++number) // The snapshot needs more than one piece.
         create("/" + std::to_string(number) + std::string(10'000, 'x'));
     const Zxid before = history->lastProcessed();
     snapshots.write(into(first));

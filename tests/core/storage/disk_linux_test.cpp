@@ -1,4 +1,4 @@
-// What files take on a disk that knows holes.
+// Disk usage on a file system with sparse files.
 #include "tests/core/storage/fixture.h"
 
 #include <filesystem>

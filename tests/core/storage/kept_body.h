@@ -1,4 +1,4 @@
-// What tests read snapshots with.
+// A snapshot reader for tests.
 #pragma once
 
 #include "jute/archive.h"
@@ -6,7 +6,7 @@
 
 namespace zk::storage {
 
-// A snapshot's body, as far as it was read.
+// Collects the snapshot data that has been read so far.
 struct KeptBody : SnapshotTaker {
     void begin() override { bytes.clear(); }
     Result<std::size_t> take(std::string_view piece) override {
