@@ -113,12 +113,12 @@ CertificateInfo describe(const X509* certificate) {
 }
 
 Result<std::vector<CertificateInfo>> certificatesIn(const KeyStore& store) {
-    const auto read = readStore(store, "the file");
+    const auto read = readStore(store, "");
     if (!read) return read.error();
     std::vector<CertificateInfo> all;
     for (const auto& one : read->certificates)
         all.push_back(describe(one.get()));
-    if (all.empty()) return Error{Errc::Malformed, Core::tr("%1 holds no certificate", store.location)};
+    if (all.empty()) return Error{Errc::Malformed, Core::tr("%1 contains no certificates", store.location)};
     return all;
 }
 
