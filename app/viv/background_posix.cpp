@@ -50,11 +50,11 @@ std::string readWhole(int from) {
 
 Result<long> runInBackground(const std::function<int(const Report&)>& work) {
     int ends[2];
-    if (::pipe(ends) != 0) return systemError(Core::tr("No process can be started"));
+    if (::pipe(ends) != 0) return systemError(Core::tr("Cannot start a background process"));
     for (const int end : ends)
         ::fcntl(end, F_SETFD, FD_CLOEXEC); // programs that the work starts would keep it open
     const pid_t child = ::fork();
-    if (child < 0) return systemError(Core::tr("No process can be started"));
+    if (child < 0) return systemError(Core::tr("Cannot start a background process"));
     if (child == 0) {
         ::close(ends[0]);
         leaveTerminal();
@@ -75,7 +75,7 @@ Result<long> runInBackground(const std::function<int(const Report&)>& work) {
     int status = 0;
     ::waitpid(child, &status, 0);
     return Error{boost::system::errc::make_error_code(boost::system::errc::operation_canceled),
-                 report.empty() ? Core::tr("the server ended without a word")
+                 report.empty() ? Core::tr("the server process exited without reporting an error")
                                 : Sentence::phrase(report.substr(1))};
 }
 

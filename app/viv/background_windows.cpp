@@ -1,5 +1,5 @@
-// Windows has no fork. The program starts itself again, and a variable names the pipe to report on: "+" that
-// it runs, or "-" and the reason.
+// Windows has no fork(), so the program starts a second copy of itself. An environment variable names the
+// pipe on which the child reports "+" if it is running, or "-" followed by the error.
 #include "background.h"
 
 #include "system_windows.h"
@@ -15,7 +15,7 @@ namespace {
 constexpr const char* kPipeVariable = "VIVARIUM_REPORT_TO";
 
 [[noreturn]] void workAndEnd(const std::function<int(const Report&)>& work, HANDLE pipe) {
-    // Neither is for the programs that the work starts.
+    // Processes started by `work` must inherit neither the variable nor the pipe.
     SetEnvironmentVariableA(kPipeVariable, nullptr);
     SetHandleInformation(pipe, HANDLE_FLAG_INHERIT, 0);
     std::exit(work([&pipe](const std::string& problem) {
@@ -27,7 +27,8 @@ constexpr const char* kPipeVariable = "VIVARIUM_REPORT_TO";
     }));
 }
 
-// It gets the pipe and nothing else: who reads this program's output would wait for the end of both.
+// Starts the child, which inherits only the pipe. If it inherited standard output, a caller reading that
+// output would wait until the child exits too.
 Result<long> startAgain(HANDLE pipe) {
     SetHandleInformation(pipe, HANDLE_FLAG_INHERIT, HANDLE_FLAG_INHERIT);
     SIZE_T size = 0;
@@ -49,7 +50,7 @@ Result<long> startAgain(HANDLE pipe) {
     const DWORD why = GetLastError();
     SetEnvironmentVariableA(kPipeVariable, nullptr);
     DeleteProcThreadAttributeList(start.lpAttributeList);
-    if (!started) return systemError(Core::tr("No process can be started"), why);
+    if (!started) return systemError(Core::tr("Cannot start a background process"), why);
     CloseHandle(made.hThread);
     CloseHandle(made.hProcess);
     return long(made.dwProcessId);
@@ -60,7 +61,8 @@ Result<long> startAgain(HANDLE pipe) {
 Result<long> runInBackground(const std::function<int(const Report&)>& work) {
     if (const char* const pipe = std::getenv(kPipeVariable)) workAndEnd(work, LongToHandle(std::atol(pipe)));
     HANDLE from = nullptr, to = nullptr;
-    if (!CreatePipe(&from, &to, nullptr, 0)) return systemError(Core::tr("No process can be started"));
+    if (!CreatePipe(&from, &to, nullptr, 0))
+        return systemError(Core::tr("Cannot start a background process"));
     const Result<long> process = startAgain(to);
     CloseHandle(to);
     std::string report;
@@ -70,7 +72,7 @@ Result<long> runInBackground(const std::function<int(const Report&)>& work) {
     CloseHandle(from);
     if (!process || report == "+") return process;
     return Error{boost::system::errc::make_error_code(boost::system::errc::operation_canceled),
-                 report.empty() ? Core::tr("the server ended without a word")
+                 report.empty() ? Core::tr("the server process exited without reporting an error")
                                 : Sentence::phrase(report.substr(1))};
 }
 
@@ -82,6 +84,6 @@ bool isRunning(long process) {
     return runs;
 }
 
-void keepFilesPrivate() {} // a user's folders are
+void keepFilesPrivate() {} // A user's folders are private by default on Windows.
 
 } // namespace zk::viv

@@ -73,8 +73,8 @@ int runCeiling(const BenchArguments& arguments) {
     net::Loop loop;
     const auto ceiling = load::Ceiling::open(loop, arguments.port, arguments.valueSize);
     if (!ceiling) return fail(ceiling.error().message());
-    std::cout << "Answers on 127.0.0.1:" << (*ceiling)->port()
-              << " until it is ended; measure it with viv bench --server\n"
+    std::cout << "Listening on 127.0.0.1:" << (*ceiling)->port()
+              << ". Benchmark this address with viv bench --server. Press Ctrl+C to stop.\n"
               << std::flush;
     loop.run([] {});
     return 0;
@@ -101,9 +101,9 @@ int runOutage(const BenchArguments& arguments) {
         std::cout << boost::json::serialize(all) << "\n";
         return 0;
     }
-    std::cout << "longest time without a write " << milliseconds(outage.longest) << " ms; " << outage.writes
-              << " writes, " << outage.failed << " failed\n";
-    if (arguments.steps) std::cout << "after the leader was killed:\n";
+    std::cout << "Longest time without a successful write: " << milliseconds(outage.longest)
+              << " ms (writes: " << outage.writes << " succeeded, " << outage.failed << " failed)\n";
+    if (arguments.steps) std::cout << "Time since the leader was killed:\n";
     for (const OutageStep& step : measured->steps)
         std::cout << fmt::format("{:8.1f} ms  {}\n", milliseconds(step.after), step.what);
     return 0;
@@ -113,25 +113,29 @@ void addNodes(CLI::App& bench, Action& chosen) {
     const auto arguments = std::make_shared<BenchNodes>();
     const auto servers = std::make_shared<std::string>("127.0.0.1:2181");
     CLI::App* const nodes = bench.add_subcommand(
-        "nodes", "Create very many znodes below one parent, and list them while another session reads");
-    nodes->add_option("--server", *servers, "HOST:PORT,... The sessions go to them in turn")
+        "nodes", "Create many znodes under one parent, then measure how listing them delays another session");
+    nodes->add_option("--server", *servers, "Servers to benchmark, as HOST:PORT,...[/chroot]")
         ->capture_default_str();
-    nodes->add_option("--count", arguments->load.count, "Znodes")
+    nodes->add_option("--count", arguments->load.count, "Number of znodes to create")
         ->check(CLI::Range(1, 100000000))
         ->capture_default_str();
-    nodes->add_option("--value-size", arguments->load.valueBytes, "Bytes of data in each")
+    nodes->add_option("--value-size", arguments->load.valueBytes, "Size of each znode's value, in bytes")
         ->check(CLI::Range(0, 1000000))
         ->capture_default_str();
-    nodes->add_option("--sessions", arguments->load.sessions, "Sessions that create")
+    nodes->add_option("--sessions", arguments->load.sessions, "Number of sessions that create znodes")
         ->check(CLI::Range(1, 10000))
         ->capture_default_str();
-    nodes->add_option("--in-flight", arguments->load.inFlight, "Requests under way in each session")
+    nodes
+        ->add_option("--in-flight", arguments->load.inFlight,
+                     "Number of requests that each session keeps in flight")
         ->check(CLI::Range(1, 100000))
         ->capture_default_str();
-    nodes->add_option("--pid", arguments->pid, "Process id of the server, to tell its resident memory");
-    nodes->add_flag("--keep", arguments->keep, "Leave the znodes where they are");
+    nodes->add_option("--pid", arguments->pid,
+                      "Process ID of a local server whose resident memory to report");
+    nodes->add_flag("--keep", arguments->keep, "Do not delete the znodes at the end");
     nodes->add_flag("--json", arguments->json, "Print the result as one line of JSON");
-    nodes->footer("The znodes stand below /viv-nodes and are deleted at the end.");
+    nodes->footer("The benchmark creates its znodes under /viv-nodes and deletes them at the end, unless you "
+                  "pass --keep.");
     nodes->callback([arguments, servers, &chosen] {
         chosen = [arguments, servers] {
             auto connect = client::parseConnectString(*servers);
@@ -147,40 +151,48 @@ void addNodes(CLI::App& bench, Action& chosen) {
 
 void addBenchCommand(CLI::App& program, Action& chosen) {
     const auto arguments = std::make_shared<BenchArguments>();
-    CLI::App* const bench = program.add_subcommand("bench", "Measure how much a ZooKeeper server carries");
+    CLI::App* const bench = program.add_subcommand("bench", "Benchmark a ZooKeeper server");
     bench->require_subcommand(0, 1);
     const auto common = [&](CLI::App* command) {
-        command->add_option("--server", arguments->servers, "HOST:PORT,... The sessions go to them in turn")
+        command->add_option("--server", arguments->servers, "Servers to benchmark, as HOST:PORT,...[/chroot]")
             ->capture_default_str();
         command->add_flag("--json", arguments->json, "Print the result as one line of JSON");
     };
     common(bench);
-    bench->add_option("--workload", arguments->workload, "read, write, or mixed: nine reads to a write")
+    bench
+        ->add_option("--workload", arguments->workload,
+                     "Request types to send; mixed is 90% reads and 10% writes")
         ->check(CLI::IsMember({"read", "write", "mixed"}))
         ->capture_default_str();
-    bench->add_option("--sessions", arguments->sessions, "Sessions")
+    bench
+        ->add_option("--sessions", arguments->sessions,
+                     "Number of sessions, distributed evenly over the servers")
         ->check(CLI::Range(1, 10000))
         ->capture_default_str();
-    bench->add_option("--in-flight", arguments->inFlight, "Requests under way in each session")
+    bench
+        ->add_option("--in-flight", arguments->inFlight,
+                     "Number of requests that each session keeps in flight")
         ->check(CLI::Range(1, 100000))
         ->capture_default_str();
-    bench->add_option("--keys", arguments->keys, "Znodes that are read and written")
+    bench->add_option("--keys", arguments->keys, "Number of znodes to read and write")
         ->check(CLI::Range(1, 1000000))
         ->capture_default_str();
-    bench->add_option("--value-size", arguments->valueSize, "Bytes of data in each")
+    bench->add_option("--value-size", arguments->valueSize, "Size of each znode's value, in bytes")
         ->check(CLI::Range(0, 1000000))
         ->capture_default_str();
-    bench->add_option("--rounds", arguments->rounds, "Rounds")
+    bench->add_option("--rounds", arguments->rounds, "Number of measured rounds")
         ->check(CLI::Range(1, 1000))
         ->capture_default_str();
-    bench->add_option("--seconds", arguments->seconds, "Length of a round")
+    bench->add_option("--seconds", arguments->seconds, "Duration of each round, in seconds")
         ->check(CLI::Range(0.01, 600.0))
         ->capture_default_str();
-    bench->add_option("--warm-up", arguments->warmUp, "Seconds before the first round that do not count")
+    bench
+        ->add_option("--warm-up", arguments->warmUp,
+                     "Duration of the unmeasured warm-up before the first round, in seconds")
         ->check(CLI::Range(0.0, 600.0))
         ->capture_default_str();
     addTlsOptions(*bench, arguments->tls);
-    bench->footer("Keys stand below /viv-bench and are deleted at the end.");
+    bench->footer("The benchmark creates its znodes under /viv-bench and deletes them at the end.");
     bench->callback([arguments, &chosen] {
         if (!chosen) chosen = [arguments] { return runBench(*arguments); };
     });
@@ -188,22 +200,24 @@ void addBenchCommand(CLI::App& program, Action& chosen) {
     addNodes(*bench, chosen);
 
     CLI::App* const ceiling = bench->add_subcommand(
-        "ceiling", "A server that only returns canned replies: what the client itself can reach");
-    ceiling->add_option("--port", arguments->port, "Port on 127.0.0.1; 0: any free one")
+        "ceiling",
+        "Run a stub server that returns fixed responses, to measure the limit of the benchmark client");
+    ceiling->add_option("--port", arguments->port, "Port to listen on at 127.0.0.1; 0 picks a free port")
         ->capture_default_str();
-    ceiling->add_option("--value-size", arguments->valueSize, "Bytes of data in an answer")
+    ceiling->add_option("--value-size", arguments->valueSize, "Size of the value in each response, in bytes")
         ->check(CLI::Range(0, 1000000))
         ->capture_default_str();
     ceiling->callback([arguments, &chosen] { chosen = [arguments] { return runCeiling(*arguments); }; });
 
     CLI::App* const outage = bench->add_subcommand(
-        "outage", "Write one after the other, and print the longest time without a write");
+        "outage", "Write continuously and report the longest time without a successful write");
     common(outage);
-    outage->add_option("--seconds", arguments->seconds, "How long")
+    outage->add_option("--seconds", arguments->seconds, "Duration of the measurement, in seconds")
         ->check(CLI::Range(0.01, 600.0))
         ->capture_default_str();
     outage->add_flag("--steps", arguments->steps,
-                     "Of three servers of its own, whose leader it kills: also where the time goes");
+                     "Start three temporary servers instead of using --server, kill the leader, and time "
+                     "each recovery step");
     outage->callback([arguments, &chosen] { chosen = [arguments] { return runOutage(*arguments); }; });
 }
 

@@ -15,15 +15,16 @@ namespace zk::viv {
 namespace {
 
 std::string text(const BenchNodes& bench, const load::NodeResult& result, std::optional<double> memory) {
-    std::string said = fmt::format("{} znodes of {} bytes below {} created in {:.2f} s", bench.load.count,
-                                   bench.load.valueBytes, bench.load.root, result.createSeconds);
-    said += result.refused > 0 ? fmt::format(", {} of them refused\n", result.refused) : "\n";
-    if (memory) said += fmt::format("the server's resident memory: {:.1f} MB\n", *memory);
-    said += fmt::format("getChildren of all of them: {:.1f} MB in {:.0f} ms\n",
+    std::string said =
+        fmt::format("Znodes: {} of {} bytes each, created under {} in {:.2f} s", bench.load.count,
+                    bench.load.valueBytes, bench.load.root, result.createSeconds);
+    said += result.refused > 0 ? fmt::format(" (failed: {})\n", result.refused) : "\n";
+    if (memory) said += fmt::format("Resident memory of the server: {:.1f} MB\n", *memory);
+    said += fmt::format("Listing all znodes with getChildren: {:.1f} MB in {:.0f} ms\n",
                         static_cast<double>(result.listBytes) / 1e6, result.listSeconds * 1000);
-    said +=
-        fmt::format("the longest wait of another session's reads: {:.1f} ms meanwhile, {:.1f} ms before\n",
-                    milliseconds(result.listWait), milliseconds(result.quietWait));
+    said += fmt::format(
+        "Maximum read latency in another session: {:.1f} ms during the listing, {:.1f} ms before it\n",
+        milliseconds(result.listWait), milliseconds(result.quietWait));
     return said;
 }
 
@@ -36,7 +37,7 @@ int runBenchNodes(const BenchNodes& bench) {
     if (bench.pid != 0) {
         memory = host::residentMegabytes(bench.pid);
         if (!memory)
-            return fail("This system does not tell the memory of process " + std::to_string(bench.pid));
+            return fail("--pid: cannot read the memory usage of process " + std::to_string(bench.pid));
     }
     if (bench.json) {
         boost::json::object object{{"count", bench.load.count},

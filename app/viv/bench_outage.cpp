@@ -126,18 +126,18 @@ std::vector<OutageStep> stepsOf(std::vector<trace::Event> events, Instant killed
             return changed != nullptr && changed->state == state;
         };
     };
-    first("noticedMs", "another server has noticed it", isState(trace::ServerState::Looking));
-    first("electedMs", "one has been elected", isState(trace::ServerState::Leading));
-    first("epochMs", "a quorum has taken its epoch",
+    first("noticedMs", "a follower detected the failure", isState(trace::ServerState::Looking));
+    first("electedMs", "a new leader was elected", isState(trace::ServerState::Leading));
+    first("epochMs", "a quorum accepted the new epoch",
           [](const trace::Event& event) { return event.is<trace::EpochAgreed>(); });
-    first("servingMs", "a server serves again",
+    first("servingMs", "the first server resumed serving clients",
           [](const trace::Event& event) { return event.is<trace::Serving>(); });
-    first("connectedMs", "the client is connected",
+    first("connectedMs", "the client reconnected",
           [](const trace::Event& event) { return event.is<trace::ClientConnected>(); });
     if (steps.empty() || steps.back().name != "connectedMs") return steps;
     const auto written = std::upper_bound(answered.begin(), answered.end(), killed + steps.back().after);
     if (written != answered.end())
-        steps.push_back({"writtenMs", "its next write is answered", *written - killed});
+        steps.push_back({"writtenMs", "the client's next write succeeded", *written - killed});
     return steps;
 }
 

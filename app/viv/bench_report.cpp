@@ -29,18 +29,18 @@ Spread spreadOf(std::vector<double> values) {
 }
 
 std::string roundText(int number, const BenchRound& round) {
-    std::string text =
-        fmt::format("round {}: {:.0f}/s, {} operations, median {:.2f} ms, 99 % {:.2f} ms, longest {:.2f} ms",
-                    number, round.perSecond, round.operations, milliseconds(round.median),
-                    milliseconds(round.p99), milliseconds(round.longest));
-    if (round.refused > 0) text += fmt::format(", {} REFUSED", round.refused);
+    std::string text = fmt::format(
+        "Round {}: {:.0f} ops/s, {} operations; latency: median {:.2f} ms, p99 {:.2f} ms, max {:.2f} ms",
+        number, round.perSecond, round.operations, milliseconds(round.median), milliseconds(round.p99),
+        milliseconds(round.longest));
+    if (round.refused > 0) text += fmt::format("; FAILED operations: {}", round.refused);
     return text + "\n";
 }
 
 std::string summaryText(const std::vector<BenchRound>& rounds) {
     const Spread spread = ratesOf(rounds);
-    return fmt::format("median {:.0f}/s, from {:.0f} to {:.0f} in {} rounds\n", spread.median, spread.least,
-                       spread.most, rounds.size());
+    return fmt::format("Throughput: median {:.0f} ops/s, min {:.0f}, max {:.0f} (rounds: {})\n",
+                       spread.median, spread.least, spread.most, rounds.size());
 }
 
 boost::json::object roundsJson(const std::vector<BenchRound>& rounds) {

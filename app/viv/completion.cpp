@@ -8,7 +8,7 @@ namespace zk::viv {
 
 namespace {
 
-// The values of an option that takes one of a few, which its type is named by: "TEXT:{mixed,read,write}".
+// Returns the allowed values of an option. CLI11 lists them in the type name: "TEXT:{mixed,read,write}".
 std::vector<Candidate> valuesOf(const CLI::Option& option) {
     const std::string type = option.get_type_name();
     const std::size_t open = type.find('{'), close = type.find('}', open);
@@ -37,7 +37,7 @@ std::vector<Candidate> subcommandsOf(const CLI::App& command) {
     return subcommands;
 }
 
-// Null where there is none of this name.
+// Returns null if there is no subcommand with this name.
 const CLI::App* subcommandNamed(const CLI::App& command, const std::string& name) {
     const auto all = command.get_subcommands([&](const CLI::App* each) { return each->get_name() == name; });
     return all.empty() ? nullptr : all.front();
@@ -49,10 +49,10 @@ std::vector<Candidate> candidates(const CLI::App& program, const std::vector<std
     if (words.empty()) return {};
     const CLI::App* command = &program;
     const CLI::Option* unfinished = nullptr; // an option whose value comes next
-    bool plain = false;                      // a word that is neither was there: no subcommand comes any more
+    bool plain = false;                      // True after a positional argument, which no subcommand follows.
     for (const std::string& word : std::vector(words.begin(), words.end() - 1)) {
         if (unfinished) {
-            if (word != "=") unfinished = nullptr; // bash makes three words of --seconds=5
+            if (word != "=") unfinished = nullptr; // Bash splits --seconds=5 into three words.
         } else if (word.starts_with('-')) {
             const CLI::Option* const option = command->get_option_no_throw(word);
             if (option && option->get_items_expected_max() > 0) unfinished = option;
@@ -72,8 +72,8 @@ std::vector<Candidate> candidates(const CLI::App& program, const std::vector<std
 
 void addCompleteCommand(CLI::App& program, std::function<int()>& chosen) {
     const auto words = std::make_shared<std::vector<std::string>>();
-    CLI::App* const complete = program.add_subcommand("complete", "What may stand next, for a shell's Tab");
-    complete->group({}); // of no use to people
+    CLI::App* const complete = program.add_subcommand("complete", "Print candidates for tab completion");
+    complete->group({}); // Hides the subcommand from --help.
     complete->add_option("WORD", *words);
     complete->callback([&program, &chosen, words] {
         chosen = [&program, words] {

@@ -1,6 +1,5 @@
-// Completion: what may stand next on a command line of viv's, read from its own options and subcommands. The
-// shells' scripts (installers/linux/completion) ask for it at each press of Tab, so that they know nothing
-// themselves.
+// Tab completion for viv, derived from its options and subcommands. The scripts in
+// installers/linux/completion call viv on each press of Tab, so they need no list of their own.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -15,11 +14,11 @@ struct Candidate {
     bool operator==(const Candidate&) const = default;
 };
 
-// What the last of `words` may become, the words after the program's name; an empty one where nothing is
-// written of it yet. Nothing where the shell's own completion, with the names of files, is the better answer.
+// Returns the completions for the last of `words`, which are the arguments after the program name. The last
+// word may be empty. Returns no candidates if the shell should complete file names instead.
 std::vector<Candidate> candidates(const CLI::App& program, const std::vector<std::string>& words);
 
-// The hidden subcommand `viv complete -- WORD...`: a candidate a line, its meaning behind a tab.
+// Adds the hidden subcommand `viv complete -- WORD...`, which prints "candidate<TAB>description" lines.
 void addCompleteCommand(CLI::App& program, std::function<int()>& chosen);
 
 } // namespace zk::viv

@@ -58,10 +58,10 @@ std::string shapeProblem(const EnsembleArguments& arguments, const ensemble::Ens
     const auto voters = std::ssize(view.servers) - observers;
     if (!arguments.shaped || (voters == arguments.lab.servers && observers == arguments.lab.observers))
         return {};
-    return "This lab was there before, and keeps its " + std::to_string(voters) + " servers and " +
-           std::to_string(observers) +
-           " observers. viv ensemble add-server and remove-server change them; another --name or --dir makes "
-           "another one.\n";
+    return "This lab already exists and keeps its size (voting servers: " + std::to_string(voters) +
+           ", observers: " + std::to_string(observers) +
+           "). To resize it, use viv ensemble add-server or remove-server. To create another lab, pass a "
+           "different --name or --dir.\n";
 }
 
 // Returns a notice if a new lab did not get the usual client ports, or else an empty text.
@@ -69,8 +69,9 @@ std::string movedNotice(const EnsembleArguments& arguments, const ensemble::Ense
     if (!arguments.expectsUsualPorts || view.servers.empty() ||
         view.servers.front().clientPort == lab::kClientPort)
         return {};
-    return "The client ports from " + std::to_string(lab::kClientPort) + " on are taken, so this lab uses " +
-           view.connectString + " instead. Use --client-port to choose the ports.\n";
+    return "The default client ports, starting at " + std::to_string(lab::kClientPort) +
+           ", are in use, so this lab uses " + view.connectString +
+           " instead. Use --client-port to choose the ports.\n";
 }
 
 bool isNewLab(const ensemble::LabOptions& options) {
@@ -112,8 +113,9 @@ int upInForeground(const EnsembleArguments& arguments) {
                 std::cout << boost::json::serialize(viewJson(view)) << "\n" << std::flush;
                 return {};
             }
-            std::cout << viewText(view) << "Connect to " << view.connectString << ". Data in "
-                      << (view.directory.empty() ? "memory only" : view.directory) << ". Ctrl-C stops it.\n"
+            std::cout << viewText(view) << "Connect to " << view.connectString << ". Data directory: "
+                      << (view.directory.empty() ? "none (in memory)" : view.directory)
+                      << ". Press Ctrl+C to stop.\n"
                       << std::flush;
             return ensemble.subscribe(watch);
         },
@@ -190,7 +192,8 @@ int printLabs(const EnsembleArguments& arguments) {
     if (arguments.json)
         std::cout << boost::json::serialize(labsJson(*labs)) << "\n";
     else
-        std::cout << (labs->empty() ? "No lab is saved. viv ensemble up makes one.\n" : labsText(*labs));
+        std::cout << (labs->empty() ? "There are no saved labs. To create one, run: viv ensemble up\n"
+                                    : labsText(*labs));
     return 0;
 }
 
@@ -204,7 +207,7 @@ int up(EnsembleArguments arguments) {
         arguments.lab.directory = std::filesystem::absolute(pathOf(arguments.lab.directory)).generic_string();
     const auto process =
         runInBackground([&](const Report& report) { return hostDetached(arguments, report); });
-    if (!process) return fail("The ensemble cannot start: " + process.error().message());
+    if (!process) return fail("Cannot start the ensemble: " + process.error().message());
     if (!arguments.json) std::cout << "Started as process " << *process << "\n" << std::flush;
     waitUntilServing(arguments);
     return printStatus(arguments);
@@ -220,7 +223,7 @@ int down(const EnsembleArguments& arguments) {
     const auto until = std::chrono::steady_clock::now() + kDownPatience;
     while (local::attachLab(arguments.lab.directory)) {
         if (std::chrono::steady_clock::now() > until)
-            return fail("The process that hosts the ensemble is still there.");
+            return fail("Timed out waiting for the ensemble's process to exit.");
         std::this_thread::sleep_for(kDownPoll);
     }
     std::cout << "Stopped\n";
@@ -252,37 +255,40 @@ int reshape(const EnsembleArguments& arguments, const Request& ask) {
 }
 
 void addUpOptions(CLI::App& command, EnsembleArguments& arguments) {
-    command.add_option("--servers", arguments.lab.servers, "Servers that vote")
+    command.add_option("--servers", arguments.lab.servers, "Number of voting servers in a new lab")
         ->check(CLI::Range(1, 99))
         ->capture_default_str();
-    command.add_option("--observers", arguments.lab.observers, "Servers that do not")
+    command
+        .add_option("--observers", arguments.lab.observers,
+                    "Number of observers (non-voting servers) in a new lab")
         ->check(CLI::Range(0, 98))
         ->capture_default_str();
-    command.add_option(
-        "--client-port", arguments.lab.clientPort,
-        "Client port of the first; the others count up. 0: any free ones. Without it those that the "
-        "lab has; 2181 and on for a new one, or the next hundred that is free");
+    command.add_option("--client-port", arguments.lab.clientPort,
+                       "Client port of the first server; the others use the following ports. 0 picks free "
+                       "ports. By default, an existing lab keeps its ports, and a new lab starts at 2181 (or "
+                       "at 2281, 2381 and so on, if the ports are in use)");
     command.add_option("--quorum-port", arguments.lab.quorumPort,
-                       "Quorum port of the first server of a new lab; the others count up. Without it 2888 "
-                       "and on, where they are free");
+                       "Quorum port of the first server in a new lab; the others use the following ports. "
+                       "Default: 2888, if free");
     command.add_option("--election-port", arguments.lab.electionPort,
-                       "Likewise the election port; without it 3888 and on");
-    command.add_option("--tick-time", arguments.lab.tickTimeMs, "Milliseconds of a tick")
+                       "Election port of the first server in a new lab; the others use the following ports. "
+                       "Default: 3888, if free");
+    command.add_option("--tick-time", arguments.lab.tickTimeMs, "The servers' tickTime, in milliseconds")
         ->check(CLI::Range(10, 60000))
         ->capture_default_str();
     CLI::Option* const detach =
-        command.add_flag("--detach", arguments.detach, "Leave it running in the background");
-    CLI::Option* const memory = command.add_flag(
-        "--memory", arguments.memory, "Keep everything in memory: no directory, and nothing is left behind");
+        command.add_flag("--detach", arguments.detach, "Run the ensemble in the background");
+    CLI::Option* const memory =
+        command.add_flag("--memory", arguments.memory, "Keep all data in memory and write nothing to disk");
     command
         .add_flag("--temporary", arguments.temporary,
-                  "Keep the data in a new directory that goes when it stops")
+                  "Keep the data in a temporary directory that is deleted when the ensemble stops")
         ->excludes(detach)
         ->excludes(memory);
     memory->excludes(detach);
     command
         .add_flag("--processes", arguments.processes,
-                  "Run each server in a process of its own: a crash is a real kill -9")
+                  "Run each server in its own process, so that viv ensemble kill performs a real kill -9")
         ->excludes(memory);
 }
 
@@ -297,14 +303,15 @@ void addActs(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments
                     lab.act(verb, arguments->sid, std::move(done));
                 });
             })
-            ->add_option("SID", arguments->sid, "The server's id")
+            ->add_option("SID", arguments->sid, "Server ID")
             ->required();
     };
-    addVerb("kill", "Crash a server: no goodbye, and what was not synced is lost", Verb::Crash);
-    addVerb("start", "Start a server again", Verb::Start);
-    addVerb("restart", "Stop a server cleanly and start it again", Verb::Restart);
-    addVerb("wipe", "Remove what a server that is down has on its disk: it starts as a new one", Verb::Wipe);
-    addVerb("advance", "Give the log of a server that is down a transaction that nobody else has",
+    addVerb("kill", "Crash a server; data that it has not synced to disk is lost", Verb::Crash);
+    addVerb("start", "Start a server that was stopped or killed", Verb::Start);
+    addVerb("restart", "Shut down a server cleanly and start it again", Verb::Restart);
+    addVerb("wipe", "Delete the data of a stopped server, so that it next starts empty", Verb::Wipe);
+    addVerb("advance",
+            "Append a transaction to a stopped server's log, so that it is ahead of the other servers",
             Verb::Advance);
     const auto addLinkVerb = [&](const char* name, const char* what, ensemble::LinkVerb verb) {
         CLI::App* const command = add(name, what, [arguments, verb] {
@@ -312,44 +319,50 @@ void addActs(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments
                 lab.actOnLink(verb, arguments->link.from, arguments->link.to, std::move(done));
             });
         });
-        command->add_option("FROM", arguments->link.from, "The server that is not heard")->required();
-        command->add_option("TO", arguments->link.to, "The server that does not hear it")->required();
+        command->add_option("FROM", arguments->link.from, "ID of the sending server")->required();
+        command->add_option("TO", arguments->link.to, "ID of the receiving server")->required();
     };
-    addLinkVerb("cut", "Cut the link between two servers, one way", ensemble::LinkVerb::Cut);
-    addLinkVerb("heal", "Let the one hear the other again", ensemble::LinkVerb::Heal);
+    addLinkVerb("cut", "Block messages from one server to another (one direction only)",
+                ensemble::LinkVerb::Cut);
+    addLinkVerb("heal", "Restore a link that was blocked with viv ensemble cut", ensemble::LinkVerb::Heal);
 }
 
 void addRecording(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments) {
     CLI::App* const command =
-        add("record", "Write what its servers do to a file, which the window's classroom plays",
+        add("record", "Record the servers' events to a file that you can replay in the console's classroom",
             [arguments] { return recordLab(arguments->lab.directory, arguments->file, arguments->seconds); });
-    command->add_option("FILE", arguments->file, "Such as election.jsonl; packed where it ends in .gz")
+    command
+        ->add_option("FILE", arguments->file,
+                     "Output file, such as election.jsonl; compressed if the name ends in .gz")
         ->required();
-    command->add_option("--seconds", arguments->seconds, "How long; without it until Ctrl-C")
+    command
+        ->add_option("--seconds", arguments->seconds,
+                     "Duration of the recording, in seconds (default: until Ctrl+C)")
         ->check(CLI::Range(1, 86400));
 }
 
 void addReshaping(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments) {
-    add("add-server", "Add a server, while the others serve on", [arguments] {
+    add("add-server", "Add a server while the ensemble keeps serving clients", [arguments] {
         return reshape(*arguments, [&](ensemble::Ensemble& lab, Done done) {
             lab.addServer(arguments->observer, std::move(done));
         });
-    })->add_flag("--observer", arguments->observer, "One that does not vote");
-    add("remove-server", "Take a server out, with its data; the others serve on",
+    })->add_flag("--observer", arguments->observer, "Add the server as an observer, which does not vote");
+    add("remove-server", "Remove a server and delete its data while the ensemble keeps serving clients",
         [arguments] {
             return reshape(*arguments, [&](ensemble::Ensemble& lab, Done done) {
                 lab.removeServer(arguments->sid, std::move(done));
             });
         })
-        ->add_option("SID", arguments->sid, "The server's id")
+        ->add_option("SID", arguments->sid, "Server ID")
         ->required();
-    add("move-ports", "Give the client ports anew; servers that run are restarted one after another",
+    add("move-ports", "Change the client ports; running servers are restarted one at a time",
         [arguments] {
             return reshape(*arguments, [&](ensemble::Ensemble& lab, Done done) {
                 lab.moveClientPorts(arguments->firstPort, std::move(done));
             });
         })
-        ->add_option("PORT", arguments->firstPort, "That of the first server; the others count up")
+        ->add_option("PORT", arguments->firstPort,
+                     "New client port of the first server; the others use the following ports")
         ->required()
         ->check(CLI::Range(1, 65535));
 }
@@ -357,14 +370,15 @@ void addReshaping(const Add& add, const std::shared_ptr<EnsembleArguments>& argu
 } // namespace
 
 void addEnsembleCommand(CLI::App& program, Action& chosen) {
-    CLI::App* const ensemble = program.add_subcommand("ensemble", "A local ensemble of several servers");
+    CLI::App* const ensemble =
+        program.add_subcommand("ensemble", "Run and control a lab (an ensemble on this machine)");
     ensemble->require_subcommand(1);
     const auto arguments = std::make_shared<EnsembleArguments>();
     const Add add = [&](const char* name, const char* what, std::function<int()> work) {
         CLI::App* const command = ensemble->add_subcommand(name, what);
         CLI::Option* const place = command->add_option(
-            "--dir", arguments->lab.directory, "Its directory, where that is not among the saved labs");
-        command->add_option("--name", arguments->name, "The saved lab's name; without it the first one, lab")
+            "--dir", arguments->lab.directory, "Use the lab in this directory instead of a saved lab");
+        command->add_option("--name", arguments->name, "Name of the saved lab (default: lab)")
             ->excludes(place);
         command->callback([arguments, work = std::move(work), &chosen] {
             chosen = [arguments, work] {
@@ -379,19 +393,20 @@ void addEnsembleCommand(CLI::App& program, Action& chosen) {
         return command;
     };
     CLI::App* const upCommand =
-        add("up", "Start it, and print each server's state until Ctrl-C", [arguments, ensemble] {
-            const CLI::App& asked = *ensemble->get_subcommand("up");
-            arguments->shaped = asked.count("--servers") + asked.count("--observers") > 0;
-            return up(*arguments);
-        });
+        add("up", "Start a lab, creating it if necessary, and print state changes until Ctrl+C",
+            [arguments, ensemble] {
+                const CLI::App& asked = *ensemble->get_subcommand("up");
+                arguments->shaped = asked.count("--servers") + asked.count("--observers") > 0;
+                return up(*arguments);
+            });
     addUpOptions(*upCommand, *arguments);
     CLI::App* const status =
-        add("status", "Print each server's state", [arguments] { return printStatus(*arguments); });
-    CLI::App* const list = ensemble->add_subcommand("list", "Print the labs that are saved by name");
+        add("status", "Print the state of each server", [arguments] { return printStatus(*arguments); });
+    CLI::App* const list = ensemble->add_subcommand("list", "List the saved labs");
     list->callback([arguments, &chosen] { chosen = [arguments] { return printLabs(*arguments); }; });
     for (CLI::App* command : {upCommand, status, list})
-        command->add_flag("--json", arguments->json, "Print the state as one line of JSON");
-    add("down", "Stop all servers cleanly and end the process that hosts them",
+        command->add_flag("--json", arguments->json, "Print the result as one line of JSON");
+    add("down", "Shut down all servers cleanly and stop the process that runs them",
         [arguments] { return down(*arguments); });
     addActs(add, arguments);
     addReshaping(add, arguments);

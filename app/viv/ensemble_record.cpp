@@ -18,7 +18,7 @@ using recording::Recorded;
 
 namespace {
 
-constexpr std::chrono::milliseconds kLookEvery{50};
+constexpr std::chrono::milliseconds kRecordPollInterval{50};
 
 Instant now() {
     return Instant(std::chrono::steady_clock::now().time_since_epoch());
@@ -34,7 +34,7 @@ class Recorder : public ensemble::Observer {
     ensemble::Mailbox<trace::Event> events_{Recorded::kMostEvents};
 };
 
-// Links that have been cut or joined since somebody looked last: no server tells of them.
+// Records the links that were cut or restored since the last call. Servers emit no events for these changes.
 void noteLinks(Recorded& recorded, ensemble::Links& known, const ensemble::Links& cuts) {
     const Instant at = now();
     for (const auto& [from, to] : cuts)
@@ -53,35 +53,35 @@ int recordLab(const std::string& directory, const std::string& file, int seconds
     host::Quit quit;
     const host::EndSignals signals([&quit](int) { quit.request(); });
     Recorder listener;
-    auto listening = lab.subscribe(listener); // first, so that nothing is missed after the view
+    auto listening = lab.subscribe(listener); // Subscribe before taking the view, so that no event is missed.
     Recorded recorded;
     recorded.start = recorded.end = now();
     const ensemble::EnsembleView view = lab.view();
     recorded.servers = view.servers;
     ensemble::Links known;
     noteLinks(recorded, known, view.cuts);
-    // Whoever cannot write there learns of it before and not after.
+    // Save once now, so that an unwritable path fails before the recording starts.
     if (const auto saved = recording::save(recorded, file); !saved) return fail(saved.error().message());
-    std::cout << "Recording " << recorded.servers.size() << " servers. Ctrl-C ends it.\n" << std::flush;
+    std::cout << "Recording the events of all servers. Press Ctrl+C to stop.\n" << std::flush;
 
     const Instant until = seconds > 0 ? recorded.start + std::chrono::seconds(seconds) : kNever;
     bool isLast = false;
     while (!isLast && recorded.events.size() < Recorded::kMostEvents) {
-        isLast = quit.wait(kLookEvery) || now() >= until;
+        isLast = quit.wait(kRecordPollInterval) || now() >= until;
         noteLinks(recorded, known, lab.view().cuts);
         std::ranges::move(listener.take(), std::back_inserter(recorded.events));
     }
     listening.reset();
     if (recorded.events.size() >= Recorded::kMostEvents) {
         recorded.events.resize(Recorded::kMostEvents);
-        std::cerr << "A recording holds no more events than these: it ends here.\n";
+        std::cerr << "Recording stopped because it reached the maximum number of events.\n";
     }
-    // Each server tells by itself.
+    // Servers report independently, so their events can arrive out of order.
     std::ranges::stable_sort(recorded.events, {}, &trace::Event::at);
     std::erase_if(recorded.events, [&](const trace::Event& event) { return event.at < recorded.start; });
     recorded.end = recorded.events.empty() ? now() : std::max(now(), recorded.events.back().at);
     if (const auto saved = recording::save(recorded, file); !saved) return fail(saved.error().message());
-    std::cout << recorded.events.size() << " events written to " << file << "\n";
+    std::cout << "Saved the recording to " << file << " (events: " << recorded.events.size() << ")\n";
     return 0;
 }
 

@@ -1,12 +1,12 @@
-// viv ensemble record: what the servers of a lab do from now on, as a file that the classroom plays.
+// viv ensemble record: saves the events of a running lab to a file that the classroom can replay.
 #pragma once
 
 #include <string>
 
 namespace zk::viv {
 
-// Until Ctrl-C, or for so many seconds (0: for as long as nobody says so). `directory`: of a lab that
-// somebody hosts. Gives the exit status.
+// Records the running lab in `directory` until Ctrl+C, or until `seconds` have passed (0 means no limit).
+// Returns the exit status.
 int recordLab(const std::string& directory, const std::string& file, int seconds);
 
 } // namespace zk::viv

@@ -17,7 +17,8 @@ std::string viewText(const ensemble::EnsembleView& view) {
                             hex(server.zxid), server.observer ? "  observer" : "");
         if (!server.problem.empty()) text += "          " + server.problem.english() + "\n";
         for (const auto [from, to] : view.cuts)
-            if (to == server.sid) text += fmt::format("          hears nothing of server {}\n", from);
+            if (to == server.sid)
+                text += fmt::format("          messages from server {} are blocked (link cut)\n", from);
     }
     return text;
 }
@@ -51,8 +52,8 @@ std::string labsText(const std::vector<ensemble::SavedLab>& labs) {
         text += fmt::format("{:<{}}  {} server{}", lab.name, width, lab.servers, lab.servers == 1 ? "" : "s");
         if (lab.observers > 0)
             text += fmt::format(" and {} observer{}", lab.observers, lab.observers == 1 ? "" : "s");
-        text += fmt::format(", clients at {}", fmt::join(lab.clientPorts, ", "));
-        if (lab.process != 0) text += fmt::format(", open in process {}", lab.process);
+        text += fmt::format(", client ports {}", fmt::join(lab.clientPorts, ", "));
+        if (lab.process != 0) text += fmt::format(", in use by process {}", lab.process);
         text += '\n';
         if (!lab.problem.empty()) text += fmt::format("{:<{}}  {}\n", "", width, lab.problem.english());
     }

@@ -35,7 +35,7 @@ Result<void> allow(const std::string& path, DWORD rights) {
     LocalFree(after);
     LocalFree(descriptor);
     if (failure)
-        return systemError(Core::tr("%1 cannot be opened to the account LocalService", path), failure);
+        return systemError(Core::tr("Cannot give the LocalService account access to %1", path), failure);
     return {};
 }
 
@@ -58,7 +58,7 @@ Result<void> restrictToService(const std::string& folder) {
                                                          parts, owner, nullptr, acl, nullptr)
                                  : GetLastError();
     LocalFree(descriptor);
-    if (failure) return systemError(Core::tr("Access to %1 cannot be restricted", folder), failure);
+    if (failure) return systemError(Core::tr("Cannot restrict access to %1", folder), failure);
     return {};
 }
 

@@ -10,13 +10,13 @@ parseIdentity(std::string_view text,
     const std::size_t colon = text.find(':');
     if (colon == 0 || colon == std::string_view::npos)
         return Error{Errc::Malformed,
-                     Core::tr("\"%1\" is not an identity: write it like digest:user:password", text)};
+                     Core::tr("Invalid credentials \"%1\". Use the format digest:user:password.", text)};
     client::Identity identity{std::string(text.substr(0, colon)), std::string(text.substr(colon + 1))};
     if (identity.scheme != "digest" || identity.auth.find(':') != std::string::npos) return identity;
-    const auto password = ask ? ask("Password of " + identity.auth + ": ") : std::nullopt;
+    const auto password = ask ? ask("Password for " + identity.auth + ": ") : std::nullopt;
     if (!password)
-        return Error{Errc::Malformed, Core::tr("The password of %1 is missing: write digest:%1:PASSWORD into "
-                                               "a file, and name that with --auth-file",
+        return Error{Errc::Malformed, Core::tr("No password was given for %1. Put digest:%1:PASSWORD in a "
+                                               "file and pass the file with --auth-file.",
                                                identity.auth)};
     identity.auth += ":" + *password;
     return identity;
@@ -39,7 +39,7 @@ Result<std::vector<client::Identity>> readIdentities(const std::string& text, co
         if (!identity)
             return Error{
                 Errc::Malformed,
-                Core::tr("%1:%2: this is not an identity: write it like digest:user:password", file, number)};
+                Core::tr("%1:%2: invalid credentials. Use the format digest:user:password.", file, number)};
         identities.push_back(std::move(*identity));
     }
     return identities;
@@ -48,14 +48,15 @@ Result<std::vector<client::Identity>> readIdentities(const std::string& text, co
 std::vector<Sentence> identityWarnings(const std::vector<client::Identity>& identities,
                                        const std::string& file) {
     std::vector<Sentence> warnings;
-    if (identities.empty()) warnings.push_back(Core::tr("%1 contains no identities", file));
+    if (identities.empty()) warnings.push_back(Core::tr("%1 contains no credentials", file));
     for (const client::Identity& identity : identities) {
         const std::string user = identity.auth.substr(0, identity.auth.find(':'));
         if (const auto character = invisibleCharacter(identity.auth))
-            warnings.push_back(Core::tr("%1: identity %2: %3", file, user, *character));
+            warnings.push_back(Core::tr("%1: credentials of user %2: %3", file, user, *character));
         else if (identity.auth.ends_with(' ') || identity.auth.ends_with('\t'))
             warnings.push_back(Core::tr(
-                "%1: the line of %2 ends with a space, which counts as part of the password", file, user));
+                "%1: the line for user %2 ends with a space, which is treated as part of the password", file,
+                user));
     }
     return warnings;
 }

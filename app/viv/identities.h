@@ -1,4 +1,4 @@
-// The identities that viv shell begins with, from its command line and from a file.
+// Parses the credentials that viv shell receives on its command line or in a file.
 #pragma once
 
 #include "client/client.h"
@@ -11,14 +11,14 @@
 
 namespace zk::viv {
 
-// "digest:user:password". Where the password of a digest is left out, `ask` is asked for it; every user of
-// the machine sees what stands in a command line. Errors: Malformed, with what to write.
+// Parses "digest:user:password". If a digest has no password, calls `ask` to prompt for it, because other
+// users can read a command line. Fails with Errc::Malformed and a message that shows the expected format.
 Result<client::Identity>
 parseIdentity(std::string_view text,
               const std::function<std::optional<std::string>(const std::string&)>& ask);
 
-// One of them a line; empty lines and those that begin with # are passed over. What is wrong is told by
-// `file` and line, and not repeated.
+// Parses one identity per line, skipping empty lines and lines that start with #. Errors name `file` and the
+// line number, but do not quote the line, which may contain a password.
 Result<std::vector<client::Identity>> readIdentities(const std::string& text, const std::string& file);
 
 // Returns a warning for each password that ends with a space or contains an invisible character. Such

@@ -1,4 +1,4 @@
-// viv lesson: lists, checks and plays lessons, the same files that the classroom opens.
+// viv lesson: lists, checks and runs the same lesson files that the classroom opens.
 #include "commands.h"
 
 #include "lesson/player.h"
@@ -32,8 +32,8 @@ int listLessons() {
     return 0;
 }
 
-// As editors know it: "a.yaml:12: what is wrong".
-int tell(const std::vector<lesson::Fault>& faults, const std::string& file) {
+// Prints the errors in the format that editors recognise, "a.yaml:12: message". Returns the exit status.
+int printFaults(const std::vector<lesson::Fault>& faults, const std::string& file) {
     for (const lesson::Fault& fault : faults)
         std::cerr << file << (fault.line > 0 ? ":" + std::to_string(fault.line) : "") << ": "
                   << fault.what.english() << "\n";
@@ -43,8 +43,8 @@ int tell(const std::vector<lesson::Fault>& faults, const std::string& file) {
 int checkLessons(const LessonArguments& arguments) {
     int status = 0;
     for (const std::string& file : arguments.files) {
-        const int wrong = tell(lesson::readFile(file).faults, file);
-        if (wrong == 0) std::cout << file << " is a lesson\n";
+        const int wrong = printFaults(lesson::readFile(file).faults, file);
+        if (wrong == 0) std::cout << file << " is a valid lesson\n";
         status = std::max(status, wrong);
     }
     return status;
@@ -68,7 +68,7 @@ void print(const lesson::Lesson& lesson, const lesson::Story& story) {
             std::cout << std::string(12, ' ') << said.client << (said.typed ? "> " : ": ") << said.text
                       << "\n";
     }
-    if (!story.problem) std::cout << "Everything came true\n";
+    if (!story.problem) std::cout << "The lesson passed: all expected conditions were met.\n";
 }
 
 void printJson(const lesson::Lesson& lesson, const lesson::Story& story, std::uint64_t seed) {
@@ -90,11 +90,12 @@ int runLesson(const LessonArguments& arguments) {
     const auto& name = arguments.lesson;
     const auto known = std::ranges::find(lesson::shipped(), name, &lesson::Shipped::name);
     if (known == lesson::shipped().end() && !std::filesystem::exists(name))
-        return fail(
-            fmt::format("{} is neither a file nor one of the lessons that `viv lesson list` names.", name));
+        return fail(fmt::format(
+            "No file or built-in lesson is named \"{}\". To list the built-in lessons, run: viv lesson list",
+            name));
     const lesson::Read made =
         known == lesson::shipped().end() ? lesson::readFile(name) : lesson::read(known->text);
-    if (tell(made.faults, name) != 0) return 1;
+    if (printFaults(made.faults, name) != 0) return 1;
     int failed = 0;
     for (int each = 0; each < arguments.times; ++each) {
         const std::uint64_t seed = made.lesson.seed + static_cast<std::uint64_t>(each);
@@ -111,7 +112,7 @@ int runLesson(const LessonArguments& arguments) {
                   << story.problem.english() << "\n";
     }
     if (arguments.times > 1 && !arguments.json)
-        std::cout << "true " << arguments.times - failed << " times of " << arguments.times << "\n";
+        std::cout << arguments.times - failed << " of " << arguments.times << " runs passed\n";
     return failed == 0 ? 0 : 1;
 }
 
@@ -125,29 +126,29 @@ std::string linesOf(const char* title, std::span<const lesson::Form> forms) {
 } // namespace
 
 void addLessonCommand(CLI::App& program, Action& chosen) {
-    CLI::App* const command =
-        program.add_subcommand("lesson", "List, check and play lessons of the classroom");
+    CLI::App* const command = program.add_subcommand("lesson", "List, check and run classroom lessons");
     command->require_subcommand(1);
-    command->footer(linesOf("A step does:\n", lesson::actForms()) +
-                    linesOf("and waits until:\n", lesson::conditionForms()) +
-                    "The manual's page \"Write lessons\" has the rest.");
+    command->footer(
+        linesOf("Actions that a lesson step can perform, with examples:\n", lesson::actForms()) +
+        linesOf("\nConditions that a lesson step can wait for, with examples:\n", lesson::conditionForms()) +
+        "\nFor the full file format, see lessons.md in the manual.");
     const auto arguments = std::make_shared<LessonArguments>();
-    command->add_subcommand("list", "List the lessons that come with the program")->callback([&chosen] {
+    command->add_subcommand("list", "List the built-in lessons")->callback([&chosen] {
         chosen = listLessons;
     });
     CLI::App* const check =
-        command->add_subcommand("check", "Say what is wrong in lessons, each with its line");
-    check->add_option("FILE", arguments->files, "Files in YAML")->required();
+        command->add_subcommand("check", "Check lesson files and report each error with its line number");
+    check->add_option("FILE", arguments->files, "Lesson files (YAML)")->required();
     check->callback([&chosen, arguments] { chosen = [arguments] { return checkLessons(*arguments); }; });
-    CLI::App* const run =
-        command->add_subcommand("run", "Play a lesson without a window, and say what did not come true");
-    run->add_option("LESSON", arguments->lesson, "The name of one that comes with the program, or a file")
+    CLI::App* const run = command->add_subcommand(
+        "run", "Run a lesson in the terminal and report any expected condition that is not met");
+    run->add_option("LESSON", arguments->lesson, "Name of a built-in lesson, or path of a lesson file")
         ->required();
-    run->add_flag("--live", arguments->live, "On real servers in memory, instead of simulated ones");
-    run->add_option("--times", arguments->times, "So often, each time with another seed")
+    run->add_flag("--live", arguments->live, "Use real in-memory servers instead of simulated servers");
+    run->add_option("--times", arguments->times, "Number of runs, each with a different random seed")
         ->check(CLI::PositiveNumber)
         ->capture_default_str();
-    run->add_flag("--json", arguments->json, "A line of JSON for each time");
+    run->add_flag("--json", arguments->json, "Print one line of JSON for each run");
     run->callback([&chosen, arguments] { chosen = [arguments] { return runLesson(*arguments); }; });
 }
 

@@ -1,5 +1,5 @@
-// The console of Windows edits lines itself, and remembers those of its window. It is read in UTF-16: as
-// bytes it gives them in the encoding of its language.
+// Reads lines from the Windows console, which provides its own line editing and history. Input is read as
+// UTF-16, because the byte API would return it in the local code page.
 #include "line_reader.h"
 
 #include "system_windows.h"

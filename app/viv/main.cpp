@@ -17,8 +17,14 @@
 namespace {
 
 constexpr const char* kFooter =
-    R"(Exit status: 0 done; 1 failed, with the reason on standard error; 2 the command line was not understood;
-3 no server could be reached (viv shell); 127 no such command of the shell.)";
+    R"(For the options of a subcommand, run: viv SUBCOMMAND --help
+
+Exit status:
+  0    success
+  1    failure; the cause is printed on standard error
+  2    invalid command line
+  3    cannot connect to a server (viv shell only)
+  127  unknown shell command (viv shell only))";
 
 // As CLI11 says it, but where a subcommand is missing, what stands in its place is named.
 std::string faultText(const CLI::App* program, const CLI::Error& error) {
@@ -31,8 +37,8 @@ std::string faultText(const CLI::App* program, const CLI::Error& error) {
     const std::vector<std::string> unknown = last->remaining();
     if (last->get_require_subcommand_min() == 0 || unknown.empty())
         return CLI::FailureMessage::simple(program, error);
-    const char* const kind = unknown.front().starts_with('-') ? " has no option " : " has no command ";
-    return name + kind + unknown.front() + ". " + name + " --help lists them.\n";
+    const char* const kind = unknown.front().starts_with('-') ? ": unknown option " : ": unknown command ";
+    return name + kind + unknown.front() + ". Run " + name + " --help for usage.\n";
 }
 
 } // namespace

@@ -65,8 +65,8 @@ std::string whoRuns(const config::ServerConfig& config, long process) {
     for (const host::RunningServer& server : host::runningServers())
         if (std::filesystem::equivalent(pathOf(server.dataDir), pathOf(config.dataDir), unknown) &&
             !std::filesystem::equivalent(pathOf(server.configFile), pathOf(config.file), unknown))
-            return config.dataDir + " is in use by process " + number + ", which runs on " +
-                   server.configFile + ". Each server needs a dataDir of its own.";
+            return config.dataDir + " is in use by process " + number + ", which was started with " +
+                   server.configFile + ". Each server needs its own dataDir.";
     return "The server is already running as process " + number + ".";
 }
 
@@ -80,7 +80,7 @@ bool awaitOwnName(const config::ServerConfig& config, ServerLog& log, host::Quit
         if (tries != 0 && tried >= tries) return true; // what binds the port says what is wrong
         if (tried == 1)
             log.say(trace::Severity::Warning,
-                    host + ", which is this server, is not known here yet; looking it up again");
+                    "Cannot resolve this server's host name " + host + " yet; retrying");
         if (quit.wait(kNamePause)) return false;
     }
     return true;
@@ -93,11 +93,12 @@ int serve(const config::Parsed& parsed, ServerLog& log, const Report& report) {
     host::Quit quit;
     const host::StopDeadline deadline(quit);
     const host::EndSignals signals([&](int number) {
-        log.say(trace::Severity::Info, number == SIGINT ? "Interrupted: stopping" : "Asked to end: stopping");
+        log.say(trace::Severity::Info,
+                number == SIGINT ? "Interrupted; shutting down" : "Received a stop request; shutting down");
         quit.request();
     });
     if (!awaitOwnName(parsed.config, log, quit)) {
-        report("it was asked to end before its name was known");
+        report("the server was stopped before its host name could be resolved");
         return 0;
     }
     host::Host host(parsed.config.self.value_or(0), log, [&] {
@@ -109,7 +110,7 @@ int serve(const config::Parsed& parsed, ServerLog& log, const Report& report) {
         return 1;
     }
     log.say(trace::Severity::Info,
-            "viv " VIV_VERSION " takes clients on port " + std::to_string(host.view().clientPort));
+            "viv " VIV_VERSION " is listening for clients on port " + std::to_string(host.view().clientPort));
     report({});
     quit.wait();
     int status = 0;
@@ -137,7 +138,7 @@ int runServer(const ServerArguments& arguments) {
     }
     return serve(*parsed, *log, [&](const std::string& problem) {
         if (!problem.empty() && !arguments.logFile.empty())
-            std::cerr << "The server cannot start: " << problem << "\n";
+            std::cerr << "Cannot start the server: " << problem << "\n";
     });
 }
 
@@ -164,13 +165,12 @@ int startServer(const ServerArguments& arguments) {
     if (const auto process = runningServer(config)) return fail(whoRuns(config, *process));
     std::error_code problem;
     std::filesystem::create_directories(pathOf(config.dataDir), problem);
-    if (problem)
-        return fail("The data directory " + config.dataDir + " cannot be made: " + problem.message());
+    if (problem) return fail("Cannot create the data directory " + config.dataDir + ": " + problem.message());
     const std::string logFile = logFileOf(arguments, config);
     const auto process =
         runInBackground([&](const Report& report) { return serveInBackground(*parsed, logFile, report); });
     if (!process)
-        return fail("The server cannot start: " + process.error().message() + "\nIts log is " + logFile);
+        return fail("Cannot start the server: " + process.error().message() + "\nSee the log: " + logFile);
     std::cout << "STARTED as process " << *process << ", log in " << logFile << "\n";
     return 0;
 }
@@ -181,15 +181,16 @@ int stopServer(const ServerArguments& arguments) {
     const std::string file = pidFile(parsed->config);
     const auto process = runningServer(parsed->config);
     if (!process) {
-        std::cout << "No server to stop: " << file << " names no running server.\n";
+        std::cout << "No server to stop: " << file << " does not refer to a running server.\n";
         return 0;
     }
     if (!host::askToEnd(*process))
-        return fail("Process " + std::to_string(*process) + " may not be stopped by you.");
+        return fail("You do not have permission to stop process " + std::to_string(*process) + ".");
     const auto until = std::chrono::steady_clock::now() + kStopPatience;
     while (isRunning(*process) && std::filesystem::exists(pathOf(file))) {
         if (std::chrono::steady_clock::now() > until)
-            return fail("Process " + std::to_string(*process) + " is still running.");
+            return fail("Timed out waiting for process " + std::to_string(*process) +
+                        " to exit. It is still running.");
         std::this_thread::sleep_for(kStopPoll);
     }
     std::cout << "STOPPED\n";
@@ -216,20 +217,21 @@ int installServer(const ServerArguments& arguments) {
     const config::ServerConfig& config = parsed->config;
     const std::string file = wholePath(config.file), logFile = logFileOf(arguments, config);
     Service service{serviceName(arguments),
-                    "ZooKeeper server on " + file,
+                    "ZooKeeper server configured by " + file,
                     {"server", "service", file, "--log-file", logFile, "--in", wholePath(".")},
                     {file},
                     {config.dataDir}};
     if (!config.dataLogDir.empty()) service.writes.push_back(config.dataLogDir);
     for (const config::Property& definition : outsideOf(arguments, config.file).definitions) {
         if (const std::string& name = definition.key; config::isSecret(name))
-            return fail("-D" + name + " is a secret, and every user can read how a service is started. " +
-                        "Write it into " + file + " instead, and take it out of the command or of JVMFLAGS.");
+            return fail("-D" + name + " is a secret, and all users can read a service's command line. " +
+                        "Put the setting in " + file +
+                        " instead, and remove it from the command line or JVMFLAGS.");
         service.arguments.push_back("-D" + definition.key + "=" + definition.value);
     }
     if (const auto done = installService(service); !done) {
         const bool hasRun = done.error().code == boost::system::errc::operation_canceled;
-        return fail(done.error().message() + (hasRun ? "\nIts log is " + logFile : ""));
+        return fail(done.error().message() + (hasRun ? "\nSee the log: " + logFile : ""));
     }
     for (const Sentence& warning : accessWarnings(service))
         std::cerr << "Warning: " << warning << "\n";
@@ -239,7 +241,7 @@ int installServer(const ServerArguments& arguments) {
 
 int uninstallServer(const ServerArguments& arguments) {
     if (const auto done = removeService(serviceName(arguments)); !done) return fail(done.error().message());
-    std::cout << "REMOVED service " << serviceName(arguments) << "; its data stays\n";
+    std::cout << "REMOVED service " << serviceName(arguments) << "; its data was kept\n";
     return 0;
 }
 
@@ -251,8 +253,8 @@ int serveAsService(const ServerArguments& arguments) {
         std::error_code closed;
         std::filesystem::current_path(pathOf(arguments.folder), closed);
         if (closed)
-            (*log)->say(trace::Severity::Warning,
-                        "Relative paths cannot begin in " + arguments.folder + ": " + closed.message());
+            (*log)->say(trace::Severity::Warning, "Cannot change the working directory to " +
+                                                      arguments.folder + ": " + closed.message());
         const auto parsed = readConfig(arguments);
         if (parsed) return serve(*parsed, **log, report);
         (*log)->say(trace::Severity::Error, parsed.error().message());
@@ -264,7 +266,8 @@ int serveAsService(const ServerArguments& arguments) {
 } // namespace
 
 void addServerCommand(CLI::App& program, Action& chosen) {
-    CLI::App* const server = program.add_subcommand("server", "One server on a zoo.cfg");
+    CLI::App* const server =
+        program.add_subcommand("server", "Run and manage a single server from a zoo.cfg file");
     server->require_subcommand(1);
     const auto arguments = std::make_shared<ServerArguments>();
     const auto add = [&](const char* name, const char* what, int (*work)(const ServerArguments&)) {
@@ -276,41 +279,54 @@ void addServerCommand(CLI::App& program, Action& chosen) {
     const auto addWithConfig = [&](const char* name, const char* what, int (*work)(const ServerArguments&)) {
         CLI::App* const command = add(name, what, work);
         command->add_option("CONFIG", arguments->config,
-                            "The zoo.cfg; without it that of ZOOCFGDIR, of ZK_HOME/conf or of ./conf");
+                            "Path of the zoo.cfg file (default: the first one found in $ZOOCFGDIR, "
+                            "$ZK_HOME/conf, $ZOOKEEPER_HOME/conf or ./conf)");
         command
-            ->add_option("-D", arguments->definitions,
-                         "A property, as -Dzookeeper.snapCount=1000; the zoo.cfg goes before it")
+            ->add_option(
+                "-D", arguments->definitions,
+                "Set a system property, such as -Dzookeeper.snapCount=1000; settings in zoo.cfg override it")
             ->type_name("NAME=VALUE")
             ->allow_extra_args(false);
         return command;
     };
     const auto addWithLog = [&](const char* name, const char* what, int (*work)(const ServerArguments&)) {
         CLI::App* const command = addWithConfig(name, what, work);
-        command->add_option("--log-file", arguments->logFile,
-                            "Write the log there, rotated at 10 MB, five old files kept");
+        command->add_option(
+            "--log-file", arguments->logFile,
+            "Write the log to this file; it is rotated at 10 MB, and five old files are kept");
         return command;
     };
-    addWithLog("run", "Run in the foreground, until Ctrl-C or SIGTERM", runServer)->alias("start-foreground");
-    addWithLog("start", "Start in the background; the process id goes to <dataDir>/zookeeper_server.pid",
-               startServer);
-    addWithConfig("stop", "Stop what start has started, cleanly", stopServer);
-    addWithLog("restart", "stop, then start", restartServer);
-    addWithConfig("status", "Print Mode: leader, follower, observer, standalone or looking", printStatus);
-    addWithConfig("check", "Print what a zoo.cfg says as it is understood, and warnings; start nothing",
+    addWithLog("run", "Run the server in the foreground until Ctrl+C or SIGTERM", runServer)
+        ->alias("start-foreground");
+    addWithLog(
+        "start",
+        "Start the server in the background and write its process ID to <dataDir>/zookeeper_server.pid",
+        startServer);
+    addWithConfig("stop", "Shut down a server that was started with viv server start", stopServer);
+    addWithLog("restart", "Stop the server and start it again in the background", restartServer);
+    addWithConfig("status", "Print the server's mode: leader, follower, observer, standalone or looking",
+                  printStatus);
+    addWithConfig("check",
+                  "Validate a zoo.cfg file and print the effective configuration, without starting a server",
                   checkConfig);
-    add("list", "Print your servers that run on this machine, those of labs too", printServers)
-        ->add_flag("--json", arguments->json, "Print them as one line of JSON");
+    add("list", "List your Vivarium servers that are running on this machine, including lab servers",
+        printServers)
+        ->add_flag("--json", arguments->json, "Print the result as one line of JSON");
     for (CLI::App* const command :
-         {addWithConfig("install", "Windows: make it a service that starts now and with the machine",
+         {addWithConfig("install",
+                        "Install and start the server as a Windows service that also starts at boot",
                         installServer),
-          add("uninstall", "Windows: stop the service and remove it; its data stays", uninstallServer)})
-        command->add_option("--name", arguments->service, "The service is vivarium-NAME; main, if not said")
+          add("uninstall", "Stop and remove the Windows service, keeping its data", uninstallServer)})
+        command
+            ->add_option("--name", arguments->service,
+                         "Name the service vivarium-NAME (default: vivarium-main)")
             ->type_name("NAME");
-    addWithLog("service", "What Windows starts", serveAsService)
+    addWithLog("service", "Entry point for the Windows service manager", serveAsService)
         ->group("")
         ->add_option("--in", arguments->folder);
-    server->footer("Exit status: 0 done, and for stop also where nothing ran; 1 not: the server cannot start "
-                   "or serves nobody.");
+    server->footer("Exit status:\n  0  success (for stop, also if no server was running)\n  1  failure, such "
+                   "as a server that cannot start or is not serving clients\n  2  invalid command line, or "
+                   "no zoo.cfg was given or found");
 }
 
 } // namespace zk::viv

@@ -12,7 +12,7 @@ namespace zk::viv {
 
 namespace {
 
-// The first that is there, in the order in which zkServer.sh looks.
+// Returns the first zoo.cfg that exists, searching in the same order as zkServer.sh.
 std::optional<std::string> usualConfig() {
     std::vector<std::string> places;
     if (const std::string folder = config::processVariable("ZOOCFGDIR"); !folder.empty())
@@ -34,9 +34,8 @@ Result<std::string> chooseConfig(const ServerArguments& arguments) {
         const auto found = usualConfig();
         if (!found)
             return Error{boost::system::errc::make_error_code(boost::system::errc::invalid_argument),
-                         Core::tr("Which zoo.cfg? Name it behind the command. Without a name it is taken "
-                                  "from ZOOCFGDIR, from the folder conf of ZK_HOME, or from conf/zoo.cfg "
-                                  "here, and none of them is there.")};
+                         Core::tr("No zoo.cfg was found in $ZOOCFGDIR, $ZK_HOME/conf, $ZOOKEEPER_HOME/conf "
+                                  "or ./conf. Pass the path of the file after the command.")};
         file = *found;
         std::cerr << "Using config: " << file << "\n";
     }

@@ -23,8 +23,8 @@ Result<std::unique_ptr<ServerLog>> ServerLog::toFile(const std::string& file) {
         return std::unique_ptr<ServerLog>(new ServerLog(std::make_unique<Impl>(std::move(sink))));
     } catch (const spdlog::spdlog_ex& error) {
         return Error{boost::system::errc::make_error_code(boost::system::errc::io_error),
-                     Core::tr("The log cannot be written to %1: %2. Choose another place with --log-file",
-                              file, error.what())};
+                     Core::tr("Cannot write the log to %1: %2. Choose another file with --log-file.", file,
+                              error.what())};
     }
 }
 

@@ -18,79 +18,82 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr Duration kAnswerPatience = 3s;
-constexpr Duration kMemberPatience = 1s; // to take a connection
+constexpr Duration kStatusTimeout = 3s;
+constexpr Duration kMemberTimeout = 1s; // For connecting to another member of the ensemble.
 constexpr std::string_view kLooking = "looking";
 
-// Where to ask a server, and whether by TLS.
-struct Door {
+// The address at which to query a server, and the TLS options if it needs TLS.
+struct StatusEndpoint {
     client::Address address;
     std::optional<TlsOptions> tls;
 };
 
-// A server that listens everywhere is asked here.
+// Replaces a wildcard address with localhost.
 client::Address nearby(const config::Endpoint& at) {
     const bool everywhere = at.host.empty() || at.host == "0.0.0.0" || at.host == "::";
     return {everywhere ? "localhost" : at.host, at.port};
 }
 
-// By TLS the server's own key and authorities do: we are on its machine. Its certificate need not be made out
-// to the name that it is called by here.
-Door doorOf(const config::ServerConfig& config) {
+// For TLS, uses the server's own key store and trust store, since viv runs on the server's machine. Host name
+// verification is off, because the certificate need not cover the local name.
+StatusEndpoint statusEndpointOf(const config::ServerConfig& config) {
     if (config.plainClients || !config.secureClient) return {nearby(config.client), std::nullopt};
     TlsOptions tls = config.tls;
     tls.hostnameVerification = false;
     return {nearby(*config.secureClient), std::move(tls)};
 }
 
-struct Answer {
+struct ModeResponse {
     std::string mode; // "leader", "looking"; empty: see `problem`
     std::string problem;
 };
 
-Answer askMode(const Door& door) {
+ModeResponse queryMode(const StatusEndpoint& endpoint) {
     const examine::Probe::Outcome outcome =
-        examine::ask(door.address, door.tls ? &*door.tls : nullptr, kAnswerPatience);
+        examine::ask(endpoint.address, endpoint.tls ? &*endpoint.tls : nullptr, kStatusTimeout);
     const auto lines = admin::parseSrvr(outcome.answer);
     if (const auto mode = lines.find("Mode"); mode != lines.end()) return {mode->second, {}};
     if (outcome.answer.starts_with("This ZooKeeper instance")) return {std::string(kLooking), {}};
     if (outcome.speaksPlainly())
-        return {{}, "The server runs, but does not answer srvr: its 4lw.commands.whitelist lacks that word."};
+        return {{},
+                "The server is running, but does not allow the srvr command. Add srvr to "
+                "4lw.commands.whitelist."};
     if (!outcome.connected || outcome.answer.empty())
         return {{},
                 "Error contacting service. It is probably not running. (" + outcome.fault.english() + ")"};
-    return {{}, "The port is not ZooKeeper's: " + examine::whyNoSession(outcome).english()};
+    return {{},
+            "The port does not respond like a ZooKeeper client port: " +
+                examine::whyNoSession(outcome).english()};
 }
 
-// "No leader yet: 1 of 3 servers is there, 2 are needed."
+// Explains why a server is not serving: "No leader yet: 1 of 3 voting servers reachable, quorum 2."
 std::string whyLooking(const config::ServerConfig& config) {
-    if (config.standalone()) return "It is still reading its data.";
-    const std::set<Sid> there = examine::votersThere(config, kMemberPatience);
+    if (config.standalone()) return "The server is still loading its data.";
+    const std::set<Sid> reachable = examine::votersThere(config, kMemberTimeout);
     const Quorum quorum = config.quorum();
     std::string missing;
     for (const auto& [sid, server] : config.servers)
-        if (server.role == config::Role::Participant && !there.contains(sid))
-            missing += (missing.empty() ? " Not there: " : ", ") + std::string("server ") +
+        if (server.role == config::Role::Participant && !reachable.contains(sid))
+            missing += (missing.empty() ? " Unreachable: " : ", ") + std::string("server ") +
                        std::to_string(sid) + " (" + server.election.host + ")";
     const std::size_t voters = quorum.voters().size();
-    std::string text = "No leader yet: " + std::to_string(there.size()) + " of " + std::to_string(voters) +
-                       (voters == 1 ? " server" : " servers") + (there.size() == 1 ? " is" : " are") +
-                       " there";
+    std::string text = "No leader yet: " + std::to_string(reachable.size()) + " of " +
+                       std::to_string(voters) + " voting servers reachable";
     const bool plain = config.groups.empty() && config.weights.empty();
-    if (plain) text += ", " + std::to_string(voters / 2 + 1) + " are needed";
-    text += quorum.contains(there) ? "; they are electing one." : ".";
+    if (plain) text += ", quorum " + std::to_string(voters / 2 + 1);
+    text += quorum.contains(reachable) ? ". An election is in progress." : ".";
     return text + (missing.empty() ? "" : missing + ".");
 }
 
 std::string stateOf(const host::RunningServer& server) {
-    Door door{nearby(server.client), std::nullopt};
+    StatusEndpoint endpoint{nearby(server.client), std::nullopt};
     if (server.client.port == 0) {
         const auto parsed = host::loadConfig(server.configFile);
         if (!parsed || !server.secureClient) return "running";
-        door = doorOf(parsed->config);
-        door.address.port = server.secureClient->port;
+        endpoint = statusEndpointOf(parsed->config);
+        endpoint.address.port = server.secureClient->port;
     }
-    const Answer answer = askMode(door);
+    const ModeResponse answer = queryMode(endpoint);
     return answer.mode.empty() ? "running" : answer.mode;
 }
 
@@ -103,11 +106,12 @@ std::uint16_t portOf(const host::RunningServer& server) {
 int printStatus(const ServerArguments& arguments) {
     const auto parsed = readConfigToFindServer(arguments);
     if (!parsed) return noConfig(parsed.error());
-    const Door door = doorOf(parsed->config);
-    std::cout << "Client port found: " << door.address.port << ". Client address: " << door.address.host
-              << ". Client SSL: " << (door.tls ? "true" : "false") << ".\n"
+    const StatusEndpoint endpoint = statusEndpointOf(parsed->config);
+    std::cout << "Client port found: " << endpoint.address.port
+              << ". Client address: " << endpoint.address.host
+              << ". Client SSL: " << (endpoint.tls ? "true" : "false") << ".\n"
               << std::flush;
-    const Answer answer = askMode(door);
+    const ModeResponse answer = queryMode(endpoint);
     if (!answer.mode.empty()) std::cout << "Mode: " << answer.mode << "\n" << std::flush;
     if (!answer.mode.empty() && answer.mode != kLooking) return 0;
     std::cerr << (answer.mode.empty() ? answer.problem : whyLooking(parsed->config)) << "\n";
@@ -133,7 +137,7 @@ int printServers(const ServerArguments& arguments) {
     if (arguments.json)
         std::cout << boost::json::serialize(all) << "\n";
     else if (text.empty())
-        std::cout << "No server of yours runs here.\n";
+        std::cout << "None of your Vivarium servers is running on this machine.\n";
     else
         std::cout << "PROCESS  SERVER   PORT  STATE       DATA  CONFIG\n" << text;
     return 0;

@@ -1,5 +1,5 @@
-// Services of Windows: this program, started with the machine and again after a failure, under the account
-// LocalService, which may do little. On other systems each of these fails, and says what to use there.
+// Runs viv as a Windows service, which starts at boot, restarts after a failure, and uses the low-privilege
+// LocalService account. On other systems, these functions fail with a message that points to systemd.
 #pragma once
 
 #include "background.h"
@@ -10,21 +10,21 @@ namespace zk::viv {
 
 struct Service {
     std::string name, description;
-    std::vector<std::string> arguments; // with which this program comes to runAsService()
-    std::vector<std::string> reads;     // files that its account is let read
-    std::vector<std::string> writes;    // folders, made where they are missing, that it is let write into
+    std::vector<std::string> arguments; // The command line that makes viv call runAsService().
+    std::vector<std::string> reads;     // Files that the service account may read.
+    std::vector<std::string> writes;    // Folders that it may write to. They are created if necessary.
 };
 
-// Makes it and starts it, and returns when it runs. One that does not start is removed again.
-// Errors: no administrator asks; the name is taken; operation_canceled where it has ended by itself.
+// Creates and starts the service, and returns once it is running. A service that fails to start is removed.
+// Fails without administrator rights, if the name is in use, or with operation_canceled if the service exits.
 Result<void> installService(const Service& service);
 // Returns a warning for each file of an installed service that other users of the computer can read or
 // modify.
 std::vector<Sentence> accessWarnings(const Service& service);
-// Stops it cleanly and removes it; its files stay. Errors: no administrator asks; there is none.
+// Stops and removes the service, keeping its files. Fails without administrator rights, or if it is missing.
 Result<void> removeService(const std::string& name);
-// Runs `work` as runInBackground() does, but in this process, whose EndSignals tell when it is to stop.
-// Gives its exit status. Errors: somebody else than the system has started this process.
+// Runs `work` like runInBackground(), but in this process. Stop requests arrive through EndSignals. Returns
+// the exit status. Fails if this process was not started by the service manager.
 Result<int> runAsService(const std::function<int(const Report&)>& work);
 
 } // namespace zk::viv

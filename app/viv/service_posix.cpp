@@ -5,10 +5,9 @@ namespace zk::viv {
 namespace {
 
 Error onWindowsOnly() {
-    return {
-        boost::system::errc::make_error_code(boost::system::errc::not_supported),
-        Core::tr("This is for services of Windows. With systemd, put the zoo.cfg at /etc/vivarium/main.cfg "
-                 "and say: systemctl enable --now viv@main")};
+    return {boost::system::errc::make_error_code(boost::system::errc::not_supported),
+            Core::tr("This command is only supported on Windows. With systemd, save the zoo.cfg as "
+                     "/etc/vivarium/main.cfg and run: systemctl enable --now viv@main")};
 }
 
 } // namespace

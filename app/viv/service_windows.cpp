@@ -11,39 +11,40 @@ namespace zk::viv {
 namespace {
 
 constexpr DWORD kRestartAfterMs = 5000, kStatePollMs = 50;
-constexpr DWORD kChangeTakesMs = 120'000; // a start or a stop, with millions of znodes
+constexpr DWORD kChangeTakesMs = 120'000; // Long enough to start or stop with millions of znodes.
 
 struct CloseService {
     void operator()(SC_HANDLE handle) const { CloseServiceHandle(handle); }
 };
 using ServiceHandle = std::unique_ptr<std::remove_pointer_t<SC_HANDLE>, CloseService>;
 
-// Of the call that has just failed.
+// Returns the error of the service API call that has just failed.
 Error serviceError(const std::string& name) {
     const DWORD number = GetLastError();
-    const Error error = systemError(Core::tr("The service %1", name), number);
+    const Error error = systemError(Core::tr("Service %1", name), number);
     switch (number) {
     case ERROR_ACCESS_DENIED:
-        return {error.code, Core::tr("Services are for administrators. Open the terminal with \"Run as "
-                                     "administrator\", and say it there.")};
+        return {error.code, Core::tr("Managing services requires administrator rights. Open a terminal with "
+                                     "\"Run as administrator\" and run the command again.")};
     case ERROR_SERVICE_EXISTS:
-        return {error.code, Core::tr("There is a service %1 already. Give this one another --name, or remove "
-                                     "that one with viv server uninstall.",
+        return {error.code, Core::tr("The service %1 already exists. Choose another name with --name, or "
+                                     "remove the existing service with viv server uninstall.",
                                      name)};
     case ERROR_SERVICE_DOES_NOT_EXIST:
-        return {error.code, Core::tr("There is no service %1. Say with --name which one it is.", name)};
+        return {error.code,
+                Core::tr("The service %1 does not exist. Use --name to select another service.", name)};
     default: return error;
     }
 }
 
-// One word of a command line: backslashes count double before a quotation mark (CommandLineToArgvW).
-std::string asOneWord(const std::string& text) {
+// Quotes one argument for CommandLineToArgvW, which needs backslashes doubled before a quotation mark.
+std::string quoteArgument(const std::string& text) {
     std::string word = "\"";
     std::size_t backslashes = 0;
-    for (const char letter : text) {
-        if (letter == '"') word.append(backslashes + 1, '\\');
-        backslashes = letter == '\\' ? backslashes + 1 : 0;
-        word += letter;
+    for (const char character : text) {
+        if (character == '"') word.append(backslashes + 1, '\\');
+        backslashes = character == '\\' ? backslashes + 1 : 0;
+        word += character;
     }
     return word.append(backslashes, '\\') + '"';
 }
@@ -56,7 +57,7 @@ Result<void> allowFilesOf(const Service& service) {
     return letServiceRead(utf8(ownProgram()));
 }
 
-// The state that it has when it neither starts nor stops any more, or when that has taken too long.
+// Waits until the service has finished starting or stopping, or until the timeout. Returns its state.
 DWORD settledState(SC_HANDLE service) {
     SERVICE_STATUS status{};
     for (DWORD waited = 0; QueryServiceStatus(service, &status) && waited < kChangeTakesMs;
@@ -73,7 +74,7 @@ Result<void> start(SC_HANDLE made, const Service& service) {
     if (!StartServiceA(made, 0, nullptr)) return serviceError(service.name);
     if (settledState(made) == SERVICE_STOPPED)
         return Error{boost::system::errc::make_error_code(boost::system::errc::operation_canceled),
-                     Core::tr("The service %1 does not start, and is not installed.", service.name)};
+                     Core::tr("The service %1 failed to start, so it was not installed.", service.name)};
     std::string text = service.description;
     SERVICE_DESCRIPTIONA description{text.data()};
     ChangeServiceConfig2A(made, SERVICE_CONFIG_DESCRIPTION, &description);
@@ -85,34 +86,34 @@ Result<void> start(SC_HANDLE made, const Service& service) {
     return {};
 }
 
-// The one service of this process. The system calls its functions without anything of ours.
+// The state of this process's service. It is static because Windows passes no context to the callbacks.
 struct Running {
-    static void tell(DWORD state) {
-        SERVICE_STATUS told{};
-        told.dwServiceType = SERVICE_WIN32_OWN_PROCESS;
-        told.dwCurrentState = state;
+    static void reportState(DWORD state) {
+        SERVICE_STATUS report{};
+        report.dwServiceType = SERVICE_WIN32_OWN_PROCESS;
+        report.dwCurrentState = state;
         if (state == SERVICE_RUNNING) {
-            told.dwControlsAccepted = SERVICE_ACCEPT_STOP | SERVICE_ACCEPT_SHUTDOWN;
+            report.dwControlsAccepted = SERVICE_ACCEPT_STOP | SERVICE_ACCEPT_SHUTDOWN;
         } else if (state != SERVICE_STOPPED) {
-            told.dwWaitHint = kChangeTakesMs;
+            report.dwWaitHint = kChangeTakesMs;
         } else if (status != 0) {
-            told.dwWin32ExitCode = ERROR_SERVICE_SPECIFIC_ERROR;
-            told.dwServiceSpecificExitCode = DWORD(status);
+            report.dwWin32ExitCode = ERROR_SERVICE_SPECIFIC_ERROR;
+            report.dwServiceSpecificExitCode = DWORD(status);
         }
-        SetServiceStatus(handle, &told);
+        SetServiceStatus(handle, &report);
     }
-    static void WINAPI control(DWORD asked) {
-        if (asked != SERVICE_CONTROL_STOP && asked != SERVICE_CONTROL_SHUTDOWN) return;
-        tell(SERVICE_STOP_PENDING);
+    static void WINAPI control(DWORD request) {
+        if (request != SERVICE_CONTROL_STOP && request != SERVICE_CONTROL_SHUTDOWN) return;
+        reportState(SERVICE_STOP_PENDING);
         host::askToEnd(host::processId());
     }
     static void WINAPI run(DWORD, char** names) {
         handle = RegisterServiceCtrlHandlerA(names[0], control);
-        tell(SERVICE_START_PENDING);
+        reportState(SERVICE_START_PENDING);
         status = work([](const std::string& problem) {
-            if (problem.empty()) tell(SERVICE_RUNNING);
+            if (problem.empty()) reportState(SERVICE_RUNNING);
         });
-        tell(SERVICE_STOPPED);
+        reportState(SERVICE_STOPPED);
     }
 
     static inline std::function<int(const Report&)> work;
@@ -125,9 +126,9 @@ struct Running {
 Result<void> installService(const Service& service) {
     const ServiceHandle all(OpenSCManagerA(nullptr, nullptr, SC_MANAGER_CREATE_SERVICE));
     if (!all) return serviceError(service.name);
-    std::string line = asOneWord(utf8(ownProgram()));
+    std::string line = quoteArgument(utf8(ownProgram()));
     for (const std::string& argument : service.arguments)
-        line += " " + asOneWord(argument);
+        line += " " + quoteArgument(argument);
     const ServiceHandle made(CreateServiceA(all.get(), service.name.c_str(), nullptr, SERVICE_ALL_ACCESS,
                                             SERVICE_WIN32_OWN_PROCESS, SERVICE_AUTO_START,
                                             SERVICE_ERROR_NORMAL, line.c_str(), nullptr, nullptr, nullptr,
@@ -150,8 +151,8 @@ std::vector<Sentence> accessWarnings(const Service& service) {
     for (const std::string& folder : service.writes)
         if (allUsersCanModify(folder))
             warnings.push_back(
-                Core::tr("All users of this computer can modify %1. It was not restricted, because it "
-                         "also holds other files. Give the server a data folder of its own.",
+                Core::tr("All users of this computer can modify %1. Access was not restricted because the "
+                         "folder also contains other files. Give the server its own data folder.",
                          folder));
     if (const std::string program = utf8(ownProgram()); allUsersCanModify(program))
         warnings.push_back(
@@ -172,7 +173,7 @@ Result<void> removeService(const std::string& name) {
         !ControlService(service.get(), SERVICE_CONTROL_STOP, &status))
         return serviceError(name);
     if (settledState(service.get()) != SERVICE_STOPPED)
-        return systemError(Core::tr("The service %1", name), ERROR_SERVICE_REQUEST_TIMEOUT);
+        return systemError(Core::tr("Service %1", name), ERROR_SERVICE_REQUEST_TIMEOUT);
     if (!DeleteService(service.get())) return serviceError(name);
     return {};
 }
@@ -182,7 +183,8 @@ Result<int> runAsService(const std::function<int(const Report&)>& work) {
     char anyName[] = "";
     const SERVICE_TABLE_ENTRYA table[] = {{anyName, Running::run}, {}};
     if (!StartServiceCtrlDispatcherA(table))
-        return systemError(Core::tr("Windows alone starts a service; viv server install makes one"));
+        return systemError(Core::tr("This command can only be run by the Windows service manager. To create "
+                                    "a service, use viv server install"));
     return Running::status;
 }
 

@@ -66,7 +66,7 @@ Result<client::Options> toOptions(const ShellArguments& arguments) {
 Sentence whyNoServer(const client::ConnectString& connect, const std::optional<TlsOptions>& tls) {
     for (const client::Address& server : connect.servers) {
         const Sentence why = examine::whyNoSession(examine::ask(server, tls ? &*tls : nullptr, kAskPatience));
-        if (why) return Core::tr("%1: %2", toString(server), why);
+        if (why) return connect.servers.size() == 1 ? why : Core::tr("%1: %2", toString(server), why);
     }
     return {};
 }
@@ -99,7 +99,7 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
     const auto reader =
         makeTerminalReader([&loop](const std::string& line) { return loop.complete(line); }, historyFile());
     if (reader->isTerminal())
-        printer.print("Connecting to " + arguments.servers + ". help lists the commands.\n");
+        printer.print("Connecting to " + arguments.servers + ". Type \"help\" to list the commands.\n");
     return loop.runLines(*reader);
 }
 
@@ -107,35 +107,40 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
 
 void addShellCommand(CLI::App& program, Action& chosen) {
     const auto arguments = std::make_shared<ShellArguments>();
-    CLI::App* const shell = program.add_subcommand(
-        "shell",
-        "A session with any ZooKeeper: interactive, or one COMMAND with its exit status for scripts");
-    shell->add_option("--server", arguments->servers, "HOST:PORT,...[/chroot]; also written -server")
+    CLI::App* const shell =
+        program.add_subcommand("shell", "Open an interactive ZooKeeper shell, or run a single shell command");
+    shell
+        ->add_option("--server", arguments->servers,
+                     "Servers to connect to, as HOST:PORT,...[/chroot]; -server is also accepted")
         ->capture_default_str();
-    shell->add_option("--timeout", arguments->timeoutMs, "Session timeout in milliseconds")
+    shell
+        ->add_option("--timeout", arguments->timeoutMs,
+                     "Session timeout, in milliseconds; -timeout is also accepted")
         ->check(CLI::Range(1, 24 * 3600 * 1000))
         ->capture_default_str();
     shell
         ->add_option("--auth", arguments->identities,
-                     "An identity to begin with, digest:user; its password is asked for. With "
-                     "digest:user:password every user of this machine can read it while the shell runs")
+                     "Authenticate as digest:USER and prompt for the password. digest:USER:PASSWORD also "
+                     "works, but other users can see the password in the process list")
         ->allow_extra_args(false);
     shell
         ->add_option("--auth-file", arguments->identityFiles,
-                     "A file with identities to begin with, each a line like digest:user:password")
+                     "Read credentials from a file with one digest:USER:PASSWORD entry per line")
         ->allow_extra_args(false);
-    shell->add_flag("-r,--read-only", arguments->readOnly,
-                    "Refuse every command that would write; a server without a quorum will do, too");
+    shell->add_flag(
+        "-r,--read-only", arguments->readOnly,
+        "Reject commands that write, and allow connecting to a read-only server that has no quorum");
     const std::string waits =
-        "For scripts written for Apache's shell: every command waits for the connection here";
+        "Accepted for compatibility with zkCli.sh; commands always wait for the connection";
     shell->add_flag("--waitforconnection", waits);
     addTlsOptions(*shell, arguments->tls);
-    shell->add_flag("--json", arguments->json, "Print each answer as one line of JSON");
+    shell->add_flag("--json", arguments->json, "Print each result as one line of JSON");
     shell->footer(
-        "COMMAND: viv shell help lists them. Without one, lines are read from the terminal or from standard "
-        "input.\nExit status: 0 done; 1 the server refused; 2 not understood; 3 no server could be reached; "
-        "127 no "
-        "such command. Of lines: that of the last one that failed.");
+        "To run a single command, add it after the options, as in: viv shell ls /\nWithout a command, the "
+        "shell reads commands from the terminal or standard input.\nTo list the commands, run: viv shell "
+        "help\n\nExit status (for a script, that of the last command that failed):\n  0    success\n  1    "
+        "the server rejected the command, or the connection was lost\n  2    invalid options or arguments\n  "
+        "3    cannot connect to a server\n  127  unknown command");
     shell->prefix_command();
     shell->callback([arguments, shell, &chosen] {
         chosen = [arguments, words = shell->remaining()] { return runShell(*arguments, words); };

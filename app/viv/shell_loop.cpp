@@ -109,8 +109,8 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
     default: break;
     }
     if (!session_)
-        return tell(
-            shell::notConnected(Core::tr("Not connected: the session is closed. connect opens one"), json_));
+        return tell(shell::notConnected(
+            Core::tr("Not connected: the session is closed. Use \"connect\" to open a new session."), json_));
     return tell(session_->run(command));
 }
 
@@ -125,7 +125,7 @@ int ShellLoop::connect(const shell::Command& command) {
                 return std::find(known.begin(), known.end(), server) == known.end();
             });
         if (elsewhere && !std::exchange(options_.identities, {}).empty())
-            remark = "The identities of the previous session are not sent to other servers. Use addauth to "
+            remark = "The credentials of the previous session are not sent to other servers. Use addauth to "
                      "authenticate.\n";
         options_.connect = std::move(next);
     }

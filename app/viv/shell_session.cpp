@@ -81,8 +81,8 @@ shell::Outcome ShellSession::run(const shell::Command& command) {
             Sentence why = shared_->status.lastError;
             lock.unlock();
             if (why.empty())
-                why =
-                    Core::tr("nothing there answers. Is it ZooKeeper's client port, and does it speak TLS?");
+                why = Core::tr("the server did not respond. Check that this is ZooKeeper's client port, and "
+                               "whether it requires TLS.");
             if (Sentence cause = explain_ ? explain_(connect_) : Sentence(); cause) why = std::move(cause);
             return shell::notConnected(connect_, why, json_);
         }

@@ -34,7 +34,8 @@ int simulate(const SimulateArguments& arguments) {
     auto range = rangeOf(arguments.seeds);
     if (arguments.seed) range = {*arguments.seed, *arguments.seed};
     if (!range) {
-        std::cerr << "\"" << arguments.seeds << "\" is not a range of seeds: write it like 1-200\n";
+        std::cerr << "--seeds: \"" << arguments.seeds
+                  << "\" is not a valid range. Use FIRST-LAST, such as 1-200, with at most 10000000 seeds.\n";
         return 2;
     }
     sim::RunOptions options;
@@ -50,24 +51,28 @@ int simulate(const SimulateArguments& arguments) {
         ++failed;
         for (const std::string& violation : outcome.violations)
             std::cout << "seed " << outcome.seed << ": " << violation << "\n";
-        std::cout << "replay: viv simulate --seed " << outcome.seed << " --tell" << std::endl;
+        std::cout << "To reproduce, run: viv simulate --seed " << outcome.seed << " --verbose" << std::endl;
     });
-    std::cout << range->second - range->first + 1 << " seeds: " << all.elections << " elections, "
-              << all.commits << " commits, " << all.crashes << " crashes, " << all.partitions
-              << " partitions; " << failed << " failed\n";
+    std::cout << "Runs: " << range->second - range->first + 1 << ", failed: " << failed
+              << " (elections: " << all.elections << ", commits: " << all.commits
+              << ", crashes: " << all.crashes << ", partitions: " << all.partitions << ")\n";
     return failed == 0 ? 0 : 1;
 }
 
 } // namespace
 
 void addSimulateCommand(CLI::App& program, Action& chosen) {
-    CLI::App* command =
-        program.add_subcommand("simulate", "Run ensembles in virtual time under crashes and partitions, and "
-                                           "hold them to all that they promise");
+    CLI::App* command = program.add_subcommand(
+        "simulate",
+        "Test ZooKeeper's guarantees on simulated ensembles with random crashes and network partitions");
     auto arguments = std::make_shared<SimulateArguments>();
-    command->add_option("--seed", arguments->seed, "One run from this seed");
-    command->add_option("--seeds", arguments->seeds, "A range of runs, first-last")->capture_default_str();
-    command->add_flag("--tell", arguments->tell, "Print every event of the one run as it happens");
+    command->add_option("--seed", arguments->seed, "Run one simulation with this random seed");
+    command
+        ->add_option("--seeds", arguments->seeds,
+                     "Run one simulation for each random seed in the range FIRST-LAST")
+        ->capture_default_str();
+    command->add_flag("--verbose,--tell", arguments->tell,
+                      "Print every event; applies only when a single seed is run");
     command->callback([&chosen, arguments] { chosen = [arguments] { return simulate(*arguments); }; });
 }
 

@@ -1,4 +1,4 @@
-// What viv's files for Windows share. Names are passed in UTF-8, which the program's manifest asks for.
+// Functions shared by viv's Windows sources. Names are passed in UTF-8, as the program's manifest specifies.
 #pragma once
 
 #include "base/result.h"
@@ -9,7 +9,7 @@
 
 namespace zk::viv {
 
-// `what` could not be done, and the system's reason.
+// Returns an error that consists of `what` and the system's message for the error number.
 inline Error systemError(const Sentence& what, DWORD number = GetLastError()) {
     const boost::system::error_code code(static_cast<int>(number), boost::system::system_category());
     return {code, Core::tr("%1: %2", what, code)};
@@ -22,9 +22,9 @@ inline std::string utf8(std::wstring_view text) {
     return bytes;
 }
 
-// The file that this program runs from.
+// Returns the path of this executable.
 inline std::wstring ownProgram() {
-    std::wstring name(32768, L'\0'); // no path is longer
+    std::wstring name(32768, L'\0'); // The maximum path length.
     name.resize(GetModuleFileNameW(nullptr, name.data(), DWORD(name.size())));
     return name;
 }

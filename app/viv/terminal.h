@@ -1,4 +1,4 @@
-// The terminal that a person sits at: is there one, and a question whose answer is not to be seen on it.
+// Terminal detection, output encoding and password prompts.
 #pragma once
 
 #include <optional>
@@ -12,10 +12,10 @@ struct Terminals {
 };
 Terminals terminals();
 
-// Says to the terminal that this program prints UTF-8, until it ends. Windows' has to be told.
+// Switches the terminal to UTF-8 output until the program exits. Only Windows needs this.
 void printUtf8();
 
-// Nothing where there is no terminal to ask at, or the answer is refused with Ctrl+C.
+// Prompts without echoing the input. Returns nothing if there is no terminal or the user presses Ctrl+C.
 std::optional<std::string> askSecretly(const std::string& question);
 
 } // namespace zk::viv

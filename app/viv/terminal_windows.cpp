@@ -16,7 +16,7 @@ Terminals terminals() {
 }
 
 void printUtf8() {
-    if (!terminals().out) _setmode(_fileno(stdout), _O_BINARY); // values keep their own ends of lines
+    if (!terminals().out) _setmode(_fileno(stdout), _O_BINARY); // Preserves the line endings of values.
     static const UINT usual = GetConsoleOutputCP();
     if (usual == 0) return; // there is no terminal
     SetConsoleOutputCP(CP_UTF8);
@@ -28,15 +28,15 @@ std::optional<std::string> askSecretly(const std::string& question) {
     constexpr int kCtrlC = 3;
     std::fputs(question.c_str(), stderr);
     std::wstring answer;
-    int letter = _getwch();
-    for (; letter != '\r' && letter != '\n' && letter != kCtrlC; letter = _getwch()) {
-        if (letter != '\b')
-            answer += static_cast<wchar_t>(letter);
+    int character = _getwch();
+    for (; character != '\r' && character != '\n' && character != kCtrlC; character = _getwch()) {
+        if (character != '\b')
+            answer += static_cast<wchar_t>(character);
         else if (!answer.empty())
             answer.pop_back();
     }
     std::fputs("\n", stderr);
-    return letter == kCtrlC ? std::nullopt : std::optional(utf8(answer));
+    return character == kCtrlC ? std::nullopt : std::optional(utf8(answer));
 }
 
 } // namespace zk::viv

@@ -11,13 +11,30 @@
 
 namespace zk::viv {
 
+namespace {
+
+// Fails if `file`, the value of `option`, cannot be loaded as the only store in `options`.
+Result<void> checkStoreOption(const std::string& option, const std::string& file, const TlsOptions& options) {
+    if (file.empty()) return {};
+    const auto context = net::TlsContext::make(options, net::TlsContext::Side::Client);
+    if (context) return {};
+    // For an unreadable file, this error is clearer: it does not mention an ssl.* key that was never typed.
+    const auto bytes = readBytes(file, kSmallFileLimit);
+    const Sentence cause = bytes ? context.error().sentence() : bytes.error().sentence();
+    return Error{Errc::Malformed, Core::tr("%1: %2", option, cause)};
+}
+
+} // namespace
+
 void addTlsOptions(CLI::App& command, TlsArguments& to) {
     command.add_option("--client-configuration", to.file,
-                       "FILE with zookeeper.client.secure and the zookeeper.ssl.* keys, as zkCli takes it");
-    command.add_flag("--tls", to.tls, "Speak TLS, and trust the authorities that this system trusts");
-    command.add_option("--trust", to.trust, "Speak TLS, and trust the authorities in FILE (PEM, PKCS12)");
+                       "Read zookeeper.client.secure and the zookeeper.ssl.* settings from a properties "
+                       "file, as zkCli.sh does");
+    command.add_flag("--tls", to.tls, "Use TLS and trust the system's certificate authorities");
+    command.add_option("--trust", to.trust,
+                       "Use TLS and trust the certificate authorities in this file (PEM or PKCS12)");
     command.add_option("--cert", to.own,
-                       "Speak TLS, and show the certificate in FILE, which holds its key too (PEM)");
+                       "Use TLS with the client certificate and private key in this file (PEM or PKCS12)");
 }
 
 Result<std::optional<TlsOptions>> tlsOptions(const TlsArguments& arguments) {
@@ -37,13 +54,13 @@ Result<void> checkTlsFiles(const TlsArguments& arguments, const std::optional<Tl
     if (!options || (arguments.trust.empty() && arguments.own.empty())) return {};
     const auto context = net::TlsContext::make(*options, net::TlsContext::Side::Client);
     if (context) return {};
-    std::string message = context.error().message();
-    const auto rename = [&message](std::string_view key, std::string_view option) {
-        if (message.starts_with(key)) message.replace(0, key.size(), option);
-    };
-    if (!arguments.trust.empty()) rename("ssl.trustStore.location", "--trust");
-    if (!arguments.own.empty()) rename("ssl.keyStore.location", "--cert");
-    return Error{Errc::Malformed, Sentence::data(std::move(message))};
+    // Loading each store by itself shows which option is at fault.
+    TlsOptions trustOnly, keyOnly;
+    trustOnly.trustStore = options->trustStore;
+    keyOnly.keyStore = options->keyStore;
+    if (const auto usable = checkStoreOption("--trust", arguments.trust, trustOnly); !usable) return usable;
+    if (const auto usable = checkStoreOption("--cert", arguments.own, keyOnly); !usable) return usable;
+    return context.error();
 }
 
 } // namespace zk::viv

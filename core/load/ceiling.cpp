@@ -97,7 +97,7 @@ std::uint16_t Ceiling::port() const {
 }
 
 Result<std::unique_ptr<Ceiling>> Ceiling::open(net::Loop& loop, std::uint16_t port, std::size_t valueBytes) {
-    auto listener = net::Listener::open(loop, "127.0.0.1", port, -1, Core::tr("port of the ceiling"));
+    auto listener = net::Listener::open(loop, "127.0.0.1", port, -1, Core::tr("stub server's port"));
     if (!listener) return listener.error();
     return std::make_unique<Ceiling>(std::make_unique<Impl>(std::move(*listener), valueBytes));
 }

@@ -44,7 +44,7 @@ struct Load::Impl {
             [&]() -> const std::string* { return at < each.size() ? &each[at++] : nullptr; });
         const auto sent =
             workUntil([&] { return at == each.size() && sessions.front()->idle(); }, 10 * kPatience,
-                      Core::tr("The server does not carry out the requests that prepare the load"));
+                      Core::tr("The server did not complete the benchmark's setup or cleanup requests"));
         sessions.front()->feed({});
         if (!sent) return sent.error();
         return sessions.front()->take().refusals;
@@ -66,7 +66,7 @@ struct Load::Impl {
                 const auto code = static_cast<ErrorCode>(err);
                 if (code != ErrorCode::NodeExists)
                     return Error{client::toErrorCode(code),
-                                 Core::tr("The keys below %1 cannot be written: %2", options.root,
+                                 Core::tr("Cannot write the benchmark's znodes under %1: %2", options.root,
                                           jute::describe(code))};
             }
         }
@@ -124,7 +124,7 @@ Result<void> Load::open() {
         [this] {
             return std::ranges::all_of(impl_->sessions, [](const auto& session) { return session->ready(); });
         },
-        kPatience, Core::tr("The servers do not give a session each"));
+        kPatience, Core::tr("The servers did not accept all sessions"));
     if (!connected) return connected;
     return impl_->prepare();
 }
@@ -138,8 +138,8 @@ Result<Round> Load::run(Duration time) {
     for (const auto& session : impl_->sessions)
         session->feed({});
     if (!worked) return worked.error();
-    const auto drained =
-        impl_->workUntil([this] { return impl_->allIdle(); }, kPatience, Core::tr("Answers are missing"));
+    const auto drained = impl_->workUntil([this] { return impl_->allIdle(); }, kPatience,
+                                          Core::tr("The server did not respond to all requests"));
     if (!drained) return drained.error();
     return impl_->summary(std::chrono::duration<double>(net::now() - begin).count());
 }

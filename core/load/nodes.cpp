@@ -59,7 +59,7 @@ class NodeLoad {
             connect(options_.inFlight);
         return workUntil(
             [this] { return std::ranges::all_of(sessions_, [](const auto& one) { return one->ready(); }); },
-            kPatience, Core::tr("The servers do not give a session each"));
+            kPatience, Core::tr("The servers did not accept all sessions"));
     }
 
     Result<void> createRoot() {
@@ -68,7 +68,7 @@ class NodeLoad {
         for (const auto& [err, count] : *answered)
             if (static_cast<ErrorCode>(err) != ErrorCode::NodeExists)
                 return Error{client::toErrorCode(static_cast<ErrorCode>(err)),
-                             Core::tr("%1 cannot be created: %2", options_.root,
+                             Core::tr("Cannot create %1: %2", options_.root,
                                       jute::describe(static_cast<ErrorCode>(err)))};
         return {};
     }
@@ -97,7 +97,8 @@ class NodeLoad {
             session->feed({});
         if (!done) return done.error();
         if (answered < static_cast<std::uint64_t>(options_.count))
-            return missing(Core::tr("Of %1 requests only %2 were answered", options_.count, answered));
+            return missing(
+                Core::tr("The server responded to only %2 of %1 requests", options_.count, answered));
         return refused;
     }
 
@@ -121,7 +122,7 @@ class NodeLoad {
     Result<void> list(NodeResult& result) {
         Session& reader = connect(1);
         if (auto ready = workUntil([&] { return reader.ready(); }, kPatience,
-                                   Core::tr("The server gives no more sessions"));
+                                   Core::tr("The server did not accept an additional session"));
             !ready)
             return ready;
         const std::string read =
@@ -140,14 +141,15 @@ class NodeLoad {
         const Instant begin = net::now();
         lister.feed([&listing, left = 1]() mutable { return left-- > 0 ? &listing : nullptr; });
         auto listed = workUntil([&] { return lister.idle(); }, kPatience,
-                                Core::tr("The server does not list the znodes"));
+                                Core::tr("The server did not return the list of znodes"));
         lister.feed({});
         reader.feed({});
         if (!listed) return listed;
         result.listSeconds = secondsSince(begin);
         result.listBytes = lister.bytesReceived() - bytesBefore;
         // The read that was under way when the last byte came is one of those that may have waited.
-        if (auto idle = workUntil([&] { return reader.idle(); }, kPatience, Core::tr("Answers are missing"));
+        if (auto idle = workUntil([&] { return reader.idle(); }, kPatience,
+                                  Core::tr("The server did not respond to all requests"));
             !idle)
             return idle;
         result.listWait = longest(reader.take());
@@ -175,7 +177,7 @@ class NodeLoad {
         Session& first = *sessions_.front();
         first.feed([&frame, left = 1]() mutable { return left-- > 0 ? &frame : nullptr; });
         const auto done =
-            workUntil([&] { return first.idle(); }, kPatience, Core::tr("The server does not answer"));
+            workUntil([&] { return first.idle(); }, kPatience, Core::tr("The server did not respond"));
         first.feed({});
         if (!done) return done.error();
         return first.take().refusals;

@@ -35,7 +35,11 @@ Session::Session(net::Loop& loop, client::Address server, int inFlight,
 Session::~Session() = default;
 
 void Session::dialled(Result<std::unique_ptr<net::Stream>> stream) {
-    if (!stream) return fail(stream.error().sentence());
+    if (!stream) { // A dial error already names the server.
+        fault_ = stream.error().sentence();
+        source_ = {};
+        return;
+    }
     stream_ = std::move(*stream);
     if (tls_) stream_->secure({tls_, server_.host, false, kPatience});
     stream_->start(*this, out_);
@@ -90,11 +94,11 @@ bool Session::frame(std::string_view payload, Instant at) {
     if (!welcomed_) {
         const auto response = jute::decodeConnectResponse(payload);
         welcomed_ = response && response->timeoutMs > 0;
-        if (!welcomed_) fail(Core::tr("gives no session"));
+        if (!welcomed_) fail(Core::tr("the server refused to create a session"));
         return welcomed_;
     }
     if (payload.size() < kReplyHeader || loadBigEndian<std::int32_t>(payload.data()) != answeredXid_ + 1) {
-        fail(Core::tr("answers out of order"));
+        fail(Core::tr("the server sent a response out of order"));
         return false;
     }
     ++answeredXid_;
@@ -113,8 +117,7 @@ void Session::lost(const Sentence& why) {
 }
 
 void Session::fail(const Sentence& why) {
-    const std::string server = toString(server_);
-    fault_ = why.english().find(server) == std::string::npos ? Core::tr("%1: %2", server, why) : why;
+    fault_ = Core::tr("%1: %2", toString(server_), why);
     source_ = {};
     if (stream_) stream_->close();
 }

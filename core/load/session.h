@@ -85,7 +85,7 @@ Result<void> workUntil(net::Loop& loop, const std::vector<std::unique_ptr<Sessio
         if (done()) return {};
         if (net::now() >= until)
             return Error{client::toErrorCode(jute::ErrorCode::OperationTimeout),
-                         Core::tr("%1 within %2 s", missing, kPatience.count())};
+                         Core::tr("%1 (timeout: %2 s)", missing, kPatience.count())};
         loop.turn(std::min(until, net::now() + kLookAgain));
     }
 }

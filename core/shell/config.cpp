@@ -48,7 +48,10 @@ Result<std::string> membersOf(const std::string& file) {
             members += (members.empty() ? "" : ",") + line;
     }
     if (members.empty())
-        return Error{Errc::Malformed, Core::tr("%1 names no server: it has no line server.N=...", file)};
+        return Error{
+            Errc::Malformed,
+            Core::tr("%1 does not list any servers. Add a line of the form server.N=... for each server.",
+                     file)};
     return members;
 }
 
@@ -85,17 +88,14 @@ void Task::reconfig() const {
     const Sentence usage = Sentence::data(usageLine(*command.spec));
     if (!whole && !part) return misuse(usage);
     if (command.has("file") && command.has("members"))
-        return misuse(
-            Core::tr("-file and -members each name the whole ensemble: give one of them\n%1", usage));
+        return misuse(Core::tr("-file and -members cannot be used together.\n%1", usage));
     if (whole && part)
-        return misuse(Core::tr(
-            "-add and -remove change some members, -file and -members name them all: not both\n%1", usage));
+        return misuse(Core::tr("-add and -remove cannot be combined with -file or -members.\n%1", usage));
     std::int64_t version = -1;
     if (const std::string text = command.text("v"); command.has("v")) {
         const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), version, 16);
         if (error != std::errc() || end != text.data() + text.size())
-            return misuse(
-                Core::tr("-v argument must be a configuration's version, in hexadecimal\n%1", usage));
+            return misuse(Core::tr("-v argument must be a configuration version in hexadecimal\n%1", usage));
     }
     const auto given = [this](const char* option) {
         return command.has(option) ? Buffer(command.text(option)) : Buffer();

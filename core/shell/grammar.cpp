@@ -11,72 +11,81 @@ namespace {
 
 constexpr Spec kSpecs[] = {
     {Verb::AddWatch, "addWatch", "[-m mode] path",
-     "leave a watch that stays; -m PERSISTENT, or PERSISTENT_RECURSIVE as it is without the option", "m=text",
-     1, 1, true},
-    {Verb::AddAuth, "addauth", "scheme auth", "add an identity to the session: addauth digest user:password",
-     "", 2, 2, false},
-    {Verb::Close, "close", "", "close the session", "", 0, 0, false},
+     "Add a persistent watch. The mode is PERSISTENT or PERSISTENT_RECURSIVE (the default).", "m=text", 1, 1,
+     true},
+    {Verb::AddAuth, "addauth", "scheme auth",
+     "Authenticate the session, for example: addauth digest user:password", "", 2, 2, false},
+    {Verb::Close, "close", "", "Close the session.", "", 0, 0, false},
     {Verb::Config, "config", "[-c] [-w] [-s]",
-     "print the ensemble's configuration; -c version and client addresses only, -w leave a watch, -s the "
-     "stat too",
+     "Print the ensemble's configuration. -c prints only the version and client addresses, -w sets a watch, "
+     "-s also prints the stat.",
      "c w s", 0, 0, false},
-    {Verb::Connect, "connect", "host:port,...[/chroot]", "close the session and open another", "", 0, 1,
+    {Verb::Connect, "connect", "host:port,...[/chroot]", "Close the session and open a new one.", "", 0, 1,
      false},
     {Verb::Create, "create", "[-s] [-e] [-c] [-t ttl] path [data] [acl]",
-     "create a znode; -s sequential, -e ephemeral, -c container, -t deleted once untouched for so many ms",
+     "Create a znode. -s makes it sequential, -e ephemeral, -c a container; -t sets a time to live in "
+     "milliseconds.",
      "s e c t=long", 1, 3, true},
     {Verb::Delete, "delete", "[-v version] path",
-     "delete a znode that has no children; -v only if it has this version", "v=int", 1, 1, true},
+     "Delete a znode that has no children. -v requires the znode to have the given version.", "v=int", 1, 1,
+     true},
     {Verb::DeleteAll, "deleteall", "path [-b batch size]",
-     "delete a znode and everything below it; -b so many requests under way at a time", "b=int", 1, 1, true},
+     "Delete a znode and all its descendants. -b sets the number of requests in flight.", "b=int", 1, 1,
+     true},
     {Verb::DelQuota, "delquota", "[-n|-b|-N|-B] path",
-     "take limits away from a subtree: -n znodes, -b bytes, -N and -B the hard ones; all of them without an "
-     "option",
+     "Remove a subtree's quota. To remove only one limit, use -n (znode count), -b (bytes), -N (hard count) "
+     "or -B (hard bytes).",
      "n b N B", 1, 1, true},
     {Verb::Get, "get", "[-s] [-w] [-b] [-x] path",
-     "print a znode's data; -s its stat too, -w leave a watch, -b as base64, -x as a hex dump", "s w b x", 1,
-     1, true},
-    {Verb::GetAcl, "getAcl", "[-s] path", "print a znode's ACL; -s its stat too", "s", 1, 1, true},
+     "Print a znode's data. -s also prints the stat, -w sets a watch, -b prints Base64, -x prints a hex "
+     "dump.",
+     "s w b x", 1, 1, true},
+    {Verb::GetAcl, "getAcl", "[-s] path", "Print a znode's ACL. -s also prints the stat.", "s", 1, 1, true},
     {Verb::GetAllChildrenNumber, "getAllChildrenNumber", "path",
-     "print how many znodes are below one, at any depth", "", 1, 1, true},
+     "Print the number of descendants of a znode.", "", 1, 1, true},
     {Verb::GetEphemerals, "getEphemerals", "path",
-     "list this session's ephemerals whose paths begin so; all without a path", "", 0, 1, true},
-    {Verb::Help, "help", "[command]", "list the commands, or explain one", "", 0, 1, false},
-    {Verb::History, "history", "", "list the last commands", "", 0, 0, false},
-    {Verb::ListQuota, "listquota", "path", "print a subtree's limits and what counts against them", "", 1, 1,
-     true},
+     "List this session's ephemeral znodes. If a path is given, list only those that start with it.", "", 0,
+     1, true},
+    {Verb::Help, "help", "[command]", "List all commands, or describe one command.", "", 0, 1, false},
+    {Verb::History, "history", "", "List the most recent commands.", "", 0, 0, false},
+    {Verb::ListQuota, "listquota", "path", "Print a subtree's quota and current usage.", "", 1, 1, true},
     {Verb::Ls, "ls", "[-s] [-w] [-R] path",
-     "list a znode's children; -s its stat too, -w leave a watch, -R the whole subtree", "s w R", 1, 1, true},
+     "List a znode's children. -s also prints the stat, -w sets a watch, -R lists the whole subtree.",
+     "s w R", 1, 1, true},
     {Verb::PrintWatches, "printwatches", "on|off",
-     "print watch events as they come, or not; tells which without a word", "", 0, 1, false},
-    {Verb::Quit, "quit", "", "close the session and leave; exit does the same", "", 0, 0, false},
+     "Turn the printing of watch events on or off. Without an argument, print the current setting.", "", 0, 1,
+     false},
+    {Verb::Quit, "quit", "", "Close the session and exit the shell. You can also type exit.", "", 0, 0,
+     false},
     {Verb::Reconfig, "reconfig",
      "[-s] [-v version] [[-file path] | [-members serverID=host:port1:port2;port3[,...]*]] | "
      "[-add serverId=host:port1:port2;port3[,...]]* [-remove serverId[,...]*]",
-     "change the ensemble's members; -add and -remove some, or -members or -file (of lines server.N=...) all "
-     "of them; -v only "
-     "over this configuration (hexadecimal), -s print the stat",
+     "Change the ensemble's membership. -add and -remove change individual servers; -members or -file (a "
+     "file of server.N=... lines) replaces the whole list. -v requires the given configuration version "
+     "(hexadecimal), -s also prints the stat.",
      "s v=text file=text members=text add=text remove=text", 0, 0, false},
-    {Verb::Redo, "redo", "cmdno", "run a command of the history again", "", 1, 1, false},
+    {Verb::Redo, "redo", "cmdno", "Run the command with the given history number again.", "", 1, 1, false},
     {Verb::RemoveWatches, "removewatches", "path [-c|-d|-a] [-l]",
-     "remove this session's watches: -c of children, -d of data, -a any (which it is without an option), -l "
-     "here in any case",
+     "Remove this session's watches on a znode: -c child watches, -d data watches, -a all (the default). -l "
+     "removes them locally even if the server is unreachable.",
      "c d a l", 1, 1, true},
     {Verb::Set, "set", "path data [-s] [-v version] [-b]",
-     "write a znode's data; -s print its stat, -v only if it has this version, -b the data is base64",
+     "Set a znode's data. -s prints the stat, -v requires the given version, -b decodes the data from "
+     "Base64.",
      "s b v=int", 2, 2, true},
     {Verb::SetAcl, "setAcl", "[-s] [-v version] [-R] path acl",
-     "write a znode's ACL: scheme:id:perms, several with commas; -s print its stat, -v only over this "
-     "version, -R the whole "
-     "subtree",
+     "Set a znode's ACL to a comma-separated list of scheme:id:perms entries. -s prints the stat, -v "
+     "requires the given ACL version, -R applies to the whole subtree.",
      "s R v=int", 2, 2, true},
     {Verb::SetQuota, "setquota", "-n|-b|-N|-B val path",
-     "limit a subtree: -n znodes and -b bytes warn, -N and -B are the hard ones",
+     "Set a subtree's quota. -n (znode count) and -b (bytes) are soft limits that only log a warning; -N and "
+     "-B are the hard limits.",
      "n=long b=long N=long B=long", 1, 1, true},
-    {Verb::Stat, "stat", "[-w] path", "print a znode's stat; -w leave a watch", "w", 1, 1, true},
-    {Verb::Sync, "sync", "path", "wait until this server has caught up with the leader", "", 1, 1, true},
-    {Verb::Version, "version", "", "print this shell's version", "", 0, 0, false},
-    {Verb::WhoAmI, "whoami", "", "list the identities that the server knows this session by", "", 0, 0,
+    {Verb::Stat, "stat", "[-w] path", "Print a znode's stat. -w sets a watch.", "w", 1, 1, true},
+    {Verb::Sync, "sync", "path", "Wait until the connected server has caught up with the leader.", "", 1, 1,
+     true},
+    {Verb::Version, "version", "", "Print the version of the shell.", "", 0, 0, false},
+    {Verb::WhoAmI, "whoami", "", "List the identities that this session is authenticated as.", "", 0, 0,
      false},
 };
 
@@ -85,8 +94,8 @@ class GrammarCategory : public boost::system::error_category {
     const char* name() const noexcept override { return "shell"; }
     std::string message(int value) const override {
         return value == static_cast<int>(GrammarErrc::UnknownCommand)
-                   ? Core::tr("there is no such command").english()
-                   : Core::tr("the command is used like this").english();
+                   ? Core::tr("unknown command").english()
+                   : Core::tr("invalid command arguments").english();
     }
 };
 
@@ -160,8 +169,9 @@ constexpr std::pair<std::string_view, std::string_view> kOldNames[] = {{"ls2", "
 
 Sentence unknown(std::string_view name) {
     for (const auto& [old, now] : kOldNames)
-        if (name == old) return Core::tr("Command not found: %1. Since ZooKeeper 3.5 it is %2", name, now);
-    return Core::tr("Command not found: %1. help lists the commands", name);
+        if (name == old)
+            return Core::tr("Command not found: %1. Since ZooKeeper 3.5, use \"%2\" instead.", name, now);
+    return Core::tr("Command not found: %1. Type \"help\" to list the commands.", name);
 }
 
 // Until 3.4 "watch" and the version stood behind the other arguments. Empty: this is none of those forms.
@@ -173,9 +183,9 @@ Sentence newForm(const Command& command, const std::vector<Option>& known) {
     };
     const std::string name(command.spec->name);
     if (takes("w") && (last == "watch" || last == "true"))
-        return Core::tr("Since ZooKeeper 3.5 it is %1 -w %2", name, command.arguments.front());
+        return Core::tr("Since ZooKeeper 3.5, the syntax is: %1 -w %2", name, command.arguments.front());
     if (takes("v") && fits(last, "int"))
-        return Core::tr("Since ZooKeeper 3.5 it is %1 -v version path ...", name);
+        return Core::tr("Since ZooKeeper 3.5, the syntax is: %1 -v version path ...", name);
     return {};
 }
 

@@ -182,10 +182,10 @@ Result<std::vector<jute::Acl>> parseAcl(std::string_view text) {
         for (const char letter : entry.substr(last + 1)) {
             const auto* const perm = std::ranges::find(kPerms, letter, &Perm::letter);
             if (perm == std::end(kPerms))
-                return Error{
-                    Errc::Malformed,
-                    Core::tr("Unknown perm type: %1. There are c create, d delete, r read, w write, a admin",
-                             letter)};
+                return Error{Errc::Malformed,
+                             Core::tr("Unknown perm type: %1. The permissions are c (create), d (delete), r "
+                                      "(read), w (write) and a (admin).",
+                                      letter)};
             parsed.perms |= perm->bit;
         }
         acl.push_back(std::move(parsed));

@@ -57,10 +57,9 @@ void written(const Task& task, const QuotaLimits& limits, const Result<std::stri
         return task.fail("NoNode", Core::tr("%1 does not exist.", task.path));
     if (!other) return task.fail(other.error());
     if (!other->empty())
-        return task.fail("Refused", Core::tr("%1%2%3 which has a quota", task.path,
-                                             (task.path.starts_with(*other) ? Core::tr(" has a parent ")
-                                                                            : Core::tr(" has a child ")),
-                                             *other));
+        return task.fail("Refused", task.path.starts_with(*other)
+                                        ? Core::tr("%1 has a parent %2 which has a quota", task.path, *other)
+                                        : Core::tr("%1 has a child %2 which has a quota", task.path, *other));
     acts::readQuota(task.client, task.path, [task, limits](const Result<Quota>& now) {
         tellLimits(task, now ? warnings(limits, *now) : std::string(), limits);
     });

@@ -106,7 +106,7 @@ void Task::set() const {
     Buffer data = command.arguments[1];
     if (command.has("b")) {
         data = fromBase64(command.arguments[1]);
-        if (!data) return misuse(Core::tr("\"%1\" is not base64", command.arguments[1]));
+        if (!data) return misuse(Core::tr("\"%1\" is not valid Base64", command.arguments[1]));
     }
     client.setData(path, std::move(data), static_cast<std::int32_t>(command.number("v", -1)),
                    answer<jute::Stat>([](const Task& task, const jute::Stat& stat) {
@@ -131,7 +131,7 @@ void Task::remove() const {
 
 void Task::removeAll() const {
     const std::int64_t batch = command.number("b", acts::kWindow);
-    if (batch < 1) return misuse(Core::tr("-b argument must be above 0"));
+    if (batch < 1) return misuse(Core::tr("-b argument must be greater than 0"));
     acts::deleteBranch(client, path, static_cast<std::size_t>(batch), stopped,
                        answer<std::size_t>([](const Task& task, std::size_t count) {
                            task.print("", {{"path", task.path}, {"deleted", count}});
@@ -169,8 +169,8 @@ void setAcls(const Task& task, const std::vector<jute::Acl>& acl, std::vector<st
         },
         task.answer<bool>([sent](const Task& then, bool whole) {
             if (!whole)
-                return then.fail(
-                    acts::stoppedError(Core::tr("the ACLs of %1 znodes had been sent", sent->count)));
+                return then.fail(acts::stoppedError(
+                    Core::tr("some ACLs may already have changed (requests sent: %1)", sent->count)));
             then.print(sent->stats, {{"path", then.path}, {"changed", sent->count}});
         }));
 }
@@ -244,7 +244,9 @@ void Runner::run(const Command& command, Finish finish) const {
     case Verb::Close:
     case Verb::Quit: break;
     }
-    task.finish({kStatusUsage, {}, std::string(command.spec->name) + " is for the interactive shell\n"});
+    task.finish({kStatusUsage,
+                 {},
+                 std::string(command.spec->name) + " is only available in the interactive shell\n"});
 }
 
 Outcome done(const std::string& text, const object& value, bool json) {
@@ -260,22 +262,20 @@ Outcome notConnected(const client::ConnectString& connect, const Sentence& why, 
     std::string servers;
     for (const client::Address& server : connect.servers)
         servers += (servers.empty() ? "" : ",") + toString(server);
-    // What is said of an only server begins with its address already.
-    if (why.english().starts_with(servers + ": "))
-        return notConnected(Core::tr("Not connected to %1", why), json);
     if (!why) return notConnected(Core::tr("Not connected to %1", servers), json);
-    return notConnected(Core::tr("Not connected to %1: %2", servers, why), json);
+    return notConnected(Core::tr("Not connected to %1. Last error: %2", servers, why), json);
 }
 
 Outcome noChroot(const client::ConnectString& connect, bool json) {
     const std::string& chroot = connect.chroot;
     const std::string once = client::chrootOnce(connect);
-    const Sentence sentence = once.empty() ? Core::tr("The chroot %1 does not exist on this ensemble. Create "
-                                                      "it without the chroot: connect %2, then create %1",
-                                                      chroot, toString(connect.servers.front()))
-                                           : Core::tr("The chroot %1 does not exist on this ensemble. Write "
-                                                      "a chroot once, behind the last host: %2",
-                                                      chroot, once);
+    const Sentence sentence =
+        once.empty() ? Core::tr("The chroot %1 does not exist on this ensemble. To create it, connect "
+                                "without the chroot (\"connect %2\") and run \"create %1\".",
+                                chroot, toString(connect.servers.front()))
+                     : Core::tr("The chroot %1 does not exist on this ensemble. Specify the chroot only "
+                                "once, after the last host: %2",
+                                chroot, once);
     if (!json) return {kStatusFailed, {}, sentence.english() + "\n"};
     return {
         kStatusFailed, jsonLine({{"error", "NoNode"}, {"message", sentence.english()}, {"path", "/"}}), {}};
@@ -289,7 +289,8 @@ Outcome misunderstood(const Error& error, bool json) {
 
 Outcome version(bool json) {
     if (json) return {kStatusOk, jsonLine({{"version", VIV_VERSION}}), {}};
-    return {kStatusOk, "Vivarium CLI version: " VIV_VERSION ", with the commands of ZooKeeper 3.9\n", {}};
+    return {
+        kStatusOk, "Vivarium CLI version: " VIV_VERSION ", compatible with the ZooKeeper 3.9 commands\n", {}};
 }
 
 Outcome help(const Command& command, bool json) {
@@ -297,9 +298,10 @@ Outcome help(const Command& command, bool json) {
     if (!command.arguments.empty()) {
         const Spec* const spec = findSpec(command.arguments[0]);
         if (!spec)
-            return misunderstood({GrammarErrc::Usage,
-                                  Core::tr("There is no command %1. help lists them", command.arguments[0])},
-                                 json);
+            return misunderstood(
+                {GrammarErrc::Usage,
+                 Core::tr("Unknown command: %1. Type \"help\" to list the commands.", command.arguments[0])},
+                json);
         if (!json) return {kStatusOk, usageLine(*spec) + "\n\t" + std::string(spec->summary) + "\n", {}};
         wanted = {spec, 1};
     }

@@ -17,7 +17,7 @@ void Task::addAuth() const {
 void Task::addWatch() const {
     const std::string mode = command.has("m") ? command.text("m") : "PERSISTENT_RECURSIVE";
     if (mode != "PERSISTENT" && mode != "PERSISTENT_RECURSIVE")
-        return misuse(Core::tr("There is no mode %1: it is PERSISTENT or PERSISTENT_RECURSIVE\n%2", mode,
+        return misuse(Core::tr("Unknown mode: %1. Use PERSISTENT or PERSISTENT_RECURSIVE.\n%2", mode,
                                usageLine(*command.spec)));
     client.addWatch(
         path, mode == "PERSISTENT" ? jute::AddWatchMode::Persistent : jute::AddWatchMode::PersistentRecursive,

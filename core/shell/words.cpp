@@ -71,14 +71,14 @@ Result<std::vector<std::string>> splitWords(std::string_view line) {
          at = line.find_first_not_of(kBlanks, at)) {
         const char quote = line[at];
         if (!readWord(line, at, words.emplace_back()))
-            return Error{Errc::Malformed, Core::tr("A quote is not closed: end the word with %1", quote)};
+            return Error{Errc::Malformed, Core::tr("Unterminated quote: the closing %1 is missing", quote)};
         // Only commands and unquoted paths are checked. A value may contain any character.
         const auto character = words.size() == 1 ? lookAlike(words.back())
                                : quote == '/'    ? invisibleCharacter(words.back())
                                                  : std::nullopt;
         if (character)
             return Error{Errc::Malformed,
-                         Core::tr("\"%1\": %2. If it belongs to a path, put the path in quotation marks",
+                         Core::tr("\"%1\": %2. If the character is part of a path, put the path in quotes.",
                                   words.back(), *character)};
     }
     return words;

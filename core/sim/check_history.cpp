@@ -1,4 +1,4 @@
-// The transactions of all servers, and what comes of them.
+// Checkers that compare the transactions and trees of all servers.
 #include "sim/checkers.h"
 
 #include <algorithm>
@@ -11,7 +11,7 @@ namespace zk::sim {
 
 namespace {
 
-// What servers commit under one zxid is the same, byte for byte; and each commits in rising order.
+// Checks that all servers commit identical bytes for each zxid, and that each commits in zxid order.
 class AllCommitTheSame : public Checker {
   public:
     void appended(Sid server, Zxid zxid, const std::string& txn) override {
@@ -25,8 +25,8 @@ class AllCommitTheSame : public Checker {
             logs_[event.server].last = {};
             logs_[event.server].early.clear();
         }
-        // What a leader commits before NEWLEADER is logged with that. Where the leader goes in between, the
-        // next one commits it again.
+        // Transactions committed before NEWLEADER are only logged with NEWLEADER. If the leader fails before
+        // then, the next leader commits them again.
         const auto* const sync = event.as<trace::SyncStarted>();
         if (sync != nullptr && sync->learner == event.server)
             logs_[event.server].last = std::min(sync->zxid, world.node(event.server)->lastZxid());
@@ -46,9 +46,9 @@ class AllCommitTheSame : public Checker {
 
   private:
     struct Log {
-        std::unordered_map<Zxid, std::size_t> hashes; // of the bytes
-        std::set<Zxid> early;                         // committed, and not handed to the disk yet
-        Zxid last;                                    // committed, as far as the server still has it
+        std::unordered_map<Zxid, std::size_t> hashes; // The hash of each transaction's bytes.
+        std::set<Zxid> early;                         // Committed, but not yet passed to the disk.
+        Zxid last;                                    // The last commit that the server still has.
     };
     struct Commit {
         Sid server;
@@ -59,16 +59,16 @@ class AllCommitTheSame : public Checker {
         const auto [first, isFirst] = commits_.try_emplace(zxid, Commit{server, hash});
         if (!isFirst && first->second.hash != hash)
             wrong("servers " + std::to_string(first->second.server) + " and " + std::to_string(server) +
-                  " committed different transactions as " + hex(zxid));
+                  " committed different transactions with zxid " + hex(zxid));
     }
 
     std::map<Sid, Log> logs_;
     std::unordered_map<Zxid, Commit> commits_;
 };
 
-// The whole tree as a snapshot's body.
+// Serialises the whole tree as the body of a snapshot.
 std::string bodyOf(const server::Node& node) {
-    // A view does not change what the tree holds; it only takes part in its bookkeeping.
+    // Creating a view changes only the tree's bookkeeping, not its contents.
     auto& tree = const_cast<tree::DataTree&>(node.tree());
     const auto view = tree.view();
     std::string body;
@@ -77,8 +77,8 @@ std::string bodyOf(const server::Node& node) {
     return body;
 }
 
-// Where two servers stand at the same transaction, at any time, their trees have the same digest; and at the
-// end all stand at the same one, with the same znodes.
+// Checks that any two servers have the same tree digest at the same zxid, and that all servers end at the
+// same zxid with the same znodes.
 class EqualZxidsEqualTrees : public Checker {
   public:
     void turned(Sid server, const server::Node& node) override {
@@ -89,7 +89,7 @@ class EqualZxidsEqualTrees : public Checker {
         const auto [first, isFirst] = digests_.try_emplace(zxid, Digest{server, node.tree().digest()});
         if (!isFirst && first->second.value != node.tree().digest())
             wrong("servers " + std::to_string(first->second.server) + " and " + std::to_string(server) +
-                  " hold different trees at " + hex(zxid));
+                  " have different trees at zxid " + hex(zxid));
     }
     void event(const trace::Event& event, const World&) override {
         if (event.is<trace::DigestMismatch>())
@@ -104,8 +104,8 @@ class EqualZxidsEqualTrees : public Checker {
             const auto &one = first->tree(), &other = node->tree();
             if (one.lastZxid() != other.lastZxid() || one.digest() != other.digest() ||
                 one.znodeCount() != other.znodeCount() || bodyOf(*first).size() != bodyOf(*node).size())
-                wrong("server " + std::to_string(sid) + " holds another tree than the others, at " +
-                      hex(other.lastZxid()));
+                wrong("server " + std::to_string(sid) +
+                      " has a different tree from the other servers at zxid " + hex(other.lastZxid()));
         }
     }
 

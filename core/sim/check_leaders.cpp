@@ -1,4 +1,4 @@
-// Who leads, and by whose votes.
+// Checkers for leader election.
 #include "sim/checkers.h"
 
 #include <map>
@@ -19,21 +19,21 @@ class OneLeaderAnEpoch : public Checker {
         if (node == nullptr || node->state() != ServerState::Leading) return;
         const auto [found, first] = leaders_.emplace(serving->epoch, event.server);
         if (!first && found->second != event.server)
-            wrong("epoch " + std::to_string(serving->epoch) + " has two: " + std::to_string(found->second) +
-                  " and " + std::to_string(event.server));
+            wrong("epoch " + std::to_string(serving->epoch) + " has two leaders: servers " +
+                  std::to_string(found->second) + " and " + std::to_string(event.server));
     }
 
   private:
     std::map<std::int64_t, Sid> leaders_;
 };
 
-// Whoever decides to lead was voted for by a majority of the voters, itself included; and a majority has
-// taken over its history before it serves. What counts is what the others have said, not what it has heard.
+// Checks that a majority of the voters, including the leader, voted for it and accepted its history before it
+// serves. The checker counts the messages that were sent, not those that the leader received.
 class ALeaderHasAQuorum : public Checker {
   public:
     void event(const trace::Event& event, const World& world) override {
         if (const auto* const sent = event.as<trace::VoteSent>()) {
-            // Whoever follows already may have come to it in another round.
+            // A server that is already following may have chosen its leader in another round.
             const std::int64_t round = sent->state == ServerState::Looking ? sent->vote.round : kAnyRound;
             if (sent->vote.leader == sent->to) votes_[{sent->to, round}].insert(event.server);
         } else if (const auto* const packet = event.as<trace::PacketSent>()) {
@@ -45,13 +45,14 @@ class ALeaderHasAQuorum : public Checker {
             voters.merge(std::set(votes_[{event.server, kAnyRound}]));
             if (!isQuorum(voters, event.server, world))
                 wrong("server " + std::to_string(event.server) +
-                      " leads by fewer votes than a majority in round " +
+                      " became leader without a majority of the votes in round " +
                       std::to_string(decided->vote.round));
         } else if (const auto* const serving = event.as<trace::Serving>()) {
             const server::Node* const node = world.node(event.server);
             if (node == nullptr || node->state() != ServerState::Leading) return;
             if (!isQuorum(learners_[{event.server, serving->epoch}], event.server, world))
-                wrong("server " + std::to_string(event.server) + " serves without a majority in epoch " +
+                wrong("server " + std::to_string(event.server) +
+                      " served clients as leader without a quorum in epoch " +
                       std::to_string(serving->epoch));
         }
     }

@@ -1,4 +1,4 @@
-// What one client sees after another thing.
+// Checkers for the order in which a single client observes events.
 #include "sim/checkers.h"
 
 #include <algorithm>
@@ -15,8 +15,8 @@ std::string named(int number) {
     return "client " + std::to_string(number);
 }
 
-// Answers come in the order of the requests, and so do the transactions; a read sees every write that was
-// asked before it, and none that was asked after.
+// Checks that responses and transactions follow the order of the requests. A read must see every write sent
+// before it, and no write sent after it.
 class ASessionIsServedInOrder : public Checker {
   public:
     void connected(int number, SessionId session) override {
@@ -27,17 +27,18 @@ class ASessionIsServedInOrder : public Checker {
     void answered(int number, const Request& request, const Answer& answer) override {
         Seen& seen = seen_[number];
         if (answer.xid != request.xid)
-            wrong(named(number) + " got answer " + std::to_string(answer.xid) + " where " +
-                  std::to_string(request.xid) + " was next");
+            wrong(named(number) + " received the response with xid " + std::to_string(answer.xid) +
+                  ", but expected xid " + std::to_string(request.xid));
         if (answer.error != ErrorCode::Ok || !request.own) return;
         if (request.op == OpCode::GetData) {
             if (answer.value < seen.number || answer.value > request.value)
-                wrong(named(number) + " reads " + std::to_string(answer.value) + ", but had written " +
-                      std::to_string(seen.number) + " and sent no more than " +
+                wrong(named(number) + " read the value " + std::to_string(answer.value) +
+                      ", but expected a value from " + std::to_string(seen.number) + " to " +
                       std::to_string(request.value));
         } else if (request.op == OpCode::SetData || request.op == OpCode::Create) {
             if (answer.zxid <= seen.write)
-                wrong(named(number) + " wrote " + hex(answer.zxid) + " behind " + hex(seen.write));
+                wrong(named(number) + " completed a write with zxid " + hex(answer.zxid) +
+                      " after a write with zxid " + hex(seen.write));
             seen.write = answer.zxid;
             if (request.op == OpCode::SetData) seen.number = request.value;
         }
@@ -46,40 +47,40 @@ class ASessionIsServedInOrder : public Checker {
   private:
     struct Seen {
         SessionId session = 0;
-        Zxid write; // the last one of the session
+        Zxid write; // The session's last write.
         std::int64_t number = -1;
     };
     std::map<int, Seen> seen_;
 };
 
-// Whichever servers a client moves through: none is behind what it has seen.
+// Checks that a client never sees older state than it has already seen, even after changing servers.
 class ReadsNeverGoBack : public Checker {
   public:
     void answered(int number, const Request& request, const Answer& answer) override {
         if (answer.error == ErrorCode::SessionExpired) return;
         Seen& seen = seen_[number];
         if (answer.zxid < seen.zxid)
-            wrong(named(number) + " was at " + hex(seen.zxid) + ", and a server answers at " +
-                  hex(answer.zxid));
+            wrong(named(number) + " had already seen zxid " + hex(seen.zxid) +
+                  ", but a server responded with the older zxid " + hex(answer.zxid));
         seen.zxid = std::max(seen.zxid, answer.zxid);
         if (request.op != OpCode::GetData || answer.error != ErrorCode::Ok) return;
         Zxid& changed = seen.changed[request.path];
         if (answer.changed < changed)
-            wrong(named(number) + " reads " + request.path + " as of " + hex(answer.changed) +
-                  ", and had read it as of " + hex(changed));
+            wrong(named(number) + " read " + request.path + " at mzxid " + hex(answer.changed) +
+                  ", but had already read it at mzxid " + hex(changed));
         changed = std::max(changed, answer.changed);
     }
 
   private:
     struct Seen {
         Zxid zxid;
-        std::map<std::string, Zxid> changed; // of each register
+        std::map<std::string, Zxid> changed; // The newest mzxid seen for each register.
     };
     std::map<int, Seen> seen_;
 };
 
-// Nobody sees the new data of a znode that he watches, nor that his own write of it is done, before he is
-// told that it has changed.
+// Checks that a client receives the watch event before it sees the watched znode's new data, or the response
+// to its own write to that znode.
 class AWatchComesBeforeTheReply : public Checker {
   public:
     void connected(int number, SessionId session) override {
@@ -96,15 +97,15 @@ class AWatchComesBeforeTheReply : public Checker {
                                                              : Zxid();
         const auto watch = since.find(request.path);
         if (watch != since.end() && changed > watch->second)
-            wrong(named(number) + " learns by an answer that " + request.path + " changed at " +
-                  hex(changed) + ", and watches it since " + hex(watch->second));
+            wrong(named(number) + " received a response showing that " + request.path + " changed at zxid " +
+                  hex(changed) + ", but no event for the watch that it set at mzxid " + hex(watch->second));
         if (request.watch) since[request.path] = changed;
     }
 
   private:
     struct Watches {
         SessionId session = 0;
-        std::map<std::string, Zxid> since; // the change that was known when it was set
+        std::map<std::string, Zxid> since; // The znode's mzxid when the watch was set.
     };
     std::map<int, Watches> watches_;
 };
@@ -116,13 +117,13 @@ class NothingIsRefusedWithoutReason : public Checker {
         const bool mayBeMissing =
             request.op == OpCode::Exists || (request.op == OpCode::GetData && !request.own);
         if (mayBeMissing && answer.error == ErrorCode::NoNode) return;
-        // Its first answer was lost.
+        // This is a retry of a create whose first response was lost.
         if (request.op == OpCode::Create && answer.error == ErrorCode::NodeExists && request.value < 0)
             return;
-        wrong(named(number) + " asked for " + std::string(name(request.op)) + " of " + request.path +
-              " and got " + std::string(name(answer.error)));
+        wrong(named(number) + " sent " + std::string(name(request.op)) + " for " + request.path +
+              " and received the unexpected error " + std::string(name(answer.error)));
     }
-    void puzzled(int number, const std::string& by) override { wrong(named(number) + " got " + by); }
+    void puzzled(int number, const std::string& by) override { wrong(named(number) + " received " + by); }
 };
 
 } // namespace

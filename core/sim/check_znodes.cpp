@@ -1,4 +1,4 @@
-// What clients have made: that it stays, and that it goes.
+// Checkers for the lifetime of the znodes that clients create.
 #include "sim/checkers.h"
 
 #include "sim/workload.h"
@@ -13,14 +13,14 @@ namespace {
 using jute::ErrorCode;
 using jute::OpCode;
 
-// In the end everything that was acknowledged is in every server's tree.
+// Checks that every acknowledged write is in every server's tree at the end of the run.
 class NothingAcknowledgedIsLost : public Checker {
   public:
     void answered(int client, const Request& request, const Answer& answer) override {
         if (answer.error != ErrorCode::Ok) return;
         if (request.op == OpCode::SetData) numbers_[SimClient::registerOf(client)] = request.value;
         if (request.op == OpCode::Create && !request.ephemeral && !made_.insert(answer.path).second)
-            wrong(answer.path + " was made, and is made again");
+            wrong(answer.path + " was created twice");
     }
     void calm(const World& world) override {
         for (const Sid sid : world.servers())
@@ -31,18 +31,18 @@ class NothingAcknowledgedIsLost : public Checker {
     void check(const tree::DataTree& tree, Sid sid) {
         const std::string where = " on server " + std::to_string(sid);
         for (const std::string& path : made_)
-            if (tree.find(path) == nullptr) wrong(path + " is not" + where);
+            if (tree.find(path) == nullptr) wrong(path + " is missing" + where);
         for (const auto& [path, number] : numbers_) {
             const tree::Znode* const node = tree.find(path);
-            if (node == nullptr) continue; // said above
+            if (node == nullptr) continue; // Already reported above.
             const std::int64_t found = numberIn(node->data().value_or(""));
             if (found < number)
-                wrong(path + " is " + std::to_string(found) + where + ", and " + std::to_string(number) +
-                      " was acknowledged");
+                wrong(path + " has the value " + std::to_string(found) + where + ", but a write of " +
+                      std::to_string(number) + " was acknowledged");
         }
     }
 
-    std::map<std::string, std::int64_t> numbers_; // the newest of each register
+    std::map<std::string, std::int64_t> numbers_; // The last acknowledged value of each register.
     std::set<std::string> made_;
 };
 
@@ -56,21 +56,22 @@ class EphemeralsLiveAsLongAsTheirSession : public Checker {
         if (request.op != OpCode::Exists) return;
         const SessionId owner = owners_.at(request.path);
         if (owner == session && answer.error == ErrorCode::NoNode)
-            wrong(request.path + " is gone, and its session is open");
-        // Of one that has expired a server may not know yet.
+            wrong(request.path + " was deleted although its session is still open");
+        // Only closed sessions are checked, because a server may not know yet that a session has expired.
         if (closed_.contains(owner) && answer.error == ErrorCode::Ok)
-            wrong(request.path + " is there, and its session was closed");
+            wrong(request.path + " still exists although its session was closed");
     }
     void calm(const World& world) override {
         for (const Sid sid : world.servers())
             for (const auto& [path, session] : owners_)
                 if (const server::Node* const node = world.node(sid); node && node->tree().find(path))
-                    wrong(path + " is there on server " + std::to_string(sid) + ", and no session is open");
+                    wrong(path + " still exists on server " + std::to_string(sid) +
+                          " although all sessions have ended");
     }
 
   private:
-    std::map<int, SessionId> sessions_; // of each client
-    std::set<SessionId> closed_;        // by their clients
+    std::map<int, SessionId> sessions_; // The current session of each client.
+    std::set<SessionId> closed_;        // Sessions that their clients have closed.
     std::map<std::string, SessionId> owners_;
 };
 

@@ -6,19 +6,19 @@ namespace zk::sim {
 
 namespace {
 
-constexpr std::size_t kViolations = 3; // of one promise in one run
+constexpr std::size_t kViolations = 3; // The most that are reported per invariant and run.
 
 constexpr Promise kPromises[] = {
-    {"one leader an epoch", oneLeaderAnEpoch},
-    {"a leader has a quorum", aLeaderHasAQuorum},
-    {"all commit the same", allCommitTheSame},
-    {"equal zxids, equal trees", equalZxidsEqualTrees},
-    {"nothing acknowledged is lost", nothingAcknowledgedIsLost},
-    {"ephemerals live as long as their session", ephemeralsLiveAsLongAsTheirSession},
-    {"a session is served in order", aSessionIsServedInOrder},
-    {"reads never go back", readsNeverGoBack},
-    {"a watch comes before the reply", aWatchComesBeforeTheReply},
-    {"nothing is refused without a reason", nothingIsRefusedWithoutReason},
+    {"one leader per epoch", oneLeaderAnEpoch},
+    {"every leader has a quorum", aLeaderHasAQuorum},
+    {"all servers commit the same transactions", allCommitTheSame},
+    {"servers at the same zxid have the same tree", equalZxidsEqualTrees},
+    {"acknowledged writes are never lost", nothingAcknowledgedIsLost},
+    {"ephemeral znodes last as long as their session", ephemeralsLiveAsLongAsTheirSession},
+    {"a session's requests are processed in order", aSessionIsServedInOrder},
+    {"reads never go back in time", readsNeverGoBack},
+    {"watch events arrive before the changed data", aWatchComesBeforeTheReply},
+    {"valid requests are not rejected", nothingIsRefusedWithoutReason},
 };
 
 } // namespace

@@ -25,7 +25,8 @@ std::string Growth::step() {
     for (const Sid sid : all) {
         if (world_.listed(sid) == voters_) continue;
         restart(sid);
-        return "server " + std::to_string(sid) + " restarts, to list " + std::to_string(voters_.size());
+        return "server " + std::to_string(sid) +
+               " restarts with a new configuration; voters: " + std::to_string(voters_.size());
     }
     const bool allServe =
         std::ranges::all_of(all, [this](Sid sid) { return world_.isUp(sid) && world_.node(sid)->serving(); });

@@ -1,8 +1,8 @@
-// Growth: the voters of an ensemble change while it serves, as operators have them changed: by new zoo.cfg
-// files and one restart after the other, a voter more or less at a time.
+// Growth changes the voters of a running ensemble the way an operator would: with new zoo.cfg files and a
+// rolling restart, adding or removing one voter at a time.
 //
-// So any majority of before and any of after share a server. The next change waits until everybody lists the
-// voters of this one and serves: only then does a majority of them have all that was committed before.
+// Every old majority therefore overlaps every new one. The next change waits until all members use the new
+// voter list and are serving, because only then does a majority have all earlier commits.
 #pragma once
 
 #include "sim/world.h"
@@ -17,11 +17,11 @@ class Growth {
   public:
     Growth(World& world, Rng rng);
 
-    // Who belongs to the ensemble now, observers included.
+    // Returns the current members, including observers.
     std::vector<Sid> members() const;
-    // The next restart, or the next change; what it was, in words. Empty: nothing can be done now.
+    // Performs the next restart or change and describes it. Returns an empty string if none is possible yet.
     std::string step();
-    // Whoever does not list the voters yet is restarted at once.
+    // Immediately restarts every member that still has an old voter list.
     void finish();
 
   private:
@@ -31,7 +31,7 @@ class Growth {
     World& world_;
     Rng rng_;
     std::set<Sid> outside_, voters_;
-    const std::size_t fewest_; // voters
+    const std::size_t fewest_; // The minimum number of voters.
 };
 
 } // namespace zk::sim

@@ -54,7 +54,7 @@ void Nemesis::mend() {
         if (world_.isPaused(sid) && rng_.chance(0.6)) world_.resume(sid);
     }
     if (world_.network().isPartitioned() && rng_.chance(0.6)) {
-        tell("the network heals");
+        tell("all network links are restored");
         world_.network().heal();
     }
 }
@@ -70,13 +70,13 @@ Sid Nemesis::victim() {
 void Nemesis::crash() {
     const Sid sid = victim();
     if (!world_.isUp(sid)) return;
-    tell("server " + std::to_string(sid) + " loses its power");
+    tell("server " + std::to_string(sid) + " loses power");
     world_.crash(sid);
     ++crashes_;
 }
 
 void Nemesis::crashStarting(Sid sid) {
-    tell("server " + std::to_string(sid) + " loses its power while it starts");
+    tell("server " + std::to_string(sid) + " loses power during startup");
     world_.crashStarting(sid);
     ++crashes_;
 }
@@ -90,7 +90,7 @@ void Nemesis::kill() {
 }
 
 void Nemesis::failPower() {
-    tell("the power fails everywhere");
+    tell("all servers lose power");
     for (const Sid sid : growth_.members()) {
         crashes_ += world_.isUp(sid);
         world_.crash(sid);
@@ -101,14 +101,14 @@ void Nemesis::failPower() {
 void Nemesis::failDisk() {
     const Sid sid = victim();
     if (!world_.isUp(sid)) return;
-    tell("the disk of server " + std::to_string(sid) + " fails soon");
+    tell("the disk of server " + std::to_string(sid) + " is about to fail");
     world_.failDisk(sid);
 }
 
 void Nemesis::pause() {
     const Sid sid = victim();
     if (!world_.isUp(sid)) return;
-    tell("server " + std::to_string(sid) + " stands still");
+    tell("server " + std::to_string(sid) + " is paused");
     world_.pause(sid);
 }
 
@@ -116,8 +116,10 @@ void Nemesis::partition() {
     std::set<Sid> side{victim()};
     const auto sids = growth_.members();
     if (sids.size() > 3 && rng_.chance(0.5)) side.insert(sids[rng_.below(sids.size())]);
-    tell("cut off, with " + std::to_string(side.size() - 1) + " other: server " +
-         std::to_string(*side.begin()));
+    const std::string first = std::to_string(*side.begin());
+    tell(side.size() == 1 ? "server " + first + " is partitioned from the others"
+                          : "servers " + first + " and " + std::to_string(*side.rbegin()) +
+                                " are partitioned from the others");
     world_.network().partition(side);
     ++partitions_;
 }
@@ -125,13 +127,14 @@ void Nemesis::partition() {
 void Nemesis::cutOneWay() {
     const Sid from = victim(), to = victim();
     if (from == to) return;
-    tell("server " + std::to_string(to) + " hears nothing of " + std::to_string(from));
+    tell("server " + std::to_string(to) + " stops receiving messages from server " + std::to_string(from));
     world_.network().cut(from, to);
 }
 
 void Nemesis::loseVotes() {
     const bool lossy = rng_.chance(0.5);
-    tell(lossy ? "many votes are lost" : "no vote is lost any more");
+    tell(lossy ? "the network starts dropping 30% of election messages"
+               : "the network stops dropping election messages");
     world_.network().setElectionLoss(lossy ? 0.3 : 0.0);
 }
 
@@ -141,7 +144,7 @@ void Nemesis::changeClock() {
     const std::int64_t farthest = rng_.chance(0.5) ? 10'000 : 100'000'000;
     const milliseconds error(static_cast<std::int64_t>(rng_.below(static_cast<std::uint64_t>(farthest * 2))) -
                              farthest);
-    tell("the clock of server " + std::to_string(sid) + " is wrong by " + std::to_string(error.count()) +
+    tell("the clock of server " + std::to_string(sid) + " is off by " + std::to_string(error.count()) +
          " ms");
     world_.setClockError(sid, error);
 }
@@ -158,7 +161,7 @@ void Nemesis::changeMembers() {
 }
 
 void Nemesis::makePeace() {
-    tell("peace");
+    tell("fault injection ends; all servers and links are restored");
     active_ = false;
     world_.network().setElectionLoss(0);
     world_.network().heal();

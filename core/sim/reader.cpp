@@ -73,7 +73,7 @@ void SimReader::received(std::string_view bytes) {
 
 void SimReader::handshake(std::string_view whole) {
     const auto response = jute::decodeConnectResponse(whole);
-    if (!response) complaints_.push_back("a reader's handshake cannot be read");
+    if (!response) complaints_.push_back("a read-only client received an invalid handshake response");
     if (!response || response->timeoutMs == 0 ||
         !response->readOnly.value_or(false)) { // a server that writes: not ours
         world_.closeClient(connection_);
@@ -103,15 +103,16 @@ void SimReader::answered(std::string_view whole) {
     const auto err = static_cast<ErrorCode>(header.err);
     const auto asked = std::exchange(asked_, {});
     if (!in.ok() || !asked || header.xid != xid_) {
-        complaints_.push_back("answer " + jute::describe(header) + " to a reader that asked " +
-                              std::to_string(xid_));
+        complaints_.push_back("response " + jute::describe(header) +
+                              " was sent to a read-only client that expected xid " + std::to_string(xid_));
     } else if (*asked == OpCode::GetChildren) {
-        if (err != ErrorCode::Ok) complaints_.push_back("a reader cannot read: " + std::string(name(err)));
+        if (err != ErrorCode::Ok)
+            complaints_.push_back("a read by a read-only client failed: " + std::string(name(err)));
     } else if (err == ErrorCode::NotReadOnly) {
         ++refused_;
     } else {
         complaints_.push_back("server " + std::to_string(server_) +
-                              " is read-only and answered a write with " + std::string(name(err)));
+                              " is read-only, but responded to a write with " + std::string(name(err)));
     }
     ask();
 }
@@ -122,8 +123,8 @@ std::vector<std::string> SimReader::violations(const World& world) const {
         if (!world.node(sid)) continue;
         for (const std::string_view name : world.node(sid)->tree().find("/")->children())
             if (("/" + std::string(name)).starts_with(path_))
-                found.push_back("/" + std::string(name) + " is on server " + std::to_string(sid) +
-                                ", and only read-only servers were asked for it");
+                found.push_back("/" + std::string(name) + " exists on server " + std::to_string(sid) +
+                                ", although the create request was only sent to read-only servers");
     }
     return found;
 }

@@ -20,7 +20,7 @@ RewindableWorld::RewindableWorld(WorldOptions options, std::function<void(const 
 
 void RewindableWorld::begin() {
     world_ = std::make_unique<World>(options_);
-    world_->onEvent([this](const trace::Event& event) { hear(event); });
+    world_->onEvent([this](const trace::Event& event) { handleEvent(event); });
     clients_ = {};
     cuts_.clear();
     events_ = 0;
@@ -47,7 +47,7 @@ bool RewindableWorld::stepWorld(Instant limit) {
     return true;
 }
 
-// The clients act between two events of the World, so that to count those says exactly when.
+// Clients run only between two World events, so the event count identifies exactly when they ran.
 bool RewindableWorld::step(Instant limit) {
     const Instant next = std::min({limit, world_->scheduler().next(), clients_.next()});
     const bool happened = stepWorld(next);
@@ -56,29 +56,29 @@ bool RewindableWorld::step(Instant limit) {
 
 void RewindableWorld::returnTo(Instant moment) {
     if (moment >= now()) return;
-    std::erase_if(acts_, [&](const Act& act) { return act.at > moment; });
+    std::erase_if(operations_, [&](const Operation& operation) { return operation.at > moment; });
     begin();
-    again_ = true;
-    for (const Act& act : acts_) {
-        while (events_ < act.events)
-            ZK_ASSERT(stepWorld(act.at));
-        if (now() < act.at) ZK_ASSERT(!stepWorld(act.at));
-        act.what();
+    replaying_ = true;
+    for (const Operation& operation : operations_) {
+        while (events_ < operation.events)
+            ZK_ASSERT(stepWorld(operation.at));
+        if (now() < operation.at) ZK_ASSERT(!stepWorld(operation.at));
+        operation.what();
         look();
     }
     while (stepWorld(moment)) {
     }
-    again_ = false;
+    replaying_ = false;
     clients_.step(moment);
-    play([this, last = lastClient_] { // nobody is behind these connections any more
+    perform([this, last = lastClient_] { // The replayed connections no longer have clients.
         for (ClientId client = 1; client <= last; ++client)
             world_->closeClient(client);
     });
 }
 
-void RewindableWorld::play(std::function<void()> what) {
+void RewindableWorld::perform(std::function<void()> what) {
     what();
-    acts_.push_back({events_, now(), std::move(what)});
+    operations_.push_back({events_, now(), std::move(what)});
     look();
 }
 
@@ -86,15 +86,16 @@ void RewindableWorld::play(std::function<void()> what) {
 
 Sentence RewindableWorld::act(Verb verb, Sid sid) {
     const ServerState state = server(sid).state;
-    if (verb == Verb::Start && ensemble::isRunning(state)) return Core::tr("Server %1 runs already.", sid);
-    if (verb == Verb::Pause && !ensemble::isRunning(state)) return Core::tr("Server %1 does not run.", sid);
+    if (verb == Verb::Start && ensemble::isRunning(state))
+        return Core::tr("Server %1 is already running.", sid);
+    if (verb == Verb::Pause && !ensemble::isRunning(state)) return Core::tr("Server %1 is not running.", sid);
     if (verb == Verb::Resume && state != ServerState::Paused)
         return Core::tr("Server %1 is not paused.", sid);
     const bool isAtRest = verb == Verb::Wipe || verb == Verb::Advance;
-    if (isAtRest && ensemble::isRunning(state)) return Core::tr("Server %1 runs. Stop it first.", sid);
+    if (isAtRest && ensemble::isRunning(state)) return Core::tr("Server %1 is running. Stop it first.", sid);
     if (verb == Verb::Advance)
         if (Sentence taken = ensemble::takenZxid(servers_, sid)) return taken;
-    play([this, verb, sid] { carryOut(verb, sid); });
+    perform([this, verb, sid] { carryOut(verb, sid); });
     return verb == Verb::Start || verb == Verb::Restart || isAtRest ? server(sid).problem : Sentence();
 }
 
@@ -105,7 +106,7 @@ void RewindableWorld::carryOut(Verb verb, Sid sid) {
     switch (verb) {
     case Verb::Start:
         view.problem = {};
-        view.state = ServerState::Looking; // look() finds out whether it does
+        view.state = ServerState::Looking; // look() detects a failed start.
         return world_->start(sid);
     case Verb::Stop:
         if (!runs) return;
@@ -116,9 +117,11 @@ void RewindableWorld::carryOut(Verb verb, Sid sid) {
     case Verb::Crash:
         if (!runs) return;
         world_->crash(sid);
-        return tell(sid, ServerState::Crashed, Core::tr("killed"));
-    case Verb::Pause: world_->pause(sid); return tell(sid, ServerState::Paused, {});
-    case Verb::Resume: tell(sid, world_->node(sid)->state(), Core::tr("resumed")); return world_->resume(sid);
+        return reportState(sid, ServerState::Crashed, Core::tr("killed"));
+    case Verb::Pause: world_->pause(sid); return reportState(sid, ServerState::Paused, {});
+    case Verb::Resume:
+        reportState(sid, world_->node(sid)->state(), Core::tr("resumed"));
+        return world_->resume(sid);
     case Verb::Restart: carryOut(Verb::Stop, sid); return carryOut(Verb::Start, sid);
     case Verb::Wipe: return workAtRest(server::AtRest::Wipe, sid);
     case Verb::Advance: return workAtRest(server::AtRest::Advance, sid);
@@ -132,12 +135,12 @@ void RewindableWorld::workAtRest(server::AtRest what, Sid sid) {
     if (!end) return;
     view.epoch = end->epoch;
     view.zxid = end->zxid;
-    tell(sid, ServerState::Stopped, end->told);
+    reportState(sid, ServerState::Stopped, end->told);
 }
 
 void RewindableWorld::cut(const ensemble::Links& links) {
-    if (links == cuts_) return; // each end of a link is told
-    play([this, links] {
+    if (links == cuts_) return; // This is called once for each end of a link.
+    perform([this, links] {
         cuts_ = links;
         Network::Cuts cuts;
         for (const auto& [from, to] : links)
@@ -152,7 +155,7 @@ std::optional<admin::NodeStatus> RewindableWorld::status(Sid sid) const {
     return node->status(admin::kUsualParts);
 }
 
-// Of the server that is furthest among those that serve: the others may hold what is never committed.
+// Reads from the serving server with the highest zxid. Other servers may have uncommitted transactions.
 ensemble::Timeline::Znodes RewindableWorld::znodes() const {
     const auto furthest = std::ranges::max_element(
         servers_, {}, [](const ServerView& view) { return std::pair(view.serving, view.zxid); });
@@ -172,7 +175,7 @@ ensemble::Timeline::Znodes RewindableWorld::znodes() const {
     return all;
 }
 
-// Reads how the servers stand. One that ran and is gone has fallen by a fault of its own.
+// Updates the server views. A server that was running and no longer exists has failed on its own.
 void RewindableWorld::look() {
     for (ServerView& view : servers_) {
         const server::Node* const node = world_->node(view.sid);
@@ -182,7 +185,7 @@ void RewindableWorld::look() {
         if (node == nullptr) {
             if (!ensemble::isRunning(view.state)) continue;
             view.problem = Sentence::data(world_->faults().back());
-            tell(view.sid, ServerState::Crashed, view.problem);
+            reportState(view.sid, ServerState::Crashed, view.problem);
             continue;
         }
         const ServerState state = world_->isPaused(view.sid) ? ServerState::Paused : node->state();
@@ -193,21 +196,21 @@ void RewindableWorld::look() {
     }
 }
 
-void RewindableWorld::hear(const trace::Event& event) {
+void RewindableWorld::handleEvent(const trace::Event& event) {
     const auto* const change = event.as<trace::StateChanged>();
-    if (change != nullptr && change->state == ServerState::Crashed) { // it gives up, and says why
+    if (change != nullptr && change->state == ServerState::Crashed) { // The server reports a fatal error.
         server(event.server).state = ServerState::Crashed;
         server(event.server).problem = change->why;
         changed_ = true;
     }
-    if (!again_) listener_(event);
+    if (!replaying_) listener_(event);
 }
 
-void RewindableWorld::tell(Sid sid, ServerState state, Sentence why) {
+void RewindableWorld::reportState(Sid sid, ServerState state, Sentence why) {
     ServerView& view = server(sid);
     view.state = state;
     changed_ = true;
-    if (again_) return;
+    if (replaying_) return;
     const Scheduler& time = world_->scheduler();
     listener_(
         {time.now(), time.wall(), sid, trace::StateChanged{state, view.zxid, view.epoch, std::move(why)}});
@@ -221,23 +224,23 @@ ClientId RewindableWorld::connectClient(Sid sid, ClientEnd end) {
         lastClient_ = std::max(lastClient_, client);
         return client;
     };
-    // What reaches the client is taken by it after the event that brought it.
+    // The client processes incoming bytes after the event that delivered them.
     const auto shared = std::make_shared<ClientEnd>(std::move(end));
     const ClientId client =
         connect({[this, shared](std::string_view bytes) {
                      clients_.at(now(), [shared, copy = std::string(bytes)] { shared->onBytes(copy); });
                  },
                  [this, shared] { clients_.at(now(), [shared] { shared->onClosed(); }); }});
-    acts_.push_back({events_, now(), [connect] { connect({}); }});
+    operations_.push_back({events_, now(), [connect] { connect({}); }});
     return client;
 }
 
 void RewindableWorld::sendClient(ClientId client, std::string bytes) {
-    play([this, client, bytes = std::move(bytes)] { world_->sendClient(client, bytes); });
+    perform([this, client, bytes = std::move(bytes)] { world_->sendClient(client, bytes); });
 }
 
 void RewindableWorld::closeClient(ClientId client) {
-    play([this, client] { world_->closeClient(client); });
+    perform([this, client] { world_->closeClient(client); });
 }
 
 } // namespace zk::sim

@@ -1,9 +1,8 @@
-// RewindableWorld: a World that can go back to an earlier moment. A World is no thing to copy, but the same
-// acts at the same points give the same events. So everything that is done to it, by clients too, is written
-// down, and to go back is to play that anew, unheard, up to the moment.
+// RewindableWorld is a World that can return to an earlier time. A World cannot be copied, but it is
+// deterministic. This class therefore records every operation, including those of clients, and rewinds by
+// replaying them on a new World without reporting the events again.
 //
-// What befalls one server is its own affair here: one that breaks a promise is crashed, and the others go on.
-// One thread owns it.
+// A server that fails an assertion is marked as crashed, and the others continue. Use it from one thread.
 #pragma once
 
 #include "ensemble/ensemble.h"
@@ -13,27 +12,27 @@ namespace zk::sim {
 
 class RewindableWorld : public ClientSide {
   public:
-    // `listener` is told every event of every server, transactions included: each once.
+    // `listener` receives every event of every server exactly once, including transactions.
     RewindableWorld(WorldOptions options, std::function<void(const trace::Event&)> listener);
 
     Instant now() const { return world_->scheduler().now(); }
-    // Lets the next thing happen, if there is one at or before `limit`; otherwise that is now, and it returns
-    // false.
+    // Runs the next event if it is due at or before `limit`. Otherwise advances the clock to `limit` and
+    // returns false.
     bool step(Instant limit);
-    // What came after the moment has not happened. To be called without any clients' sessions.
+    // Rewinds to `moment` and discards everything after it. No client session may be open.
     void returnTo(Instant moment);
 
-    // An empty string, or a sentence that says what is wrong.
+    // Performs an operation on a server. Returns an error message, which is empty on success.
     Sentence act(ensemble::Verb verb, Sid sid);
-    // From now on these links are cut and no others.
+    // Replaces the set of links that are cut.
     void cut(const ensemble::Links& links);
     const ensemble::Links& cuts() const { return cuts_; }
 
     const std::vector<ensemble::ServerView>& servers() const { return servers_; }
-    // Null where it does not run, or is paused.
+    // Returns nothing if the server is not running or is paused.
     std::optional<admin::NodeStatus> status(Sid sid) const;
     ensemble::Timeline::Znodes znodes() const;
-    // Has anything but the zxids of the servers changed since takeChanged()?
+    // Returns true if anything other than the servers' zxids has changed since takeChanged().
     bool changed() const { return changed_; }
     bool takeChanged() { return std::exchange(changed_, false); }
 
@@ -44,33 +43,33 @@ class RewindableWorld : public ClientSide {
     void closeClient(ClientId client) override;
 
   private:
-    struct Act {
-        std::uint64_t events; // that had happened before it
+    struct Operation {
+        std::uint64_t events; // The number of World events before this operation.
         Instant at;
         std::function<void()> what;
     };
 
     void begin();
-    void play(std::function<void()> what);
+    void perform(std::function<void()> what);
     bool stepWorld(Instant limit);
     void carryOut(ensemble::Verb verb, Sid sid);
     void workAtRest(server::AtRest what, Sid sid);
     void look();
-    void hear(const trace::Event& event);
-    void tell(Sid sid, trace::ServerState state, Sentence why);
+    void handleEvent(const trace::Event& event);
+    void reportState(Sid sid, trace::ServerState state, Sentence why);
     ensemble::ServerView& server(Sid sid) { return servers_[static_cast<std::size_t>(sid - 1)]; }
 
     const WorldOptions options_;
     const std::function<void(const trace::Event&)> listener_;
     std::unique_ptr<World> world_;
-    std::vector<ensemble::ServerView> servers_; // server N at N - 1
+    std::vector<ensemble::ServerView> servers_; // Server N is at index N - 1.
     ensemble::Links cuts_;
-    std::uint64_t events_ = 0; // that have happened in the World
-    std::vector<Act> acts_;
-    Scheduler
-        clients_; // of the clients' alarms, and of what reaches them: the World itself is as it is without
-    ClientId lastClient_ = 0;              // that has connected
-    bool changed_ = false, again_ = false; // the latter: what happens has been told
+    std::uint64_t events_ = 0; // The number of World events so far.
+    std::vector<Operation> operations_;
+    // Schedules client timers and deliveries separately, so that the World can be replayed without clients.
+    Scheduler clients_;
+    ClientId lastClient_ = 0; // The highest ID of a client that has connected.
+    bool changed_ = false, replaying_ = false;
 };
 
 } // namespace zk::sim

@@ -102,7 +102,7 @@ class Users {
         for (const auto& reader : readers_) {
             outcome.refused += reader->refused();
             for (const std::string& violation : reader->violations(world))
-                outcome.violations.push_back("a server without a quorum writes nothing: " + violation);
+                outcome.violations.push_back("read-only servers never write: " + violation);
         }
     }
 
@@ -154,10 +154,11 @@ Outcome run(const RunOptions& options) {
     if (world.runUntil([&] { return isCalm(world); }, std::chrono::seconds(120)))
         checkers.calm();
     else if (world.faults().empty())
-        outcome.violations.emplace_back("peace brings calm: the ensemble did not settle within two minutes");
+        outcome.violations.emplace_back(
+            "the ensemble recovers after faults: it did not recover within two minutes");
 
     for (const std::string& fault : world.faults())
-        outcome.violations.push_back("no server fails by itself: " + fault);
+        outcome.violations.push_back("servers never fail on their own: " + fault);
     std::ranges::move(checkers.violations(), std::back_inserter(outcome.violations));
     users.report(world, outcome);
     outcome.crashes = nemesis.crashes();

@@ -8,10 +8,9 @@ namespace zk::sim {
 namespace {
 
 constexpr std::chrono::milliseconds kClientSession{4000};
-constexpr std::chrono::seconds kClientPatience{20}; // of a client, for its answer
+constexpr std::chrono::seconds kClientTimeout{20}; // How long the client waits for a response.
 
-// Delays are all the same, so that the events read as one would tell them; what comes of chance is the seeds'
-// part.
+// Uses constant delays, so that events occur in textbook order. Seeded runs cover random timing.
 WorldOptions regular(int servers, int observers) {
     WorldOptions options;
     options.servers = servers;
@@ -29,7 +28,7 @@ Script::Script(std::function<void(const trace::Event&)> onEvent) : onEvent_(std:
 
 Result<std::string> Script::play(const std::string& command) {
     const auto wrong = [&](const Sentence& what) {
-        return Error{Errc::Malformed, Core::tr("\"%1\" %2", command, what)};
+        return Error{Errc::Malformed, Core::tr("Invalid command \"%1\": %2", command, what)};
     };
     std::istringstream in(command);
     std::string verb, path;
@@ -39,19 +38,19 @@ Result<std::string> Script::play(const std::string& command) {
     const bool isOfAll = command == "start all";
     for (std::int64_t number = 0; !isOfAll && in >> number;)
         numbers.push_back(number);
-    if (!isOfAll && !in.eof()) return wrong(Core::tr("has a word where a number stands"));
+    if (!isOfAll && !in.eof()) return wrong(Core::tr("the arguments must be numbers"));
     const std::int64_t first = numbers.empty() ? 0 : numbers.front();
 
     if (verb == "servers") {
         const std::int64_t observers = numbers.size() > 1 ? numbers[1] : 0;
         if (first < 1 || observers < 0 || first + observers > kMostServers)
-            return wrong(Core::tr("makes no ensemble; write how many servers, from 1 to %1", kMostServers));
+            return wrong(Core::tr("the number of servers must be from 1 to %1", kMostServers));
         session_.reset();
         world_ = std::make_unique<World>(regular(static_cast<int>(first), static_cast<int>(observers)));
         world_->onEvent(onEvent_);
         return std::string();
     }
-    if (!world_) return wrong(Core::tr("has no servers yet; begin with a line such as servers 3"));
+    if (!world_) return wrong(Core::tr("the script must start with a line such as \"servers 3\""));
     if (verb == "run") return world_->runFor(std::chrono::milliseconds(first)), std::string();
     if (verb == "heal") return world_->network().heal(), std::string();
     if (verb == "create") return create(path);
@@ -62,16 +61,16 @@ Result<std::string> Script::play(const std::string& command) {
                      : verb == "resume" ? &World::resume
                                         : nullptr;
     const bool isLink = verb == "cut" || verb == "mend";
-    if (act == nullptr && !isLink && verb != "partition") return wrong(Core::tr("is no command"));
+    if (act == nullptr && !isLink && verb != "partition") return wrong(Core::tr("unknown command"));
     const std::vector<Sid> all = world_->servers();
     const std::vector<Sid> named = isOfAll ? all : numbers;
-    if (named.empty()) return wrong(Core::tr("names no server"));
+    if (named.empty()) return wrong(Core::tr("a server ID is required"));
     for (const Sid sid : named)
         if (std::find(all.begin(), all.end(), sid) == all.end())
-            return wrong(Core::tr("names server %1, which there is not", sid));
+            return wrong(Core::tr("server %1 does not exist", sid));
     if (verb == "partition") return world_->network().partition({named.begin(), named.end()}), std::string();
     if (isLink && (named.size() != 2 || named[0] == named[1]))
-        return wrong(Core::tr("needs two servers, the one that sends first"));
+        return wrong(Core::tr("two different server IDs are required: the sender, then the receiver"));
     if (verb == "cut") return world_->network().cut(named[0], named[1]), std::string();
     if (verb == "mend") return world_->network().mend(named[0], named[1]), std::string();
     for (const Sid sid : named)
@@ -87,7 +86,7 @@ std::string Script::create(const std::string& path) {
         client.create(path, "", jute::openAcl(), jute::CreateMode::Persistent,
                       [told](Result<client::Created> result) { *told = std::move(result); });
     });
-    if (!world_->runUntil([&] { return told->has_value(); }, kClientPatience)) return "no answer";
+    if (!world_->runUntil([&] { return told->has_value(); }, kClientTimeout)) return "no response";
     const Result<client::Created>& answer = **told;
     return answer ? "created " + answer->path : answer.error().message();
 }

@@ -1,15 +1,15 @@
-// Script: an ensemble in virtual time that is led by commands, one a line:
+// Script runs an ensemble in virtual time from text commands, one per line:
 //
 //     servers N [OBSERVERS]      comes first; the servers' ids count from 1
 //     start SID..., start all
 //     run MS
 //     crash SID..., pause SID..., resume SID...
-//     partition SID..., heal     these hear nothing of the others, nor the others of them
-//     cut SID SID, mend SID SID  the second hears nothing of the first
+//     partition SID..., heal     isolates these servers from the others; restores all links
+//     cut SID SID, mend SID SID  blocks or restores messages from the first server to the second
 //     create PATH                a client creates a znode
 //
-// Chance has no part in it: the same commands give the same events. A World cannot go back, so to return to a
-// moment is to play the commands up to it anew.
+// The same commands always produce the same events. To return to an earlier point, run the commands up to
+// that point again.
 #pragma once
 
 #include "base/result.h"
@@ -19,13 +19,13 @@ namespace zk::sim {
 
 class Script {
   public:
-    // `onEvent` hears every event of every server, within play().
+    // play() calls `onEvent` for every event of every server.
     explicit Script(std::function<void(const trace::Event&)> onEvent);
 
-    // Carries out one command. What comes back is what a client was told, if one has asked: "created /a".
-    // Errors: Malformed, with the command and what to write.
+    // Runs one command. For a client command, returns the result, such as "created /a". Fails with
+    // Errc::Malformed if the command is invalid.
     Result<std::string> play(const std::string& command);
-    // As a World tells them.
+    // Returns World::faults().
     std::vector<std::string> faults() const { return world_ ? world_->faults() : std::vector<std::string>(); }
 
   private:
@@ -33,7 +33,7 @@ class Script {
 
     const std::function<void(const trace::Event&)> onEvent_;
     std::unique_ptr<World> world_;
-    std::unique_ptr<SimSession> session_; // of the client that creates
+    std::unique_ptr<SimSession> session_; // Used by the create command.
 };
 
 } // namespace zk::sim

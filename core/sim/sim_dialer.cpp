@@ -6,8 +6,8 @@ namespace zk::sim {
 
 namespace {
 
-// Without a quorum there is no answer: then time stands still again.
-constexpr Duration kAnswerPatience = std::chrono::seconds(2);
+// Without a quorum no response arrives, so virtual time stops advancing after this timeout.
+constexpr Duration kResponseTimeout = std::chrono::seconds(2);
 
 class SimConnection : public ensemble::Dialer::Connection {
   public:
@@ -78,13 +78,13 @@ void SimClients::expireAll() {
     sessions_.clear();
 }
 
-// Whoever asks for more when an answer comes is waited for anew.
+// Advances time until `answered` returns true. The timeout restarts whenever the client sends a new request.
 void SimClients::await(SimSession& session, const std::function<bool()>& answered) {
     client::RequestNumber last = session.client().lastRequest();
-    Instant until = world_.scheduler().now() + kAnswerPatience;
+    Instant until = world_.scheduler().now() + kResponseTimeout;
     while (!answered() && step_(until)) {
         const client::RequestNumber latest = session.client().lastRequest();
-        if (latest != last) until = world_.scheduler().now() + kAnswerPatience;
+        if (latest != last) until = world_.scheduler().now() + kResponseTimeout;
         last = latest;
     }
 }

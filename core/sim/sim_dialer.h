@@ -1,8 +1,8 @@
-// The clients of a simulated ensemble: sessions on its servers in virtual time, behind the port of a Dialer,
-// so that its tree can be browsed and edited.
+// Client sessions on a simulated ensemble. They implement the Dialer interface, so that the console can
+// browse and edit the simulated tree.
 //
-// The time of such an ensemble stands still. A client's request lets it go on for as long as the answer
-// takes, which are some milliseconds.
+// Virtual time is normally stopped. A client request advances it until the response arrives, which takes a
+// few milliseconds.
 #pragma once
 
 #include "ensemble/ensemble.h"
@@ -13,17 +13,17 @@
 
 namespace zk::sim {
 
-// On the thread of the ensemble.
+// Must be used on the ensemble's thread.
 class SimClients {
   public:
-    // `step` lets the next thing happen, if there is one at or before that moment.
+    // `step` runs the next event if it is due at or before the given time.
     SimClients(ClientSide& world, std::function<bool(Instant)> step)
         : world_(world), step_(std::move(step)) {}
 
     void dial(std::uint64_t id, client::Options options, std::function<void(const client::Status&)> onStatus);
     void use(std::uint64_t id, const std::function<void(client::Client&)>& work);
     void close(std::uint64_t id);
-    // Tells all of them that their sessions have expired.
+    // Notifies all clients that their sessions have expired.
     void expireAll();
 
   private:
@@ -34,7 +34,7 @@ class SimClients {
     std::map<std::uint64_t, std::unique_ptr<SimSession>> sessions_;
 };
 
-// `clients` lives until the worker has finished; the dialer and its connections may live longer.
+// `clients` must stay alive until the worker has finished. The dialer and its connections may outlive it.
 std::unique_ptr<ensemble::Dialer> makeSimDialer(std::shared_ptr<Worker> worker, SimClients& clients);
 
 } // namespace zk::sim

@@ -40,7 +40,7 @@ class SimEnsemble : public ensemble::Group, private ensemble::Timeline {
     std::unique_ptr<ensemble::Dialer> dialer() { return makeSimDialer(worker_, clients_); }
 
   private:
-    // One of its servers. What is requested happens on the ensemble's thread, at the moment that is now.
+    // A simulated server. Requests run on the ensemble's thread at the current virtual time.
     struct Machine : ensemble::Member {
         Machine(SimEnsemble& of, Sid sid) : Member(sid), owner(of) {}
         void start(Done done) override { act(Verb::Start, std::move(done)); }
@@ -78,13 +78,14 @@ class SimEnsemble : public ensemble::Group, private ensemble::Timeline {
 
     // --- Any thread ---
     void post(std::function<void()> work) override { worker_->post(std::move(work)); }
-    // At once, so that it happens at the moment that is now: the world knows what everybody has.
+    // Runs without querying the other servers first, because the world already knows their zxids.
     void advance(Sid sid, std::function<void(Sentence)> done) override {
         find(sid)->workAtRest(server::AtRest::Advance, std::move(done));
     }
     void refuse(std::function<void(Sentence)> done) {
         post([done = std::move(done)] {
-            done(Core::tr("A simulated ensemble keeps the servers that it began with. Make another one."));
+            done(Core::tr("The servers and ports of a simulated ensemble cannot be changed. Create a new "
+                          "simulation instead."));
         });
     }
     Instant now() const override { return Instant(Duration(now_)); }
@@ -129,29 +130,30 @@ class SimEnsemble : public ensemble::Group, private ensemble::Timeline {
     }
 
     std::mutex viewMutex_;
-    std::vector<ensemble::ServerView> servers_; // as everybody sees them
+    std::vector<ensemble::ServerView> servers_; // The copy that other threads read.
     std::atomic<Duration::rep> now_ = 0;
     std::atomic<bool> ending_ = false;
-    // The thread's own:
+    // Used only on the ensemble's thread:
     RewindableWorld world_;
     SimClients clients_;
-    const std::shared_ptr<Worker> worker_ = std::make_shared<Worker>(); // the dialer's, too
+    const std::shared_ptr<Worker> worker_ = std::make_shared<Worker>(); // Shared with the dialer.
 };
 
 } // namespace
 
 Result<ensemble::Stage::Opened> openSimulation(const ensemble::SimulationOptions& options) {
     if (options.servers < 1 || options.observers < 0 || options.servers + options.observers > kMostServers)
-        return Error{Errc::Malformed,
-                     Core::tr("A simulated ensemble has from 1 to %1 servers, of which at least one votes.",
-                              kMostServers)};
+        return Error{
+            Errc::Malformed,
+            Core::tr("A simulated ensemble must have 1 to %1 servers, including at least one voting server.",
+                     kMostServers)};
     if (options.tickTimeMs < 1)
         return Error{Errc::Malformed, Core::tr("The tick time must be at least 1 ms.")};
     WorldOptions world;
     world.servers = options.servers;
     world.observers = options.observers;
     world.seed = options.seed;
-    world.network.electionLoss = 0; // only what somebody cuts is lost
+    world.network.electionLoss = 0; // Messages are lost only on links that the user cuts.
     world.tick = std::chrono::milliseconds(options.tickTimeMs);
     const config::ServerConfig usual;
     world.snapCount = usual.snapCount;

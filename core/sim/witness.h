@@ -1,4 +1,4 @@
-// What simulated clients see of an ensemble, in the order in which they see it: for those who judge it.
+// The interface through which checkers receive what simulated clients observe, in the order observed.
 #pragma once
 
 #include "base/ids.h"
@@ -8,35 +8,35 @@
 
 namespace zk::sim {
 
-// A request as it was sent. Each client has a register, a znode that only it writes, with rising numbers.
+// A request as it was sent. Each client has a register: a znode to which only it writes increasing numbers.
 struct Request {
     std::int32_t xid = 0;
     jute::OpCode op = jute::OpCode::Sync;
     std::string path;
-    std::int64_t value = -1; // the newest number that the client has sent for its own register so far
-    bool watch = false;      // a read that is to be told of the next change
-    bool own = false;        // of something that nobody but this client makes or deletes
-    bool ephemeral = false;  // a znode that is to go with the session
+    std::int64_t value = -1; // The last number that the client has sent to its own register.
+    bool watch = false;      // The read sets a watch.
+    bool own = false;        // Only this client creates or deletes the znode.
+    bool ephemeral = false;  // The request creates an ephemeral znode.
 };
 
 struct Answer {
-    std::int32_t xid = 0; // whose answer this says it is
-    Zxid zxid;            // where the server stood; of a write its own
+    std::int32_t xid = 0; // The xid in the response header.
+    Zxid zxid;            // The server's last zxid, or for a write, the write's zxid.
     jute::ErrorCode error = jute::ErrorCode::Ok;
-    std::string path;        // of a znode that was made
-    std::int64_t value = -1; // of a register that was read
-    Zxid changed;            // when that was written
+    std::string path;        // The path of a created znode.
+    std::int64_t value = -1; // The value read from a register.
+    Zxid changed;            // The zxid that wrote this value.
 };
 
 class Witness {
   public:
     virtual ~Witness() = default;
-    // The client has a session on a new connection. The same as before, or a new one: then that is over.
+    // Called for each new connection. If the session ID has changed, the previous session has ended.
     virtual void connected(int /*client*/, SessionId /*session*/) {}
-    // `request` is the oldest one without an answer.
+    // Called for each response. `request` is the oldest outstanding request.
     virtual void answered(int /*client*/, const Request& /*request*/, const Answer& /*answer*/) {}
     virtual void notified(int /*client*/, const std::string& /*path*/) {}
-    // What no server may do at any time: answer what nobody asked, or what cannot be read.
+    // Called for a protocol violation: an unsolicited or malformed response.
     virtual void puzzled(int /*client*/, const std::string& /*by*/) {}
 };
 

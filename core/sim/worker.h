@@ -1,4 +1,4 @@
-// Worker: a thread that runs what is posted to it, in order.
+// Worker is a thread that runs posted functions in order.
 #pragma once
 
 #include <condition_variable>
@@ -14,7 +14,7 @@ class Worker {
     Worker() : thread_([this] { live(); }) {}
     ~Worker() { finish(); }
 
-    // Any thread. What is posted after finish() is never run.
+    // May be called on any thread. Work posted after finish() never runs.
     void post(std::function<void()> work) {
         {
             const std::lock_guard lock(mutex_);
@@ -24,7 +24,7 @@ class Worker {
         posted_.notify_one();
     }
 
-    // Runs what was posted so far, then ends the thread. Not to be called on it.
+    // Runs the remaining work and joins the thread. Must not be called on the worker thread.
     void finish() {
         {
             const std::lock_guard lock(mutex_);
@@ -44,7 +44,7 @@ class Worker {
             work_.pop_front();
             lock.unlock();
             work();
-            work = nullptr; // what it held may post as it goes
+            work = nullptr; // Destroyed without the lock, because its destructor may call post().
             lock.lock();
         }
     }
@@ -53,7 +53,7 @@ class Worker {
     std::condition_variable posted_;
     std::deque<std::function<void()>> work_;
     bool finished_ = false;
-    std::thread thread_; // last: it uses all of the above
+    std::thread thread_; // Declared last, because it uses all the other members.
 };
 
 } // namespace zk::sim

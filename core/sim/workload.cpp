@@ -111,7 +111,7 @@ void SimClient::received(std::string_view bytes) {
 
 void SimClient::handshake(std::string_view payload) {
     const auto response = jute::decodeConnectResponse(payload);
-    if (!response) return witness_.puzzled(number_, "a handshake that cannot be read");
+    if (!response) return witness_.puzzled(number_, "an invalid handshake response");
     if (response->timeoutMs == 0) { // the session is gone
         forgetSession();
         return leave();
@@ -230,7 +230,7 @@ void SimClient::answered(std::string_view payload) {
         return witness_.notified(number_, event.path);
     }
     if (!in.ok() || asked_.empty())
-        return witness_.puzzled(number_, "an answer that nobody asked for: " + jute::describe(header));
+        return witness_.puzzled(number_, "an unexpected response: " + jute::describe(header));
     const Request request = std::move(asked_.front());
     asked_.pop_front();
     Answer answer{header.xid, header.zxid, static_cast<ErrorCode>(header.err), {}, -1, {}};

@@ -225,7 +225,8 @@ void World::turn(Sid sid, std::function<void(server::Node&)> input) {
         return;
     }
     if (options_.endsAtFault && at.node && at.node->state() == trace::ServerState::Crashed) {
-        if (!at.diskFails) faults_.push_back("server " + std::to_string(sid) + " gave up");
+        if (!at.diskFails)
+            faults_.push_back("server " + std::to_string(sid) + " stopped after a fatal error");
         crash(sid);
     }
 }

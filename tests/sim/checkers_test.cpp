@@ -1,5 +1,5 @@
-// That no checker calls a right history wrong, where the thousand seeds may not come by. What they catch is
-// in planted_test.cpp.
+// Tests that the checkers accept valid histories that random seeds may never produce. planted_test.cpp tests
+// that they detect bugs.
 #include "sim/checkers.h"
 
 #include <gtest/gtest.h>

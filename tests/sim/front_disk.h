@@ -1,5 +1,4 @@
-// FrontDisk: a disk that does what the one behind it does. Tests make disks of it that are wrong in one
-// thing.
+// FrontDisk forwards every call to another disk. Tests derive from it to inject a single fault.
 #pragma once
 
 #include "storage/disk.h"
@@ -52,7 +51,7 @@ class FrontDisk : public storage::Disk {
     Result<std::uint64_t> freeBytes(const std::string& path) override { return behind_.freeBytes(path); }
 
   protected:
-    // What is given for an open file.
+    // Returns the file object that callers receive for an opened file.
     virtual std::unique_ptr<storage::File> inFront(const std::string& /*path*/,
                                                    std::unique_ptr<storage::File> file) {
         return file;

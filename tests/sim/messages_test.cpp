@@ -1,4 +1,4 @@
-// A picture of an ensemble joins what was sent with what was received by trace::messageNumber.
+// Tests trace::messageNumber, which the classroom uses to match sent messages with received ones.
 #include "sim/session.h"
 
 #include <gtest/gtest.h>
@@ -68,7 +68,7 @@ TEST_F(Messages, OfAnElectionAndOfWhatFollowsItAreJoined) {
 
 TEST_F(Messages, OfACreateAreJoinedFromProposalToCommit) {
     SimSession session(world, sessionOptions(world, 4000ms, 1));
-    constexpr int kCreates = 20; // at once, so that one sync and one packet serve several
+    constexpr int kCreates = 20; // Sent together, so that several share one sync and one packet.
     std::vector<Zxid> created;
     session.use([&](client::Client& client) {
         for (int index = 0; index < kCreates; ++index)

@@ -13,7 +13,7 @@ using ensemble::Verb;
 using trace::ServerState;
 using namespace std::chrono_literals;
 
-// An ensemble with clients, and all that it has told.
+// An ensemble with clients and a record of all its events.
 struct Story {
     explicit Story(WorldOptions options = {})
         : world(options, [this](const trace::Event& event) {
@@ -51,7 +51,7 @@ void create(SimSession& session, const std::string& path) {
     });
 }
 
-// Crashes, clients, cuts: what follows the moment to which the tests go back.
+// The crashes, client requests and cut links that follow the time to which the tests rewind.
 void trouble(Story& story) {
     story.runTo(10s);
     (void)story.world.act(Verb::Crash, 1);
@@ -70,7 +70,7 @@ TEST(RewindableWorld, GoesBackToWhatWasAndOnAsItWent) {
     story.startAll();
     story.runTo(2s);
     auto first = story.connect(), second = story.connect();
-    for (int number = 0; number < 50; ++number) { // clients' acts among the servers' events
+    for (int number = 0; number < 50; ++number) { // Interleaves client requests with server events.
         create(*first, "/first" + std::to_string(number));
         create(*second, "/second" + std::to_string(number));
         story.runTo(2s + number * 20ms);
@@ -109,7 +109,7 @@ TEST(RewindableWorld, TakesAnotherCourseAfterAnotherAct) {
     EXPECT_EQ(story.leader(), leader);
 }
 
-// Breaks a promise when its server takes over an epoch: the second that is written.
+// Fails an assertion when its server accepts an epoch, on the second write.
 struct BrokenDisk : FrontDisk {
     using FrontDisk::FrontDisk;
     Result<void> rename(const std::string& from, const std::string& to) override {
@@ -148,7 +148,7 @@ TEST(RewindableWorld, StopsAServerWithAllThatItAccepted) {
     story.runTo(10s);
     const Zxid before = story.world.servers().front().zxid;
     create(*session, "/a");
-    story.runTo(11s); // it has it, and its disk has not
+    story.runTo(11s); // The server has the transaction in memory, but not on disk.
     EXPECT_EQ(story.world.act(Verb::Stop, 1), Sentence());
     EXPECT_EQ(story.world.servers().front().state, ServerState::Stopped);
     EXPECT_EQ(story.world.act(Verb::Start, 1), Sentence());

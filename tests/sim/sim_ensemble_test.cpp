@@ -15,7 +15,7 @@ using ensemble::Verb;
 using trace::ServerState;
 using namespace std::chrono_literals;
 
-// A simulated ensemble with somebody who watches it. Requests wait for their outcome.
+// A simulated ensemble with an observer. Each request blocks until it completes.
 class Theatre : ensemble::Observer {
   public:
     explicit Theatre(int servers = 3, bool olderElection = false) {
@@ -64,7 +64,7 @@ class Theatre : ensemble::Observer {
         return ensemble_->view().servers[static_cast<std::size_t>(sid - 1)].serving;
     }
 
-    std::vector<std::string> events; // told on the ensemble's thread, read while it waits
+    std::vector<std::string> events; // Written on the ensemble's thread, and read while that is idle.
     std::shared_ptr<ensemble::Dialer> dialer;
 
   private:
@@ -78,7 +78,7 @@ class Theatre : ensemble::Observer {
     ensemble::Subscription watching_;
 };
 
-// A client on it, which waits for its answers.
+// A blocking client of the simulated ensemble.
 class Visitor {
   public:
     explicit Visitor(Theatre& theatre) {
@@ -88,7 +88,7 @@ class Visitor {
             if (status.state == client::SessionState::Expired) *expired = true;
         });
     }
-    // Whether it is there; null where nobody answers that.
+    // Returns true if the znode exists, or nothing if no server responds.
     std::optional<bool> has(const std::string& path) {
         return ask([&](client::Client& client, auto answer) {
             client.exists(path, nullptr, [answer](const Result<std::optional<jute::Stat>>& stat) {
@@ -278,7 +278,7 @@ TEST(SimEnsemble, AConnectionMayEndWithTheLastUseOfIt) {
     auto connection = theatre.dialer->dial(options, {});
     ensemble::Dialer::Connection& used = *connection;
     used.use([held = std::move(connection)](client::Client&) {});
-    theatre.runTo(15s); // its goodbye takes some milliseconds, before this or behind it
+    theatre.runTo(15s); // Closing the session takes a few milliseconds, before or after this call.
     theatre.runTo(20s);
     EXPECT_EQ(theatre.time().now(), Instant(20s));
 }

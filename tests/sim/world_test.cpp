@@ -42,7 +42,7 @@ class AClientOfAWorld : public testing::Test {
 };
 
 TEST_F(AClientOfAWorld, HearsOnceThatItsConnectionHasEnded) {
-    world_.pause(1); // so the server does not learn of it before it dies
+    world_.pause(1); // The server must not notice before it crashes.
     world_.dropClients(1);
     letTimePass();
     EXPECT_EQ(ends_, 1);

@@ -1,4 +1,4 @@
-// What a shell's Tab is offered, as the shells' scripts ask for it.
+// Tests tab completion through the command that the completion scripts call.
 #include "program.h"
 
 #include <gtest/gtest.h>
@@ -9,7 +9,7 @@ namespace zk::viv {
 
 namespace {
 
-// The words offered, without their meanings.
+// Returns the candidates without their descriptions.
 std::vector<std::string> offered(std::vector<std::string> words) {
     words.insert(words.begin(), {"complete", "--"});
     const Ran ran = runViv(words);

@@ -1,4 +1,4 @@
-// viv lesson, as a teacher uses it.
+// Tests viv lesson by running the built program.
 #include "program.h"
 
 #include <boost/json/parse.hpp>

@@ -1,4 +1,4 @@
-// viv server check, list and status, and what a server says that cannot start: by the built program.
+// Tests viv server check, list and status, and startup errors, by running the built program.
 #include "program.h"
 
 #include <boost/asio/buffer.hpp>
@@ -23,7 +23,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// An environment variable for as long as this lives; the program that is run has it too.
+// Sets an environment variable for the lifetime of this object. Child processes inherit it.
 class Variable {
   public:
     Variable(const char* name, const std::string& value) : name_(name) {
@@ -51,13 +51,13 @@ class ServerCommands : public testing::Test {
         std::ofstream(folder / name) << text;
         return (folder / name).string();
     }
-    // A server that stands alone.
+    // Configures a standalone server.
     std::string alone(const std::string& name, const std::string& more = {}) {
         port = freePort();
         return write(name + ".cfg", "dataDir=" + data(name) + "\nclientPort=" + std::to_string(port) +
                                         "\nclientPortAddress=127.0.0.1\npreAllocSize=64\n" + more);
     }
-    // Server `sid` of three; its client port stands in its server line.
+    // Configures server `sid` of three, with the client port in its server line.
     std::string member(int sid, const std::string& host = "127.0.0.1", const std::string& more = {}) {
         if (ports.empty())
             for (int count = 0; count < 9; ++count)
@@ -210,7 +210,7 @@ TEST_F(ServerCommands, ListTellsWhoRunsAndForgetsWhoCrashed) {
     EXPECT_TRUE(text.starts_with("PROCESS  SERVER   PORT  STATE")) << text;
     EXPECT_TRUE(has(text, std::to_string(one.at("process").as_int64()))) << text;
     EXPECT_EQ(runViv({"ensemble", "down", "--dir", data("lab")}).status, 0);
-    // What a crash leaves behind is no server.
+    // Files left by a crashed server must not be listed as a running server.
     ASSERT_EQ(::kill(static_cast<pid_t>(one.at("process").as_int64()), SIGKILL), 0);
     std::string left;
     for (int tries = 0; tries < 10000 && left != "[]\n"; ++tries)
@@ -271,7 +271,7 @@ TEST_F(ServerCommands, ADataDirIsForOneServerOnly) {
     EXPECT_TRUE(has(runViv({"server", "start", file}).err, "already running as process"));
 }
 
-// Says the same to everybody who connects, as another program does.
+// Imitates another program by sending a fixed response to every connection.
 class AnotherProgram {
   public:
     explicit AnotherProgram(std::string answer) : answer_(std::move(answer)), thread_([this] { serve(); }) {}
