@@ -147,6 +147,18 @@ void addNodes(CLI::App& bench, Action& chosen) {
     });
 }
 
+void addCeiling(CLI::App& bench, const std::shared_ptr<BenchArguments>& arguments, Action& chosen) {
+    CLI::App* const ceiling = bench.add_subcommand(
+        "ceiling",
+        "Run a stub server that returns fixed responses, to measure the limit of the benchmark client");
+    ceiling->add_option("--port", arguments->port, "Port to listen on at 127.0.0.1; 0 picks a free port")
+        ->capture_default_str();
+    ceiling->add_option("--value-size", arguments->valueSize, "Size of the value in each response, in bytes")
+        ->check(CLI::Range(0, 1000000))
+        ->capture_default_str();
+    ceiling->callback([arguments, &chosen] { chosen = [arguments] { return runCeiling(*arguments); }; });
+}
+
 } // namespace
 
 void addBenchCommand(CLI::App& program, Action& chosen) {
@@ -192,22 +204,12 @@ void addBenchCommand(CLI::App& program, Action& chosen) {
         ->check(CLI::Range(0.0, 600.0))
         ->capture_default_str();
     addTlsOptions(*bench, arguments->tls);
-    bench->footer("The benchmark creates its znodes under /viv-bench and deletes them at the end.");
     bench->callback([arguments, &chosen] {
         if (!chosen) chosen = [arguments] { return runBench(*arguments); };
     });
 
     addNodes(*bench, chosen);
-
-    CLI::App* const ceiling = bench->add_subcommand(
-        "ceiling",
-        "Run a stub server that returns fixed responses, to measure the limit of the benchmark client");
-    ceiling->add_option("--port", arguments->port, "Port to listen on at 127.0.0.1; 0 picks a free port")
-        ->capture_default_str();
-    ceiling->add_option("--value-size", arguments->valueSize, "Size of the value in each response, in bytes")
-        ->check(CLI::Range(0, 1000000))
-        ->capture_default_str();
-    ceiling->callback([arguments, &chosen] { chosen = [arguments] { return runCeiling(*arguments); }; });
+    addCeiling(*bench, arguments, chosen);
 
     CLI::App* const outage = bench->add_subcommand(
         "outage", "Write continuously and report the longest time without a successful write");
@@ -219,6 +221,8 @@ void addBenchCommand(CLI::App& program, Action& chosen) {
                      "Start three temporary servers instead of using --server, kill the leader, and time "
                      "each recovery step");
     outage->callback([arguments, &chosen] { chosen = [arguments] { return runOutage(*arguments); }; });
+    // Set last, so that the subcommands do not inherit it.
+    bench->footer("The benchmark creates its znodes under /viv-bench and deletes them at the end.");
 }
 
 } // namespace zk::viv

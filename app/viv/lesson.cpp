@@ -128,10 +128,6 @@ std::string linesOf(const char* title, std::span<const lesson::Form> forms) {
 void addLessonCommand(CLI::App& program, Action& chosen) {
     CLI::App* const command = program.add_subcommand("lesson", "List, check and run classroom lessons");
     command->require_subcommand(1);
-    command->footer(
-        linesOf("Actions that a lesson step can perform, with examples:\n", lesson::actForms()) +
-        linesOf("\nConditions that a lesson step can wait for, with examples:\n", lesson::conditionForms()) +
-        "\nFor the full file format, see lessons.md in the manual.");
     const auto arguments = std::make_shared<LessonArguments>();
     command->add_subcommand("list", "List the built-in lessons")->callback([&chosen] {
         chosen = listLessons;
@@ -150,6 +146,11 @@ void addLessonCommand(CLI::App& program, Action& chosen) {
         ->capture_default_str();
     run->add_flag("--json", arguments->json, "Print one line of JSON for each run");
     run->callback([&chosen, arguments] { chosen = [arguments] { return runLesson(*arguments); }; });
+    // Set last, so that the subcommands do not inherit it.
+    command->footer(
+        linesOf("Actions that a lesson step can perform, with examples:\n", lesson::actForms()) +
+        linesOf("\nConditions that a lesson step can wait for, with examples:\n", lesson::conditionForms()) +
+        "\nFor the full file format, see lessons.md in the manual.");
 }
 
 } // namespace zk::viv

@@ -51,7 +51,6 @@ int main(int count, char** arguments) {
     program.set_version_flag("--version", std::string("viv ") + VIV_VERSION);
     program.allow_windows_style_options(false); // what begins with "/" is a znode or a file
     program.require_subcommand(1);
-    program.footer(kFooter);
     program.failure_message(faultText);
     zk::viv::Action chosen;
     zk::viv::addServerCommand(program, chosen);
@@ -61,6 +60,7 @@ int main(int count, char** arguments) {
     zk::viv::addSimulateCommand(program, chosen);
     zk::viv::addLessonCommand(program, chosen);
     zk::viv::addCompleteCommand(program, chosen);
+    program.footer(kFooter); // Set last, so that the subcommands do not inherit it.
     try {
         std::vector<std::string> words = zk::viv::withLongOptions({arguments + 1, arguments + count});
         program.parse(std::vector<std::string>(words.rbegin(), words.rend()));
