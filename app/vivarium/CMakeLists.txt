@@ -18,8 +18,8 @@ set(collect_texts ${LUPDATE} -silent -extensions cpp,h -I ${PROJECT_SOURCE_DIR} 
 set_property(GLOBAL PROPERTY viv_collect_texts ${collect_texts})
 add_custom_target(translations COMMAND ${collect_texts} ${catalogue} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM)
 
-add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_anew.cpp console_history.cpp console_labs.cpp home.cpp lab_desk.cpp language.cpp
-            ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
+add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_history.cpp console_labs.cpp console_language.cpp console_quit.cpp
+            home.cpp lab_desk.cpp language.cpp ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)
 target_link_libraries(vivarium_console PUBLIC zk_options zk::views)
 

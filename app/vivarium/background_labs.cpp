@@ -16,7 +16,7 @@ BackgroundLabs::BackgroundLabs(QString viv, QSettings& file) : viv_(std::move(vi
 
 void BackgroundLabs::ask(const std::vector<OpenLab*>& running, QWidget* window,
                          std::function<void(bool runOn)> then) {
-    if (window->findChild<LeaveDialog*>() != nullptr) return; // it is asked already
+    if (window->findChild<LeaveDialog*>() != nullptr) return; // The dialog is already open.
     QStringList kept, lost;
     QStringList places; // Of the labs in `kept`.
     for (const OpenLab* lab : running) {
@@ -54,7 +54,8 @@ void BackgroundLabs::host(const std::vector<OpenLab*>& labs,
                     [this, one, place = lab->place(), name = lab->name()](const QString& problem) {
                         if (problem.isEmpty()) hosted_ += place;
                         one(problem.isEmpty() ? QString()
-                                              : tr("“%1” could not be left running. %2").arg(name, problem));
+                                              : tr("Could not keep lab “%1” running in the background. %2")
+                                                    .arg(name, problem));
                     });
             });
     }
@@ -72,7 +73,7 @@ void BackgroundLabs::takeBack(OpenLab& lab, std::function<void(const QString& pr
 
 void BackgroundLabs::run(const QStringList& verb, const OpenLab& lab,
                          std::function<void(const QString& problem)> done) {
-    if (viv_.isEmpty()) return done(tr("This needs the program viv, which is not installed."));
+    if (viv_.isEmpty()) return done(tr("This requires the viv command-line program, which was not found."));
     auto* process = new QProcess(this);
     const auto ended = [this, process, done](const QString& problem) {
         process->disconnect(this);

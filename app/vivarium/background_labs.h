@@ -1,5 +1,5 @@
-// BackgroundLabs: labs that go on when the window closes. Each is closed here and hosted by a process of its
-// own, `viv ensemble up --detach`, on the same directory and ports; the next window finds it there.
+// BackgroundLabs keeps labs running after the window closes. It closes each lab in this process and starts
+// `viv ensemble up --detach` with the same directory and ports. The console attaches to it at its next start.
 #pragma once
 
 #include <QObject>
@@ -20,31 +20,31 @@ class BackgroundLabs : public QObject {
     Q_OBJECT
 
   public:
-    // `viv`: that program; empty: it is not here, and nothing can go on.
+    // `viv` is the path of that program. If it is empty, no lab can be left running.
     BackgroundLabs(QString viv, QSettings& file);
 
-    // What is to become of these; `then` follows unless the window is to stay.
+    // Asks the user whether to stop the running labs. Calls `then` unless the user cancels.
     void ask(const std::vector<OpenLab*>& running, QWidget* window, std::function<void(bool runOn)> then);
     // Moves those of `labs` into the background that the user selected in ask(), and ignores the others.
-    // `done` is told what went wrong, or nothing. Those that could not go on are closed, and here.
+    // `done` receives an error message, or an empty string. A lab that could not be moved remains closed.
     void host(const std::vector<OpenLab*>& labs, std::function<void(const QString& problem)> done);
 
-    // Ends the process that hosts it, and opens it here.
+    // Stops the process that hosts the lab, and opens the lab in this process.
     void takeBack(OpenLab& lab, std::function<void(const QString& problem)> done);
 
-    // For the next start: those that run on when this window has closed.
+    // Saves, for the next start, which labs keep running after this window closes.
     void remember(const std::vector<std::unique_ptr<OpenLab>>& open);
-    // The places of those that were left; they are told once.
+    // Returns the places of the labs that were left running, and clears the saved list.
     QStringList takeLeft();
 
   private:
-    // `viv ensemble VERB... --dir` of this lab.
+    // Runs `viv ensemble VERB... --dir DIRECTORY` for the lab.
     void run(const QStringList& verb, const OpenLab& lab, std::function<void(const QString& problem)> done);
 
     const QString viv_;
     QSettings& file_;
     QStringList selected_; // The places of the labs that the user wants to keep running.
-    QStringList hosted_;   // since it was asked for, by their places
+    QStringList hosted_;   // The places of the labs that host() has moved to the background.
 };
 
 } // namespace viv

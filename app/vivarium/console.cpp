@@ -69,7 +69,7 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
         if (choice == Choice::LabsFolder) keepLabs();
         // Queued: the window that it is chosen in gives way to another one.
         if (choice == Choice::Language)
-            QMetaObject::invokeMethod(this, &Console::openWindowAnew, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(this, &Console::recreateWindow, Qt::QueuedConnection);
     });
     connect(&saved_, &Connections::changed, this, &Console::applyHistorySettings);
     connect(&camera_, &QTimer::timeout, this, &Console::watchForScreenshot);
@@ -303,15 +303,17 @@ void Console::sayWhatDiffers(OpenLab& lab) {
     const auto& servers = lab.ensemble()->view().servers;
     const auto voters = std::ranges::count_if(servers, [](const ServerView& each) { return !each.observer; });
     if (choices_.shaped && find(choices_.lab) == &lab && voters != choices_.lab.servers)
-        window_->notices().say(tr("The lab “%1” exists already, with %2 servers instead of %3. Add or remove "
-                                  "servers in its menu, or make another lab with --lab NAME.")
-                                   .arg(lab.name())
-                                   .arg(voters)
-                                   .arg(choices_.lab.servers),
-                               lab.session());
+        window_->notices().say(
+            tr("Lab “%1” already exists with a different number of servers (%2, not %3). Add or remove "
+               "servers in the lab menu, or create another lab with --lab NAME.")
+                .arg(lab.name())
+                .arg(voters)
+                .arg(choices_.lab.servers),
+            lab.session());
     else if (lab.ensemble()->attached())
-        window_->notices().say(tr("Another process runs this lab, so it goes on when this window is closed."),
-                               lab.session());
+        window_->notices().say(
+            tr("This lab runs in another process, so it keeps running when you close this window."),
+            lab.session());
 }
 
 void Console::remember(const QString& lab) {
@@ -421,10 +423,10 @@ void Console::connectWithCare(const zk::client::Options& options, const Connecti
         zk::client::Options locked = options;
         locked.readOnly = known->readOnly;
         connectTo(locked, careful);
-        window_->notices().say(
-            tr("These servers belong to “%1” (%2), so this connection is treated in the same way.")
-                .arg(known->name, kindWord(known->kind).toLower()),
-            session());
+        window_->notices().say(tr("These servers belong to the saved connection “%1” (%2), so its safety "
+                                  "settings also apply here.")
+                                   .arg(known->name, kindWord(known->kind).toLower()),
+                               session());
     });
 }
 
@@ -442,64 +444,6 @@ void Console::closeSession(Session* session) {
 void Console::closeAll() {
     while (!sessions_.empty())
         closeSession(sessions_.back().get());
-}
-
-void Console::askToClose() {
-    if (closing_) return;
-    std::vector<OpenLab*> running;
-    for (const auto& lab : open_)
-        if (lab->ensemble() != nullptr && !lab->ensemble()->attached() &&
-            lab->standing().state() != Standing::State::Stopped)
-            running.push_back(lab.get());
-    if (running.empty()) return close();
-    background_->ask(running, window_.get(), [this](bool runsOn) { runsOn ? leaveRunning() : close(); });
-}
-
-// Each is closed here and hosted there; the window closes once all of them run again.
-void Console::leaveRunning() {
-    window_->showBusy(tr("Moving the labs into the background…"));
-    std::vector<OpenLab*> kept;
-    for (const auto& lab : open_)
-        if (lab->isKept() && lab->ensemble() != nullptr) kept.push_back(lab.get());
-    background_->host(kept, [this](const QString& problem) {
-        if (problem.isEmpty()) return close();
-        window_->showBusy({});
-        for (const auto& lab : open_)
-            if (lab->isClosed()) lab->open();
-        window_->say(problem)->until(window_.get(), &MainWindow::closeAsked);
-    });
-}
-
-// For the next window.
-void Console::keepLayout() {
-    settings_.file().setValue(QStringLiteral("geometry"), window_->saveGeometry());
-    if (const QByteArray docks = window_->docks(); !docks.isEmpty())
-        settings_.file().setValue(QStringLiteral("docks"), docks);
-}
-
-void Console::close() {
-    if (closing_) return;
-    closing_ = true;
-    keepLayout();
-    camera_.stop();
-    background_->remember(open_);
-    rememberLabTabs();
-    closeAll();
-    if (std::ranges::any_of(open_, [](const auto& lab) { return lab->isHostedHere(); }))
-        window_->showBusy(tr("Stopping the labs. Their data is kept."));
-    const auto left = std::make_shared<std::size_t>(open_.size() + 1);
-    const auto closed = [this, left] {
-        if (--*left == 0) finish();
-    };
-    for (const auto& lab : open_)
-        lab->close(closed);
-    closed();
-}
-
-void Console::finish() {
-    window_->allowClose();
-    window_->close();
-    Q_EMIT finished();
 }
 
 // The picture is taken once one server leads and the tree is there, and a little later, when the charts show

@@ -101,7 +101,7 @@ class Console : public QObject {
 
   private:
     void makeWindow();
-    void openWindowAnew();
+    void recreateWindow();
     void keepLayout();
     void makePanels();
     void joinWindow();

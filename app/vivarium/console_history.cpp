@@ -30,6 +30,13 @@ void eraseHistory(HistoryFolder& folder, const std::string& key) {
     folder.post([history = zk::undo::History(folder.path(), key)] { history.erase(); });
 }
 
+QString historyLossWarning(const QString& connections, int changes) {
+    return Console::tr("The undo history of %1 is not saved on disk. If you close now, you can no longer "
+                       "restore the data that %Ln changes deleted or overwrote.",
+                       nullptr, changes)
+        .arg(connections);
+}
+
 } // namespace
 
 // If a saved connection turns the history off, that also applies to other connections to the same servers.
@@ -96,9 +103,9 @@ void Console::reportInterruption(const std::string& key, const QString& sentence
     if (closing_ || isOpen()) return;
     // The window has only one notice of its own, so a problem with the settings is repeated here.
     window_->notices()
-        .offer(
-            oneAfterTheOther({settings_.problem(), sentence, tr("Connect to finish it or to roll it back.")}),
-            tr("Connect"), [this, key] { connectByKey(key); })
+        .offer(oneAfterTheOther(
+                   {settings_.problem(), sentence, tr("Connect to finish or roll back the operation.")}),
+               tr("Connect"), [this, key] { connectByKey(key); })
         ->until(&window_->connections(), &ConnectionTabs::currentChanged, isOpen);
 }
 
@@ -130,11 +137,8 @@ void Console::closeTab(Session* session) {
     };
     const int copies = Journal::of(*session).onlyCopies();
     if (copies == 0) return closeNow();
-    window_->notices().offer(
-        tr("The undo history of %1 is not saved on disk. Closing discards the only copy of deleted "
-           "or overwritten data. Changes affected: %2.")
-            .arg(session->name(), countText(std::size_t(copies))),
-        tr("Close and discard the history"), closeNow, session);
+    window_->notices().offer(historyLossWarning(session->name(), copies), tr("Close and discard the history"),
+                             closeNow, session);
 }
 
 void Console::quitUnlessHistoryIsLost() {
@@ -150,11 +154,8 @@ void Console::quitUnlessHistoryIsLost() {
         copies += own;
     }
     if (copies == 0) return quit();
-    window_->notices().offer(
-        tr("The undo history of %1 is not saved on disk. Closing discards the only copy of deleted "
-           "or overwritten data. Changes affected: %2.")
-            .arg(listed(names), countText(std::size_t(copies))),
-        tr("Quit and discard the history"), quit);
+    window_->notices().offer(historyLossWarning(listed(names), copies), tr("Quit and discard the history"),
+                             quit);
 }
 
 } // namespace viv

@@ -77,9 +77,8 @@ QString Console::labProblem(const zk::ensemble::LabOptions& lab, const QString& 
     if (wanted.isEmpty() || lab.data != zk::ensemble::LabOptions::Data::Kept ||
         (folder.isDir() && folder.isWritable()))
         return tr("The lab could not be opened: %1").arg(why);
-    return tr("The lab could not be opened, because %1 is not a writable directory. Choose another one with "
-              "--dir. "
-              "Cause: %2")
+    return tr("The lab could not be opened because %1 is not a writable directory. Choose another directory "
+              "with --dir. Cause: %2")
         .arg(QDir::toNativeSeparators(folder.absoluteFilePath()), why);
 }
 

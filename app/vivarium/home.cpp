@@ -11,10 +11,12 @@ Home homeOf(const QString& program, bool portable, const QString& wanted) {
     if (wanted.isEmpty() && !portable && !QFileInfo(beside).isDir()) return {};
     const QDir home(wanted.isEmpty() ? beside : QDir(wanted).absolutePath());
     if (!home.mkpath(QStringLiteral(".")))
-        return {{},
-                {},
-                QStringLiteral("%1 cannot be made. Choose a folder that can be written, with --settings DIR.")
-                    .arg(QDir::toNativeSeparators(home.path()))};
+        return {
+            {},
+            {},
+            QStringLiteral(
+                "Cannot create the settings directory %1. Choose a writable directory with --settings DIR.")
+                .arg(QDir::toNativeSeparators(home.path()))};
     return {home.filePath(QStringLiteral("vivarium.ini")), home.path(), {}};
 }
 

@@ -143,7 +143,8 @@ void LabDesk::openAtFreePorts(const LabOptions& lab) {
                                        made, &OpenLab::opened, this,
                                        [this, made, ports = portsInRow(first, count)] {
                                            console_.window().notices().say(
-                                               tr("The ports from %1 on are in use, so the lab has %2.")
+                                               tr("The default client ports starting at %1 are in use, so "
+                                                  "the lab uses %2.")
                                                    .arg(kFirstPort)
                                                    .arg(ports),
                                                made->session());
@@ -203,13 +204,10 @@ void LabDesk::leave(OpenLab& lab, const QString& button, std::function<void()> t
             others.erase(own->status().session);
         QStringList reasons;
         if (stops && !others.empty())
-            reasons += others.size() == 1
-                           ? tr("Another client is connected to it, and would be disconnected.")
-                           : tr("%1 other clients are connected to it, and would be disconnected.")
-                                 .arg(others.size());
-        if (!lab->isKept()) reasons += tr("Its data would be lost.");
+            reasons += tr("%Ln other clients will be disconnected.", nullptr, int(others.size()));
+        if (!lab->isKept()) reasons += tr("The lab's data will be lost.");
         if (const int unsaved = console_.window().connections().unsaved(lab->session()); unsaved > 0)
-            reasons += tr("Unsaved edits and pending changes: %1.").arg(unsaved);
+            reasons += tr("Unsaved edits and pending changes that will be lost: %1.").arg(unsaved);
         if (reasons.isEmpty()) return then();
         console_.window()
             .notices()
@@ -252,7 +250,7 @@ zk::ensemble::Stage::Done LabDesk::movingHistory(const std::string& from, const 
 void LabDesk::clone(const SavedLab& lab) {
     auto* dialog = new LabDialog(LabDialog::For::Copy, labs_.labs(), lab, front());
     if (openHere(lab) != nullptr)
-        dialog->note(tr("The lab is open: its servers stop for the copy, and start again."));
+        dialog->note(tr("This lab is open. Its servers will stop during the copy and then restart."));
     connect(dialog, &LabDialog::entered, this, [this, dialog, lab](const LabOptions& copy) {
         change(dialog, lab, lab.name, Console::Tab::Stays,
                [this, lab, copy](auto done) { stage_.cloneLab(lab.name, copy, done); });
@@ -262,8 +260,7 @@ void LabDesk::clone(const SavedLab& lab) {
 
 void LabDesk::rename(const SavedLab& lab) {
     auto* dialog = new LabDialog(LabDialog::For::Name, labs_.labs(), lab, front());
-    if (openHere(lab) != nullptr)
-        dialog->note(tr("The lab is open: its servers stop for a moment, and start again."));
+    if (openHere(lab) != nullptr) dialog->note(tr("This lab is open. Renaming it restarts its servers."));
     connect(dialog, &LabDialog::entered, this, [this, dialog, lab](const LabOptions& named) {
         change(dialog, lab, named.name, Console::Tab::Stays, [this, lab, named](auto done) {
             stage_.renameLab(lab.name, named.name, movingHistory(lab.name, named.name, done));
@@ -299,7 +296,7 @@ void LabDesk::readInto(LabRemovalDialog* dialog, const SavedLab& lab) {
     open->ensemble()->statuses(
         [alive = QPointer<LabRemovalDialog>(dialog)](const std::vector<zk::admin::NodeStatus>& servers) {
             if (!alive) return;
-            if (servers.empty()) return alive->showUnread(tr("no server answers."));
+            if (servers.empty()) return alive->showUnread(tr("no server is responding."));
             const auto fullest = std::max_element(
                 servers.begin(), servers.end(), [](const auto& a, const auto& b) { return a.zxid < b.zxid; });
             alive->showContents({std::max(fullest->znodes, kOfTheServer) - kOfTheServer, 0, {}});
@@ -310,9 +307,9 @@ void LabDesk::wipe() {
     refresh([this] {
         for (const SavedLab& lab : labs_.labs())
             if (console_.lab() != nullptr && openHere(lab) == console_.lab()) return remove(lab, false);
-        console_.window().notices().say(
-            tr("This lab was not saved under a name. To remove its data, delete its folder yourself."),
-            console_.session());
+        console_.window().notices().say(tr("Only labs listed in Saved labs can be wiped. To remove this "
+                                           "lab's data, delete its directory manually."),
+                                        console_.session());
     });
 }
 

@@ -56,23 +56,28 @@ bool displayMissing() {
 void addOptions(QCommandLineParser& parser) {
     parser.addOptions({
         {QStringLiteral("ensemble"),
-         QStringLiteral("Start a lab of N servers at 2181, 2182, ... and connect to it."),
+         QStringLiteral(
+             "Start a local ensemble (lab) of N servers on ports 2181, 2182, ... and connect to it."),
          QStringLiteral("N")},
-        {QStringLiteral("connect"), QStringLiteral("Connect to these servers."),
+        {QStringLiteral("connect"), QStringLiteral("Connect to these ZooKeeper servers."),
          QStringLiteral("HOST:PORT,...")},
-        {QStringLiteral("lab"), QStringLiteral("Start this saved lab, or make it."), QStringLiteral("NAME")},
-        {QStringLiteral("dir"), QStringLiteral("The directory of any other lab."), QStringLiteral("DIR")},
+        {QStringLiteral("lab"), QStringLiteral("Start the saved lab NAME, creating it if it does not exist."),
+         QStringLiteral("NAME")},
+        {QStringLiteral("dir"), QStringLiteral("Use the lab stored in DIR instead of a saved lab."),
+         QStringLiteral("DIR")},
         {QStringLiteral("screenshot"),
-         QStringLiteral("Write a picture of the window once it shows a leader and the tree, and end. Of a "
-                        "recording also a film (.gif) or a page for a browser (.html)."),
+         QStringLiteral(
+             "Save a screenshot to FILE once a leader is elected and the tree is loaded, then exit. With a "
+             "RECORDING, FILE can also be an animated GIF (.gif) or an HTML page (.html)."),
          QStringLiteral("FILE")},
-        {QStringLiteral("theme"), QStringLiteral("light, dark or contrast, from now on."),
+        {QStringLiteral("theme"),
+         QStringLiteral("Set and remember the colour theme: light, dark or contrast."),
          QStringLiteral("THEME")},
         {QStringLiteral("portable"),
          QStringLiteral(
-             "Keep settings, connections and labs in the folder vivarium-data beside the program, now and "
-             "whenever it is there. Passwords are never in it.")},
-        {QStringLiteral("settings"), QStringLiteral("Keep them in this folder instead."),
+             "Store settings, connections and labs in the directory vivarium-data next to the program. Later "
+             "starts use that directory automatically if it exists. Passwords are never stored in it.")},
+        {QStringLiteral("settings"), QStringLiteral("Store settings, connections and labs in DIR."),
          QStringLiteral("DIR")},
     });
 }
@@ -92,11 +97,11 @@ void bringFonts() {
 }
 
 void describe(QCommandLineParser& parser) {
-    parser.setApplicationDescription(QStringLiteral("A console for ZooKeeper, with the server inside."));
+    parser.setApplicationDescription(QStringLiteral("A ZooKeeper console with a built-in server."));
     parser.addHelpOption();
     parser.addVersionOption();
     parser.addPositionalArgument(QStringLiteral("RECORDING"),
-                                 QStringLiteral("A recording of an election, to be watched."),
+                                 QStringLiteral("An election recording to open."),
                                  QStringLiteral("[RECORDING]"));
     addOptions(parser);
 }
@@ -109,10 +114,9 @@ int runWithoutDisplay(int argc, char** argv) {
     describe(parser);
     if (parser.parse(QCoreApplication::arguments()))
         parser.process(application); // ends the program for those two
-    return complain(
-        kNoDisplay,
-        QStringLiteral("There is no display here (DISPLAY is not set). Run it on a desktop, or run the same "
-                       "ensemble without a window: viv ensemble up"));
+    return complain(kNoDisplay,
+                    QStringLiteral("Cannot open a window because DISPLAY is not set. Start vivarium from a "
+                                   "desktop session, or run an ensemble without a window: viv ensemble up"));
 }
 
 // --connect opens a plain connection, so it is refused if the environment asks for protection.
@@ -120,9 +124,8 @@ QString tlsRefusal() {
     const auto settings = zk::config::readClientSettings({}, {}, zk::config::clientEnvironment());
     if (!settings) return QString::fromStdString(settings.error().message());
     if (!settings->tls) return {};
-    return QStringLiteral(
-               "%1 asks for TLS, but --connect does not use TLS. Start without --connect and set up TLS "
-               "in the Connect dialog, or unset the variable.")
+    return QStringLiteral("%1 enables TLS, but --connect does not support TLS. Start without --connect and "
+                          "set up TLS in the Connect dialog, or unset the variable.")
         .arg(QString::fromStdString(settings->tlsOrigin));
 }
 
@@ -137,15 +140,16 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
     choices.lab.name = parser.value(QStringLiteral("lab")).toStdString();
     choices.startLab = parser.isSet(QStringLiteral("lab"));
     if (!choices.lab.directory.empty() && !choices.lab.name.empty())
-        return QStringLiteral("--lab names a saved lab, --dir the directory of any other: give one of them");
+        return QStringLiteral("--lab and --dir cannot be used together; use --lab for a saved lab, or --dir "
+                              "for a lab in another directory");
     if (!choices.theme.isEmpty() && viv::themeNamed(choices.theme) == nullptr)
-        return QStringLiteral("there is no theme “%1”; the themes are light, dark and contrast")
-            .arg(choices.theme);
+        return QStringLiteral("unknown theme “%1”; use light, dark or contrast").arg(choices.theme);
     if (parser.isSet(QStringLiteral("ensemble"))) {
         bool number = false;
         choices.lab.servers = parser.value(QStringLiteral("ensemble")).toInt(&number);
         if (!number || choices.lab.servers < 1 || choices.lab.servers > kServersAtMost)
-            return QStringLiteral("--ensemble takes the number of servers, 1 to %1, as in --ensemble 3")
+            return QStringLiteral(
+                       "--ensemble requires a number of servers from 1 to %1, for example --ensemble 3")
                 .arg(kServersAtMost);
         choices.startLab = choices.shaped = true;
         if (choices.lab.directory.empty() && choices.lab.name.empty())
@@ -157,10 +161,11 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
     choices.settingsFile = home.settingsFile;
     choices.labsFolder = home.labsFolder;
     const QStringList others = parser.positionalArguments();
-    if (others.size() > 1) return QStringLiteral("“%1” is not understood; try --help").arg(others[1]);
+    if (others.size() > 1) return QStringLiteral("unexpected argument “%1”; see --help").arg(others[1]);
     choices.recording = others.value(0);
     if (!others.isEmpty() && !QFileInfo::exists(choices.recording))
-        return QStringLiteral("“%1” is no file that is there, and no option; try --help").arg(others.first());
+        return QStringLiteral("“%1” is neither an existing file nor an option; see --help")
+            .arg(others.first());
     return {};
 }
 
@@ -213,17 +218,16 @@ int main(int argc, char** argv) {
     if (!choices.screenshot.isEmpty()) {
         QObject::connect(
             &console, &viv::Console::screenshotTaken, &console, [&](bool written, const QString& problem) {
-                const QString usual =
-                    QStringLiteral("The picture could not be written to %1. Choose a folder that "
-                                   "can be written and a name that ends with .png.");
+                const QString usual = QStringLiteral("Cannot write the screenshot to %1. Choose a writable "
+                                                     "directory and a file name that ends in .png.");
                 if (!written)
                     code = complain(kFailed, problem.isEmpty() ? usual.arg(choices.screenshot) : problem);
                 console.close();
             });
         if (choices.recording.isEmpty())
             QTimer::singleShot(kScreenshotPatienceMs, &console, [&] {
-                code = complain(
-                    kFailed, QStringLiteral("No leader and no tree within a minute: no picture was taken."));
+                code = complain(kFailed, QStringLiteral("No screenshot was taken: timed out after one minute "
+                                                        "waiting for a leader and the znode tree."));
                 console.close();
             });
     }

@@ -13,12 +13,12 @@ namespace zk::control {
 namespace {
 
 Sentence cutOff() {
-    return Core::tr("The link to the process that hosts this ensemble was lost meanwhile, and is made anew. "
-                    "Look whether this was carried out.");
+    return Core::tr("The connection to the process that runs this ensemble was lost and is being restored. "
+                    "Check whether the operation took effect.");
 }
 Sentence gone() {
-    return Core::tr(
-        "The process that hosts this ensemble has ended. Open the ensemble again to host it here.");
+    return Core::tr("The process that was running this ensemble has exited. Reopen the ensemble to run it in "
+                    "this process.");
 }
 constexpr Duration kRelinkPause = std::chrono::milliseconds(200);
 constexpr int kRelinkRefusals = 10; // in a row, by who takes the connection: it is another process by now
@@ -221,8 +221,8 @@ class Attached : public AttachedEnsemble, private net::StreamUser {
     void lost(const Sentence&) override {
         stream_.reset();
         if (first_)
-            return opened(Core::tr(
-                "the control port closed the connection: the token of ensemble.json is not accepted"));
+            return opened(
+                Core::tr("the control port rejected the token in ensemble.json and closed the connection"));
         const bool was = std::exchange(linked_, false);
         if (!was && ++refusals_ >= kRelinkRefusals) return end();
         failAll(cutOff());
@@ -287,7 +287,7 @@ Result<std::shared_ptr<AttachedEnsemble>> attach(std::uint16_t controlPort, cons
     attached->open(controlPort, token, patience,
                    [first](Sentence problem) { first->set_value(std::move(problem)); });
     const bool inTime = opened.wait_for(patience + std::chrono::seconds(1)) == std::future_status::ready;
-    const Sentence problem = inTime ? opened.get() : Core::tr("it does not answer");
+    const Sentence problem = inTime ? opened.get() : Core::tr("the process is not responding");
     if (!problem.empty())
         return Error{boost::system::errc::make_error_code(boost::system::errc::connection_refused), problem};
     return std::shared_ptr<AttachedEnsemble>(attached);

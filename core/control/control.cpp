@@ -177,7 +177,8 @@ void ControlServer::carryOut(std::uint64_t connection, const ControlRequest& req
     };
     const auto verb = static_cast<ensemble::Verb>(request.verb);
     if (const auto known = ensemble_.verbs(); std::find(known.begin(), known.end(), verb) == known.end())
-        return done(Core::tr("This verb is not known here: the programs are of different versions."));
+        return done(Core::tr("The process that runs this ensemble does not support this operation, because "
+                             "it is a different version of Vivarium."));
     switch (static_cast<ControlOp>(request.op)) {
     case ControlOp::Act: return ensemble_.act(verb, request.sid, done);
     case ControlOp::ActOnAll: return ensemble_.actOnAll(verb, done);
@@ -202,13 +203,14 @@ void ControlServer::carryOut(std::uint64_t connection, const ControlRequest& req
         return followTransactions();
     case ControlOp::ShutDown:
         if (!shutDown_)
-            return done(Core::tr("The ensemble is hosted by a window, which stays open: its servers can be "
-                                 "stopped, and closing the window ends it."));
+            return done(Core::tr("This ensemble runs inside a console window, so it cannot be shut down from "
+                                 "here. Stop its servers instead, or close that window."));
         done({});
         thread_->post([shutDown = shutDown_] { shutDown(); }); // after the answer is written
         return;
     }
-    done(Core::tr("This request is not known here: the programs are of different versions."));
+    done(Core::tr("The process that runs this ensemble does not support this request, because it is a "
+                  "different version of Vivarium."));
 }
 
 void ControlServer::answer(std::uint64_t connection, std::int64_t id, const Sentence& problem,

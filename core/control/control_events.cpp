@@ -1,9 +1,10 @@
-// Events on the control port. Every kind travels in one record, whose fields mean what its kind says: only
-// the table below knows how. Programs of all versions speak it to one another, so neither the record nor a
-// line of the table changes.
+// Encodes events for the control port. All kinds of event use one record type, and the table below defines
+// what its fields mean for each kind. Different versions of Vivarium exchange these records, so neither the
+// record nor an existing table entry may change.
 //
-// A kind that the first programs do not know travels as one of theirs that does no harm there: Started as a
-// line of the log; a packet as an Acknowledged, of which they show nothing, with its own kind in `state`.
+// A kind that the first version does not know is sent as a kind that is harmless there. Started is sent as a
+// log line. A packet is sent as Acknowledged, which that version does not show, with its real kind in
+// `state`.
 #include "control/control_records.h"
 
 namespace zk::control {
@@ -11,7 +12,7 @@ namespace zk::control {
 namespace {
 
 struct EventRecord {
-    std::int32_t kind = 0; // the place in trace::What
+    std::int32_t kind = 0; // The index in trace::What.
     std::int64_t atNs = 0, wallMs = 0;
     Sid server = 0;
     std::int32_t state = 0;
@@ -23,19 +24,19 @@ struct EventRecord {
     ZK_FIELDS(EventRecord, kind, atNs, wallMs, server, state, peer, leader, zxid, epoch, round, session,
               text);
 
-    // A sentence stands in `text` in English, for programs of every version, and once more behind the record
-    // with its data apart.
+    // A message is sent twice: in English in `text`, which every version reads, and after the record in
+    // translatable form.
     Sentence said;
 };
 
-// The first kinds of trace::What, which programs of every version know.
+// The number of leading alternatives of trace::What that every version knows.
 constexpr std::size_t kKinds = 22;
 constexpr std::int32_t kAcknowledged = 11;
 
 constexpr std::string_view kStarted = "started", kByItsClient = "by its client",
                            kNotByItsClient = "by expiry, or by a client of another server", kAndWhy = ": ";
 
-// What an event says in the record's text where it is no plain text of its own.
+// Returns the record's `text` for an event that has no text field of its own.
 std::string textOf(const trace::SyncStarted& event) {
     return std::string(name(event.way));
 }
@@ -142,7 +143,7 @@ class Table {
         copy_(record_.session, event.session), copy_(record_.text, event.address);
     }
     void operator()(trace::DigestMismatch& event) { copy_(record_.zxid, event.zxid); }
-    void operator()(trace::Started&) {} // it is a Log by now
+    void operator()(trace::Started&) {} // Already converted to a Log.
     void operator()(trace::PacketSent& event) {
         copy_(record_.peer, event.to), copy_(record_.round, event.type), copy_(record_.zxid, event.zxid);
     }
@@ -160,7 +161,7 @@ class Table {
     Copy copy_;
 };
 
-// An event of that kind, without its fields; null for a kind that is not known here.
+// Returns a default-constructed event of that kind, or null if the kind is unknown.
 template <std::size_t... kinds>
 std::optional<trace::What> ofKind(std::int32_t kind, std::index_sequence<kinds...>) {
     std::optional<trace::What> made;
@@ -196,7 +197,7 @@ Result<trace::Event> decodeEvent(std::string_view bytes) {
     const bool isLater = record.kind == kAcknowledged && record.state != 0;
     auto what = isLater ? ofKind(record.state, std::make_index_sequence<std::variant_size_v<trace::What>>())
                         : ofKind(record.kind, std::make_index_sequence<kKinds>());
-    if (!what) return jute::malformed(Core::tr("an event of kind %1", record.kind), 0);
+    if (!what) return jute::malformed(Core::tr("an event of type %1", record.kind), 0);
     std::visit(Table<Unpack>(record), *what);
     if (std::holds_alternative<trace::Log>(*what) && record.text == kStarted) what = trace::Started{};
     return trace::Event{Instant(Duration(record.atNs)), {record.wallMs}, record.server, std::move(*what)};

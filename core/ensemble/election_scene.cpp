@@ -36,7 +36,7 @@ bool SceneServer::isUp() const {
     return ensemble::isAwake(state);
 }
 
-// --- Who is there ---
+// --- Membership ---
 
 void ElectionScene::seat(Sid sid, const Seat& seat) {
     static_cast<Seat&>(servers[sid]) = seat;
@@ -64,7 +64,7 @@ bool ElectionScene::votesInGroups() const {
     return std::ranges::any_of(servers, [](const auto& each) { return each.second.group.has_value(); });
 }
 
-// The same sums as those of Quorum, which says whether they are a majority.
+// Computes the same sums that Quorum uses to decide on a majority.
 std::vector<Share> ElectionScene::shares(const std::set<Sid>& votes) const {
     const bool grouped = votesInGroups();
     std::map<std::optional<std::int64_t>, Share> all;
@@ -89,7 +89,7 @@ std::set<Sid> ElectionScene::running() const {
     return up;
 }
 
-// --- What happens ---
+// --- Events ---
 
 void ElectionScene::take(const Event& event) {
     const auto found = servers.find(event.server);
@@ -105,12 +105,12 @@ void ElectionScene::take(const Event& event) {
     } else if (const auto* const sent = event.as<VoteSent>()) {
         if (sent->state == ServerState::Looking && quorum_.isVoter(event.server)) {
             if (sent->vote.leader == election::kNobody)
-                ask(event.server);
+                startPolling(event.server);
             else
-                say(server, event.at, sent->vote);
+                recordVote(server, event.at, sent->vote);
         }
     } else if (const auto* const received = event.as<VoteReceived>()) {
-        // A vote of a former round is answered, and does not count.
+        // A vote from an earlier round gets a reply but does not count.
         const bool counts = !server.vote || received->vote.round >= server.vote->round;
         const bool asks = received->vote.leader == election::kNobody;
         if (server.state == ServerState::Looking && counts && quorum_.isVoter(received->from) && !asks)
@@ -119,18 +119,18 @@ void ElectionScene::take(const Event& event) {
         decide(event.server, *decided);
     } else {
         settle(server, event);
-        follow(event);
+        trackSessions(event);
     }
-    if (event.is<VoteSent, VoteReceived>()) weigh(event.server, event.at);
-    if (event.is<StateChanged, Serving>()) listen(event.at);
+    if (event.is<VoteSent, VoteReceived>()) updateLastWait(event.server, event.at);
+    if (event.is<StateChanged, Serving>()) updateTimeouts(event.at);
 }
 
 void ElectionScene::changeState(SceneServer& server, const StateChanged& changed) {
-    const bool wakes = server.state == ServerState::Paused; // and goes on where it was
+    const bool wakes = server.state == ServerState::Paused; // A resumed server keeps its state.
     server.state = changed.state;
     if (wakes || changed.state == ServerState::Paused) return;
     server.epoch = changed.epoch;
-    // Of a crash others tell, who know what it had applied. Its log has what it acknowledged, too.
+    // A crash event carries the last applied zxid, but the log also holds what the server acknowledged.
     server.zxid = changed.state == ServerState::Crashed ? std::max(server.zxid, changed.zxid) : changed.zxid;
     server.lastWait = server.notice = {};
     switch (changed.state) {
@@ -145,16 +145,16 @@ void ElectionScene::changeState(SceneServer& server, const StateChanged& changed
     server.heard.clear();
 }
 
-// It polls: who begins so votes for itself, and tells its vote only to those who ask.
-void ElectionScene::ask(Sid sid) {
+// In the older, polled election, a server starts by voting for itself and sends its vote only on request.
+void ElectionScene::startPolling(Sid sid) {
     SceneServer& server = servers.at(sid);
     server.polls = true;
     if (!server.vote) server.vote = Vote{sid, server.zxid, 0, server.epoch};
 }
 
-// A vote that is new is sent again after 200 ms, and from then on after twice as long each time. What is sent
-// in between is an answer.
-void ElectionScene::say(SceneServer& server, Instant at, const Vote& vote) {
+// A new vote is resent after 200 ms, and the delay then doubles each time. A vote sent between those moments
+// is a reply.
+void ElectionScene::recordVote(SceneServer& server, Instant at, const Vote& vote) {
     if (server.vote != vote) {
         server.before = server.vote;
         server.vote = vote;
@@ -187,8 +187,8 @@ std::set<Sid> ElectionScene::supporters(Sid of) const {
     return all;
 }
 
-// The last wait begins when a majority has this server's vote, and ends early where it has it no longer.
-void ElectionScene::weigh(Sid sid, Instant at) {
+// The final wait starts when a quorum shares this server's vote, and is cancelled if that quorum is lost.
+void ElectionScene::updateLastWait(Sid sid, Instant at) {
     SceneServer& server = servers.at(sid);
     if (server.polls || server.state != ServerState::Looking || !quorum_.contains(supporters(sid)))
         server.lastWait = {};
@@ -198,7 +198,7 @@ void ElectionScene::weigh(Sid sid, Instant at) {
 
 void ElectionScene::decide(Sid sid, const ElectionDecided& decided) {
     SceneServer& server = servers.at(sid);
-    if (decided.vote.leader == sid && !server.inferred) { // of whom else nobody knows what it had
+    if (decided.vote.leader == sid && !server.inferred) { // An inferred server's vote is not known.
         const Prediction expected = predict();
         outcome = {sid, expected, expected.leader == sid || server.heard.contains(expected.leader)};
     }
@@ -210,7 +210,7 @@ void ElectionScene::decide(Sid sid, const ElectionDecided& decided) {
     server.lastWait = server.notice = {};
 }
 
-// After the election: the new epoch, the same history everywhere, then what clients write.
+// Handles the events after an election: the new epoch, synchronisation, then client writes.
 void ElectionScene::settle(SceneServer& server, const Event& event) {
     const auto reach = [&](Zxid zxid) { server.zxid = std::max(server.zxid, zxid); };
     if (const auto* const agreed = event.as<EpochAgreed>()) {
@@ -232,18 +232,18 @@ void ElectionScene::settle(SceneServer& server, const Event& event) {
     }
 }
 
-// --- Who waits for whom ---
+// --- Timeouts ---
 
 void ElectionScene::setLink(Sid from, Sid to, bool cut, Instant at) {
     if (cut)
         cuts.insert({from, to});
     else
         cuts.erase({from, to});
-    listen(at);
+    updateTimeouts(at);
 }
 
-// A majority would be there, but for those that are silent. Who is down is no longer connected, and missed at
-// once.
+// Returns true if the server is waiting for a silent leader, or for silent followers that its quorum needs.
+// Stopped servers do not count as silent, because their closed connections are noticed immediately.
 bool ElectionScene::hearsTooFew(Sid sid) const {
     const SceneServer& server = servers.at(sid);
     if (!server.isUp() || !server.vote) return false;
@@ -263,7 +263,7 @@ bool ElectionScene::hearsTooFew(Sid sid) const {
     return quorum_.contains(connected) && !quorum_.contains(heard);
 }
 
-void ElectionScene::listen(Instant at) {
+void ElectionScene::updateTimeouts(Instant at) {
     for (auto& [sid, server] : servers) {
         if (server.silence == Duration(0) || !hearsTooFew(sid))
             server.patience = {};
@@ -272,9 +272,9 @@ void ElectionScene::listen(Instant at) {
     }
 }
 
-// Which clients have lost their server, and how long their sessions last without one. A new leader gives each
-// of them its whole time again.
-void ElectionScene::follow(const Event& event) {
+// Tracks which clients are disconnected and when their sessions expire. A new leader restarts the timeout of
+// every session.
+void ElectionScene::trackSessions(const Event& event) {
     if (const auto* const opened = event.as<SessionOpened>()) {
         if (sessions.size() < kMostSessions && opened->timeoutMs > 0)
             sessions.try_emplace(opened->session,
@@ -302,7 +302,7 @@ void ElectionScene::abandon(Sid server, Instant at) {
             session.left = {at, at + session.timeout};
 }
 
-// --- What follows from it ---
+// --- Prediction ---
 
 std::pair<Sid, std::set<Sid>> ElectionScene::front() const {
     std::map<Sid, std::set<Sid>> votes;
@@ -314,7 +314,7 @@ std::pair<Sid, std::set<Sid>> ElectionScene::front() const {
     return most;
 }
 
-// One that a majority stands by: who comes now follows it, whatever it brings along.
+// Returns the leader that has a quorum, if any. A joining server follows it, whatever its own zxid.
 std::optional<Sid> ElectionScene::standingLeader() const {
     for (const auto& [leader, server] : servers) {
         if (server.state != ServerState::Leading && server.state != ServerState::Standalone) continue;
@@ -327,8 +327,8 @@ std::optional<Sid> ElectionScene::standingLeader() const {
     return {};
 }
 
-// Votes are passed on: everybody who is joined to the best candidate over others votes for it, too, and only
-// then finds out whether it can be reached.
+// Votes propagate. A server that is only indirectly connected to the best candidate still votes for it, and
+// discovers afterwards that it cannot reach it.
 std::set<Sid> ElectionScene::reachedOver(Sid from) const {
     std::set<Sid> reached = {from};
     for (std::vector<Sid> open = {from}; !open.empty();) {

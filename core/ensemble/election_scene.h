@@ -1,8 +1,8 @@
-// ElectionScene: what there is to see of an ensemble at a moment: each server, its vote and what it was
-// before, which votes it has heard, and what it waits for. It is made of what servers told, one event after
-// another, and knows the rules by which they elect: those of core/election.
+// ElectionScene is the state of an ensemble at one moment, as the classroom shows it: each server's current
+// and previous vote, the votes it has received, and its timers. It is built by applying the servers' events
+// in order, and it uses the election rules of core/election.
 //
-// A plain value. Recording keeps some of them and gives that of any moment.
+// It is a value type. Recording stores checkpoints of it, and reconstructs the scene for any moment.
 #pragma once
 
 #include "base/quorum.h"
@@ -16,14 +16,14 @@
 
 namespace zk::ensemble {
 
-// What a server is at, between its start and serving clients.
+// The protocol phase of a server, from its start until it serves clients.
 enum class Phase { Down, Election, Discovery, Synchronisation, Broadcast };
 
-// What decides between two votes: the first of these that differs, in this order.
+// The field that decides between two votes: the first one that differs, in this order.
 enum class Edge { None, Epoch, Zxid, Id };
 Edge edgeOf(const trace::Vote& better, const trace::Vote& other);
 
-// Something that runs out by itself.
+// The interval during which a timer runs.
 struct Wait {
     Instant from = kNever, until = kNever;
     bool runsAt(Instant moment) const { return from <= moment && moment < until; }
@@ -37,29 +37,29 @@ struct SceneServer : Seat {
     State state = State::Stopped;
     Phase phase = Phase::Down;
     std::int64_t epoch = 0;
-    Zxid zxid;                        // the last one in its log
-    std::optional<Vote> vote, before; // its present one, and the one that it gave up for it
-    bool joined = false;              // others had elected its leader: it gave up even a better vote
-    std::map<Sid, Vote> heard;        // the present votes of the others, as far as they have reached it
-    Wait lastWait;                    // a majority agrees: is a better vote still on its way?
-    Wait notice;                      // until it sends its vote again
-    Wait patience;                    // with its leader, or with its followers, who are silent
-    bool polls = false;               // the older election: neither notice nor last wait
+    Zxid zxid;                        // The last zxid in its log.
+    std::optional<Vote> vote, before; // Its current vote and its previous one.
+    bool joined = false;              // It joined an elected leader, even if its own vote was better.
+    std::map<Sid, Vote> heard;        // The latest vote received from each other server.
+    Wait lastWait;                    // The wait for a better vote after a quorum agrees.
+    Wait notice;                      // The delay until it resends its vote.
+    Wait patience;                    // The timeout for a silent leader or silent followers.
+    bool polls = false; // It uses the older election, which has neither `notice` nor `lastWait`.
 
     bool isUp() const;
     bool operator==(const SceneServer&) const = default;
 };
 
-// A client's session. It ends where no server hears of it for so long.
+// A client session. It expires if no server receives anything from the client for `timeout`.
 struct SceneSession {
     Duration timeout{};
-    Sid server = 0; // its client was connected to last
-    Wait left;      // the client has lost its server
+    Sid server = 0; // The server that the client last connected to.
+    Wait left;      // Runs while the client is disconnected.
     bool operator==(const SceneSession&) const = default;
 };
 
-// Votes against those that there are, by weight: of all voters or, where they vote in groups, of one group.
-// More than half decides.
+// The weight of some votes and the total weight, either of all voters or of one voting group. A majority is
+// more than half of the total.
 struct Share {
     std::optional<std::int64_t> group;
     std::int64_t votes = 0, all = 0;
@@ -68,18 +68,18 @@ struct Share {
     bool operator==(const Share&) const = default;
 };
 
-// Who will lead, or why nobody will.
+// Which server will become leader, or why none will.
 struct Prediction {
     enum class Kind {
-        TooFew, // fewer run than are needed
-        Apart,  // enough run, but too few of them hear one another, or the one that they vote for
-        Leads,  // there is a leader, and a majority with it
+        TooFew, // The running servers are not a quorum.
+        Apart,  // A quorum is running, but too few can reach each other or their candidate.
+        Leads,  // A leader already has a quorum.
         Will,
     };
     Kind kind = Kind::TooFew;
-    Sid leader = 0;         // whom a majority votes for; 0: nobody
-    Edge edge = Edge::None; // what it is ahead by of the next best; None: there is no other
-    std::set<Sid> out;      // voters that are down, or that it cannot reach
+    Sid leader = 0;         // The server that a quorum votes for, or 0.
+    Edge edge = Edge::None; // Why it beats the runner-up. None if there is no runner-up.
+    std::set<Sid> out;      // Voters that are down or that it cannot reach.
     bool operator==(const Prediction&) const = default;
 };
 
@@ -87,23 +87,23 @@ class ElectionScene {
   public:
     using Vote = trace::Vote;
 
-    // What Apache's servers and ours wait by default.
+    // The default delays of both Apache ZooKeeper and Vivarium.
     static constexpr Duration kLastWait = std::chrono::milliseconds(200);
     static constexpr Duration kFirstNotice = std::chrono::milliseconds(200);
     static constexpr Duration kLongestNotice = std::chrono::seconds(60);
 
-    // More of them would hide the stage.
+    // More sessions than this would clutter the classroom.
     static constexpr std::size_t kMostSessions = 32;
 
     std::map<Sid, SceneServer> servers;
-    std::set<std::pair<Sid, Sid>> cuts; // from, to: the second hears nothing of the first
+    std::set<std::pair<Sid, Sid>> cuts; // (from, to): `to` receives nothing from `from`.
     std::map<SessionId, SceneSession> sessions;
 
-    // Who led last, and who had been expected just before that was decided.
+    // The winner of the last election, and the prediction just before it was decided.
     struct Outcome {
         Sid leader = 0;
         Prediction expected;
-        bool heard = true; // the leader had the vote of the one that was expected
+        bool heard = true; // The leader had received the predicted winner's vote.
         bool cameTrue() const { return expected.kind != Prediction::Kind::Will || expected.leader == leader; }
         bool operator==(const Outcome&) const = default;
     };
@@ -112,39 +112,39 @@ class ElectionScene {
     void seat(Sid sid, const Seat& seat);
     void leave(Sid sid);
     void take(const trace::Event& event);
-    // From then on `to` hears nothing of `from`, or hears it again.
+    // Cuts or restores the link from `from` to `to`.
     void setLink(Sid from, Sid to, bool cut, Instant at);
 
     int voters() const { return int(quorum_.voters().size()); }
-    int needed() const { return voters() / 2 + 1; } // where each vote weighs the same
-    std::set<Sid> running() const;                  // of those who vote
+    int needed() const { return voters() / 2 + 1; } // Assumes equal weights.
+    std::set<Sid> running() const;                  // Voters only.
     bool votesInGroups() const;
     bool isMajority(const std::set<Sid>& votes) const { return quorum_.contains(votes); }
-    // How near these votes are to a majority: one share or, in the order of the groups, one for each.
+    // Returns how close these votes are to a majority: one share, or one per voting group in group order.
     std::vector<Share> shares(const std::set<Sid>& votes) const;
-    // Do the two hear one another?
+    // Returns true if the link between two servers works in both directions.
     bool joined(Sid one, Sid other) const {
         return !cuts.contains({one, other}) && !cuts.contains({other, one});
     }
-    // Does anything run out then, but the time until a vote is sent again?
+    // Returns true if any timer other than the vote resend delay is running at that moment.
     bool waitsAt(Instant moment) const;
-    // Whose votes a server counts for its own candidate, itself among them.
+    // Returns the servers whose votes `of` counts for its own candidate, including itself.
     std::set<Sid> supporters(Sid of) const;
-    // The candidate with the most votes of those who look for a leader or have found it, and who gives them.
+    // Returns the candidate with the most votes among the running voters, and the servers that vote for it.
     std::pair<Sid, std::set<Sid>> front() const;
     Prediction predict() const;
     bool operator==(const ElectionScene&) const = default;
 
   private:
     void changeState(SceneServer& server, const trace::StateChanged& changed);
-    void ask(Sid sid);
-    void say(SceneServer& server, Instant at, const Vote& vote);
-    void weigh(Sid sid, Instant at);
+    void startPolling(Sid sid);
+    void recordVote(SceneServer& server, Instant at, const Vote& vote);
+    void updateLastWait(Sid sid, Instant at);
     void decide(Sid sid, const trace::ElectionDecided& decided);
     void settle(SceneServer& server, const trace::Event& event);
-    void follow(const trace::Event& event);
+    void trackSessions(const trace::Event& event);
     void abandon(Sid server, Instant at);
-    void listen(Instant at);
+    void updateTimeouts(Instant at);
     bool hearsTooFew(Sid sid) const;
     std::optional<Sid> standingLeader() const;
     std::set<Sid> reachedOver(Sid from) const;

@@ -31,7 +31,7 @@ std::string_view name(LinkVerb verb) {
 
 void Stage::openSimulation(SimulationOptions, std::function<void(Result<Opened>)> done) {
     done(Error{boost::system::errc::make_error_code(boost::system::errc::function_not_supported),
-               Core::tr("This program was built without simulated ensembles.")});
+               Core::tr("This build does not support simulated ensembles.")});
 }
 
 } // namespace zk::ensemble

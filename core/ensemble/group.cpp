@@ -48,7 +48,7 @@ void ask(Member& member, Verb verb, Member::Done done) {
     }
 }
 
-// Where all are asked, is it for a server in this state?
+// Returns true if actOnAll() applies the verb to a server in this state.
 bool applies(Verb verb, ServerState state) {
     switch (verb) {
     case Verb::Start:
@@ -74,14 +74,15 @@ Sentence takenZxid(const std::vector<ServerView>& servers, Sid sid) {
     const ServerView& self = *std::ranges::find(servers, sid, &ServerView::sid);
     for (const ServerView& other : servers) {
         if (other.zxid > self.zxid)
-            return Core::tr("Server %1 has got further than server %2, whose next zxid is taken. Advance "
-                            "server %1 instead, or start server %2 until it has caught up.",
-                            other.sid, sid);
+            return Core::tr(
+                "Server %1 has a higher zxid than server %2, so the next zxid of server %2 is already in "
+                "use. Advance server %1 instead, or start server %2 and let it catch up.",
+                other.sid, sid);
         const bool mayLead = other.state == ServerState::Leading || other.state == ServerState::Standalone ||
                              other.state == ServerState::Paused;
         if (mayLead && other.epoch == self.epoch)
-            return Core::tr("Server %1 may still write what comes next in the epoch of server %2's log. "
-                            "Stop server %1 first.",
+            return Core::tr("Cannot add a transaction to the log of server %2, because server %1 may still "
+                            "use the same zxid. Stop server %1 first.",
                             other.sid, sid);
     }
     return {};
@@ -131,7 +132,7 @@ void Group::advance(Sid sid, std::function<void(Sentence)> done) {
         });
     }
     const Member::Done each = oneOf(resting.size(), [this, sid, done = std::move(done)](Sentence problem) {
-        post([this, sid, done, problem = std::move(problem)] { // a member's own thread must not end it
+        post([this, sid, done, problem = std::move(problem)] { // A member must not die on its own thread.
             const auto member = find(sid);
             if (problem || !member) return done(problem);
             if (const Sentence taken = takenZxid(view().servers, sid)) return done(taken);
@@ -159,13 +160,13 @@ void Group::actOnLink(LinkVerb verb, Sid from, Sid to, std::function<void(Senten
     const auto sender = find(from), receiver = find(to);
     if (!sender || !receiver || from == to)
         return post([from, to, done = std::move(done)] {
-            done(Core::tr(
-                "There is no link from server %1 to server %2 in this ensemble. Name two of its servers.",
-                from, to));
+            done(Core::tr("There is no link from server %1 to server %2. Specify two different servers of "
+                          "this ensemble.",
+                          from, to));
         });
     const Member::Done each = oneOf(2, std::move(done));
     {
-        const std::lock_guard lock(mutex_); // so that both hear of each change in the same order
+        const std::lock_guard lock(mutex_); // Both ends must see changes in the same order.
         if (verb == LinkVerb::Cut)
             cuts_.insert({from, to});
         else
@@ -187,7 +188,7 @@ void Group::setMembers(Members members) {
     const auto isMember = [this](Sid sid) {
         return std::ranges::any_of(members_, [sid](const auto& member) { return member->sid() == sid; });
     };
-    // A later server of the same number begins with all its links.
+    // Forget the cuts of removed servers, so that a new server with the same id starts connected.
     if (std::erase_if(cuts_, [&](const Link& link) { return !isMember(link.from) || !isMember(link.to); }) >
         0)
         for (const auto& member : members_)

@@ -1,6 +1,6 @@
-// Group: a local ensemble as a number of Members, each of which runs one server: in this process, in one of
-// its own, or simulated. What all of them need stands here: whom a request is for, one outcome of several,
-// the view, the links that are cut, and the observers.
+// Group implements a local ensemble as a set of Members. Each member runs one server: in this process, in a
+// separate process, or in the simulator. Group provides what those have in common: it routes requests,
+// combines their results, builds the view, and tracks cut links and observers.
 #pragma once
 
 #include "ensemble/observers.h"
@@ -10,9 +10,9 @@
 
 namespace zk::ensemble {
 
-// One server. Every call may be made from any thread and returns at once. Requests are carried out in order;
-// what came of them is told afterwards, on a thread of the member's own: an empty string, or a sentence that
-// says what is wrong and what to do. Destroying a member stops its server cleanly.
+// One server. Every call may be made from any thread and returns immediately. Requests run in order. `done`
+// is called on the member's own thread with an error message, or with an empty one on success. Destroying a
+// member stops its server cleanly.
 class Member {
   public:
     using Done = std::function<void(Sentence problem)>;
@@ -22,15 +22,15 @@ class Member {
     Sid sid() const { return sid_; }
 
     virtual void start(Done done) = 0;
-    virtual void stop(Done done) = 0; // cleanly: everything accepted is durable
-    virtual void kill(Done done) = 0; // what was not synced is lost
+    virtual void stop(Done done) = 0; // Stops cleanly: all accepted writes are durable.
+    virtual void kill(Done done) = 0; // Data that was not synced is lost.
     virtual void pause(Done done) = 0;
     virtual void resume(Done done) = 0;
-    // While it does not run; the view then tells what it has on its disk.
+    // Inspects or changes the data of a stopped server. Afterwards, the view shows what is on its disk.
     virtual void workAtRest(server::AtRest what, Done done) = 0;
-    // From now on these links are cut and no others, whether it runs or not. Both ends of a link are told.
+    // Replaces the set of cut links, even if the server is stopped. Must be called on both ends of a link.
     virtual void cut(const Links& links, Done done) = 0;
-    // Null where it does not run.
+    // `done` receives null if the server is not running.
     virtual void status(std::function<void(std::optional<admin::NodeStatus>)> done) = 0;
     virtual ServerView view() const = 0;
 
@@ -38,20 +38,20 @@ class Member {
     const Sid sid_;
 };
 
-// What is wrong here and what is wrong there, a line each. Either may be empty.
+// Joins two error messages with a line break. Either may be empty.
 Sentence joined(const Sentence& problems, const Sentence& problem);
 
-// Why this server cannot have a transaction that nobody else has: its next zxid is taken, or still may be.
-// Then two servers would hold different things under one zxid, and never find out. Empty: it can.
+// Returns an error if server `sid` cannot be advanced because its next zxid is, or may yet be, used by
+// another server. Two servers would then hold different transactions under one zxid and never detect it.
 Sentence takenZxid(const std::vector<ServerView>& servers, Sid sid);
 
-// Who derives from it makes the members, and calls end() in its destructor: they may use what it owns.
+// A subclass creates the members. It must call end() in its destructor, because they may use its fields.
 class Group : public Ensemble {
   public:
     EnsembleView view() const override;
     std::vector<Verb> verbs() const override;
     void act(Verb verb, Sid sid, std::function<void(Sentence)> done) override;
-    // To those to whom it applies: starting all leaves those that run as they are.
+    // Skips servers to which the verb does not apply. For example, Start skips running servers.
     void actOnAll(Verb verb, std::function<void(Sentence)> done) override;
     void actOnLink(LinkVerb verb, Sid from, Sid to, std::function<void(Sentence)> done) override;
     void status(Sid sid, std::function<void(std::optional<admin::NodeStatus>)> done) override;
@@ -63,27 +63,27 @@ class Group : public Ensemble {
   protected:
     using Members = std::vector<std::shared_ptr<Member>>;
 
-    // `directory` is empty where it is not on a disk.
+    // `directory` is empty if the ensemble is not stored on disk.
     Group(std::string name, std::string directory)
         : name_(std::move(name)), directory_(std::move(directory)) {}
-    // Runs it on a thread of the implementation's own, for answers that come from no member.
+    // Runs `work` on the subclass's thread. Used for results that do not come from a member.
     virtual void post(std::function<void()> work) = 0;
 
-    // From now on these are its servers, in this order. A member that is not among them ends.
+    // Replaces the members, keeping this order. Members that are not in the new list are destroyed.
     void setMembers(Members members);
-    std::shared_ptr<Member> find(Sid sid) const; // null: there is none
-    // These links are cut, as the members know already: the ensemble has gone back to when they were.
+    std::shared_ptr<Member> find(Sid sid) const; // Returns null if there is no such member.
+    // Sets the cut links in the view without notifying the members. Used after a simulation is rewound.
     void showCuts(Links cuts);
-    // Looks first at what those have that do not run: their views may not tell it.
+    // Reads the logs of all stopped servers first, because their views may be out of date.
     virtual void advance(Sid sid, std::function<void(Sentence)> done);
-    // Stops all of them at the same time, and waits for it.
+    // Stops all members in parallel, and waits for them.
     void end();
 
     Observers observers_;
 
   private:
     const std::string name_, directory_;
-    mutable std::mutex mutex_; // of what follows
+    mutable std::mutex mutex_; // Guards the fields below.
     Members members_;
     Links cuts_;
 };

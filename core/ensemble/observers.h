@@ -1,4 +1,4 @@
-// Observers: those who watch an ensemble. Every Ensemble has one of these and tells it what happens.
+// Observers holds the subscribers of an ensemble. Every Ensemble owns one and passes its events to it.
 #pragma once
 
 #include "ensemble/ensemble.h"
@@ -8,30 +8,30 @@
 
 namespace zk::ensemble {
 
-// Any thread; one observer is called at a time. A subscription may outlive this.
+// May be used from any thread. Only one observer is called at a time. A subscription may outlive this object.
 class Observers {
   public:
     Observers() = default;
     Observers(const Observers&) = delete;
     Observers& operator=(const Observers&) = delete;
 
-    // As Ensemble has them.
+    // See the functions of the same names in Ensemble.
     Subscription subscribe(Observer& observer) { return add(observer, false); }
     Subscription listenToTransactions(Observer& observer) { return add(observer, true); }
 
-    // Tells those whom it concerns.
+    // These notify the matching subscribers.
     void event(const trace::Event& event);
     void changed();
-    // Does anybody listen to transactions now?
+    // Returns true if any observer is subscribed to transaction events.
     bool wantTransactions() const { return state_->wantTransactions; }
-    // Calls it whenever that has changed, until the subscription ends. It must not wait, nor call anything
-    // else of this.
+    // Calls `changed` whenever wantTransactions() changes, until the subscription ends. The callback must not
+    // block or call other functions of this object.
     [[nodiscard]] Subscription onWantTransactions(std::function<void()> changed);
 
   private:
     struct Entry {
         Observer* observer;
-        bool ofTransactions; // of these alone; or of everything else
+        bool ofTransactions; // True: only transaction events. False: all other events.
         bool operator==(const Entry&) const = default;
     };
     struct State {

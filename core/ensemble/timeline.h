@@ -1,9 +1,9 @@
-// Timeline: the time of a simulated ensemble. It stands still unless it is told to go on, so that a picture
-// can follow at any speed: playing, stepping and looking back work on what observers were told. Only to act
-// in the past must the ensemble itself go back.
+// Timeline controls the virtual time of a simulated ensemble. Time advances only on request, so a display can
+// follow at any speed. Playing, stepping and looking back use the events that observers have received. The
+// ensemble itself is rewound only to perform an action at an earlier moment.
 //
-// Every call may be made from any thread and returns at once. `done` comes on a thread of the
-// implementation's own, after the last event that belongs to it was told.
+// Every call may be made from any thread and returns immediately. `done` is called on the implementation's
+// own thread, after the last event that the call produced.
 #pragma once
 
 #include "base/ids.h"
@@ -20,20 +20,20 @@ class Timeline {
   public:
     struct Znode {
         std::string path, value;
-        SessionId owner = 0; // of an ephemeral
+        SessionId owner = 0; // Set for ephemeral znodes.
     };
     using Znodes = std::optional<std::vector<Znode>>;
 
     virtual ~Timeline() = default;
-    // The latest moment that has been. It starts at Instant().
+    // Returns the current virtual time, which starts at Instant().
     virtual Instant now() const = 0;
-    // Lets the time pass up to `moment`, as fast as it can be computed. Nothing where that has been already.
+    // Advances to `moment` as fast as possible. Does nothing if `moment` has already passed.
     virtual void runTo(Instant moment, std::function<void()> done) = 0;
-    // Goes back to `moment`: what was told of later ones has not happened, and acts take effect there. What
-    // was told up to and at it is as it was, and not told again. Nothing where `moment` is still to come.
+    // Rewinds to `moment` and discards later events, so that new actions take effect there. Events up to and
+    // including `moment` stay valid and are not reported again. Does nothing if `moment` is in the future.
     virtual void returnTo(Instant moment, std::function<void()> done) = 0;
-    // What is committed now, without "/" and "/zookeeper" and in no order; null where no server serves. It
-    // takes no time and no session.
+    // Passes the committed znodes, except "/" and "/zookeeper", in no particular order, or null if no server
+    // is serving. Needs no session and takes no virtual time.
     virtual void znodes(std::function<void(Znodes)> done) = 0;
 };
 

@@ -92,9 +92,10 @@ Result<void> look(const fs::path& directory, Place place, Files& found) {
         }
     }
     if (error)
-        return Error{storage::Errc::Io,
-                     Core::tr("%1 cannot be read: %2. Let this user read it, or put it away.",
-                              directory.generic_string(), error)};
+        return Error{
+            storage::Errc::Io,
+            Core::tr("Cannot read %1: %2. Fix its permissions, or move it out of the lab's directory.",
+                     directory.generic_string(), error)};
     found.directories.push_back(directory.generic_string());
     return {};
 }
@@ -119,7 +120,8 @@ Result<void> removeEach(const std::vector<std::string>& paths) {
         if (error)
             return Error{
                 storage::Errc::Io,
-                Core::tr("%1 cannot be removed: %2. Let this user write in its directory.", path, error)};
+                Core::tr("Cannot remove %1: %2. Make sure that you have write permission on its directory.",
+                         path, error)};
     }
     return {};
 }

@@ -195,23 +195,24 @@ Result<std::vector<Server>> openLayout(storage::Disk& disk, const std::string& d
     if (!found) return found.error();
     const bool isNew = found->empty();
     if (isNew && options.mustExist)
-        return Error{storage::Errc::Missing, Core::tr("There is no lab in %1 any more.", directory)};
+        return Error{storage::Errc::Missing, Core::tr("The lab in %1 no longer exists.", directory)};
     const auto clientPort = isNew ? options.clientPort.value_or(kClientPort) : options.clientPort;
     std::vector<Server> servers = isNew ? made(directory, options) : std::move(*found);
     if (servers.size() > kMostServers)
-        return contradiction(Core::tr("A lab has at most %1 servers; ask for fewer.", kMostServers));
+        return contradiction(
+            Core::tr("A lab can have at most %1 servers. Specify a smaller number.", kMostServers));
     const auto beyond = [&](std::optional<std::uint16_t> first) {
         return first.value_or(0) + servers.size() - 1 > kLastPort;
     };
     if (beyond(clientPort))
         return contradiction(
-            Core::tr("The client ports would go beyond %1; choose a smaller first one.", kLastPort));
+            Core::tr("The client ports would exceed %1. Choose a lower starting port.", kLastPort));
     if (beyond(options.quorumPort))
         return contradiction(
-            Core::tr("The quorum ports would go beyond %1; choose a smaller first one.", kLastPort));
+            Core::tr("The quorum ports would exceed %1. Choose a lower starting port.", kLastPort));
     if (beyond(options.electionPort))
         return contradiction(
-            Core::tr("The election ports would go beyond %1; choose a smaller first one.", kLastPort));
+            Core::tr("The election ports would exceed %1. Choose a lower starting port.", kLastPort));
     if (!isNew &&
         std::any_of(servers.begin(), servers.end(), [&](const auto& one) { return isUsed(disk, one); }))
         return servers;

@@ -8,7 +8,7 @@ namespace zk::lab {
 
 namespace {
 
-Error notSo(Sentence text) {
+Error invalidChange(Sentence text) {
     return {config::Errc::Contradiction, std::move(text)};
 }
 
@@ -21,13 +21,14 @@ config::Server memberOf(Sid sid, bool observer) {
 
 Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Server> servers, bool observer,
                                         const PortIsFree& isFree) {
-    if (servers.size() >= kMostServers) return notSo(Core::tr("A lab has at most %1 servers.", kMostServers));
+    if (servers.size() >= kMostServers)
+        return invalidChange(Core::tr("A lab can have at most %1 servers.", kMostServers));
     config::ServerConfig& first = servers.front().config;
     if (!first.groups.empty())
-        return notSo(
-            Core::tr("Its servers vote in groups, which only %1 and the files of the others can extend.",
-                     servers.front().configFile));
-    // Ids stay with their servers, so the new one is the last, whatever its role.
+        return invalidChange(Core::tr("Cannot add a server to a lab that uses voting groups. Edit %1 and the "
+                                      "other servers' configuration files manually.",
+                                      servers.front().configFile));
+    // Servers keep their ids, so the new one gets the highest id, whatever its role.
     const Sid sid = servers.back().sid() + 1;
     std::map<Sid, config::Server> members = first.servers;
     if (members.empty()) members[servers.front().sid()] = memberOf(servers.front().sid(), false);
@@ -60,11 +61,14 @@ Result<std::vector<Server>> withoutServer(std::vector<Server> servers, Sid sid) 
     if (gone == servers.end())
         return Error{storage::Errc::Missing, Core::tr("There is no server %1 in this ensemble.", sid)};
     servers.erase(gone);
-    if (servers.empty()) return notSo(Core::tr("It is the last server. Delete the lab instead."));
+    if (servers.empty())
+        return invalidChange(Core::tr("Cannot remove the only server of a lab. Delete the lab instead."));
     if (std::all_of(servers.begin(), servers.end(), [](const Server& one) { return one.observer(); }))
-        return notSo(Core::tr("Server %1 is the last that votes: observers cannot lead.", sid));
+        return invalidChange(Core::tr(
+            "Cannot remove server %1: it is the only voting server, and an observer cannot become leader.",
+            sid));
     for (Server& server : servers) {
-        server.config.self = server.sid(); // known by itself where it stands alone from now on
+        server.config.self = server.sid(); // A server that becomes standalone keeps its id.
         server.config.servers.erase(sid);
         server.config.groups.erase(sid);
         server.config.weights.erase(sid);
@@ -75,7 +79,8 @@ Result<std::vector<Server>> withoutServer(std::vector<Server> servers, Sid sid) 
 
 Result<std::vector<Server>> withClientPorts(std::vector<Server> servers, std::uint16_t first) {
     if (first == 0 || first + servers.size() - 1 > kLastPort)
-        return notSo(Core::tr("Client ports go from 1 to %1; choose another first one.", kLastPort));
+        return invalidChange(
+            Core::tr("Client ports must be between 1 and %1. Choose another starting port.", kLastPort));
     std::map<Sid, std::uint16_t> given;
     for (std::size_t index = 0; index < servers.size(); ++index)
         given[servers[index].sid()] = static_cast<std::uint16_t>(first + index);
@@ -117,8 +122,8 @@ Sentence missingHistory(storage::Disk& disk, const std::vector<Server>& before,
     for (const Server& server : after)
         if (reached[server.sid()] < furthest) behind.insert(server.sid());
     if (!quorumOf(after).contains(behind)) return {};
-    return Core::tr("The servers of this lab do not hold the same yet, so something could get lost. Start "
-                    "the lab, and change its members while it runs.");
+    return Core::tr("The lab's servers are not in sync, so this change could lose data. Start the lab, then "
+                    "add or remove servers while it is running.");
 }
 
 } // namespace zk::lab

@@ -1,29 +1,29 @@
-// How the members and ports of a lab change: what its configurations say then. The servers themselves are
-// started anew by who hosts them.
+// Computes the configurations of a lab after a change of members or ports. The process that hosts the lab
+// restarts the servers.
 //
-// One member more or less at a time is safe: any majority of before and any of after have a server in common,
-// so whoever leads next knows all that was acknowledged.
+// Adding or removing one member at a time is safe: every old majority overlaps every new one, so the next
+// leader has all acknowledged writes.
 #pragma once
 
 #include "lab/layout.h"
 
 namespace zk::lab {
 
-// With one more, which is the last and starts empty. Errors: Contradiction, where the lab can have no more.
+// Returns the servers with a new, empty one appended. Fails with Contradiction if the lab cannot grow.
 Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Server> servers, bool observer,
                                         const PortIsFree& isFree);
-// Errors: Missing, where there is no such server; Contradiction, where nobody would be left to lead.
+// Fails with Missing if there is no such server, and with Contradiction if no voter would remain.
 Result<std::vector<Server>> withoutServer(std::vector<Server> servers, Sid sid);
-// Client ports that count up from `first`. Errors: Contradiction, where those are no ports.
+// Assigns consecutive client ports from `first`. Fails with Contradiction if any would be invalid.
 Result<std::vector<Server>> withClientPorts(std::vector<Server> servers, std::uint16_t first);
 
-// Writes the configuration of each.
+// Writes the configuration of each server.
 Result<void> saveLayout(storage::Disk& disk, const std::vector<Server>& servers);
-// Who votes, one that stands alone included.
+// Returns the voters. A standalone server counts as a quorum of one.
 Quorum quorumOf(const std::vector<Server>& servers);
 
-// Of a lab that does not run: does every majority of `after` hold what the furthest of `before` holds? A
-// sentence that says what to do where it does not.
+// For a stopped lab, returns an error unless every quorum of `after` includes a server that has the latest
+// transaction of `before`.
 Sentence missingHistory(storage::Disk& disk, const std::vector<Server>& before,
                         const std::vector<Server>& after);
 

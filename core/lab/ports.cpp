@@ -5,11 +5,11 @@
 namespace zk::lab {
 
 std::uint16_t Ports::take(std::uint16_t wanted) {
-    // Free ports are looked for below those that systems give to outgoing connections.
+    // Search below the range that operating systems use for outgoing connections.
     constexpr int kFrom = 10000, kTo = 32000;
     if (wanted != 0 && !given_.contains(wanted) && isFree_(kHost, wanted)) return keep(wanted);
-    std::random_device chance;
-    const int start = static_cast<int>(chance() % (kTo - kFrom));
+    std::random_device entropy;
+    const int start = static_cast<int>(entropy() % (kTo - kFrom));
     for (int step = 0; step < kTo - kFrom; ++step) {
         const auto port = static_cast<std::uint16_t>(kFrom + (start + step) % (kTo - kFrom));
         if (!given_.contains(port) && isFree_(kHost, port)) return keep(port);

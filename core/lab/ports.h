@@ -1,4 +1,4 @@
-// The ports of labs: where the usual ones begin, and free ones in place of those that somebody has.
+// The default ports of labs, and the search for free ports when those are in use.
 #pragma once
 
 #include <cstdint>
@@ -9,18 +9,18 @@
 namespace zk::lab {
 
 inline constexpr const char* kHost = "127.0.0.1";
-inline constexpr std::uint16_t kClientPort = 2181, kQuorumPort = 2888, kElectionPort = 3888; // of the first
+inline constexpr std::uint16_t kClientPort = 2181, kQuorumPort = 2888, kElectionPort = 3888; // Of server 1.
 inline constexpr int kLastPort = 65535;
 
-// Can a server listen there now? No sockets stand in this module: programs give it net::portIsFree().
+// Returns true if a server can listen there now. This module has no sockets; callers pass net::portIsFree().
 using PortIsFree = std::function<bool(const std::string& host, std::uint16_t port)>;
 
-// Gives out ports, each once.
+// Allocates ports, never the same one twice.
 class Ports {
   public:
     explicit Ports(PortIsFree isFree) : isFree_(std::move(isFree)) {}
 
-    // This one if nobody has it, otherwise a free one.
+    // Returns `wanted` if it is free, and otherwise another free port.
     std::uint16_t take(std::uint16_t wanted);
     std::uint16_t keep(std::uint16_t port) {
         given_.insert(port);
@@ -32,8 +32,8 @@ class Ports {
     std::set<std::uint16_t> given_;
 };
 
-// The first of `count` ports in a row that are free and not among `taken`: `from` itself, or some hundreds
-// above it. 0: there is none.
+// Returns the first of `count` consecutive ports that are free and not in `taken`. Tries `from`, then higher
+// ports in steps of 100. Returns 0 if there is no such range.
 std::uint16_t freeRow(const PortIsFree& isFree, std::uint16_t from, int count,
                       const std::set<std::uint16_t>& taken);
 

@@ -33,9 +33,9 @@ Sentence nameFault(std::string_view name) {
                std::string_view("/\\:*?\"<>|").find(letter) != std::string_view::npos;
     };
     if (name.empty()) return Core::tr("A lab needs a name.");
-    if (name.size() > kNameBytes) return Core::tr("The name is too long. Choose one of at most 60 letters.");
+    if (name.size() > kNameBytes) return Core::tr("The name is too long. Use at most 60 characters.");
     if (std::any_of(name.begin(), name.end(), unfit))
-        return Core::tr("The name is also that of the lab's directory: it cannot hold line breaks or any of "
+        return Core::tr("A lab name is used as a directory name, so it cannot contain line breaks or any of "
                         "/ \\ : * ? \" < > |");
     if (name.front() == '.' || name.front() == ' ' || name.back() == '.' || name.back() == ' ')
         return Core::tr("The name cannot begin or end with a dot or a space.");
@@ -62,8 +62,8 @@ Result<void> checkPlace(const std::vector<Server>& servers) {
         const bool linked = isLink(server.directory) || isLink(own) || isLink(own + "/version-2");
         if (!linked && isOwn(server.config.dataDir) && isOwn(server.config.dataLogDir)) continue;
         return Error{storage::Errc::Missing,
-                     Core::tr("Server %1 keeps its data outside of the lab's directory, as %2 or a link "
-                              "says. What is there is yours to copy and to remove.",
+                     Core::tr("Server %1 stores its data outside the lab's directory, through a setting in "
+                              "%2 or a symbolic link. Copy or delete that data manually.",
                               server.sid(), server.configFile)};
     }
     return {};
@@ -192,20 +192,17 @@ ensemble::SavedLab SavedLabs::look(const std::string& name, const std::string& d
     return lab;
 }
 
-// `act`: what is to happen to it, as in "cannot be renamed".
-Result<SavedLabs::Held> SavedLabs::hold(const std::string& name, const Sentence& act) const {
+// `failure` starts the error message, for example: Cannot rename lab "shop".
+Result<SavedLabs::Held> SavedLabs::hold(const std::string& name, const Sentence& failure) const {
     auto directory = directoryOf(name);
     if (!directory) return directory.error();
-    const auto refused = [&](const Error& why) {
-        return Error{why.code, Core::tr("The lab %1 cannot be %2: %3", quoted(name), act, why)};
-    };
+    const auto refused = [&](const Error& why) { return Error{why.code, Core::tr("%1: %2", failure, why)}; };
     const auto there = disk_->exists(*directory);
     if (!there) return refused(there.error());
-    if (!*there) return Error{storage::Errc::Missing, Core::tr("There is no lab %1 any more.", quoted(name))};
+    if (!*there) return Error{storage::Errc::Missing, Core::tr("Lab %1 no longer exists.", quoted(name))};
     if (isLink(*directory))
         return refused({storage::Errc::Missing,
-                        Core::tr("%1 is a link that somebody has made. Work with what it leads to by hand.",
-                                 *directory)});
+                        Core::tr("%1 is a symbolic link. Change or copy its target manually.", *directory)});
     Held held{*directory, {}, {}};
     const auto found = filesOf(*directory);
     if (!found) return refused(found.error());
@@ -229,8 +226,7 @@ Result<std::string> SavedLabs::newPlace(const std::string& name) const {
     std::error_code error;
     const fs::file_status status = fs::symlink_status(pathOf(*directory), error);
     if (fs::exists(status) && !(fs::is_directory(status) && fs::is_empty(pathOf(*directory), error)))
-        return Error{storage::Errc::Locked,
-                     Core::tr("There is something in %1 already. Choose another name.", *directory)};
+        return Error{storage::Errc::Locked, Core::tr("%1 already exists. Choose another name.", *directory)};
     if (auto made = disk_->makeDirectories(directory->substr(0, directory->rfind('/'))); !made)
         return made.error();
     return directory;
@@ -287,7 +283,7 @@ Result<void> SavedLabs::create(const ensemble::LabOptions& options) const {
 }
 
 Result<void> SavedLabs::rename(const std::string& name, const std::string& newName) const {
-    auto held = hold(name, Core::tr("renamed"));
+    auto held = hold(name, Core::tr("Cannot rename lab %1", quoted(name)));
     if (!held) return held.error();
     const auto servers = readLayout(*disk_, held->directory);
     if (!servers) return servers.error();
@@ -305,7 +301,7 @@ Result<void> SavedLabs::rename(const std::string& name, const std::string& newNa
 
 // The copy gets its name last: what is half copied is no lab.
 Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOptions& copy) const {
-    const auto held = hold(name, Core::tr("cloned"));
+    const auto held = hold(name, Core::tr("Cannot clone lab %1", quoted(name)));
     if (!held) return held.error();
     const auto servers = readLayout(*disk_, held->directory);
     if (!servers) return servers.error();
@@ -321,9 +317,9 @@ Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOption
         if (!old) return old.error();
         if (auto removed = removeEach(old->data); !removed) return removed;
         if (const auto room = disk_->freeBytes(draft); room && *room < held->files.dataBytes)
-            return Error{storage::Errc::Io,
-                         Core::tr("The copy needs %1 MB, and the disk of %2 has %3 MB left. Make room on it.",
-                                  held->files.dataBytes >> 20, home_, *room >> 20)};
+            return Error{storage::Errc::Io, Core::tr("The copy needs %1 MB, but the disk that holds %2 has "
+                                                     "only %3 MB free. Free some space and try again.",
+                                                     held->files.dataBytes >> 20, home_, *room >> 20)};
         std::vector<std::string> all = held->files.data;
         for (const std::string& file : held->files.rest)
             if (fileName(file) == "zoo.cfg" || fileName(file) == "myid") all.push_back(file);
@@ -346,7 +342,7 @@ Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOption
 }
 
 Result<void> SavedLabs::wipe(const std::string& name) const {
-    const auto held = hold(name, Core::tr("wiped"));
+    const auto held = hold(name, Core::tr("Cannot wipe lab %1", quoted(name)));
     if (!held) return held.error();
     const auto servers = readLayout(*disk_, held->directory);
     if (!servers) return servers.error();
@@ -355,7 +351,7 @@ Result<void> SavedLabs::wipe(const std::string& name) const {
 }
 
 Result<void> SavedLabs::remove(const std::string& name) const {
-    auto held = hold(name, Core::tr("deleted"));
+    auto held = hold(name, Core::tr("Cannot delete lab %1", quoted(name)));
     if (!held) return held.error();
     return removeLab(held->directory, held->locks);
 }

@@ -39,7 +39,7 @@ class SavedLabs {
 
   private:
     struct Held;
-    Result<Held> hold(const std::string& name, const Sentence& act) const;
+    Result<Held> hold(const std::string& name, const Sentence& failure) const;
     Result<std::string> newPlace(const std::string& name) const;
     ensemble::SavedLab look(const std::string& name, const std::string& directory) const;
 

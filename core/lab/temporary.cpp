@@ -13,8 +13,7 @@ namespace {
 
 constexpr std::string_view kTemporaryPrefix = "vivarium-lab-";
 
-// What processes that were killed have left behind: it is marked, and has an ensemble.json and a lock that
-// nobody holds.
+// Deletes the labs of killed processes: directories with the marker file, an ensemble.json and a free lock.
 void removeAbandoned(storage::Disk& disk, const fs::path& where) {
     std::error_code error;
     for (auto each = fs::directory_iterator(where, error); !error && each != fs::directory_iterator();
@@ -38,8 +37,10 @@ Result<std::string> makeTemporary(storage::Disk& disk) {
     std::error_code error;
     const fs::path where = fs::temp_directory_path(error);
     if (error)
-        return Error{storage::Errc::Io,
-                     Core::tr("There is no directory for temporary files: %1. Set TMPDIR.", error)};
+        return Error{
+            storage::Errc::Io,
+            Core::tr("Cannot find a directory for temporary files: %1. Set TMPDIR to a writable directory.",
+                     error)};
     removeAbandoned(disk, where);
     std::string made = (where / (std::string(kTemporaryPrefix) + newToken())).generic_string();
     if (const auto done = disk.makeDirectories(made); !done) return done.error();

@@ -1,5 +1,4 @@
-// Labs that keep nothing but go with the process that hosts them, in directories among the system's temporary
-// files.
+// Temporary labs are stored in the system's temporary directory, and are deleted when their process exits.
 #pragma once
 
 #include "storage/disk.h"
@@ -8,8 +7,7 @@
 
 namespace zk::lab {
 
-// Makes the directory of a new one, which nobody else may look into. Removes those that processes which were
-// killed have left behind.
+// Creates a private directory for a new temporary lab. Also deletes those left behind by killed processes.
 Result<std::string> makeTemporary(storage::Disk& disk);
 
 } // namespace zk::lab

@@ -1,11 +1,11 @@
-// Where this program keeps what is the user's: labs, and which servers run.
+// The per-user data directory, which holds labs and the list of running servers.
 #pragma once
 
 #include <string>
 
 namespace zk::lab {
 
-// "~/.local/share/vivarium", or where XDG_DATA_HOME or LOCALAPPDATA have it. It may not exist yet.
+// Returns "vivarium" under XDG_DATA_HOME, LOCALAPPDATA or ~/.local/share. The directory may not exist yet.
 std::string userFolder();
 
 } // namespace zk::lab

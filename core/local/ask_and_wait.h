@@ -1,5 +1,5 @@
-// askAndWait: asks for something whose outcome is told later, on another thread, and waits for it on this
-// one. Never call it on a thread that tells outcomes.
+// askAndWait turns an asynchronous request into a blocking call. Never call it on the thread that delivers
+// the result.
 #pragma once
 
 #include "base/sentence.h"
@@ -9,12 +9,12 @@
 
 namespace zk::local {
 
-// Calls `request` with a function that is told the outcome, and waits for that. Empty: it was done.
+// Calls `request` with a callback and waits for it. Returns an error message, or an empty one on success.
 template <class Request>
 Sentence askAndWait(const Request& request) {
-    const auto told = std::make_shared<std::promise<Sentence>>();
-    request([told](Sentence problem) { told->set_value(std::move(problem)); });
-    return told->get_future().get();
+    const auto result = std::make_shared<std::promise<Sentence>>();
+    request([result](Sentence problem) { result->set_value(std::move(problem)); });
+    return result->get_future().get();
 }
 
 } // namespace zk::local

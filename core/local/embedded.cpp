@@ -53,7 +53,7 @@ EmbeddedEnsemble::~EmbeddedEnsemble() {
 
 void EmbeddedEnsemble::change(std::function<Sentence()> work, std::function<void(Sentence)> done) {
     changes_.post([this, work = std::move(work), done = std::move(done)] {
-        done(rollout_.closed() ? Core::tr("The ensemble is being closed.") : work());
+        done(rollout_.closed() ? Core::tr("The ensemble is shutting down.") : work());
     });
 }
 
@@ -87,12 +87,12 @@ Sentence EmbeddedEnsemble::hindrance(const Servers& before, const Servers& after
     std::set<Sid> serving = rollout_.serving();
     const Quorum now = lab::quorumOf(before), then = lab::quorumOf(after);
     if (!now.contains(serving))
-        return Core::tr("The servers that run are no quorum, so nobody can say what the ensemble holds. "
-                        "Start more of them first.");
+        return Core::tr(
+            "Cannot add or remove a server while the ensemble has no quorum. Start more servers first.");
     for (const Sid sid : then.voters())
         if (!now.isVoter(sid)) serving.insert(sid); // it starts with the change
     if (then.contains(serving)) return {};
-    return Core::tr("The servers that would be left and run are no quorum. Start more of them first.");
+    return Core::tr("This change would leave the ensemble with no quorum. Start more servers first.");
 }
 
 // Those that are there already go on.

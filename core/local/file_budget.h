@@ -1,4 +1,4 @@
-// Whether a lab fits within the process's limit of open files. All its servers share that limit, and each
+// Checks that a lab fits within the process's open-file limit. All its servers share that limit, and each
 // pair of servers has a connection with both ends in the process.
 #pragma once
 

@@ -1,8 +1,8 @@
-// HeldPorts: free ports that were given to servers which have yet to start. Until then they are listened on,
-// so that nobody else takes them meanwhile. Any thread.
+// HeldPorts reserves the ports of servers that have not started yet, by listening on them. It may be used
+// from any thread.
 //
-// A server that is down must refuse connections, so its ports cannot be listened on. That other labs leave
-// them alone, each is claimed for as long as this lives: its number is bound for UDP, where nothing is read.
+// A stopped server must refuse connections, so its TCP ports cannot stay open. To keep other labs away from
+// them, this object also binds the same port numbers for UDP during its whole lifetime.
 #pragma once
 
 #include "config/config.h"
@@ -16,11 +16,12 @@ namespace zk::local {
 
 class HeldPorts {
   public:
-    // As portIsFree(), and a port that is free is held from then on. Lives no longer than this.
+    // Returns a function like portIsFree() that also reserves each free port. It must not outlive this
+    // object.
     lab::PortIsFree finder() {
         return [this](const std::string& host, std::uint16_t port) { return hold(host, port); };
     }
-    // Gives up the ports of that server, which binds them itself now.
+    // Releases the server's ports so that it can bind them.
     void release(const config::ServerConfig& server);
 
   private:
@@ -28,7 +29,7 @@ class HeldPorts {
 
     struct Claim;
     std::mutex mutex_;
-    net::Loop loop_; // which nobody runs: there is nothing to say to who connects before the server
+    net::Loop loop_; // Never run, because early connections need no response.
     std::map<std::uint16_t, std::unique_ptr<net::Listener>> held_;
     std::map<std::uint16_t, std::shared_ptr<Claim>> claimed_;
 };

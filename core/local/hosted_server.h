@@ -9,7 +9,7 @@ namespace zk::local {
 
 class HostedServer : public LabMember, private trace::Sink {
   public:
-    // As MakeMember says. `memory`: its files are there, and the view names no directory.
+    // See MakeMember. If `memory` is set, the server's files are stored there and the view has no directory.
     HostedServer(lab::Server server, HeldPorts& ports, std::optional<host::VolatileDisk> memory,
                  ensemble::Observers& observers, std::function<void()> changed,
                  config::ElectionWay election = config::ElectionWay::Prompt);
@@ -32,10 +32,10 @@ class HostedServer : public LabMember, private trace::Sink {
 
     const std::optional<host::VolatileDisk> memory_;
     const config::ElectionWay election_;
-    host::Host host_; // last: its thread uses all of the above
+    host::Host host_; // Declared last, because its thread uses the fields above.
 };
 
-// This system's disk, or the one in memory.
+// Returns the in-memory disk if `memory` is set, and otherwise the real one.
 std::unique_ptr<storage::Disk> openDisk(const std::optional<host::VolatileDisk>& memory);
 
 } // namespace zk::local

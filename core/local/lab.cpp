@@ -49,15 +49,15 @@ struct Hosted {
 Result<std::shared_ptr<control::AttachedEnsemble>> attachTo(storage::Disk& disk,
                                                             const std::string& directory) {
     const auto pass = lab::readPass(disk, directory);
-    Sentence why = Core::tr("there is no ensemble.json");
+    Sentence why = Core::tr("ensemble.json is missing");
     if (pass) {
         auto attached = control::attach(pass->port, pass->token, kAttachPatience);
         if (attached) return attached;
         why = attached.error().sentence();
     }
     return Error{storage::Errc::Locked,
-                 Core::tr("Another process hosts the ensemble in %1 and cannot be reached (%2). End that "
-                          "process, or choose another directory.",
+                 Core::tr("Another process is running the ensemble in %1 but cannot be reached (%2). Stop "
+                          "that process, or choose another directory.",
                           directory, why)};
 }
 
@@ -136,17 +136,17 @@ Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOpt
                             std::function<void()> onShutDown = {}, const MakeMember& makeMember = {}) {
     using Data = ensemble::LabOptions::Data;
     if (options.data != Data::Kept && !options.directory.empty())
-        return Error{
-            config::Errc::Contradiction,
-            Core::tr("A lab that keeps nothing has no directory of its own. Leave out %1, or keep the data.",
-                     options.directory)};
+        return Error{config::Errc::Contradiction,
+                     Core::tr("A temporary or in-memory lab cannot be stored in a directory. Omit the "
+                              "directory %1, or create a lab that keeps its data.",
+                              options.directory)};
     if (options.data == Data::Memory) return hostInMemory(options, others);
     const auto disk = storage::privateDisk();
     auto directory = options.data == Data::Temporary ? lab::makeTemporary(*disk)
                                                      : others.placeOf(options.directory, options.name);
     if (!directory) return directory.error();
     if (const auto there = disk->exists(*directory); options.mustExist && there && !*there)
-        return Error{storage::Errc::Missing, Core::tr("There is no lab in %1 any more.", *directory)};
+        return Error{storage::Errc::Missing, Core::tr("The lab in %1 no longer exists.", *directory)};
     if (const auto made = disk->makeDirectories(*directory); !made) return made.error();
     return soon([&]() -> Result<OpenedLab> {
         auto lock = disk->lock(*directory);
@@ -259,8 +259,9 @@ Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& 
         if (isHosted) return attachTo(*disk, *directory);
         return Error{
             storage::Errc::Missing,
-            Core::tr("Nobody hosts an ensemble in %1. Start it, or name the directory it was started in.",
-                     *directory)};
+            Core::tr(
+                "No ensemble is running in %1. Start it, or specify the directory in which it was started.",
+                *directory)};
     });
 }
 
@@ -271,10 +272,9 @@ hostLab(const ensemble::LabOptions& options, host::Quit& quit,
     auto opened = openLab(options, [&quit] { quit.request(); }, makeMember);
     if (!opened) return opened.error();
     if (opened->attached)
-        return Error{
-            storage::Errc::Locked,
-            Core::tr("Another process hosts the ensemble in %1 already. Work with it there, or end it first.",
-                     opened->ensemble->view().directory)};
+        return Error{storage::Errc::Locked, Core::tr("Another process is already running the ensemble in %1. "
+                                                     "Use the running ensemble, or stop it first.",
+                                                     opened->ensemble->view().directory)};
     const Sentence problem =
         askAndWait([&](const auto& done) { opened->ensemble->actOnAll(ensemble::Verb::Start, done); });
     const auto watching = up(*opened->ensemble, problem);

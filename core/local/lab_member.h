@@ -1,5 +1,5 @@
-// LabMember: a member of a lab, whose ports may change; and what makes the members, so that a lab's servers
-// run in this process (local/hosted_server.h) or each in one of its own (launch/process_server.h).
+// LabMember is a server of a lab whose ports can change. MakeMember is its factory, which decides whether a
+// server runs in this process (local/hosted_server.h) or in a separate one (launch/process_server.h).
 #pragma once
 
 #include "ensemble/group.h"
@@ -12,7 +12,7 @@ namespace zk::local {
 
 class LabMember : public ensemble::Member {
   public:
-    // It was given other ports: the view tells them from now on, and the server has them when it starts anew.
+    // Replaces the configuration. The view shows it immediately; the server uses it after a restart.
     void configure(lab::Server server) {
         const std::lock_guard lock(serverMutex_);
         server_ = std::move(server);
@@ -26,7 +26,7 @@ class LabMember : public ensemble::Member {
         return server_;
     }
 
-    // Works on its data, which lies there. Nobody else may have it open.
+    // Inspects or changes the server's data on `disk`. The data must not be open elsewhere.
     Result<server::DataEnd> workOnData(storage::Disk& disk, server::AtRest what) const;
 
     HeldPorts& ports_;
@@ -37,8 +37,8 @@ class LabMember : public ensemble::Member {
     lab::Server server_;
 };
 
-// Its events go to the observers; `changed` is called on a thread of the member's own. `ports` holds those of
-// the server until it starts. Observers and ports outlive it.
+// Creates a member that reports its events to `observers` and calls `changed` on its own thread. `ports`
+// reserves the server's ports until it starts. `observers` and `ports` must outlive the member.
 using MakeMember = std::function<std::shared_ptr<LabMember>(
     lab::Server server, HeldPorts& ports, ensemble::Observers& observers, std::function<void()> changed)>;
 

@@ -13,8 +13,6 @@ using trace::ServerState;
 
 namespace {
 
-constexpr auto kRejoinPatience = std::chrono::seconds(60); // for a server to load its data and to catch up
-
 std::set<Sid> sidsOf(const ensemble::Ensemble& ensemble, const std::function<bool(const ServerView&)>& fits) {
     std::set<Sid> found;
     for (const ServerView& server : ensemble.view().servers)
@@ -29,13 +27,28 @@ std::set<Sid> common(const std::set<Sid>& some, const std::set<Sid>& others) {
     return both;
 }
 
+// A cut link is the likely cause of a timeout, and the server's log does not show it.
+Sentence rejoinError(Sid late, const ensemble::Links& cuts) {
+    if (cuts.empty())
+        return Core::tr("Server %1 is still not serving clients after the configuration change. See its log "
+                        "for the cause.",
+                        late);
+    Sentence message =
+        Core::tr("Server %1 is still not serving clients after the configuration change.", late);
+    for (const ensemble::Link& cut : cuts)
+        message = ensemble::joined(message, Core::tr("The link from server %1 to server %2 is cut. Restore "
+                                                     "it in the classroom, or run: viv ensemble heal %1 %2",
+                                                     cut.from, cut.to));
+    return message;
+}
+
 } // namespace
 
 void Rollout::changed() {
     {
-        const std::lock_guard lock(mutex_); // who is about to wait is told, too
+        const std::lock_guard lock(mutex_); // Ensures that a thread about to wait does not miss this.
     }
-    told_.notify_all();
+    wakeUp_.notify_all();
 }
 
 void Rollout::close() {
@@ -43,7 +56,7 @@ void Rollout::close() {
         const std::lock_guard lock(mutex_);
         closed_ = true;
     }
-    told_.notify_all();
+    wakeUp_.notify_all();
 }
 
 bool Rollout::closed() {
@@ -74,7 +87,7 @@ bool Rollout::canSpareOne(const Quorum& quorum) const {
     });
 }
 
-// The leader last: each time it goes, another is elected.
+// Picks the leader last, because each restart of a leader causes an election.
 Sid Rollout::next(const std::set<Sid>& left) const {
     const std::set<Sid> others = sidsOf(ensemble_, [&](const ServerView& server) {
         return left.contains(server.sid) && server.state != ServerState::Leading;
@@ -102,7 +115,7 @@ Sentence Rollout::renew(std::set<Sid> servers, const Quorum& before, const Quoru
     return awaitServing(servers);
 }
 
-// Those that somebody stops or pauses meanwhile are not waited for.
+// Does not wait for servers that are stopped or paused in the meantime.
 Sentence Rollout::awaitServing(const std::set<Sid>& servers) {
     std::set<Sid> late;
     const auto allServe = [&] {
@@ -114,10 +127,9 @@ Sentence Rollout::awaitServing(const std::set<Sid>& servers) {
         return late.empty();
     };
     std::unique_lock lock(mutex_);
-    if (told_.wait_for(lock, kRejoinPatience, [&] { return closed_ || allServe(); }))
-        return closed_ ? Core::tr("The ensemble was closed meanwhile.") : Sentence();
-    return Core::tr("Server %1 has its new configuration, and does not serve yet. Its log says why.",
-                    *late.begin());
+    if (wakeUp_.wait_for(lock, rejoinTimeout_, [&] { return closed_ || allServe(); }))
+        return closed_ ? Core::tr("The ensemble was shut down before the change finished.") : Sentence();
+    return rejoinError(*late.begin(), ensemble_.view().cuts);
 }
 
 } // namespace zk::local

@@ -1,8 +1,8 @@
-// Rollout: brings a changed configuration to the servers of an ensemble that run, by starting them anew: one
-// after another, the leader last, as long as the others can do without one; otherwise together, which takes
-// as long as an election.
+// Rollout applies a changed configuration to a running ensemble by restarting its servers. If the quorum
+// survives the loss of any one server, it restarts them one at a time, the leader last. Otherwise it restarts
+// them together, which interrupts service for one election.
 //
-// Its calls wait for the servers, and come on one thread of their owner's.
+// Its calls block until the servers respond. The owner must make them from a single thread.
 #pragma once
 
 #include "base/quorum.h"
@@ -18,19 +18,22 @@ namespace zk::local {
 
 class Rollout {
   public:
-    explicit Rollout(ensemble::Ensemble& ensemble) : ensemble_(ensemble) {}
+    // `rejoinTimeout` is how long a restarted server may take to load its data and catch up.
+    explicit Rollout(ensemble::Ensemble& ensemble, Duration rejoinTimeout = std::chrono::seconds(60))
+        : ensemble_(ensemble), rejoinTimeout_(rejoinTimeout) {}
 
-    // Any thread: something of the servers has changed; the ensemble closes, so nobody is waited for any
-    // more.
+    // These may be called on any thread. Call changed() when a server's state changes. Call close() when the
+    // ensemble closes, to end any wait.
     void changed();
     void close();
     bool closed();
 
     std::set<Sid> running() const;
     std::set<Sid> serving() const;
-    // Carries it out, and waits for the outcome: an empty string, or what is wrong.
+    // Performs the operation and waits for it. Returns an error message, or an empty one on success.
     Sentence act(ensemble::Verb verb, Sid sid);
-    // Starts those of `servers` that run anew, and waits until they serve. `before` and `after`: who votes.
+    // Restarts those of `servers` that are running, and waits until they serve clients. `before` and `after`
+    // are the voters of the old and the new configuration.
     Sentence renew(std::set<Sid> servers, const Quorum& before, const Quorum& after, bool together = false);
 
   private:
@@ -39,8 +42,9 @@ class Rollout {
     Sentence awaitServing(const std::set<Sid>& servers);
 
     ensemble::Ensemble& ensemble_;
+    const Duration rejoinTimeout_;
     std::mutex mutex_;
-    std::condition_variable told_;
+    std::condition_variable wakeUp_;
     bool closed_ = false;
 };
 

@@ -1,6 +1,8 @@
 // Labs that grow, shrink and move to other ports, with clients on them.
 #include "labs.h"
 
+#include "local/rollout.h"
+
 #include <fstream>
 
 namespace zk::local {
@@ -214,6 +216,21 @@ TEST_F(Members, AServerStaysWhereTheOthersWouldHaveNoQuorum) {
     ASSERT_EQ(remove(ensemble, 1), "") << "it does not run, so nobody misses it";
     EXPECT_TRUE(isUp(ensemble, 1));
     EXPECT_EQ(ensemble.view().servers.size(), 2U);
+}
+
+TEST_F(Members, ARejoinTimeoutNamesTheCutLinksAndHowToRestoreThem) {
+    ensemble::Ensemble& ensemble = start();
+    ASSERT_EQ(one(ensemble, Verb::Stop, 1), "");
+    ASSERT_EQ(link(ensemble, LinkVerb::Cut, 2, 1), "");
+    ASSERT_EQ(link(ensemble, LinkVerb::Cut, 3, 1), "");
+    ASSERT_EQ(one(ensemble, Verb::Start, 1), "");
+    ASSERT_TRUE(eventually([&] { return ensemble.view().servers.front().state == ServerState::Looking; }));
+    const Quorum voters(std::set<Sid>{1, 2, 3});
+    Rollout rollout(ensemble, std::chrono::milliseconds(50));
+    const std::string message = rollout.renew(std::set<Sid>{1}, voters, voters).english();
+    for (const char* expected : {"Server 1 is still not serving", "from server 2 to server 1 is cut",
+                                 "viv ensemble heal 2 1", "viv ensemble heal 3 1"})
+        EXPECT_NE(message.find(expected), std::string::npos) << message;
 }
 
 TEST_F(Members, ClientPortsMoveAndTheSessionsFollow) {

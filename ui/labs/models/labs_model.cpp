@@ -38,7 +38,7 @@ int LabsModel::columnCount(const QModelIndex& parent) const {
 
 QString LabsModel::stateOf(int row) const {
     const SavedLab& lab = at(row);
-    if (isOpenHere(row)) return tr("open here");
+    if (isOpenHere(row)) return tr("open in this window");
     if (lab.process != 0) return tr("open in process %1").arg(lab.process);
     return lab.problem.empty() ? tr("closed") : fromCore(lab.problem);
 }
@@ -53,8 +53,7 @@ QVariant LabsModel::data(const QModelIndex& index, int role) const {
     case Name: return fromUtf8(lab.name);
     case Servers: return known ? serversText(lab.servers, lab.observers) : QString();
     case Ports: return portsText(lab.clientPorts);
-    case Data:
-        return !known ? QString() : lab.dataBytes == 0 ? tr("none yet") : sizeText(qint64(lab.dataBytes));
+    case Data: return !known ? QString() : lab.dataBytes == 0 ? tr("empty") : sizeText(qint64(lab.dataBytes));
     case Written:
         return lab.writtenMs == 0 ? QString()
                                   : tr("%1 ago").arg(ageText(std::max<qint64>(0, nowMs_ - lab.writtenMs)));
@@ -70,7 +69,7 @@ QVariant LabsModel::headerData(int section, Qt::Orientation orientation, int rol
     case Servers: return tr("Servers");
     case Ports: return tr("Client ports");
     case Data: return tr("Data");
-    case Written: return tr("Written");
+    case Written: return tr("Last write");
     case State: return tr("State");
     default: return {};
     }
@@ -78,8 +77,7 @@ QVariant LabsModel::headerData(int section, Qt::Orientation orientation, int rol
 
 QString serversText(int servers, int observers) {
     if (observers == 0) return QLocale().toString(servers);
-    return observers == 1 ? LabsModel::tr("%1 and 1 observer").arg(servers)
-                          : LabsModel::tr("%1 and %2 observers").arg(servers).arg(observers);
+    return LabsModel::tr("%1 + %Ln observers", nullptr, observers).arg(servers);
 }
 
 QString portsText(const std::vector<std::uint16_t>& ports) {
@@ -98,16 +96,18 @@ QString portsInRow(int first, int count) {
 }
 
 QString quorumText(int servers) {
-    if (servers == 1) return LabsModel::tr("One server alone: when it fails, no other takes over.");
+    if (servers == 1) return LabsModel::tr("A standalone server has no fault tolerance.");
     const int quorum = servers / 2 + 1, failures = servers - quorum;
     if (failures == 0)
-        return LabsModel::tr(
-            "A quorum needs both: when one fails, the lab stops serving. With three, one may fail.");
-    const QString bears =
-        failures == 1
-            ? LabsModel::tr("%1 of %2 make a quorum: one may fail.").arg(quorum).arg(servers)
-            : LabsModel::tr("%1 of %2 make a quorum: %3 may fail.").arg(quorum).arg(servers).arg(failures);
-    return servers % 2 == 1 ? bears : LabsModel::tr("%1 An even number gains nothing.").arg(bears);
+        return LabsModel::tr("With two servers, the quorum is 2, so the lab stops serving if either fails. "
+                             "Three servers tolerate one failure.");
+    const QString tolerance =
+        LabsModel::tr("The quorum is %1 of %2, so the lab tolerates %Ln server failures.", nullptr, failures)
+            .arg(quorum)
+            .arg(servers);
+    return servers % 2 == 1
+               ? tolerance
+               : LabsModel::tr("%1 An even number of servers adds no fault tolerance.").arg(tolerance);
 }
 
 QString freeLabName(const std::vector<SavedLab>& labs, const QString& first) {

@@ -113,7 +113,7 @@ QVariant LogModel::data(const QModelIndex& index, int role) const {
 
 QVariant LogModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == Time ? tr("Time") : section == Server ? tr("Server") : tr("What it says");
+    return section == Time ? tr("Time") : section == Server ? tr("Server") : tr("Message");
 }
 
 } // namespace viv

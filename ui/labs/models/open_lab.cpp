@@ -27,7 +27,7 @@ QString OpenLab::name() const {
     if (asked_.data == Options::Data::Temporary) return tr("temporary");
     if (asked_.data == Options::Data::Memory) return tr("in memory");
     if (ensemble_) return fromUtf8(ensemble_->view().name);
-    return asked_.name.empty() ? tr("the new lab") : fromUtf8(asked_.name);
+    return asked_.name.empty() ? tr("new lab") : fromUtf8(asked_.name);
 }
 
 QString OpenLab::placeOf(const Options& lab) {
@@ -51,18 +51,18 @@ void OpenLab::take(zk::Result<zk::ensemble::Stage::Opened> result, When when) {
     if (!result) {
         Q_EMIT refused(fromCore(result.error().sentence()));
     } else if (when == When::OnlyIfHosted && !result->attached) {
-        // Destroying an ensemble joins its threads: not here.
+        // Destroying an ensemble joins its threads, which must not block the GUI thread.
         QThreadPool::globalInstance()->start(
             [held = std::move(result->ensemble)]() mutable { held.reset(); });
         Q_EMIT refused({});
     } else {
         show(*result);
     }
-    goOn();
+    runDeferred();
 }
 
-// With what had to wait while it was on its way up or down.
-void OpenLab::goOn() {
+// Runs the request that was deferred while the lab was opening or closing.
+void OpenLab::runDeferred() {
     if (busy_) return;
     if (const auto waiting = std::exchange(waiting_, nullptr)) waiting();
 }
@@ -72,7 +72,7 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
     progress_.clear();
     log_.clear();
     standing_ = {};
-    if (ensemble_) ensemble_.release()->deleteLater(); // perhaps it is what calls
+    if (ensemble_) ensemble_.release()->deleteLater(); // It may be the caller.
     ensemble_ = std::make_unique<LiveEnsemble>(opened.ensemble, opened.attached);
     dialer_ = opened.dialer;
     connect(ensemble_.get(), &LiveEnsemble::viewChanged, this, &OpenLab::onView);
@@ -82,7 +82,7 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
             [this] { progress_.setServers(ensemble_->view().servers, seconds(), true); });
     sampler_.start(Progress::kSampleEveryMs);
     closed_ = false;
-    if (isKept()) { // it has its servers and ports now
+    if (isKept()) { // The lab now exists, with its own servers and ports.
         asked_.mustExist = true;
         asked_.clientPort.reset();
     }
@@ -109,20 +109,20 @@ void OpenLab::close(std::function<void()> next) {
         sampler_.stop();
         if (!problem.isEmpty()) qWarning("%s", qUtf8Printable(problem));
         next();
-        goOn();
+        runDeferred();
     });
 }
 
 void OpenLab::setSession(Session* session) {
     session_ = session;
     if (session == nullptr) return;
-    connect(session, &QObject::destroyed, [needed = dialer_] {}); // by the session, to its end
+    connect(session, &QObject::destroyed, [needed = dialer_] {}); // Keeps the dialer alive for the session.
     connect(session, &Session::remedyAsked, this, [this] {
         if (!ensemble_) return;
         ensemble_->actOnAll(Verb::Resume);
         ensemble_->actOnAll(Verb::Start);
     });
-    leadSession();
+    updateSession();
 }
 
 zk::client::ConnectString OpenLab::addresses() const {
@@ -132,8 +132,8 @@ zk::client::ConnectString OpenLab::addresses() const {
     return all;
 }
 
-// To where the servers are, once one of them serves, and with what is known of them while none does.
-void OpenLab::leadSession() {
+// Points the session at the servers once one is serving. Until then, gives it the reason to display.
+void OpenLab::updateSession() {
     if (!session_ || !ensemble_) return;
     const QString trouble = standing_.trouble();
     const bool starts =
@@ -153,8 +153,8 @@ void OpenLab::leadSession() {
     if (!finds) session_->goTo(addresses().servers);
 }
 
-// How far the servers have got is looked up as often as it is drawn: to hear of every transaction would cost
-// them more than it shows. What has changed besides is found here, too, should nobody have told of it.
+// Polls the servers' zxids once per chart update, because an event for every transaction would slow them
+// down. This also picks up any other change that was not reported.
 void OpenLab::sample() {
     ensemble_->look();
     servers_.setServers(ensemble_->view().servers);
@@ -168,7 +168,7 @@ void OpenLab::onView() {
     progress_.setServers(view.servers, seconds());
     standing_.setServers(view.servers, starting_);
     findPortConflicts();
-    leadSession();
+    updateSession();
     Q_EMIT changed();
 }
 
@@ -190,7 +190,7 @@ void OpenLab::onEvents(const std::vector<Event>& events) {
     log_.append(events);
     standing_.take(events);
     const auto decides = [](const Event& event) { return event.is<zk::trace::ElectionDecided>(); };
-    if (std::ranges::any_of(events, decides)) Q_EMIT changed(); // why who leads is known
+    if (std::ranges::any_of(events, decides)) Q_EMIT changed(); // The reason for the result is now known.
 }
 
 } // namespace viv

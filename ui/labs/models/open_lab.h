@@ -1,7 +1,7 @@
-// OpenLab: a lab that this window has open: its ensemble, what is known of its servers, and the session that
-// its tab stands on. Several stand side by side, and what happens to one is nothing to the others.
+// OpenLab is a lab that is open in the console: its ensemble, the state of its servers, and the session of
+// its tab. Several labs can be open, and they are independent of each other.
 //
-// All calls on the GUI thread; none waits.
+// All calls must be made on the GUI thread. None of them blocks.
 #pragma once
 
 #include <QObject>
@@ -30,28 +30,28 @@ class OpenLab : public QObject {
     OpenLab(zk::ensemble::Stage& stage, Options asked, QObject* parent = nullptr);
     ~OpenLab() override;
 
-    // Hosts it and starts its servers, or attaches to it where another process does; opened() or refused()
-    // follows. OnlyIfHosted: it is refused, without a word, where nobody hosts it.
+    // Hosts the lab and starts its servers, or attaches if another process hosts it. Then emits opened() or
+    // refused(). With OnlyIfHosted, it emits refused() with an empty message if no process hosts the lab.
     enum class When { Always, OnlyIfHosted };
     void open(When when = When::Always);
-    // Stops its servers, or leaves them where another process hosts them; then `next`. What is under way goes
-    // before.
+    // Stops the servers, or detaches if another process hosts them, then calls `next`. Waits for an open or
+    // close in progress first.
     void close(std::function<void()> next);
 
-    // As it was asked for, and once it is there, how to open it again.
+    // Returns the requested options. Once the lab is open, they describe how to reopen it.
     const Options& asked() const { return asked_; }
     void rename(const std::string& name);
-    // What a kept lab is found by: its name, or the directory where it has none.
+    // Returns the "place" that identifies a saved lab: its directory if one was given, or else its name.
     static QString placeOf(const Options& lab);
     QString place() const { return placeOf(asked_); }
-    // As the window calls it.
+    // Returns the display name.
     QString name() const;
     bool isKept() const { return asked_.data == Options::Data::Kept; }
 
-    // Null until it is open; its view stays when it is closed.
+    // Returns null until the lab has opened. After it closes, the last view remains available.
     LiveEnsemble* ensemble() const { return ensemble_.get(); }
     bool isClosed() const { return closed_; }
-    // By this process: closing the lab stops its servers.
+    // Returns true if this process hosts the lab, so that closing it stops its servers.
     bool isHostedHere() const { return ensemble_ && !closed_ && !ensemble_->attached(); }
     ServersModel& servers() { return servers_; }
     LogModel& log() { return log_; }
@@ -60,33 +60,33 @@ class OpenLab : public QObject {
     // Returns true if a server has failed to start and its client port is in use.
     bool hasPortConflict() const { return !portProblems_.isEmpty(); }
 
-    // Reaches its servers, once it is open.
+    // Returns the dialer for the lab's servers. Valid once the lab is open.
     zk::ensemble::Dialer& dialer() const { return *dialer_; }
-    // Of its tab; null where that is closed.
+    // Returns the session of the lab's tab, or null if the tab is closed.
     Session* session() const { return session_; }
     void setSession(Session* session);
-    // Where clients find its servers: those that have their port. Who holds the port of another is not ours.
+    // Returns the client addresses. Omits servers that failed to start, as another program may own the port.
     zk::client::ConnectString addresses() const;
 
   Q_SIGNALS:
     void opened();
     void refused(const QString& sentence);
-    // Its servers, or how it stands.
+    // Emitted when the servers or the lab's status change.
     void changed();
-    // A verb that was refused: a sentence.
+    // Emitted with the error message when an operation on a server fails.
     void said(const QString& sentence);
 
   private:
     void take(zk::Result<zk::ensemble::Stage::Opened> result, When when);
     void show(const zk::ensemble::Stage::Opened& opened);
-    void goOn();
+    void runDeferred();
     void sample();
     void onView();
     void onEvents(const std::vector<zk::trace::Event>& events);
-    void leadSession();
+    void updateSession();
     void findPortConflicts();
     void reportRefusal(const QString& sentence);
-    // Of the clock of its servers, which run in real time.
+    // Returns the time on the servers' clock, which is real time.
     static double seconds() {
         return Progress::secondsOf(zk::Instant(std::chrono::steady_clock::now().time_since_epoch()));
     }
@@ -103,8 +103,8 @@ class OpenLab : public QObject {
     QPointer<Session> session_;
     QStringList portProblems_; // The error messages of the servers whose client port is in use.
     bool starting_ = false, closed_ = false;
-    bool busy_ = false;             // on its way up or down
-    std::function<void()> waiting_; // until it is not
+    bool busy_ = false;             // True while the lab is opening or closing.
+    std::function<void()> waiting_; // Runs when `busy_` becomes false.
 };
 
 } // namespace viv

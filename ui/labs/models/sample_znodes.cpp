@@ -45,7 +45,7 @@ void addSampleZnodes(Session& session, QObject* receiver, std::function<void(con
         if (!outcomes) return done(fromCore(outcomes.error().sentence()));
         for (const auto& each : *outcomes)
             if (each.err == zk::jute::ErrorCode::NodeExists)
-                return done(Session::tr("The znode /shop exists already, so nothing was added."));
+                return done(Session::tr("No sample znodes were added, because /shop already exists."));
         done({});
     });
     session.use([answered](zk::client::Client& client) { client.multi(sampleZnodes(), answered); });

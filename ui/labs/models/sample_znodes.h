@@ -1,5 +1,5 @@
-// Sample znodes for a lab that is still empty: a small shop with its configuration, its services that are up,
-// who holds a lock and who waits for it, and a queue of orders.
+// Sample znodes for an empty lab. They model a small shop: its configuration, registered services, a lock
+// with a holder and a waiter, and a queue of orders.
 #pragma once
 
 #include "client/client.h"
@@ -14,11 +14,11 @@ namespace viv {
 
 class Session;
 
-// All of them below /shop, which does not exist yet; in one transaction. Services and locks are ephemerals of
-// this session.
+// Returns the operations of one transaction that creates /shop and its descendants. The services and locks
+// are ephemeral znodes.
 std::vector<zk::client::Op> sampleZnodes();
 
-// `done` is told why nothing was made, or an empty text; on the GUI thread, while the receiver lives.
+// Calls `done` on the GUI thread with an error message, or an empty string, unless `receiver` was destroyed.
 void addSampleZnodes(Session& session, QObject* receiver, std::function<void(const QString& problem)> done);
 
 } // namespace viv

@@ -72,7 +72,7 @@ QString Standing::reasonFor(Sid winner) const {
     why += rivals.size() == inEpoch ? tr("same zxid") : tr("latest zxid");
     if (!rivals.empty()) {
         if (*rivals.rbegin() > winner) return {};
-        // A larger one that came too late, or had less, had no part in it.
+        // A server with a larger id may have joined too late, or had an older epoch or zxid.
         const bool everybody = rivals.size() + 1 == voting_.size();
         QStringList ids;
         for (const Sid each : rivals)
@@ -85,15 +85,15 @@ QString Standing::reasonFor(Sid winner) const {
 QString Standing::summary() const {
     if (state_ == State::Stopped) return tr("Stopped");
     if (state_ == State::Starting) return tr("Starting\u2026");
-    if (voters_ == 1) return running_ == 1 ? tr("One server, alone") : tr("Its only server is not running");
-    return needed() == 1 ? tr("%1 of %2 run").arg(running_).arg(voters_)
-                         : tr("%1 of %2 run, %3 are needed").arg(running_).arg(voters_).arg(needed());
+    if (voters_ == 1) return running_ == 1 ? tr("Standalone server") : tr("Server not running");
+    return needed() == 1 ? tr("%1 of %2 running").arg(running_).arg(voters_)
+                         : tr("%1 of %2 running, quorum %3").arg(running_).arg(voters_).arg(needed());
 }
 
 QString Standing::leader() const {
     if (state_ != State::Serving || voters_ == 1) return {};
-    const QString leads = tr("%1 leads").arg(leader_);
-    return leader_ == elected_ && !reason_.isEmpty() ? QStringLiteral("%1: %2").arg(leads, reason_) : leads;
+    if (leader_ != elected_ || reason_.isEmpty()) return tr("Leader: server %1").arg(leader_);
+    return tr("Leader: server %1 (%2)").arg(leader_).arg(reason_);
 }
 
 QString Standing::trouble() const {
@@ -102,7 +102,7 @@ QString Standing::trouble() const {
     case State::Starting: return tr("The servers are starting.");
     case State::Lacking:
         return voters_ == 1 ? tr("The lab's only server is not running.")
-                            : tr("No majority: %1 of %2 servers run, %3 are needed.")
+                            : tr("No quorum: %1 of %2 servers running, %3 required.")
                                   .arg(running_)
                                   .arg(voters_)
                                   .arg(needed());

@@ -1,8 +1,8 @@
-// Standing: how an ensemble stands, in words: how many of its voting servers run and how many are needed, and
-// who leads and why.
+// Standing describes the status of an ensemble: how many voters are running, the quorum size, which server is
+// the leader, and why it won.
 //
-// Why is known of an election that was seen: what each server came with (its epoch, its last zxid and its
-// id), and whom the winner had heard when it was decided. Of any other election nothing is said.
+// The reason is known only for an election that the console observed. It is derived from each server's epoch,
+// last zxid and id, and from the votes that the winner had received.
 #pragma once
 
 #include "ensemble/ensemble.h"
@@ -21,27 +21,27 @@ class Standing {
 
   public:
     enum class State {
-        Stopped,  // no server runs
-        Starting, // as Stopped, and they are on their way
-        Lacking,  // too few run
-        Electing, // enough run, and nobody leads yet
+        Stopped,  // No server is running.
+        Starting, // No server is running yet, but a start was requested.
+        Lacking,  // The running servers are not a quorum.
+        Electing, // A quorum is running, but there is no leader yet.
         Serving,
     };
 
-    // `starting`: they have been told to start.
+    // `starting` is true if a start of the servers has been requested.
     void setServers(const std::vector<zk::ensemble::ServerView>& servers, bool starting = false);
     void take(const std::vector<zk::trace::Event>& events);
 
     State state() const { return state_; }
-    // Servers that vote, those of them that run, and how many make a quorum.
+    // These return the number of voters, of running voters, and of voters in a quorum.
     int voters() const { return voters_; }
     int running() const { return running_; }
     int needed() const { return voters_ / 2 + 1; }
-    // "2 of 4 run, 3 are needed"
+    // Returns, for example, "2 of 4 running, quorum 3".
     QString summary() const;
-    // "3 leads: same epoch, same zxid, largest id"; empty where nobody does.
+    // Returns, for example, "Leader: server 3 (same epoch, same zxid, largest id)". Empty without a leader.
     QString leader() const;
-    // Why no client is served, as a sentence; empty while they are.
+    // Returns why clients are not being served, or an empty string if they are.
     QString trouble() const;
 
   private:
@@ -55,9 +55,9 @@ class Standing {
     int voters_ = 0, running_ = 0, paused_ = 0;
     zk::Sid leader_ = 0;
     std::set<zk::Sid> voting_;
-    std::map<zk::Sid, Candidate> came_;          // into the election that they are, or were last, in
-    std::map<zk::Sid, std::set<zk::Sid>> heard_; // whose votes a server has had since it began to look
-    zk::Sid elected_ = 0;                        // whom the last election that was seen to its end chose
+    std::map<zk::Sid, Candidate> came_;          // Each server's state at the start of its latest election.
+    std::map<zk::Sid, std::set<zk::Sid>> heard_; // The senders of the votes that each has received since.
+    zk::Sid elected_ = 0;                        // The winner of the last observed election.
     QString reason_;
 };
 

@@ -75,7 +75,7 @@ QWidget* EnsemblePanel::makeHead() {
     });
     menuButton_ = new QToolButton(head);
     menuButton_->setIcon(icon(QStringLiteral("more")));
-    menuButton_->setToolTip(tr("What can be done with the lab"));
+    menuButton_->setToolTip(tr("Lab actions"));
     menuButton_->setAccessibleName(menuButton_->toolTip());
     menuButton_->setPopupMode(QToolButton::InstantPopup);
     menuButton_->setMenu(menu_);
@@ -228,8 +228,9 @@ void EnsemblePanel::refreshHead() {
     leader_->setVisible(shown && lab_->standing().voters() > 1 && state != Standing::State::Stopped);
     if (!shown) return;
     standing_->setText(lab_->standing().summary());
-    standing_->setToolTip(quorumText(lab_->standing().voters()) +
-                          (lab_->ensemble()->attached() ? tr("\nAnother process runs it.") : QString()));
+    standing_->setToolTip(
+        quorumText(lab_->standing().voters()) +
+        (lab_->ensemble()->attached() ? tr("\nThis lab runs in another process.") : QString()));
     const Theme& theme = themeOf(*this);
     const QColor colour = state == Standing::State::Lacking    ? theme.crashed
                           : state == Standing::State::Electing ? theme.looking
@@ -273,11 +274,11 @@ void EnsemblePanel::offerPorts(OpenLab* lab, std::uint16_t first) {
 
 void EnsemblePanel::askToAdd(bool observer) {
     if (!lab_) return;
-    const QString joins = tr("The other servers restart one by one to learn of it.");
+    const QString joins = tr("The other servers will restart one at a time to load the new configuration.");
     question_->ask(
-        observer ? tr("An observer serves clients and does not vote. %1").arg(joins)
+        observer ? tr("An observer serves clients but does not vote. %1").arg(joins)
                  : tr("%1 %2").arg(quorumText(lab_->standing().voters() + 1), joins),
-        observer ? tr("Add the observer") : tr("Add the server"),
+        observer ? tr("Add observer") : tr("Add server"),
         [this, observer] {
             if (lab_) lab_->ensemble()->addServer(observer);
         },
@@ -291,7 +292,7 @@ void EnsemblePanel::askToRemove(zk::Sid sid) {
     if (at == servers.end()) return;
     const QString rest = at->observer ? QString() : quorumText(lab_->standing().voters() - 1);
     question_->ask(
-        tr("Server %1 and its folder are removed; the other servers have the same data. %2")
+        tr("Server %1 and its directory will be deleted. The other servers keep their copies of the data. %2")
             .arg(sid)
             .arg(rest)
             .trimmed(),

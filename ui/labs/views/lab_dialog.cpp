@@ -56,13 +56,14 @@ LabDialog::LabDialog(For what, std::vector<SavedLab> labs, const SavedLab& of, Q
       name_(new QLineEdit(this)), servers_(makeNumber(this, "servers", 1, kServersAtMost, 3)),
       observers_(makeNumber(this, "observers", 0, kServersAtMost - 3, 0)),
       port_(makeNumber(this, "port", kFirstPort, kLastPort, kFirstPort)),
-      tick_(makeNumber(this, "tick", 10, 60000, 2000)), fixedPorts_(new QRadioButton(tr("&From"), this)),
+      tick_(makeNumber(this, "tick", 10, 60000, 2000)),
+      fixedPorts_(new QRadioButton(tr("Starting &from"), this)),
       freePorts_(new QRadioButton(tr("An&y free ports"), this)),
-      samples_(new QCheckBox(tr("Sample &znodes of a small shop"), this)), data_(new QButtonGroup(this)),
+      samples_(new QCheckBox(tr("Add sample &znodes"), this)), data_(new QButtonGroup(this)),
       quorum_(makeWords(this)), ports_(makeWords(this)), note_(makeWords(this)), problem_(new QLabel(this)) {
     setWindowTitle(what == For::New    ? tr("New lab")
-                   : what == For::Copy ? tr("Clone the lab %1").arg(fromUtf8(of.name))
-                                       : tr("Rename the lab %1").arg(fromUtf8(of.name)));
+                   : what == For::Copy ? tr("Clone lab %1").arg(fromUtf8(of.name))
+                                       : tr("Rename lab %1").arg(fromUtf8(of.name)));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(540);
     name_->setObjectName(QStringLiteral("labName"));
@@ -77,7 +78,8 @@ LabDialog::LabDialog(For what, std::vector<SavedLab> labs, const SavedLab& of, Q
     form_->addRow(tr("&Name"), name_);
     QWidget* const parts[] = {makeData(), makeServers(), makePorts()};
     tick_->setSuffix(tr(" ms"));
-    tick_->setToolTip(tr("The unit of ZooKeeper's timeouts: a session's is 2 to 20 ticks"));
+    tick_->setToolTip(
+        tr("ZooKeeper's basic time unit (tickTime). Session timeouts range from 2 to 20 ticks."));
     if (what == For::New) {
         form_->addRow(tr("Data"), parts[0]);
         form_->addRow(tr("Servers"), parts[1]);
@@ -91,7 +93,8 @@ LabDialog::LabDialog(For what, std::vector<SavedLab> labs, const SavedLab& of, Q
         part->setVisible(form_->indexOf(part) >= 0);
     tick_->setVisible(what == For::New);
     samples_->setVisible(what == For::New);
-    samples_->setToolTip(tr("Its configuration, the services that are up, locks and orders, below /shop"));
+    samples_->setToolTip(
+        tr("Creates example data under /shop: configuration, registered services, locks and orders"));
     samples_->setObjectName(QStringLiteral("samples"));
     auto* column = makeDialogColumn(*this);
     column->addLayout(form_);
@@ -110,9 +113,9 @@ QWidget* LabDialog::makeData() {
     column->setSpacing(4);
     using Data = LabOptions::Data;
     const std::tuple<Data, const char*, QString> kinds[] = {
-        {Data::Kept, "kept", tr("&Kept under this name")},
+        {Data::Kept, "kept", tr("&Keep on disk under this name")},
         {Data::Temporary, "temporary", tr("Tem&porary: deleted when the lab is closed")},
-        {Data::Memory, "memory", tr("In &memory: no files at all")}};
+        {Data::Memory, "memory", tr("In &memory: no files are written")}};
     for (const auto& [kind, name, text] : kinds) {
         auto* choice = new QRadioButton(text, place);
         choice->setObjectName(QString::fromLatin1(name));
@@ -127,9 +130,9 @@ QWidget* LabDialog::makeData() {
 
 QWidget* LabDialog::makeServers() {
     auto* place = new QWidget(this);
-    servers_->setAccessibleName(tr("Servers that vote"));
+    servers_->setAccessibleName(tr("Voting servers"));
     observers_->setAccessibleName(tr("Observers"));
-    auto* vote = new QLabel(tr("that &vote, and"), place);
+    auto* vote = new QLabel(tr("&voters and"), place);
     vote->setBuddy(servers_);
     auto* observe = new QLabel(tr("&observers"), place);
     observe->setBuddy(observers_);
@@ -223,16 +226,16 @@ void LabDialog::judge() {
     port_->setMaximum(kLastPort - count() + 1);
     port_->setEnabled(fixedPorts_->isChecked());
     const SavedLab* shared = fixedPorts_->isChecked() ? labAtPorts(labs_, port_->value(), count()) : nullptr;
-    QString words = tr("Free ports are chosen when the lab is made, and kept.");
+    QString words = tr("Free ports are chosen when the lab is created, and do not change afterwards.");
     if (fixedPorts_->isChecked())
         words =
             count() == 1
-                ? tr("One port.")
-                : tr("%1 to %2, one for each server.").arg(port_->value()).arg(port_->value() + count() - 1);
+                ? tr("The lab uses one client port.")
+                : tr("Ports %1 to %2, one per server.").arg(port_->value()).arg(port_->value() + count() - 1);
     if (shared != nullptr)
-        words +=
-            QLatin1Char(' ') + tr("“%1” uses some of them, too, so only one of the two can run at a time.")
-                                   .arg(fromUtf8(shared->name));
+        words += QLatin1Char(' ') +
+                 tr("Lab “%1” also uses some of these ports, so the two labs cannot run at the same time.")
+                     .arg(fromUtf8(shared->name));
     ports_->setText(words);
     const bool kept = data_->checkedId() == int(LabOptions::Data::Kept);
     name_->setEnabled(kept);
@@ -240,7 +243,7 @@ void LabDialog::judge() {
     const bool own = what_ == For::Name && name == fromUtf8(of_.name);
     const bool taken = !own && std::any_of(labs_.begin(), labs_.end(),
                                            [&](const SavedLab& lab) { return fromUtf8(lab.name) == name; });
-    problem_->setText(kept && taken ? tr("There is a lab of this name already.") : QString());
+    problem_->setText(kept && taken ? tr("A lab with this name already exists.") : QString());
     problem_->setVisible(!problem_->text().isEmpty());
     make_->setEnabled(!kept || (!name.isEmpty() && !taken && !own));
 }

@@ -26,7 +26,7 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
     addVerb(QStringLiteral("restart"), tr("Restart all"), Verb::Restart);
     addVerb(QStringLiteral("pause"), tr("Pause all"), Verb::Pause);
     addVerb(QStringLiteral("play"), tr("Resume all"), Verb::Resume);
-    addVerb(QStringLiteral("crash"), tr("Crash all, as kill -9 does"), Verb::Crash);
+    addVerb(QStringLiteral("crash"), tr("Crash all (like kill -9)"), Verb::Crash);
     addSeparator();
     addAction(viv::icon(QStringLiteral("add")), tr("Add a server\u2026"), this,
               [this] { Q_EMIT addAsked(false); });
@@ -34,20 +34,19 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
               [this] { Q_EMIT addAsked(true); });
     remove_ = addMenu(tr("Remove a server"));
     addSeparator();
-    addAction(viv::icon(QStringLiteral("connect")), tr("Browse its znodes"), this, &LabMenu::browseAsked);
+    addAction(viv::icon(QStringLiteral("connect")), tr("Browse znodes"), this, &LabMenu::browseAsked);
     addAction(tr("Add sample znodes"), this, &LabMenu::samplesAsked);
     addAction(viv::icon(QStringLiteral("copy")), tr("Copy the connect string"), this, [this] {
         if (lab_) QGuiApplication::clipboard()->setText(fromUtf8(lab_->ensemble()->view().connectString));
     });
-    openFolder_ = addAction(viv::icon(QStringLiteral("folder")), tr("Open the folder"), this, [this] {
+    openFolder_ = addAction(viv::icon(QStringLiteral("folder")), tr("Open lab directory"), this, [this] {
         if (lab_) openFolder(lab_->ensemble()->view().directory);
     });
     addSeparator();
     addAction(viv::icon(QStringLiteral("add")), tr("New lab\u2026"), this, &LabMenu::newLabAsked);
     addAction(viv::icon(QStringLiteral("lab")), tr("Saved labs\u2026"), this, &LabMenu::labsAsked);
-    wipe_ =
-        addAction(viv::icon(QStringLiteral("trash")), tr("Wipe its data\u2026"), this, &LabMenu::wipeAsked);
-    takeBack_ = addAction(tr("Run it in this window"), this, &LabMenu::takeBackAsked);
+    wipe_ = addAction(viv::icon(QStringLiteral("trash")), tr("Wipe data…"), this, &LabMenu::wipeAsked);
+    takeBack_ = addAction(tr("Run lab in this window"), this, &LabMenu::takeBackAsked);
     close_ = addAction(viv::icon(QStringLiteral("close")), QString(), this, &LabMenu::closeAsked);
 }
 
@@ -82,7 +81,7 @@ void LabMenu::refresh() {
     openFolder_->setEnabled(!lab_->ensemble()->view().directory.empty());
     wipe_->setEnabled(openFolder_->isEnabled() && !attached);
     takeBack_->setVisible(attached);
-    close_->setText(attached ? tr("Close it here; its servers keep running") : tr("Close this lab"));
+    close_->setText(attached ? tr("Close lab (servers keep running)") : tr("Close this lab"));
 }
 
 void LabMenu::listServers() {

@@ -1,4 +1,4 @@
-// LabMenu: what can be done with a lab as a whole, and with its servers together.
+// LabMenu has the actions that apply to a whole lab or to all of its servers.
 #pragma once
 
 #include <QMenu>
@@ -15,9 +15,9 @@ class LabMenu : public QMenu {
 
   public:
     explicit LabMenu(QWidget* parent = nullptr);
-    // Null: there is none to do anything with.
+    // `lab` may be null.
     void setLab(OpenLab* lab);
-    // What can be done now.
+    // Enables the actions that are currently possible.
     void refresh();
 
   Q_SIGNALS:
@@ -26,9 +26,9 @@ class LabMenu : public QMenu {
     void samplesAsked();
     void browseAsked();
     void newLabAsked();
-    void labsAsked(); // those that are saved by name
+    void labsAsked(); // Requests the list of saved labs.
     void wipeAsked();
-    void takeBackAsked(); // from the process that hosts it
+    void takeBackAsked(); // Requests that the lab move from another process into this one.
     void closeAsked();
 
   private:
@@ -45,7 +45,7 @@ class LabMenu : public QMenu {
     QAction *openFolder_, *wipe_, *takeBack_, *close_;
 };
 
-// Opens a folder of this machine in the system's way.
+// Opens a local directory in the system's file manager.
 void openFolder(const std::string& directory);
 
 } // namespace viv

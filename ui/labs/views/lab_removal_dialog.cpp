@@ -45,14 +45,14 @@ void addRow(Table& list, const QStringList& cells) {
 } // namespace
 
 LabRemovalDialog::LabRemovalDialog(Act act, const SavedLab& lab, bool openHere, QWidget* parent)
-    : QDialog(parent), goes_(new QLabel(tr("Reading its contents…"), this)), rest_(new QLabel(this)),
+    : QDialog(parent), goes_(new QLabel(tr("Reading the lab's contents…"), this)), rest_(new QLabel(this)),
       problem_(new QLabel(this)),
-      first_(makeList(this, "goes", tr("What is deleted"), {tr("Path"), tr("Znodes"), tr("Size")})),
-      stays_(makeList(this, "stays", tr("What is kept"), {tr("Not the lab's: kept")})),
-      perform_(new QPushButton(act == Act::Wipe ? tr("&Wipe its data") : tr("&Delete the lab"), this)) {
+      first_(makeList(this, "goes", tr("Znodes to be deleted"), {tr("Path"), tr("Znodes"), tr("Size")})),
+      stays_(makeList(this, "stays", tr("Files to be kept"), {tr("Other files (will be kept)")})),
+      perform_(new QPushButton(act == Act::Wipe ? tr("&Wipe data") : tr("&Delete the lab"), this)) {
     const QString name = fromUtf8(lab.name);
-    setWindowTitle(act == Act::Wipe ? tr("Wipe the data of %1?").arg(name)
-                                    : tr("Delete the lab %1?").arg(name));
+    setWindowTitle(act == Act::Wipe ? tr("Wipe the data of lab %1?").arg(name)
+                                    : tr("Delete lab %1?").arg(name));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(540);
     auto* heading = new CutLabel(name, this);
@@ -92,14 +92,14 @@ LabRemovalDialog::LabRemovalDialog(Act act, const SavedLab& lab, bool openHere, 
 void LabRemovalDialog::makeRest(Act act, const SavedLab& lab, bool openHere) {
     QStringList sentences;
     if (act == Act::Wipe)
-        sentences += tr("Its servers start empty, with the same ports and settings.");
+        sentences += tr("The servers keep their ports and settings, and will start with no data.");
     else
-        sentences +=
-            tr("Its servers and their settings are deleted, and the folder %1 if nothing else is in it.")
-                .arg(fromUtf8(lab.directory));
+        sentences += tr("The lab's servers and their settings will be deleted. The directory %1 will also be "
+                        "deleted unless it contains other files.")
+                         .arg(fromUtf8(lab.directory));
     if (openHere)
-        sentences += act == Act::Wipe ? tr("They are running: they stop for this, and start again.")
-                                      : tr("They are running, and are stopped first.");
+        sentences += act == Act::Wipe ? tr("The servers are running, and will be restarted.")
+                                      : tr("The servers are running, and will be stopped first.");
     sentences += tr("This cannot be undone.");
     rest_->setText(oneAfterTheOther(sentences));
     if (act == Act::Delete)
@@ -108,11 +108,10 @@ void LabRemovalDialog::makeRest(Act act, const SavedLab& lab, bool openHere) {
 }
 
 void LabRemovalDialog::showContents(const LabContents& contents) {
-    QString words = contents.znodes == 0   ? tr("It has no znodes.")
-                    : contents.znodes == 1 ? tr("1 znode is deleted.")
-                                           : tr("%1 znodes are deleted.").arg(countText(contents.znodes));
+    QString words = contents.znodes == 0 ? tr("The lab has no znodes.")
+                                         : tr("%Ln znodes will be deleted.", nullptr, int(contents.znodes));
     if (contents.bytes > 0)
-        words += QLatin1Char(' ') + tr("Their values: %1.").arg(sizeText(qint64(contents.bytes)));
+        words += QLatin1Char(' ') + tr("Total data size: %1.").arg(sizeText(qint64(contents.bytes)));
     goes_->setText(words);
     for (const LabContents::Branch& branch : contents.first)
         addRow(*first_, {fromUtf8(branch.path), countText(branch.znodes), sizeText(qint64(branch.bytes))});
@@ -120,7 +119,7 @@ void LabRemovalDialog::showContents(const LabContents& contents) {
 }
 
 void LabRemovalDialog::showUnread(const QString& why) {
-    goes_->setText(tr("Its contents cannot be read: %1").arg(why));
+    goes_->setText(tr("Cannot read the lab's contents: %1").arg(why));
     perform_->setEnabled(true);
 }
 

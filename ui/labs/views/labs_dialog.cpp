@@ -43,7 +43,7 @@ LabsDialog::LabsDialog(LabsModel& model, QWidget* parent)
     connect(list_->selectionModel(), &QItemSelectionModel::currentChanged, this, &LabsDialog::refresh);
     connect(&model, &QAbstractItemModel::modelReset, this, &LabsDialog::selectAgain);
     list_->setEmptyText(
-        tr("Labs that you keep under a name appear here, with everything that was written to them."));
+        tr("Labs that you save under a name appear here. They keep their data between runs."));
     words_->setWordWrap(true);
     words_->setObjectName(QStringLiteral("labWords"));
     auto* close = new QPushButton(tr("Close"), this);
@@ -105,10 +105,10 @@ void LabsDialog::refresh() {
     delete_->setEnabled(row >= 0 && !elsewhere);
     say(row < 0     ? QString()
         : !readable ? fromCore(model_.at(row).problem)
-        : elsewhere
-            ? tr("Process %1 has it open. You can open it here too, and change it once it is closed there.")
-                  .arg(model_.at(row).process)
-            : QString());
+        : elsewhere ? tr("This lab is open in process %1. You can also open it here, but you cannot clone, "
+                         "rename, wipe or delete it until that process closes it.")
+                          .arg(model_.at(row).process)
+                    : QString());
 }
 
 } // namespace viv

@@ -47,16 +47,17 @@ LeaveDialog::LeaveDialog(const QStringList& kept, const QStringList& lost, bool 
         column->addWidget(words);
     };
     if (!kept.isEmpty()) {
-        say(tr("If you stop them, their data is kept, and programs that use them are disconnected."));
+        say(tr("If you stop the labs, their data is kept and their clients are disconnected."));
         say(canRunOn
-                ? tr("If you leave them running, each lab moves into a process of its own. Its servers "
-                     "restart at the same ports, so programs reconnect by themselves and keep their "
-                     "sessions. Vivarium shows the labs again at its next start.")
-                : tr("They cannot be left running: this needs the program viv, which is not installed."));
+                ? tr("If you leave the labs running, each moves to a background process. All servers restart "
+                     "on the same ports, including stopped ones, and cut links are restored. Clients "
+                     "reconnect and keep their sessions. The console reopens the labs at its next start.")
+                : tr("The labs cannot be left running, because the viv command-line program was not found."));
     }
     const QList<QCheckBox*> boxes = addLabBoxes(canRunOn ? kept : QStringList(), *column);
     if (!lost.isEmpty())
-        say(tr("These end in any case, and their data is lost: %1.").arg(lost.join(QStringLiteral(", "))));
+        say(tr("These labs cannot be left running, and their data will be lost: %1.")
+                .arg(lost.join(QStringLiteral(", "))));
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
     buttons->addStretch(1);
@@ -74,13 +75,13 @@ LeaveDialog::LeaveDialog(const QStringList& kept, const QStringList& lost, bool 
     };
     connect(button("stay", tr("Cancel")), &QPushButton::clicked, this, &QDialog::reject);
     QPushButton* runOn =
-        button("runOn", boxes.size() > 1 ? tr("&Leave selected labs running") : tr("&Leave them running"));
+        button("runOn", boxes.size() > 1 ? tr("&Leave selected labs running") : tr("&Leave running"));
     for (const QCheckBox* box : boxes)
         connect(box, &QCheckBox::toggled, runOn,
                 [runOn, boxes] { runOn->setEnabled(!checkedIndexes(boxes).isEmpty()); });
     runOn->setVisible(canRunOn && !kept.isEmpty());
     connect(runOn, &QPushButton::clicked, this, [choose] { choose(true); });
-    QPushButton* stop = button("stopLabs", boxes.size() > 1 ? tr("&Stop all labs") : tr("&Stop them"));
+    QPushButton* stop = button("stopLabs", boxes.size() > 1 ? tr("&Stop all labs") : tr("&Stop labs"));
     connect(stop, &QPushButton::clicked, this, [choose] { choose(false); });
     stop->setDefault(true);
     makePrimary(*stop);

@@ -1,5 +1,5 @@
-// LeaveDialog: what becomes of the labs that run when their window is closed: they are stopped, or go on
-// without it. Escape keeps the window open.
+// LeaveDialog asks, when the user quits, whether to stop the running labs or leave them running in the
+// background. Escape cancels quitting.
 #pragma once
 
 #include <QDialog>
@@ -10,8 +10,8 @@ class LeaveDialog : public QDialog {
     Q_OBJECT
 
   public:
-    // `kept`, `lost`: the names of those whose data stays, and of those that end with the window whatever is
-    // chosen. `canRunOn`: there is a program that hosts them.
+    // `kept` names the labs whose data is saved. `lost` names the temporary and in-memory labs, which always
+    // stop. `canRunOn` is true if `viv` is available to host labs in the background.
     LeaveDialog(const QStringList& kept, const QStringList& lost, bool canRunOn, QWidget* parent = nullptr);
 
   Q_SIGNALS:

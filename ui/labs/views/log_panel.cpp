@@ -45,12 +45,12 @@ LogPanel::LogPanel(QWidget* parent)
     table_->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
     words_->setObjectName(QStringLiteral("logWords"));
     words_->setPlaceholderText(tr("Filter the log (Ctrl+F)"));
-    words_->setAccessibleName(tr("Words to filter the log by"));
+    words_->setAccessibleName(tr("Filter the log by text"));
     words_->setClearButtonEnabled(true);
     kind_->setObjectName(QStringLiteral("logKind"));
     kind_->addItems({tr("All lines"), tr("Elections"), tr("Warnings and errors"), tr("Errors")});
-    kind_->setAccessibleName(tr("Lines to filter the log by"));
-    server_->setAccessibleName(tr("Server to filter the log by"));
+    kind_->setAccessibleName(tr("Filter the log by message type"));
+    server_->setAccessibleName(tr("Filter the log by server"));
     auto* clear = new QToolButton(this);
     clear->setIcon(icon(QStringLiteral("trash")));
     clear->setToolTip(tr("Clear the log"));
@@ -120,8 +120,8 @@ void LogPanel::follow() {
     const bool any = model_->total() != 0, seen = any && model_->rowCount() != 0;
     empty_->setVisible(!seen);
     table_->setVisible(seen);
-    emptyText_->setText(any ? tr("No line matches the filter.")
-                            : tr("Messages of the lab's servers appear here."));
+    emptyText_->setText(any ? tr("No lines match the filter.")
+                            : tr("Log messages from the lab's servers appear here."));
     clearFilter_->setVisible(any);
     if (seen && following_) table_->scrollToBottom();
 }

@@ -152,7 +152,8 @@ void ProgressChart::drawForeground(QPainter* painter, const QRectF&) {
 
 ZxidChart::ZxidChart(QWidget* parent)
     : ProgressChart(tr("Lag and state of each server over the last minute"),
-                    tr("The progress of each server appears here once the lab runs."), parent) {
+                    tr("Each server's lag behind the leader appears here while the lab is running."),
+                    parent) {
     setToolTip(
         tr("The lines show how many transactions each server is behind the leader. The bands show each "
            "server's state. Elections are shaded."));
@@ -331,9 +332,9 @@ void ZxidChart::drawKey(QPainter& painter, QPointF at, const std::set<ServerStat
 
 CommitsChart::CommitsChart(QWidget* parent)
     : ProgressChart(tr("Commits per second over the last minute"),
-                    tr("Commits per second appear here once the lab runs."), parent),
+                    tr("Commits per second appear here while the lab is running."), parent),
       line_(addLine()) {
-    setToolTip(tr("Transactions that the lab committed, per second."));
+    setToolTip(tr("The number of transactions that the lab commits per second."));
 }
 
 double CommitsChart::fill() {

@@ -85,13 +85,13 @@ QWidget* ServerCard::makeHead() {
     sid_->setFont(bold);
     word_->setFont(bold);
     start_ = button(Verb::Start, QStringLiteral("play"), tr("Start"));
-    pause_ = button(Verb::Pause, QStringLiteral("pause"), tr("Pause, or resume"));
+    pause_ = button(Verb::Pause, QStringLiteral("pause"), tr("Pause or resume"));
     pause_->setCheckable(true);
     // The button follows the server's state, not the click.
     connect(pause_, &QToolButton::clicked, this, [this] { pause_->setChecked(paused_); });
     stop_ = button(Verb::Stop, QStringLiteral("stop"), tr("Stop"));
     restart_ = button(Verb::Restart, QStringLiteral("restart"), tr("Restart"));
-    crash_ = button(Verb::Crash, QStringLiteral("crash"), tr("Crash, as kill -9 does"));
+    crash_ = button(Verb::Crash, QStringLiteral("crash"), tr("Crash (like kill -9)"));
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(6);
@@ -121,7 +121,7 @@ QWidget* ServerCard::makeFacts() {
     connect(copy, &QToolButton::clicked, this, &ServerCard::copyAddress);
     folder_ = new QToolButton(facts);
     folder_->setIcon(icon(QStringLiteral("folder")));
-    folder_->setToolTip(tr("Open this server's folder"));
+    folder_->setToolTip(tr("Open this server's directory"));
     folder_->setAccessibleName(folder_->toolTip());
     connect(folder_, &QToolButton::clicked, this, &ServerCard::openFolder);
     auto* text = new QVBoxLayout;
@@ -154,7 +154,7 @@ void ServerCard::setServer(const ServerView& server) {
     progress_->setText(tr("epoch %1   zxid %2").arg(server.epoch).arg(zxidText(server.zxid)));
     brief_->setText(tr("port %1   zxid %2").arg(server.clientPort).arg(zxidText(server.zxid)));
     progress_->setToolTip(fromUtf8(zk::hex(server.zxid)));
-    setToolTip(tr("Server %1, %2\n%3\nClients at %4\nDouble click: its page")
+    setToolTip(tr("Server %1, %2\n%3\nClient port %4\nDouble-click for details")
                    .arg(sid, word, progress_->text())
                    .arg(server.clientPort));
     ServerView lasting = server; // zxids move on ten times a second
@@ -230,12 +230,12 @@ void ServerCard::keyPressEvent(QKeyEvent* event) {
 void ServerCard::contextMenuEvent(QContextMenuEvent* event) {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->setDefaultAction(menu->addAction(tr("&Open its page\u2026"), this, &ServerCard::pageAsked));
-    menu->addAction(icon(QStringLiteral("copy")), tr("&Copy its address"), this, &ServerCard::copyAddress);
-    menu->addAction(icon(QStringLiteral("folder")), tr("Open its &folder"), this, &ServerCard::openFolder)
+    menu->setDefaultAction(menu->addAction(tr("&Open server details…"), this, &ServerCard::pageAsked));
+    menu->addAction(icon(QStringLiteral("copy")), tr("&Copy address"), this, &ServerCard::copyAddress);
+    menu->addAction(icon(QStringLiteral("folder")), tr("Open &directory"), this, &ServerCard::openFolder)
         ->setEnabled(!folder_->isHidden());
     menu->addSeparator();
-    menu->addAction(icon(QStringLiteral("trash")), tr("&Remove it\u2026"), this, &ServerCard::removeAsked)
+    menu->addAction(icon(QStringLiteral("trash")), tr("&Remove server…"), this, &ServerCard::removeAsked)
         ->setEnabled(removable_);
     menu->popup(event->globalPos());
 }

@@ -35,7 +35,7 @@ Table* makeRows(QStandardItemModel* rows, const QString& title, const QStringLis
     return table;
 }
 
-// Cell by cell, so that what is chosen stays.
+// Updates the cells in place, to preserve the selection.
 void fillRows(QStandardItemModel& rows, const QList<QStringList>& cells) {
     rows.setRowCount(int(cells.size()));
     for (int row = 0; row < cells.size(); ++row)
@@ -45,7 +45,7 @@ void fillRows(QStandardItemModel& rows, const QList<QStringList>& cells) {
         }
 }
 
-// The zoo.cfg as it was read, or where a server does not tell it, what came of it.
+// Returns the zoo.cfg that the server read, or its effective settings if the server does not report the file.
 QString configurationText(const NodeStatus& status) {
     if (!status.initialConfiguration.empty()) return fromUtf8(status.initialConfiguration);
     QString text;
@@ -71,17 +71,17 @@ ServerPage::ServerPage(OpenLab& lab, zk::Sid sid, QWidget* parent)
     : QDialog(parent), lab_(&lab), sid_(sid), state_(new CutLabel(this)), tabs_(new QTabWidget(this)),
       facts_(new QStandardItemModel(0, 2, this)), connections_(new QStandardItemModel(0, 6, this)),
       configuration_(new QPlainTextEdit(this)) {
-    setWindowTitle(tr("Server %1 of %2").arg(sid).arg(lab.name()));
+    setWindowTitle(tr("Server %1 in lab %2").arg(sid).arg(lab.name()));
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("serverPage"));
     resize(720, 480);
-    tabs_->setAccessibleName(tr("What is known of the server"));
+    tabs_->setAccessibleName(tr("Server details"));
     state_->setObjectName(QStringLiteral("serverState"));
     state_->setFont(scaled(state_->font(), 1.2));
-    Table* facts = makeRows(facts_, tr("What it does"), {tr("What"), tr("Now")}, {1}, this);
+    Table* facts = makeRows(facts_, tr("Server status"), {tr("Property"), tr("Value")}, {1}, this);
     facts->header()->resizeSection(0, 180);
     Table* connections =
-        makeRows(connections_, tr("Who is connected"),
+        makeRows(connections_, tr("Connected clients"),
                  {tr("Address"), tr("Session"), tr("Timeout"), tr("Received"), tr("Sent"), tr("Latency")},
                  {0, 1}, this);
     const int widths[] = {150, 170, 80, 90, 80};
@@ -95,7 +95,7 @@ ServerPage::ServerPage(OpenLab& lab, zk::Sid sid, QWidget* parent)
     log_.copy(lab.log());
     log->show(log_, nullptr, sid);
     connect(lab.ensemble(), &LiveEnsemble::told, &log_, &LogModel::append);
-    tabs_->addTab(facts, tr("&Now"));
+    tabs_->addTab(facts, tr("&Status"));
     tabs_->addTab(connections, tr("&Connections"));
     tabs_->addTab(configuration_, tr("Con&figuration"));
     tabs_->addTab(log, tr("&Log"));
@@ -120,14 +120,14 @@ void ServerPage::showStatus(const std::optional<NodeStatus>& status) {
     if (!lab_) return;
     const auto& servers = lab_->servers().servers();
     const auto server = std::ranges::find(servers, sid_, &ServerView::sid);
-    if (server == servers.end()) return void(close()); // it was taken away
+    if (server == servers.end()) return void(close()); // The server was removed from the lab.
     state_->setText(tr("Server %1 \u00b7 %2").arg(sid_).arg(stateWord(server->state)));
     fillRows(*facts_, facts(*server, status));
     fillRows(*connections_, status ? connectionRows(*status) : QList<QStringList>());
     const QString configuration = status ? configurationText(*status) : QString();
     if (!configuration.isEmpty() && configuration != configuration_->toPlainText())
         configuration_->setPlainText(configuration);
-    configuration_->setPlaceholderText(tr("The configuration appears here while the server runs."));
+    configuration_->setPlaceholderText(tr("The configuration appears here while the server is running."));
 }
 
 QList<QStringList> ServerPage::facts(const ServerView& server,
@@ -138,29 +138,28 @@ QList<QStringList> ServerPage::facts(const ServerView& server,
     };
     tell(tr("State"), stateWord(server.state));
     tell(tr("Clients"), server.serving
-                            ? tr("served at %1:%2").arg(fromUtf8(server.host)).arg(server.clientPort)
-                            : tr("not served"));
-    tell(tr("Ports between servers"),
-         tr("quorum %1, election %2").arg(server.quorumPort).arg(server.electionPort));
+                            ? tr("serving on %1:%2").arg(fromUtf8(server.host)).arg(server.clientPort)
+                            : tr("not serving"));
+    tell(tr("Peer ports"),
+         tr("quorum port %1, election port %2").arg(server.quorumPort).arg(server.electionPort));
     tell(tr("Epoch"), QString::number(server.epoch));
     tell(tr("Zxid"), QStringLiteral("%1 (%2)").arg(zxidText(server.zxid), fromUtf8(zk::hex(server.zxid))));
     if (!server.problem.empty()) tell(tr("Problem"), fromCore(server.problem));
-    if (!server.directory.empty()) tell(tr("Folder"), fromUtf8(server.directory));
+    if (!server.directory.empty()) tell(tr("Directory"), fromUtf8(server.directory));
     if (!status) return all;
     if (status->leader) tell(tr("Leader"), tr("server %1").arg(*status->leader));
     if (server.state == zk::trace::ServerState::Leading)
-        tell(tr("Followers in step"), countText(status->syncedFollowers));
-    tell(tr("Running for"), spanText(std::chrono::milliseconds(status->uptimeMs)));
-    tell(tr("Latency"), tr("%1 ms on average, %2 to %3")
+        tell(tr("Synced followers"), countText(status->syncedFollowers));
+    tell(tr("Uptime"), spanText(std::chrono::milliseconds(status->uptimeMs)));
+    tell(tr("Latency"), tr("average %1 ms, min %2 ms, max %3 ms")
                             .arg(status->avgLatencyMs, 0, 'f', 1)
                             .arg(status->minLatencyMs)
                             .arg(status->maxLatencyMs));
-    tell(tr("Requests waiting"), countText(std::size_t(status->outstanding)));
-    tell(tr("Sessions of the lab"), countText(status->sessions));
-    tell(tr("Connections here"), countText(status->connections.size()));
+    tell(tr("Outstanding requests"), countText(std::size_t(status->outstanding)));
+    tell(tr("Sessions (whole lab)"), countText(status->sessions));
+    tell(tr("Client connections"), countText(status->connections.size()));
     tell(tr("Watches"), countText(status->watches));
-    tell(tr("Znodes"),
-         tr("%1, of them %2 ephemeral").arg(countText(status->znodes), countText(status->ephemerals)));
+    tell(tr("Znodes"), tr("%1 (%2 ephemeral)").arg(countText(status->znodes), countText(status->ephemerals)));
     tell(tr("Data"), sizeText(qint64(status->dataSize)));
     return all;
 }

@@ -1,5 +1,5 @@
-// ServerPage: one server of a lab: what it does, who is connected to it, its configuration and its log; in a
-// window of its own that follows the server until it is closed.
+// ServerPage is a window with the details of one lab server: its status, client connections, configuration
+// and log. It refreshes itself until it is closed.
 #pragma once
 
 #include <QDialog>

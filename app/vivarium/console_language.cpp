@@ -1,5 +1,5 @@
-// The console's window made anew, which is how it changes its language. Connections, labs and what was begun
-// on them are no part of the window and stay as they are; where somebody was in each is taken over.
+// Changes the console's language by recreating its window. Connections, labs and operations in progress do
+// not belong to the window, so they continue. Each tab keeps its selected znode and page.
 #include "vivarium/console.h"
 
 #include "ui/classroom/views/theatre.h"
@@ -13,13 +13,13 @@
 
 namespace viv {
 
-void Console::openWindowAnew() {
+void Console::recreateWindow() {
     if (closing_) return;
     bool choosing = false;
     for (QDialog* dialog : window_->findChildren<QDialog*>()) {
         if (!dialog->isVisible() || !dialog->isModal()) continue;
-        if (qobject_cast<SettingsDialog*>(dialog) == nullptr) { // a question is answered first
-            connect(dialog, &QDialog::finished, this, &Console::openWindowAnew,
+        if (qobject_cast<SettingsDialog*>(dialog) == nullptr) { // Wait until the user closes this dialog.
+            connect(dialog, &QDialog::finished, this, &Console::recreateWindow,
                     Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));
             return;
         }
@@ -44,7 +44,7 @@ void Console::openWindowAnew() {
     const bool isInClassroom = window_->workspace() == &classroom;
     keepLayout();
     movingTabs_ = true;
-    window_->connections().disconnect(this); // they leave the window, and are not closed
+    window_->connections().disconnect(this); // The sessions leave the window but stay open.
     for (const Place& each : places)
         window_->removeSession(each.session);
     const std::unique_ptr<MainWindow> before = std::move(window_);
