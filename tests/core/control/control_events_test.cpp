@@ -1,5 +1,5 @@
-// Events on the control port, as the first programs that had one write them (tests/vectors/control): a window
-// and a lab's host may be of different versions.
+// Checks control port events against the first version's encoding (tests/vectors/control), because a console
+// and the process that hosts a lab may be different versions.
 #include "control/control_records.h"
 
 #include <gtest/gtest.h>
@@ -37,7 +37,7 @@ TEST(ControlEvents, ThatOlderProgramsDoNotKnowAreLinesOfTheLogThere) {
     EXPECT_TRUE(back->is<trace::Started>());
 }
 
-// The window translates them, so it needs their data apart; older programs read the English text.
+// The console needs a message's arguments separately to translate it. Older versions read the English text.
 TEST(ControlEvents, KeepTheDataOfTheirSentencesApart) {
     const Sentence why = Core::tr("the connection to leader %1 ended: %2", 3, Core::tr("killed"));
     const auto back = decodeEvent(encodeEvent({{}, {}, 1, trace::StateChanged{{}, {}, 1, why}}));

@@ -1,5 +1,5 @@
-// The link between a lab and a console in another process: it is lost, or falls behind, while the lab runs
-// on.
+// Tests the control connection between a lab and a console in another process when it is lost or falls
+// behind while the lab keeps running.
 #include "tests/core/local/labs.h"
 
 #include "control/control.h"
@@ -11,7 +11,7 @@ namespace zk::control {
 using namespace local;
 namespace {
 
-// Speaks as a host does to whoever attaches, and hangs up or ends when it is told to.
+// A fake lab host that disconnects or exits on request.
 class ScriptedHost : StreamUser {
   public:
     ScriptedHost() { listen(); }
@@ -20,7 +20,7 @@ class ScriptedHost : StreamUser {
         thread_.finish();
     }
     std::uint16_t port() const { return port_; }
-    // What the view says from the next link on.
+    // Sets the view that later connections receive.
     void call(const std::string& name) {
         run([&] { name_ = name; });
     }
@@ -52,7 +52,7 @@ class ScriptedHost : StreamUser {
                 [](const Sentence&) {});
         });
     }
-    void received(std::string_view) override { // a hello, or a request, which nobody answers
+    void received(std::string_view) override { // A hello, or a request that gets no response.
         ensemble::EnsembleView view;
         view.name = name_;
         view.servers.emplace_back().state = ServerState::Standalone;
@@ -123,7 +123,7 @@ TEST(Control, WhoFallsBehindIsToldLessAndThenHowThingsStand) {
     console.send(framed(ControlHello{kControlVersion, pass->token}));
     Views views;
     ASSERT_TRUE(console.waitFor([&](const std::string& in) { return views.last(in).has_value(); }));
-    std::string requests; // their answers are more than the system's buffers hold
+    std::string requests; // The responses to these exceed the socket buffers.
     constexpr int kRequests = 1500;
     for (std::int64_t id = 1; id <= kRequests; ++id)
         requests += framed(ControlRequest{id, static_cast<std::int32_t>(ControlOp::Status), 0, 1, false});
@@ -135,7 +135,7 @@ TEST(Control, WhoFallsBehindIsToldLessAndThenHowThingsStand) {
     })) << "it was not hung up on, and knows the present state";
 }
 
-// Of one that another process hosts, too: a port serves any ensemble.
+// A control port can serve any ensemble, including one that another process hosts.
 TEST(Control, APortServesWhicheverEnsemble) {
     Directory directory;
     const auto hosted = openLab(options(directory, 1));

@@ -7,7 +7,7 @@
 namespace zk::ensemble {
 namespace {
 
-// What members and groups do on threads of their own; here in turn, when the test says so.
+// Queues the work that members and groups normally do on their own threads, until the test runs it.
 using Later = std::deque<std::function<void()>>;
 
 void runAll(Later& later) {
@@ -18,7 +18,7 @@ void runAll(Later& later) {
     }
 }
 
-// Does as it is told and writes it down: "start 1; ".
+// A fake member that logs each request, for example "start 1; ".
 class FakeMember : public Member {
   public:
     FakeMember(Sid sid, ServerState state, Later& later, std::string& told)
@@ -57,8 +57,8 @@ class FakeMember : public Member {
         view.epoch = view.zxid.epoch();
         return view;
     }
-    Zxid onDisk;      // a server that does not run tells it once somebody has looked
-    Sentence problem; // of everything that it is asked
+    Zxid onDisk;      // A stopped server reports this only after its disk has been read.
+    Sentence problem; // The result of every request.
 
   private:
     void become(const std::string& what, ServerState state, Done done) {
@@ -90,7 +90,7 @@ class FakeGroup : public Group {
     }
     void moveClientPorts(std::uint16_t, std::function<void(Sentence)>) override {}
 
-    // What was said to a request, and what the members did for it.
+    // Returns the result of a request and the calls that the members received.
     std::string outcomeOf(const std::function<void(std::function<void(Sentence)>)>& request) {
         told.clear();
         std::string outcome;

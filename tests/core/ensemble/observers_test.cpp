@@ -5,7 +5,7 @@
 namespace zk::ensemble {
 namespace {
 
-// Writes down what it is told.
+// Records the notifications that it receives.
 struct Told : Observer {
     void event(const trace::Event& event) override { text += sentence(event).english() + "; "; }
     void changed() override { text += "changed; "; }

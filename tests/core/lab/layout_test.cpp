@@ -1,4 +1,4 @@
-// What a lab's configurations say, on a disk in memory and with the ports that the test calls taken.
+// Tests a lab's configuration files, using an in-memory disk and a fake set of ports in use.
 #include "lab/layout.h"
 
 #include "lab/members.h"

@@ -1,4 +1,4 @@
-// A home for labs by name, and what its tests do there.
+// A test fixture with a directory of saved labs.
 #pragma once
 
 #include "lab/saved_labs.h"
@@ -26,7 +26,7 @@ class SavedLabsTest : public testing::Test {
         options.tickTimeMs = 500;
         return options;
     }
-    // Opens and starts it. It stays open as long as the result lives.
+    // Opens and starts a lab, which stays open until the result is destroyed.
     std::shared_ptr<ensemble::Ensemble> start(const std::string& name) {
         ensemble::LabOptions options;
         options.directory = *labs.directoryOf(name);
@@ -44,7 +44,7 @@ class SavedLabsTest : public testing::Test {
         BlockingSession session(clientOf(*ensemble));
         EXPECT_TRUE(create(session, path, bytes).has_value());
     }
-    // What the znode holds, read through a client; "nothing" where there is none.
+    // Reads the znode through a client. Returns "nothing" if it does not exist.
     std::string read(const std::string& name, const std::string& path) {
         const auto ensemble = start(name);
         BlockingSession session(clientOf(*ensemble));
@@ -60,8 +60,8 @@ class SavedLabsTest : public testing::Test {
         std::ifstream in(file);
         return {std::istreambuf_iterator<char>(in), {}};
     }
-    // Every file below a directory, links not followed, with its contents; without the locks, which come with
-    // looking.
+    // Returns every file under a directory with its contents. Does not follow symbolic links. Omits lock
+    // files, because reading a lab creates them.
     static std::map<std::string, std::string> filesIn(const std::string& of) {
         std::map<std::string, std::string> all;
         for (const auto& each : fs::recursive_directory_iterator(of))

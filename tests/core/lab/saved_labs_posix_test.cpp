@@ -1,4 +1,5 @@
-// Links in a lab are not followed. On Windows only an administrator may make them.
+// Symbolic links in a lab are not followed. POSIX only, because Windows needs an administrator to create
+// them.
 #include "saved_labs.h"
 
 namespace zk::lab {

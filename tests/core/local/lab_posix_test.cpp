@@ -1,4 +1,4 @@
-// What a lab's files keep from other users, where files have modes and everybody may make links.
+// Tests that a lab's files are protected from other users, on systems with file modes and symbolic links.
 #include "labs.h"
 
 #include <fstream>
@@ -33,7 +33,7 @@ TEST(Lab, OneThatEverybodyCouldReadIsClosedToOthers) {
     EXPECT_EQ(std::filesystem::status(directory / "lab").permissions(), std::filesystem::perms(0750));
 }
 
-// Everybody may put such a directory beside the temporary labs.
+// Any user can create such a directory next to the temporary labs.
 TEST(Lab, ALockThatLeadsElsewhereIsNotWrittenThrough) {
     Directory directory;
     const auto trap = std::filesystem::temp_directory_path() /

@@ -1,4 +1,4 @@
-// What the tests of labs share: a small one, requests that wait for their outcome, and a look at who serves.
+// Helpers for lab tests: options for a small lab, blocking requests, and queries of server states.
 #pragma once
 
 #include "tests/core/host/fixture.h"
@@ -73,7 +73,7 @@ inline client::Options clientOf(const ensemble::Ensemble& ensemble, Sid only = -
     return options;
 }
 
-// Writes until it succeeds: what is under way when a leader dies fails, as with any ZooKeeper.
+// Retries until the write succeeds. As with any ZooKeeper, requests in flight fail when the leader dies.
 inline bool createSoon(BlockingSession& session, const std::string& path, const std::string& data) {
     return eventually([&] {
         const auto made = create(session, path, data);

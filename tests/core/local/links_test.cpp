@@ -1,4 +1,4 @@
-// Links between the servers of a lab that are cut and mended, each way, here and through the control port.
+// Tests cutting and restoring links in each direction, both directly and through the control port.
 #include "labs.h"
 
 #include "control/control_records.h"
@@ -15,8 +15,7 @@ bool serves(const ensemble::Ensemble& ensemble, Sid sid) {
     return false;
 }
 
-// A link is cut in each direction at the server that opened its connections, which is now the one, now the
-// other.
+// A cut is applied at the server that opened the connection, which can be either end of the link.
 void loseAndTakeBack(ensemble::Ensemble& ensemble, const Watching& watching, bool leaderIsDeaf) {
     const Sid first = leader(ensemble);
     Sid other = first == 1 ? 2 : 1;
@@ -62,7 +61,7 @@ TEST(Links, StayCutWhenAServerStartsAnewAlsoFromAnotherProcess) {
     EXPECT_TRUE(isUp(*lab->ensemble, 2));
 }
 
-// Programs that know nothing of cut links read the same view as ever, and refuse to cut any.
+// Versions without support for cut links can still read the view, and refuse requests to cut a link.
 TEST(Links, AreNoneToOlderPrograms) {
     ensemble::EnsembleView view;
     view.name = "lab";
@@ -86,7 +85,7 @@ TEST(Links, AreNoneToOlderPrograms) {
     Raw newer(pass->port);
     std::string asked;
     appendFrame(asked, ControlHello{kControlVersion, pass->token});
-    appendFrame(asked, ControlRequest{1, 1000, 0, 0, false}); // what only a later program can ask for
+    appendFrame(asked, ControlRequest{1, 1000, 0, 0, false}); // A request from a future version.
     newer.send(asked);
     EXPECT_TRUE(newer.waitFor([](const std::string& in) {
         return in.find("the programs are of different versions") != std::string::npos;

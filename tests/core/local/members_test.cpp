@@ -20,7 +20,7 @@ std::string move(ensemble::Ensemble& ensemble, std::uint16_t first) {
     return outcome([&](auto done) { ensemble.moveClientPorts(first, done); });
 }
 
-// Creates one znode after another until its end, and keeps in mind which were acknowledged.
+// Creates znodes continuously until it is stopped, and records which were acknowledged.
 class Writer {
   public:
     explicit Writer(client::Options options) : session_(std::move(options)) {}
@@ -30,7 +30,7 @@ class Writer {
         if (thread_.joinable()) thread_.join();
         return acknowledged_;
     }
-    // Something more is written from now on.
+    // Returns true once more writes have succeeded.
     bool goesOn() {
         const int before = count_;
         return eventually([&] { return count_ > before + 1; });
@@ -53,7 +53,7 @@ class Writer {
     std::thread thread_{[this] { write(); }};
 };
 
-// Those that this server does not have, though a client was told that they are written.
+// Returns the acknowledged znodes that this server does not have.
 std::string missingOn(ensemble::Ensemble& ensemble, Sid sid, const std::set<std::string>& acknowledged) {
     BlockingSession session(clientOf(ensemble, sid));
     const auto synced = session.ask<void>(
@@ -102,7 +102,7 @@ void growAndShrink(ensemble::Ensemble& ensemble, ensemble::Ensemble& asked) {
 
 class Members : public ::testing::Test {
   protected:
-    // A lab of so many servers, all of them up.
+    // Starts a lab with this many servers and waits until all of them serve.
     ensemble::Ensemble& start(int servers = 3) {
         started = *openLab(options(directory, servers));
         EXPECT_EQ(all(*started->ensemble, Verb::Start), "");
@@ -181,7 +181,7 @@ TEST_F(Members, AStoppedLabTakesAServerAndKeepsItsData) {
         for (const auto& server : ensemble.view().servers)
             ASSERT_EQ(missingOn(ensemble, server.sid, {"/before"}), "");
     }
-    ASSERT_TRUE(eventually([&] { // the ends of the sessions are on every disk, too
+    ASSERT_TRUE(eventually([&] { // Wait until every server has logged the closed sessions.
         const auto servers = ensemble.view().servers;
         return std::all_of(servers.begin(), servers.end(),
                            [&](const auto& server) { return server.zxid == servers.front().zxid; });
@@ -236,7 +236,7 @@ TEST_F(Members, ARejoinTimeoutNamesTheCutLinksAndHowToRestoreThem) {
 TEST_F(Members, ClientPortsMoveAndTheSessionsFollow) {
     ensemble::Ensemble& ensemble = start();
     const std::uint16_t first = freePort(4);
-    for (const int step : {0, 1}) { // then by one only: each gets the port of the next
+    for (const int step : {0, 1}) { // In the second move, each server takes the next one's port.
         ASSERT_EQ(move(ensemble, static_cast<std::uint16_t>(first + step)), "");
         const auto servers = ensemble.view().servers;
         for (std::size_t index = 0; index < servers.size(); ++index)

@@ -1,10 +1,10 @@
-// election_bench: what it costs an election that somebody records it. Three servers of a lab in memory lose
-// their leader again and again, every other time while the classroom records them, single transactions among
-// it.
+// election_bench measures how much recording slows an election. It repeatedly crashes the leader of an
+// in-memory lab of three servers. In every second round, the classroom records all events, including
+// individual transactions.
 //
 //   QT_QPA_PLATFORM=offscreen build/release/bin/election_bench [--rounds 20] [--json]
 //
-// Prints a table in Markdown, or JSON; the exit status is 1 where a figure is over its limit.
+// Prints a Markdown table or JSON. Exits with status 1 if a result exceeds its limit.
 #include "ensemble/mailbox.h"
 #include "local/lab.h"
 #include "net/clock.h"
@@ -49,11 +49,11 @@ class Lab {
         settle();
     }
 
-    // From the moment on which the leader crashes until another one serves.
+    // Measures the time from the leader's crash until a new leader serves.
     double election(bool recorded) {
         std::unique_ptr<StagedEnsemble> staged;
         if (recorded) staged = std::make_unique<StagedEnsemble>(*live_, nullptr);
-        if (recorded) // behind the stage's own connection, so it has them by then
+        if (recorded) // Connected after the classroom, which therefore receives the events first.
             QObject::connect(live_.get(), &LiveEnsemble::told, staged.get(),
                              [this](const std::vector<Event>& events) {
                                  for (const Event& event : events)
@@ -78,7 +78,7 @@ class Lab {
         return std::chrono::duration<double, std::milli>(serves - crashed).count();
     }
 
-    // The longest that an event has taken from its server to the stage.
+    // The longest delay of an event between its server and the classroom.
     double latestMs() const { return std::chrono::duration<double, std::milli>(latest_).count(); }
 
   private:

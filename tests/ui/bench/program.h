@@ -1,5 +1,5 @@
-// Program: what is around a benchmark of the window: an application without a screen, whose settings are
-// nobody's, and a command line with one number to choose and --json.
+// Program sets up a GUI benchmark: an offscreen application with temporary settings, and a command line with
+// one numeric option and --json.
 #pragma once
 
 #include "tests/ui/bench/figures.h"
@@ -23,7 +23,7 @@ class Program {
                           QString::fromLatin1(number.usual)});
         parser.addOption({QStringLiteral("json"), QStringLiteral("Print JSON.")});
     }
-    // Reads the command line, and gives the number.
+    // Parses the command line and returns the numeric option.
     int begin() {
         parser.process(application_);
         return parser.value(name_).toInt();

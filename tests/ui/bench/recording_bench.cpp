@@ -1,11 +1,10 @@
-// recording_bench: how long it takes to find how an ensemble stood at any moment of its recording, as
-// somebody does who drags the classroom's time: five servers in virtual time, of which every third second
-// another one crashes. And how long a frame takes while one moves about in ten thousand messages of seven
-// servers.
+// recording_bench measures seeking in a recording, as when a user drags the classroom's timeline. The
+// recording has five simulated servers, one of which crashes every three seconds. It also measures the frame
+// time while browsing 10,000 messages between seven servers.
 //
 //   QT_QPA_PLATFORM=offscreen build/release/bin/recording_bench [--seconds 60] [--json]
 //
-// Prints a table in Markdown, or JSON; the exit status is 1 where a figure is over its limit.
+// Prints a Markdown table or JSON. Exits with status 1 if a result exceeds its limit.
 #include "sim/script.h"
 #include "sim/sim_ensemble.h"
 #include "tests/ui/bench/program.h"
@@ -49,8 +48,7 @@ void record(Recording& recording, int seconds) {
     recording.take(told);
 }
 
-// On average, in ms: while one scrolls, and while the pointer goes over the messages. All of them are in
-// sight.
+// Returns the average frame time in ms while scrolling and while hovering, with no messages filtered out.
 std::pair<double, double> frames() {
     constexpr int kFrames = 60;
     const auto opened = *zk::sim::openSimulation({.servers = 7});
@@ -87,8 +85,7 @@ std::pair<double, double> frames() {
     return {scrolled, pointed};
 }
 
-// Of the servers themselves, as an act in the past needs it: to just before the end is the longest way. In
-// ms.
+// Returns the time in ms to rewind the simulated servers to just before the end, which is the slowest case.
 double rewinding(int seconds) {
     const auto opened = *zk::sim::openSimulation({.servers = kServers});
     zk::ensemble::Timeline& time = *opened.ensemble->timeline();

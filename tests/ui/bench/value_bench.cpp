@@ -1,11 +1,11 @@
-// value_bench: the real window on a real server over loopback, and a large value of JSON, in one long line
-// and in many: for how long the GUI thread is away while the value is opened, shown whole, typed into,
-// undone, searched, saved, brought together with somebody else's, and laid out anew.
+// value_bench measures how long the GUI thread blocks while a large JSON value is opened, shown in full,
+// edited, undone, searched, saved, merged and reformatted. It uses the real console and a real server over
+// loopback, and tests the value both as one line and as many.
 //
 //   QT_QPA_PLATFORM=offscreen build/release/bin/value_bench [--megabytes 10] [--json]
 //
-// The server takes frames of any size (jute.maxbuffer). Prints a table in Markdown, or JSON; the exit status
-// is 1 where a figure is over its limit.
+// The server accepts frames of any size (jute.maxbuffer). Prints a Markdown table or JSON. Exits with status
+// 1 if a result exceeds its limit.
 #include "vivarium/console.h"
 
 #include "host/host.h"
@@ -176,11 +176,11 @@ class Bench {
         QElapsedTimer patience;
         patience.start();
         while (!condition()) {
-            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents); // the heart wakes it
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents); // The heartbeat wakes it.
             if (patience.elapsed() > kPatienceMs) qFatal("nothing happens any more");
         }
     }
-    // Until nothing more comes of it: it has been laid out and painted, and the caret has blinked.
+    // Waits until the editor is idle: laid out, painted, and with its caret blinking.
     void settle() {
         int beats = 0;
         QTimer timer;
@@ -199,7 +199,7 @@ class Bench {
         editor().find();
         editor().findChild<QLineEdit*>(QStringLiteral("findWords"))->setText(words);
     }
-    // A figure counts only where the value is right.
+    // A measurement is valid only if the value is correct.
     void check(const std::string& wanted) {
         zk::net::BlockingSession session(options_);
         const auto now = session.ask<zk::client::Data>(

@@ -1,5 +1,5 @@
-// What a class sees at the moment that each lesson is about: that nothing is cut off there, in either
-// language. VIV_PICTURES names a folder into which the pictures go, for a person to look at.
+// Checks that no text is clipped at the key moment of each lesson, in either language. If VIV_PICTURES names
+// a directory, the tests write screenshots into it.
 #include "tests/ui/screens/inspection.h"
 #include "tests/ui/screens/tour.h"
 
@@ -20,7 +20,7 @@ struct Look {
 
 class LessonPictures : public testing::TestWithParam<Look> {
   protected:
-    // The last question is asked where the lesson has shown what it is about; without one that is its end.
+    // A lesson's key moment is its last question, or its end if it has no question.
     static std::size_t keyStep(const zk::lesson::Lesson& lesson) {
         for (std::size_t step = lesson.steps.size(); step > 0; --step)
             if (lesson.steps[step - 1].question) return step - 1;

@@ -1,4 +1,4 @@
-// BusyPool: holds up the threads on which the window has large things worked on, until it goes.
+// BusyPool blocks the console's background worker threads until it is destroyed.
 #pragma once
 
 #include <QSemaphore>

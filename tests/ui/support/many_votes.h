@@ -1,4 +1,4 @@
-// Votes between seven servers, one every 90 us: as many as a picture of an election may ever have to show.
+// Generates votes between seven servers, one every 90 us. This is the heaviest load that the classroom shows.
 #pragma once
 
 #include "trace/trace.h"

@@ -1,4 +1,4 @@
-// The window has several buttons of one name, such as the answers to a question: one presses what one sees.
+// Finds a visible child widget by name. Several widgets can share a name, and a user can press only one.
 #pragma once
 
 #include <QString>
@@ -6,7 +6,7 @@
 
 namespace viv::test {
 
-// Null: none is in sight.
+// Returns null if no such widget is visible.
 template <class T>
 T* shownChild(const QWidget& of, const char* name) {
     for (T* each : of.findChildren<T*>(QString::fromLatin1(name)))

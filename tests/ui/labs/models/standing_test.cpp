@@ -1,4 +1,4 @@
-// What the head of a lab says: majorities, and who leads and why, from what the servers tell.
+// Tests the status lines of the lab panel: the quorum, the leader and why it won.
 #include "ui/labs/models/standing.h"
 
 #include <gtest/gtest.h>
@@ -65,8 +65,8 @@ TEST(Standing, SaysThatServersStartWhileTheyAreOnTheirWay) {
     EXPECT_EQ(standing.trouble().toStdString(), "The lab is stopped.");
 }
 
-// An election as the servers tell it: each comes with an epoch and a zxid; the winner hears some of them, and
-// is elected.
+// Builds the events of an election: each server starts with an epoch and a zxid, and the winner receives
+// votes from some of them.
 class Election {
   public:
     explicit Election(std::size_t voters) {
@@ -114,7 +114,7 @@ TEST(Standing, SaysOnlyWhatIsKnown) {
     Standing seenLater; // by a window that was opened when the election was over
     seenLater.setServers(servers({kFollowing, kFollowing, kLeading}));
     EXPECT_EQ(seenLater.leader().toStdString(), "3 leads");
-    // One of those who voted was not seen coming.
+    // One voter's start of the election was not observed.
     EXPECT_EQ(Election(3).comes(3, 1, 5).comes(2, 1, 5).wins(3, {1, 2}, 3), "3 leads");
 }
 

@@ -1,5 +1,4 @@
-// The classroom on a lab: what its real servers tell is on the stage, and what one does there happens to
-// them.
+// Tests the classroom on a lab: it shows the events of the real servers, and its actions affect them.
 #include "tests/ui/support/lab_window.h"
 
 #include "local/ask_and_wait.h"
@@ -36,13 +35,13 @@ class Classroom : public LabWindow {
         ASSERT_TRUE(
             wait([this] { return theatre->staged() != nullptr && !theatre->staged()->isSimulated(); }));
     }
-    // What can come on the stage.
+    // The ensembles that the classroom offers.
     QComboBox* which() const {
         for (auto* each : theatre->findChildren<QComboBox*>())
             if (each->accessibleName() == QLatin1String("On the stage")) return each;
         return nullptr;
     }
-    // As the stage shows it; 0: nobody.
+    // Returns the leader that the classroom shows, or 0.
     Sid leader() const {
         const Prediction now = theatre->staged()->scene().predict();
         return now.kind == Prediction::Kind::Leads ? now.leader : 0;
@@ -64,7 +63,7 @@ TEST_F(Classroom, ShowsWhomTheServersOfALabElectAndWhy) {
     EXPECT_FALSE(staged.recording().messages().empty());
 }
 
-// Real servers, on threads and by a clock of their own.
+// Real servers run on their own threads, in real time.
 TEST_F(Classroom, ARecordingOfALabShowsWhatTheLabShowed) {
     QTemporaryDir kept;
     const QString file = kept.filePath(QStringLiteral("class.jsonl"));
@@ -75,7 +74,7 @@ TEST_F(Classroom, ARecordingOfALabShowsWhatTheLabShowed) {
     lab.act(StagedEnsemble::Verb::Crash, first);
     ASSERT_TRUE(wait([&] { return leader() != 0 && leader() != first; }));
     lab.actOnAll(StagedEnsemble::Verb::Stop);
-    ASSERT_TRUE(wait([&] { // then nothing more is told
+    ASSERT_TRUE(wait([&] { // No more events follow.
         const auto& servers = lab.recording().sceneAt(lab.recording().end()).servers;
         return std::ranges::none_of(servers, [](const auto& each) { return each.second.isUp(); });
     }));
@@ -102,7 +101,7 @@ TEST_F(Classroom, ARecordingOfALabShowsWhatTheLabShowed) {
     }
 }
 
-// One that two things want does nothing.
+// Qt ignores a shortcut that two actions share.
 TEST_F(Classroom, EachKeyIsForOneThing) {
     QList<QKeySequence> keys;
     for (const QAction* each : theatre->actions()) {
@@ -112,7 +111,7 @@ TEST_F(Classroom, EachKeyIsForOneThing) {
     EXPECT_TRUE(keys.contains(QKeySequence(Qt::ALT | Qt::Key_N)));
 }
 
-// F5 is also the window's, and reads the tree anew.
+// The main window also uses F5, to reload the tree.
 TEST_F(Classroom, GoesOnAsItWasWhenItsAudienceHasGone) {
     StageView& picture = theatre->view();
     picture.choose(2);
@@ -163,7 +162,7 @@ TEST_F(Classroom, ShowsOfSomebodyElsesEnsembleWhatItsServersAnswer) {
     EXPECT_EQ(servers[std::size_t(leader() - 1)].state, ServerState::Leading);
     EXPECT_TRUE(theatre->staged()->scene().servers.at(1).inferred);
     const StagedEnsemble* const staged = theatre->staged();
-    console->settings().set(Choice::Language, QStringLiteral("zh_CN")); // makes the window anew
+    console->settings().set(Choice::Language, QStringLiteral("zh_CN")); // Recreates the window.
     ASSERT_TRUE(wait([this] { return console->window().findChild<Theatre*>() != theatre; }));
     theatre = console->window().findChild<Theatre*>();
     EXPECT_EQ(theatre->staged(), staged);

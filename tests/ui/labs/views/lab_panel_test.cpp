@@ -1,5 +1,5 @@
-// The panel of a lab: how it stands, its cards, and what is asked before servers come or go. On fakes; the
-// page of a server and taken ports on real ones.
+// Tests the lab panel: its status, its cards, and the confirmations for adding and removing servers. The
+// tests of server details and port conflicts use real servers; the others use fakes.
 #include "tests/ui/support/fake_window.h"
 #include "tests/ui/support/lab_window.h"
 
