@@ -35,10 +35,15 @@ Sentence rejoinError(Sid late, const ensemble::Links& cuts) {
                         late);
     Sentence message =
         Core::tr("Server %1 is still not serving clients after the configuration change.", late);
-    for (const ensemble::Link& cut : cuts)
+    constexpr int kMostListed = 8; // Each line nests the message, and the control port limits the nesting.
+    int listed = 0;
+    for (const ensemble::Link& cut : cuts) {
+        if (++listed > kMostListed)
+            return ensemble::joined(message, Core::tr("In total, %1 links are cut.", cuts.size()));
         message = ensemble::joined(message, Core::tr("The link from server %1 to server %2 is cut. Restore "
                                                      "it in the classroom, or run: viv ensemble heal %1 %2",
                                                      cut.from, cut.to));
+    }
     return message;
 }
 
