@@ -68,11 +68,11 @@ Result<Notification> decodeNotification(std::string_view payload) {
         }
     }
     if (!in.ok())
-        return malformed(Core::tr("A notification of %1 bytes ends before its fields do; the peer's version "
-                                  "may be unknown to this server.",
+        return malformed(Core::tr("An election notification of %1 bytes is too short. The peer may be "
+                                  "running an unsupported version.",
                                   payload.size()));
     if (state < 0 || state > static_cast<std::int32_t>(ServerState::Observing))
-        return malformed(Core::tr("A notification names the server state %1, which does not exist.", state));
+        return malformed(Core::tr("An election notification contains the unknown server state %1.", state));
     notification.state = static_cast<ServerState>(state);
     return notification;
 }
@@ -105,15 +105,17 @@ Result<std::optional<Handshake>> takeHandshake(std::string_view& stream) {
         return std::optional(handshake);
     }
     if (first != kOneAddress && first != kManyAddresses)
-        return malformed(Core::tr("A peer began with the unknown election protocol version %1.", first));
+        return malformed(Core::tr("A peer uses the unknown election protocol version %1.", first));
     if (stream.size() < kFixed) return unfinished;
     handshake.sid = in.i64();
     const std::int32_t length = in.i32();
     if (handshake.sid < 0)
-        return malformed(Core::tr("A peer called itself server %1; ids are 0 and up.", handshake.sid));
-    if (length < 1 || length > kAddressLimit)
         return malformed(
-            Core::tr("A handshake's address of %1 bytes is not within 1 and %2.", length, kAddressLimit));
+            Core::tr("A peer sent the invalid server ID %1. Server IDs cannot be negative.", handshake.sid));
+    if (length < 1 || length > kAddressLimit)
+        return malformed(Core::tr("An election handshake has the invalid address length %1. The length must "
+                                  "be between 1 and %2 bytes.",
+                                  length, kAddressLimit));
     if (in.left() < static_cast<std::size_t>(length)) return unfinished;
     std::string_view joined = in.raw(static_cast<std::size_t>(length));
     for (bool more = true; more;) {
@@ -121,7 +123,8 @@ Result<std::optional<Handshake>> takeHandshake(std::string_view& stream) {
         more = bar != std::string_view::npos;
         const std::string_view address = joined.substr(0, bar);
         if (!isAddress(address))
-            return malformed(Core::tr("A handshake of server %1 holds \"%2\" where host:port belongs.",
+            return malformed(Core::tr("The election handshake from server %1 contains the invalid address "
+                                      "\"%2\". Expected host:port.",
                                       handshake.sid, address));
         handshake.addresses.emplace_back(address);
         if (more) joined.remove_prefix(bar + 1);

@@ -1,6 +1,7 @@
-// Courier: what a server sends to the election port of one other. Only its newest vote counts, so a message
-// takes the place of one that still waits. A new connection begins with the last message, since nobody knows
-// whether it arrived on the one before. The driver holds the connection. Rules: Apache's QuorumCnxManager.
+// Courier queues the messages that a server sends to the election port of one peer. Only the newest vote
+// matters, so a new message replaces one that is still queued. The last message is resent on each new
+// connection, because it may have been lost with the previous one. The driver owns the connection. The rules
+// are those of Apache's QuorumCnxManager.
 #pragma once
 
 #include <optional>
@@ -12,11 +13,11 @@ namespace zk::election {
 class Courier {
   public:
     void send(std::string message) { waiting_ = std::move(message); }
-    // There is a connection, and it is a new one.
+    // Call this when a new connection has been established.
     void connected() {
         if (!waiting_) waiting_ = last_;
     }
-    // What goes now that the connection can take it; null: nothing.
+    // Returns the message to send, if there is one. Call this when the connection is writable.
     std::optional<std::string> take() {
         if (waiting_) last_ = waiting_;
         return std::exchange(waiting_, std::nullopt);

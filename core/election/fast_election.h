@@ -1,6 +1,6 @@
-// FastElection: Fast Leader Election. Whoever looks for a leader tells all voters whom it votes for, changes
-// over to a better vote, and tells them again; a vote that a quorum has makes the leader. Rules: Apache's
-// FastLeaderElection.
+// FastElection implements Fast Leader Election, following Apache's FastLeaderElection. A LOOKING server sends
+// its vote to all voters. When it receives a better vote, it adopts that vote and sends it to all voters. The
+// candidate that a quorum votes for becomes the leader.
 #pragma once
 
 #include "election/election.h"
@@ -28,7 +28,7 @@ class FastElection final : public Election {
     Ready take() override;
 
   private:
-    // What a peer last said, as far as it counts.
+    // The relevant part of a peer's last notification.
     struct Ballot {
         Vote vote;
         ServerState state = ServerState::Looking;
@@ -57,16 +57,16 @@ class FastElection final : public Election {
     ServerState state_ = ServerState::Looking;
     Vote vote_;
     std::int64_t round_ = 0;
-    std::set<Sid> unreachable_; // voters
+    std::set<Sid> unreachable_; // Contains voters only.
     Ready ready_;
     bool started_ = false;
-    Vote own_;                // what start() proposed: ourselves, or nobody where we do not vote
-    Ballots current_;         // this round's votes, ours among them
-    Ballots settled_;         // votes of all servers that follow or lead, whatever their round
-    std::set<Sid> outsiders_; // servers without a vote that asked before there was a decision
-    std::set<Sid> electors_;  // whose votes made the decision, until we serve by it
-    int undone_ = 0;          // decisions that were taken back since we served last
-    Duration interval_{};     // until the proposal is sent again
+    Vote own_;        // The vote that start() proposed: for this server, or for nobody if it is not a voter.
+    Ballots current_; // The votes of this round, including our own.
+    Ballots settled_; // The votes of all servers that follow or lead, from any round.
+    std::set<Sid> outsiders_; // Non-voting servers that asked before the election was decided.
+    std::set<Sid> electors_;  // The servers whose votes decided the election. Kept until we serve.
+    int undone_ = 0;          // The number of decisions revoked since we last served.
+    Duration interval_{};     // The delay before the proposal is resent.
     Instant resendAt_ = kNever, decideAt_ = kNever;
 };
 

@@ -21,7 +21,7 @@ void PolledElection::say(Sid to, const Vote& vote) {
     ready_.send.push_back({to, {state_, vote, 2, options_.config}});
 }
 
-// --- Asking ---
+// --- Polling ---
 
 void PolledElection::askAll(Instant now) {
     ++round_;
@@ -63,8 +63,8 @@ void PolledElection::tick(Instant now) {
 
 // --- Counting ---
 
-// A vote for somebody who has not answered does not count, and each candidate has the largest zxid that
-// anybody has told of it.
+// A vote for a server that has not responded does not count. Each candidate is credited with the largest zxid
+// that any vote for it reports.
 void PolledElection::count(Instant now) {
     struct Candidate {
         Vote vote;
@@ -102,7 +102,7 @@ void PolledElection::decide(const Vote& vote) {
 }
 
 void PolledElection::appoint(Sid leader) {
-    ready_.send.clear(); // which would ask for one
+    ready_.send.clear(); // Drops the queued queries, which are no longer needed.
     Vote vote = own_;
     vote.leader = leader;
     decide(vote);

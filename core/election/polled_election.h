@@ -1,10 +1,11 @@
-// PolledElection: the older election, which textbooks still tell of. Nobody spreads votes: who looks for a
-// leader asks one voter after another whom it votes for, and counts. One that a quorum names leads; otherwise
-// the newest of those named, by zxid and then by id, has its vote when it asks again a second later. There
-// are no rounds that all share, and epochs do not count.
+// PolledElection implements the older election algorithm that textbooks still describe. Votes are not
+// broadcast. Instead, a LOOKING server polls each voter in turn for its vote, and counts the responses. A
+// candidate with a quorum becomes the leader. Otherwise the server votes for the best candidate, by zxid and
+// then by ID, and polls again a second later. There are no shared rounds, and epochs are ignored.
 //
-// Rules: Apache's LeaderElection (electionAlg=0, up to 3.5), whose datagrams go as notifications here: a
-// question is one that proposes nobody. For ensembles whose servers all do so.
+// The rules are those of Apache's LeaderElection (electionAlg=0, up to 3.5). Its datagrams are sent as
+// notifications here, and a query is a notification that proposes nobody. All servers of the ensemble must
+// use this algorithm.
 #pragma once
 
 #include "election/election.h"
@@ -44,12 +45,12 @@ class PolledElection final : public Election {
     trace::Tracer& tracer_;
     bool started_ = false;
     ServerState state_ = ServerState::Looking;
-    std::int64_t round_ = 0; // how often we have asked
+    std::int64_t round_ = 0; // The number of polls so far.
     Vote own_, vote_;
-    std::vector<Sid> unasked_; // in this round, the next one last
-    Sid asked_ = 0;            // whose answer is awaited; 0: nobody's
+    std::vector<Sid> unasked_; // Still to be polled in this round. The next one is at the back.
+    Sid asked_ = 0;            // The server whose response is awaited, or 0.
     std::map<Sid, Vote> answers_;
-    Instant wakeAt_ = kNever; // the next is asked, or all are asked anew
+    Instant wakeAt_ = kNever; // When to poll the next server or start a new round.
     Ready ready_;
 };
 

@@ -17,7 +17,7 @@ struct ActRow {
     Result<Act::What> (*make)(const Given& given, const Seats& seats);
 };
 
-// In both directions.
+// Returns an action on the links between the two sets of servers, in both directions.
 Act::What onLinks(LinkVerb verb, const std::vector<Sid>& some, const std::vector<Sid>& others) {
     Act::OnLinks made{verb, {}};
     for (const Sid one : some)
@@ -39,7 +39,9 @@ Result<Act::What> ofClient(const Given& given, const std::string& line) {
     using shell::Verb;
     const Verb verb = command->spec->verb;
     if (verb == Verb::Help || (verb >= Verb::Version && verb != Verb::Quit))
-        return Error{Errc::Malformed, Core::tr("%1 is for people at a keyboard.", command->spec->name)};
+        return Error{Errc::Malformed,
+                     Core::tr("The command “%1” is available only in the interactive shell, not in a lesson.",
+                              command->spec->name)};
     return Act::What(Act::OfClient{given.client, given.at, line, std::move(*command)});
 }
 
@@ -49,33 +51,33 @@ Result<Act::What> ofNamedClient(const Given& given, const Seats&) {
 
 constexpr std::array kActs{
     ActRow{{"VERB SERVERS", "start 1 2 3",
-            "`start`, `stop`, `crash`, `restart`, `pause` or `resume` them; `wipe` removes what a stopped "
-            "server "
-            "has on its disk; `advance` gives a stopped server's log one more transaction, which nobody else "
-            "has"},
+            "Applies VERB to the servers: `start`, `stop`, `crash`, `restart`, `pause`, `resume`, `wipe` or "
+            "`advance`. `wipe` erases the disk of a stopped server. `advance` appends a transaction that no "
+            "other server has to the log of a stopped server."},
            [](const Given& given, const Seats&) -> Result<Act::What> {
                return Act::What(Act::OnServers{given.verb, given.servers[0], given.all});
            }},
-    ActRow{{"cut SERVER SERVER", "cut 1 3", "the two do not hear one another any more"},
+    ActRow{{"cut SERVER SERVER", "cut 1 3", "Cuts the link between the two servers in both directions."},
            [](const Given& given, const Seats&) -> Result<Act::What> {
                return onLinks(LinkVerb::Cut, given.servers[0], given.servers[1]);
            }},
-    ActRow{{"split SERVERS", "split 1 2", "these hear one another, and nobody else"},
-           [](const Given& given, const Seats& seats) -> Result<Act::What> {
-               return onLinks(LinkVerb::Cut, given.servers[0], without(seats.all(), given.servers[0]));
-           }},
-    ActRow{{"heal SERVERS", "heal all", "the links between them are whole again"},
+    ActRow{
+        {"split SERVERS", "split 1 2", "Cuts all links between these servers and the rest of the ensemble."},
+        [](const Given& given, const Seats& seats) -> Result<Act::What> {
+            return onLinks(LinkVerb::Cut, given.servers[0], without(seats.all(), given.servers[0]));
+        }},
+    ActRow{{"heal SERVERS", "heal all", "Restores the links among these servers."},
            [](const Given& given, const Seats&) -> Result<Act::What> {
                return onLinks(LinkVerb::Heal, given.servers[0], given.servers[0]);
            }},
-    ActRow{
-        {"CLIENT: LINE", "A: create -e /lock",
-         "a client runs a line of the shell. It connects when it is first named; `A: quit` ends its session"},
-        ofNamedClient},
-    ActRow{
-        {"CLIENT@SERVER: LINE", "B@2: get -w /config", "the same, for a client that knows this server alone"},
-        ofNamedClient},
-    ActRow{{"create LINE", "create /app hello", "a client without a name creates a znode"},
+    ActRow{{"CLIENT: LINE", "A: create -e /lock",
+            "Runs a shell command as the named client. The client connects on its first command, and `A: "
+            "quit` closes its session."},
+           ofNamedClient},
+    ActRow{{"CLIENT@SERVER: LINE", "B@2: get -w /config",
+            "Runs a shell command as a client that connects only to this server."},
+           ofNamedClient},
+    ActRow{{"create LINE", "create /app hello", "Creates a znode from an unnamed client."},
            [](const Given& given, const Seats&) { return ofClient(given, "create " + given.line); }},
 };
 
@@ -100,7 +102,9 @@ Result<Act> parseAct(const std::string& line, const Seats& seats) {
         }
         if (wrong) return Error{Errc::Malformed, wrong};
     }
-    return Error{Errc::Malformed, Core::tr("This is no act. Write one such as start 1, cut 1 3 or A: ls /.")};
+    return Error{
+        Errc::Malformed,
+        Core::tr("Unknown action. Examples of valid actions are “start 1”, “cut 1 3” and “A: ls /”.")};
 }
 
 } // namespace zk::lesson

@@ -1,4 +1,4 @@
-// Acts: what is done in a lesson's step, each in one line: "start 1", "cut 1 3", "A: create -e /lock".
+// Parses the actions of a lesson step. Each is one line: "start 1", "cut 1 3", "A: create -e /lock".
 #pragma once
 
 #include "ensemble/ensemble.h"
@@ -17,26 +17,26 @@ struct Act {
     struct OnServers {
         ensemble::Verb verb = ensemble::Verb::Start;
         std::vector<Sid> servers;
-        bool all = false; // of them those that it is for: "start all" leaves those that run as they are
+        bool all = false; // The line says "all". "start all" skips servers that are already running.
     };
     struct OnLinks {
         ensemble::LinkVerb verb = ensemble::LinkVerb::Cut;
         std::vector<ensemble::Link> links;
     };
-    // A client of the lesson's runs a line of the shell.
+    // One of the lesson's clients runs a shell command.
     struct OfClient {
-        std::string client;    // empty: the one without a name
-        std::optional<Sid> at; // the only server that it knows; none: it knows all of them
-        std::string line;      // of the shell
+        std::string client;    // Empty for the unnamed client.
+        std::optional<Sid> at; // If set, the client connects to this server only.
+        std::string line;      // The shell command as written.
         shell::Command command;
     };
     using What = std::variant<OnServers, OnLinks, OfClient>;
-    std::string line; // as it was written
+    std::string line; // The whole line as written.
     What what;
 };
 
 std::span<const Form> actForms();
-// Errors: Errc::Malformed, with what is wrong in the line.
+// Fails with Errc::Malformed and a description of the error if the line is not a valid action.
 Result<Act> parseAct(const std::string& line, const Seats& seats);
 
 } // namespace zk::lesson

@@ -21,7 +21,7 @@ bool isTrueOfAll(const std::vector<Sid>& sids, const ElectionScene& scene, const
     return std::ranges::all_of(sids, [&](Sid sid) { return what(scene.servers.at(sid)); });
 }
 
-// Enough of those who vote have the same vote.
+// Returns the candidate that a majority votes for, or 0.
 Sid majorityFor(const ElectionScene& scene) {
     const auto [leader, voters] = scene.front();
     return static_cast<int>(voters.size()) >= scene.needed() ? leader : 0;
@@ -37,36 +37,40 @@ bool isTold(const Given& given, const Situation& now) {
 }
 
 constexpr std::array kConditions{
-    ConditionRow{{"SERVERS is/are STATE", "1 and 2 are LOOKING", "their states; `all are FOLLOWING`, too"},
+    ConditionRow{{"SERVERS is/are STATE", "1 and 2 are LOOKING", "All of these servers are in this state."},
                  [](const Given& given, const Situation& now) {
                      return isTrueOfAll(given.servers[0], now.scene,
                                         [&](const SceneServer& one) { return one.state == given.state; });
                  }},
-    ConditionRow{{"nobody is STATE", "nobody is LEADING", "no server is in this state"},
+    ConditionRow{{"nobody is STATE", "nobody is LEADING", "No server is in this state."},
                  [](const Given& given, const Situation& now) {
                      return std::ranges::none_of(now.scene.servers, [&](const auto& each) {
                          return each.second.state == given.state;
                      });
                  }},
-    ConditionRow{{"SERVERS vote/votes for SERVER", "1 and 2 vote for 3", "their present votes"},
+    ConditionRow{{"SERVERS vote/votes for SERVER", "1 and 2 vote for 3",
+                  "These servers currently vote for this candidate."},
                  [](const Given& given, const Situation& now) {
                      return isTrueOfAll(given.servers[0], now.scene, [&](const SceneServer& one) {
                          return one.vote && one.vote->leader == given.servers[1][0];
                      });
                  }},
-    ConditionRow{{"SERVER has a majority", "3 has a majority", "enough of those who vote do so for it"},
+    ConditionRow{{"SERVER has a majority", "3 has a majority",
+                  "A majority of the voting servers vote for this candidate."},
                  [](const Given& given, const Situation& now) {
                      return majorityFor(now.scene) == given.servers[0][0];
                  }},
-    ConditionRow{{"nobody has a majority", "nobody has a majority", "no candidate has enough votes"},
-                 [](const Given&, const Situation& now) { return majorityFor(now.scene) == 0; }},
-    ConditionRow{{"SERVERS serve/serves", "all serve", "they answer clients"},
+    ConditionRow{
+        {"nobody has a majority", "nobody has a majority", "No candidate has a majority of the votes."},
+        [](const Given&, const Situation& now) { return majorityFor(now.scene) == 0; }},
+    ConditionRow{{"SERVERS serve/serves", "all serve", "These servers are serving clients."},
                  [](const Given& given, const Situation& now) {
                      return isTrueOfAll(given.servers[0], now.scene, [](const SceneServer& one) {
                          return one.phase == Phase::Broadcast && one.isUp();
                      });
                  }},
-    ConditionRow{{"epoch is NUMBER", "epoch is 2", "that of the leader, once a majority has taken it"},
+    ConditionRow{{"epoch is NUMBER", "epoch is 2",
+                  "The leader has this epoch, and a majority has accepted it."},
                  [](const Given& given, const Situation& now) {
                      return std::ranges::any_of(now.scene.servers, [&](const auto& each) {
                          const SceneServer& one = each.second;
@@ -74,35 +78,40 @@ constexpr std::array kConditions{
                                 one.phase >= Phase::Synchronisation;
                      });
                  }},
-    ConditionRow{{"SERVERS is/are in round NUMBER", "1 is in round 2", "the logical clock of their votes"},
+    ConditionRow{{"SERVERS is/are in round NUMBER", "1 is in round 2",
+                  "The votes of these servers have this election round (logical clock)."},
                  [](const Given& given, const Situation& now) {
                      return isTrueOfAll(given.servers[0], now.scene, [&](const SceneServer& one) {
                          return one.vote && one.vote->round == given.number;
                      });
                  }},
-    ConditionRow{
-        {"SERVERS have/has the same log", "all have the same log", "their logs end with the same zxid"},
-        [](const Given& given, const Situation& now) {
-            const Zxid first = now.scene.servers.at(given.servers[0][0]).zxid;
-            return isTrueOfAll(given.servers[0], now.scene,
-                               [&](const SceneServer& one) { return one.zxid == first; });
-        }},
-    ConditionRow{{"SERVER is ahead of SERVERS", "5 is ahead of 1 and 2", "its log ends with a larger zxid"},
+    ConditionRow{{"SERVERS have/has the same log", "all have the same log",
+                  "The logs of these servers end with the same zxid."},
+                 [](const Given& given, const Situation& now) {
+                     const Zxid first = now.scene.servers.at(given.servers[0][0]).zxid;
+                     return isTrueOfAll(given.servers[0], now.scene,
+                                        [&](const SceneServer& one) { return one.zxid == first; });
+                 }},
+    ConditionRow{{"SERVER is ahead of SERVERS", "5 is ahead of 1 and 2",
+                  "The last zxid of the first server is larger than that of each of the others."},
                  [](const Given& given, const Situation& now) {
                      const Zxid ahead = now.scene.servers.at(given.servers[0][0]).zxid;
                      return isTrueOfAll(given.servers[1], now.scene,
                                         [&](const SceneServer& one) { return one.zxid < ahead; });
                  }},
-    ConditionRow{{"CLIENT is told nothing", "A is told nothing", "since the step began"},
+    ConditionRow{{"CLIENT is told nothing", "A is told nothing",
+                  "The client has received no output since the step started."},
                  [](const Given& given, const Situation& now) {
                      return std::ranges::none_of(now.said, [&](const Said& said) {
                          return !said.typed && said.client == given.client;
                      });
                  }},
     ConditionRow{{"CLIENT is told WORDS", "B is told NodeDataChanged /config",
-                  "an answer or a watch's event since the step began has all these words"},
+                  "Since the step started, the client has received a response or watch event that contains "
+                  "all of these words."},
                  isTold},
-    ConditionRow{{"TIME has/have passed", "3 s have passed", "since all acts of the step were done"},
+    ConditionRow{{"TIME has/have passed", "3 s have passed",
+                  "This much time has passed since the last action of the step finished."},
                  [](const Given& given, const Situation& now) { return now.passed >= given.time; }},
 };
 
@@ -126,8 +135,10 @@ Result<Condition> parseCondition(const std::string& line, const Seats& seats) {
                              }};
         if (wrong) return Error{Errc::Malformed, wrong};
     }
-    return Error{Errc::Malformed,
-                 Core::tr("This is no condition. Write one such as 3 is LEADING or 1 and 2 vote for 3.")};
+    return Error{
+        Errc::Malformed,
+        Core::tr(
+            "Unknown condition. Examples of valid conditions are “3 is LEADING” and “1 and 2 vote for 3”.")};
 }
 
 std::string unmet(const std::vector<Condition>& all, const Situation& now) {

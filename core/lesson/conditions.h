@@ -1,4 +1,4 @@
-// Conditions: what may be asked of an ensemble and of what a lesson's clients were told, each in one line:
+// Parses and evaluates conditions on an ensemble and on the output of a lesson's clients. Each is one line:
 // "3 is LEADING", "1 and 2 vote for 3", "B is told NodeDataChanged /config".
 #pragma once
 
@@ -11,7 +11,7 @@
 
 namespace zk::lesson {
 
-// A line that a client typed, or was told.
+// A command that a client ran, or output that it received.
 struct Said {
     Instant at{};
     std::string client;
@@ -20,23 +20,23 @@ struct Said {
     bool operator==(const Said&) const = default;
 };
 
-// What conditions are asked of.
+// The state that conditions are evaluated against.
 struct Situation {
     const ensemble::ElectionScene& scene;
-    std::span<const Said> said; // since the step began
-    Duration passed{0};         // since all its acts were done
+    std::span<const Said> said; // Since the start of the step.
+    Duration passed{0};         // Since the step's last action finished.
 };
 
 struct Condition {
-    std::string line;   // as it was written
-    std::string client; // whom it asks what it was told; empty: it is about servers
+    std::string line;   // The line as written.
+    std::string client; // The client whose output is tested. Empty if the condition is not about a client.
     std::function<bool(const Situation&)> holds;
 };
 
 std::span<const Form> conditionForms();
-// Errors: Errc::Malformed, with what is wrong in the line.
+// Fails with Errc::Malformed and a description of the error if the line is not a valid condition.
 Result<Condition> parseCondition(const std::string& line, const Seats& seats);
-// The lines of those that do not hold, with commas between them.
+// Returns the lines of the conditions that are not met, separated by commas.
 std::string unmet(const std::vector<Condition>& all, const Situation& now);
 
 } // namespace zk::lesson

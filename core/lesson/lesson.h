@@ -1,5 +1,5 @@
-// Lesson: what a teacher shows with an ensemble, step by step: what happens, what is said of it, and what is
-// asked. Plain values; read() makes them from a file, Player plays them.
+// A Lesson is a step-by-step demonstration on an ensemble, with actions, explanations and questions. These
+// are plain values: read() creates them from a file, and Player runs them.
 #pragma once
 
 #include "lesson/acts.h"
@@ -11,7 +11,7 @@
 
 namespace zk::lesson {
 
-// The same in both languages. Where one is missing, the other stands for it.
+// A text in English and Chinese. If one language is missing, the other is used.
 struct Text {
     std::string en, zh;
     const std::string& in(bool chinese) const { return (chinese && !zh.empty()) || en.empty() ? zh : en; }
@@ -19,31 +19,31 @@ struct Text {
     bool operator==(const Text&) const = default;
 };
 
-// Asked when its step is over, before what decides it.
+// A question is asked at the end of its step, before the next step reveals the outcome.
 struct Question {
-    static constexpr std::size_t kMostAnswers = 9; // one for each key
+    static constexpr std::size_t kMostAnswers = 9; // One for each digit key.
     Text ask;
     std::vector<Text> answers;
-    std::size_t right = 0; // which of them, from 0
+    std::size_t right = 0; // The index of the correct answer, from 0.
     Text why;
 };
 
 struct Step {
     Text title, text;
     std::vector<Act> acts;
-    std::vector<Condition> until; // it is over once all of them hold, and they do so now
+    std::vector<Condition> until; // The step ends when all of these are true at the same time.
     Duration within = std::chrono::seconds(30);
-    int slower = 100; // so many times the picture is slower than what happened
+    int slower = 100; // The factor by which playback is slowed down.
     std::optional<Question> question;
 };
 
 struct Lesson {
     Text title, about;
     Seats seats;
-    std::uint64_t seed = 1;     // of the simulated ensemble
-    bool olderElection = false; // that of the textbooks
+    std::uint64_t seed = 1;     // The random seed of the simulated ensemble.
+    bool olderElection = false; // Use PolledElection instead of FastElection.
     std::vector<Step> steps;
-    std::vector<Condition> atEnd; // what the lesson has shown
+    std::vector<Condition> atEnd; // Must be true after the last step.
 
     ensemble::SimulationOptions simulation() const {
         ensemble::SimulationOptions options;

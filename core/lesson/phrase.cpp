@@ -15,17 +15,17 @@ using trace::ServerState;
 
 namespace {
 
-using Words = std::vector<std::string_view>; // of a line that lives on
+using Words = std::vector<std::string_view>; // Views into a line, which must outlive them.
 
-constexpr std::string_view kBlanks = " \t\r\n";
+constexpr std::string_view kWhitespace = " \t\r\n";
 constexpr std::chrono::hours kLongestTime{1};
 
 Words wordsOf(std::string_view line) {
     Words words;
-    for (std::size_t at = line.find_first_not_of(kBlanks); at != std::string_view::npos;) {
-        const std::size_t end = std::min(line.find_first_of(kBlanks, at), line.size());
+    for (std::size_t at = line.find_first_not_of(kWhitespace); at != std::string_view::npos;) {
+        const std::size_t end = std::min(line.find_first_of(kWhitespace, at), line.size());
         words.push_back(line.substr(at, end - at));
-        at = line.find_first_not_of(kBlanks, end);
+        at = line.find_first_not_of(kWhitespace, end);
     }
     return words;
 }
@@ -37,7 +37,7 @@ std::optional<std::int64_t> numberOf(std::string_view word) {
     return number;
 }
 
-// "is" for "is/are".
+// Returns true if the word is one of the alternatives, such as "is" in "is/are".
 bool isOneOf(std::string_view word, std::string_view choice) {
     while (true) {
         const std::size_t end = std::min(choice.find('/'), choice.size());
@@ -47,7 +47,7 @@ bool isOneOf(std::string_view word, std::string_view choice) {
     }
 }
 
-// One way through a line: what is left of it, and what was found in the places.
+// Matches a line against one form. Holds the remaining words and the placeholder values found so far.
 class Reading {
   public:
     Reading(std::string_view line, const Words& words, const Seats& seats)
@@ -75,7 +75,7 @@ class Reading {
     bool isAtEnd() const { return left_.empty(); }
 
     Given given;
-    Sentence wrong; // the first thing that is
+    Sentence wrong; // The first error.
 
   private:
     void say(Sentence what) {
@@ -99,8 +99,8 @@ class Reading {
         if (std::ranges::any_of(word, [](char each) { return each < 'A' || each > 'Z'; })) return false;
         for (int each = 0; each <= static_cast<int>(ServerState::Paused); ++each)
             if (given.state = static_cast<ServerState>(each); name(given.state) == word) return true;
-        say(Core::tr("%1 is no state of a server. There are LOOKING, FOLLOWING, LEADING, OBSERVING, STOPPED, "
-                     "CRASHED and PAUSED.",
+        say(Core::tr("Unknown server state %1. Use LOOKING, FOLLOWING, LEADING, OBSERVING, STOPPED, CRASHED "
+                     "or PAUSED.",
                      word));
         return true;
     }
@@ -109,7 +109,7 @@ class Reading {
             if (given.verb = static_cast<Verb>(each); name(given.verb) == word) return true;
         return false;
     }
-    bool takeClient(std::string_view word) { // "A", "A@2"
+    bool takeClient(std::string_view word) { // Accepts "A" and "A@2".
         const std::size_t at = std::min(word.find('@'), word.size());
         given.client = word.substr(0, at);
         if (at < word.size()) {
@@ -122,7 +122,8 @@ class Reading {
     void checkServer(Sid sid) {
         const std::vector<Sid> all = seats_.all();
         if (std::ranges::find(all, sid) == all.end())
-            say(Core::tr("There is no server %1. The lesson has the servers 1 to %2.", sid, all.size()));
+            say(Core::tr("Server %1 does not exist. The server IDs in this lesson range from 1 to %2.", sid,
+                         all.size()));
     }
     bool takeServers(std::size_t most) {
         std::vector<Sid> named;

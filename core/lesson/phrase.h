@@ -1,6 +1,6 @@
-// The short lines of a lesson, such as "1 and 2 are LOOKING", and the forms that they follow: "SERVERS
-// is/are STATE". A form is words, a choice of words with "/" between them, and places in capitals. Whatever
-// understands, explains or lists such lines runs over a table of forms.
+// Matches the short lines of a lesson, such as "1 and 2 are LOOKING", against forms such as "SERVERS is/are
+// STATE". A form consists of literal words, alternatives separated by "/", and placeholders in capitals.
+// Parsing and the manual's reference tables use the same tables of forms.
 #pragma once
 
 #include "ensemble/ensemble.h"
@@ -12,35 +12,35 @@
 
 namespace zk::lesson {
 
-// Who can be named: servers 1, 2 ... that vote, then the observers.
+// The servers of a lesson. Voters have the IDs 1, 2 and so on, and observers come after them.
 struct Seats {
     int servers = 3, observers = 0;
     std::vector<Sid> all() const;
     bool operator==(const Seats&) const = default;
 };
 
-// What stands in the places of a form, in their order.
+// The values of a form's placeholders.
 struct Given {
-    std::vector<std::vector<Sid>> servers;                  // of SERVERS ("1, 2 and 3", "all") and SERVER
-    bool all = false;                                       // SERVERS was "all"
-    std::string client;                                     // of CLIENT: "A"
-    std::optional<Sid> at;                                  // of CLIENT@SERVER: whom it knows
-    ensemble::Verb verb = ensemble::Verb::Start;            // of VERB
-    trace::ServerState state = trace::ServerState::Looking; // of STATE
-    std::int64_t number = 0;                                // of NUMBER
-    Duration time{0};                                       // of TIME: "3 s", "200 ms"
-    std::vector<std::string> words;                         // of WORDS, which go on to the end
-    std::string line;                                       // of LINE, likewise, as it was written
+    std::vector<std::vector<Sid>> servers;       // Each SERVERS ("1, 2 and 3", "all") and SERVER, in order.
+    bool all = false;                            // True if SERVERS was "all".
+    std::string client;                          // CLIENT, such as "A".
+    std::optional<Sid> at;                       // The server in CLIENT@SERVER.
+    ensemble::Verb verb = ensemble::Verb::Start; // VERB.
+    trace::ServerState state = trace::ServerState::Looking; // STATE.
+    std::int64_t number = 0;                                // NUMBER.
+    Duration time{0};                                       // TIME, such as "3 s" or "200 ms".
+    std::vector<std::string> words;                         // WORDS: the rest of the line, split.
+    std::string line;                                       // LINE: the rest of the line, as written.
 };
 
-// Nothing where the line has another form. `wrong` says what cannot stand in its place, where the form is
-// this one but for that.
+// Returns the placeholder values, or nothing if the line does not match the form. If the line has this form
+// but a value is invalid, also sets `wrong` to the error.
 std::optional<Given> match(std::string_view form, std::string_view line, const Seats& seats, Sentence& wrong);
 
-// "3 s", "200 ms" or "2 min", an hour at most; nothing for anything else.
+// Parses a duration such as "3 s", "200 ms" or "2 min". Returns nothing if it is invalid or over one hour.
 std::optional<Duration> parseTime(std::string_view text);
 
-// What a table has of each kind of line.
+// A row of the table of actions or conditions.
 struct Form {
     std::string_view form, example, meaning;
 };

@@ -22,14 +22,14 @@ using ensemble::Timeline;
 
 namespace {
 
-// A simulated ensemble goes on by so much at a time: acts come so soon after what they wait for.
+// A simulation advances in steps of this length, so an action follows its trigger within this time.
 constexpr Duration kMoment = 1ms;
-// Among real servers the time, and a client's answer, are looked at so often.
+// With real servers, the clock and the clients' responses are checked at this interval.
 constexpr Duration kGlance = 20ms;
-// A client that has no answer by then is left waiting, and the step goes on.
-constexpr Duration kAnswerPatience = 2s;
+// If a client has no response after this time, the step continues and the request stays pending.
+constexpr Duration kResponseTimeout = 2s;
 
-// Calls `request` with a function, and waits until that is called.
+// Calls `request` with a callback, and blocks until the callback is called.
 template <class T>
 T waitFor(const std::function<void(std::function<void(T)>)>& request) {
     const auto told = std::make_shared<std::promise<T>>();
@@ -39,10 +39,10 @@ T waitFor(const std::function<void(std::function<void(T)>)>& request) {
 
 } // namespace
 
-// What is known of the ensemble and its clients, as it is told on threads of theirs.
+// Tracks the state of the ensemble and its clients, which report from their own threads.
 //
-// It reads what the servers tell event by event, and no further than to where a step's conditions hold: real
-// servers are LOOKING for less than a millisecond, and have decided long before anybody could ask them.
+// Events are applied one at a time, and only until the step's conditions are met. Polling would miss short
+// states: real servers are LOOKING for less than a millisecond.
 class Player::Watch : public ensemble::Observer {
   public:
     Watch(const Seats& seats, Timeline* timeline) : timeline_(timeline) {
@@ -54,7 +54,7 @@ class Player::Watch : public ensemble::Observer {
     }
 
     void event(const trace::Event& event) override {
-        if (givenUp) return; // nobody reads on
+        if (givenUp) return; // Further events would never be read.
         const std::lock_guard lock(mutex_);
         unread_.push_back(event);
         look();
@@ -73,21 +73,22 @@ class Player::Watch : public ensemble::Observer {
         if (!text.empty()) said_.push_back({latest_, client, std::move(text), typed});
         look();
     }
-    // False: it was like that before.
+    // Returns false if the link was already in that state.
     bool setLink(const ensemble::Link& link, bool cut) {
         const std::lock_guard lock(mutex_);
         const std::pair ends(link.from, link.to);
         return cut ? scene_.cuts.insert(ends).second : scene_.cuts.erase(ends) > 0;
     }
 
-    // An act is about to begin: what the servers told before has nothing to do with it.
+    // Call this before each action. It applies all earlier events, so that they are not attributed to the
+    // action.
     void beginAct(const std::vector<Condition>& until) {
         const std::lock_guard lock(mutex_);
         readAll();
         heldBefore_ = unmet(until, situation()).empty();
     }
-    // From now on these conditions are looked at whenever something happens. Where they held before the last
-    // act, they must do so when it is done.
+    // Starts checking these conditions after every event. If they were already true before the last action,
+    // they must still be true after all the events received so far.
     void await(const std::vector<Condition>& until) {
         const std::lock_guard lock(mutex_);
         if (std::exchange(heldBefore_, false)) readAll();
@@ -96,7 +97,7 @@ class Player::Watch : public ensemble::Observer {
         met_ = false;
         look();
     }
-    // Waits until they hold, or a little.
+    // Blocks until the conditions are met, or for kGlance at most.
     void glance() {
         std::unique_lock lock(mutex_);
         woken_.wait_for(lock, kGlance, [this] { return met_; });
@@ -106,7 +107,7 @@ class Player::Watch : public ensemble::Observer {
         look();
         return met_;
     }
-    // What does not hold; and nothing is awaited any more.
+    // Stops waiting, and returns the conditions that are not met.
     std::string unmetNow(const std::vector<Condition>& all) {
         const std::lock_guard lock(mutex_);
         until_ = nullptr;
@@ -156,13 +157,13 @@ class Player::Watch : public ensemble::Observer {
     }
 
     Timeline* const timeline_;
-    std::mutex mutex_; // of what follows
+    std::mutex mutex_; // Guards the members below.
     std::condition_variable woken_;
     std::deque<trace::Event> unread_;
-    ensemble::ElectionScene scene_; // after all that was read
+    ensemble::ElectionScene scene_; // The state after all events read so far.
     Holdings holdings_;
     std::vector<Said> said_;
-    std::size_t stepFrom_ = 0; // of what was said
+    std::size_t stepFrom_ = 0; // The index in said_ at which this step starts.
     Instant latest_{}, since_{};
     const std::vector<Condition>* until_ = nullptr;
     bool met_ = false, heldBefore_ = false;
@@ -197,7 +198,7 @@ void Player::pass() {
     znodes_ = std::move(*seen);
 }
 
-// --- Acts ---
+// --- Actions ---
 
 Sentence Player::carryOut(const Act::OnServers& act, Played&) {
     using Done = std::function<void(Sentence)>;
@@ -232,9 +233,9 @@ ensemble::Dialer::Connection& Player::client(const Act::OfClient& act) {
         if (!act.at || server.sid == *act.at)
             options.connect.servers.push_back({server.host, server.clientPort});
     options.seed = seed_ + clients_.size();
-    struct Last { // that it was told
+    struct Last { // The last status that the client reported.
         client::SessionState state = client::SessionState::Connecting;
-        bool met = false; // there has been a server
+        bool met = false; // True after the first change of state.
     };
     connection =
         on_.dialer->dial(std::move(options), [watch = watch_, client = act.client,
@@ -247,7 +248,7 @@ ensemble::Dialer::Connection& Player::client(const Act::OfClient& act) {
     return *connection;
 }
 
-// The answer may come later than the next act, where there is no majority.
+// If there is no quorum, the response may arrive after the next action has started.
 Sentence Player::carryOut(const Act::OfClient& act, Played&) {
     watch_->say(act.client, act.line, true);
     if (act.command.spec->verb == shell::Verb::Quit) {
@@ -259,7 +260,7 @@ Sentence Player::carryOut(const Act::OfClient& act, Played&) {
     client(act).use([watch = watch_, act, answered](client::Client& client) {
         const auto& words = act.command.arguments;
         const bool watches = act.command.has("w") || act.command.spec->verb == shell::Verb::AddWatch;
-        // It lives as long as the client keeps the watcher.
+        // This token exists for as long as the client keeps the watcher.
         const auto left =
             watches && !words.empty()
                 ? watch->withHoldings([&](Holdings& held) { return held.leave(act.client, words[0]); })
@@ -276,20 +277,21 @@ Sentence Player::carryOut(const Act::OfClient& act, Played&) {
     const Instant asked = now();
     do
         pass();
-    while (!*answered && now() - asked < kAnswerPatience && !watch_->givenUp);
+    while (!*answered && now() - asked < kResponseTimeout && !watch_->givenUp);
     return {};
 }
 
 // --- Steps ---
 
 Played Player::play(const Step& step) {
-    // What this step does is no part of the last moment of the one before.
+    // Advances time first, so that this step's actions do not share an instant with the end of the previous
+    // step.
     if (std::exchange(hasPlayed_, true)) pass();
     Played played;
     played.from = now();
     watch_->beginStep();
     for (const Act& act : step.acts) {
-        if (watch_->givenUp) break; // the ensemble is somebody else's by now
+        if (watch_->givenUp) break; // The user has taken over the ensemble.
         watch_->beginAct(step.until);
         const Sentence problem =
             std::visit([&](const auto& what) { return carryOut(what, played); }, act.what);
@@ -312,22 +314,24 @@ Sentence Player::await(const Step& step) {
     const bool met = watch_->isMet();
     const std::string open = watch_->unmetNow(step.until);
     if (met) return {};
-    if (watch_->givenUp) return Core::tr("The lesson was given up.");
+    if (watch_->givenUp) return Core::tr("The lesson was cancelled.");
     const auto waited = std::chrono::duration_cast<std::chrono::seconds>(now() - since).count();
     if (open.empty())
-        return Core::tr("Within %1 s the step's conditions never held at the same time.", waited);
-    return Core::tr("After %1 s this does not hold: %2.", waited, open);
+        return Core::tr("Timed out after %1 s. The step's conditions were never all true at the same time.",
+                        waited);
+    return Core::tr("Timed out after %1 s. Unmet conditions: %2.", waited, open);
 }
 
 Sentence Player::check(const std::vector<Condition>& conditions) {
     std::string open;
-    // Real servers do not stand still for it: a write may be under way.
+    // Real servers keep running and a write may be in flight, so the check is retried for a while.
     for (const Instant since = now();; pass()) {
         watch_->takeAllAsOneStep();
         open = watch_->unmetNow(conditions);
-        if (open.empty() || on_.ensemble->timeline() != nullptr || now() - since >= kAnswerPatience) break;
+        if (open.empty() || on_.ensemble->timeline() != nullptr || now() - since >= kResponseTimeout) break;
     }
-    return open.empty() ? Sentence() : Core::tr("At the end this does not hold: %1.", open);
+    return open.empty() ? Sentence()
+                        : Core::tr("The final check of the lesson failed. Unmet conditions: %1.", open);
 }
 
 Story play(const Lesson& lesson, ensemble::Stage::Opened on) {

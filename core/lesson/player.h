@@ -1,7 +1,7 @@
-// Player: plays a lesson on an ensemble, a simulated one or one of real servers: does what a step says, and
-// lets time go on until its conditions hold. The time of a simulated ensemble stands still in between.
+// Player runs a lesson on a simulated or real ensemble. It performs the actions of a step, and then lets time
+// pass until the step's conditions are met. Simulated time does not advance between steps.
 //
-// One thread plays, and waits in these calls.
+// Use a Player from one thread. Its calls block.
 #pragma once
 
 #include "lesson/lesson.h"
@@ -16,10 +16,10 @@
 
 namespace zk::lesson {
 
-// What came of a step, but for what the servers tell by themselves.
+// The result of a step, apart from the events that the servers report themselves.
 struct Played {
     Instant from{}, until{};
-    std::vector<Said> said; // by and to clients
+    std::vector<Said> said; // The clients' commands and output.
     // The changes since the previous step ended, in order. Only a simulated ensemble reports them.
     std::vector<ZnodeChange> znodeChanges;
     struct Link {
@@ -28,21 +28,21 @@ struct Played {
         bool cut = false;
     };
     std::vector<Link> links;
-    Sentence problem; // what was refused, or did not become true; empty: all went as it should
+    Sentence problem; // The failed action or the unmet conditions. Empty on success.
 };
 
 class Player {
   public:
-    // The ensemble has the lesson's servers, none of which runs.
+    // The ensemble must have the lesson's servers, and all of them must be stopped.
     Player(const Seats& seats, std::uint64_t seed, ensemble::Stage::Opened on);
-    // Clients that are left end their sessions.
+    // Closes the sessions of the remaining clients.
     ~Player();
 
     Played play(const Step& step);
-    // What of this does not hold now; empty: all of it does. Clients are asked what they were told in the
-    // whole lesson.
+    // Returns an error that lists the unmet conditions, or an empty message if all are met. Conditions on
+    // clients apply to their output in the whole lesson.
     Sentence check(const std::vector<Condition>& conditions);
-    // Any thread: what is under way ends soon, and says so.
+    // Cancels the step in progress, which soon returns with an error. May be called from any thread.
     void giveUp();
 
   private:
@@ -63,13 +63,13 @@ class Player {
     std::map<std::string, std::shared_ptr<ensemble::Dialer::Connection>> clients_;
     Znodes znodes_;                         // As last seen.
     std::vector<ZnodeChange> znodeChanges_; // Not yet returned with a step.
-    bool hasPlayed_ = false;                // a step
+    bool hasPlayed_ = false;                // True once a step has been run.
 };
 
-// The whole lesson: of each step what came of it, up to one that failed.
+// The result of each step of a lesson, up to and including the first step that failed.
 struct Story {
     std::vector<Played> steps;
-    Sentence problem; // with the step in which it came about; empty: everything held
+    Sentence problem; // The error, including the step that caused it. Empty on success.
 };
 Story play(const Lesson& lesson, ensemble::Stage::Opened on);
 

@@ -19,7 +19,7 @@ namespace zk::lesson {
 
 namespace {
 
-constexpr int kMostVoters = 9, kMostObservers = 3; // that the classroom has room for
+constexpr int kMostVoters = 9, kMostObservers = 3; // The most that the classroom has room for.
 constexpr std::int64_t kLargestSeed = 1'000'000'000;
 constexpr int kSlowest = 1000;
 
@@ -27,8 +27,7 @@ class Reader {
   public:
     Read read(YamlNode root) {
         const auto at =
-            fields(root, Core::tr("A lesson"),
-                   {"title", "about", "servers", "observers", "seed", "election", "steps", "end"});
+            fields(root, {"title", "about", "servers", "observers", "seed", "election", "steps", "end"});
         Lesson& lesson = made_.lesson;
         lesson.title = needed(root, at, "title");
         lesson.about = text(at("about"));
@@ -38,7 +37,8 @@ class Reader {
         lesson.olderElection = isOlder(at("election"));
         for (const YamlNode each : at("steps").items())
             lesson.steps.push_back(step(each));
-        if (lesson.steps.empty()) say(root, Core::tr("A lesson needs steps."));
+        if (lesson.steps.empty())
+            say(root, Core::tr("The lesson has no steps. Add at least one step under “steps”."));
         lesson.atEnd = conditions(at("end"));
         std::ranges::stable_sort(made_.faults, {}, &Fault::line);
         return std::move(made_);
@@ -49,20 +49,19 @@ class Reader {
 
     void say(YamlNode where, Sentence what) { made_.faults.push_back({where.line(), std::move(what)}); }
 
-    // The values by their keys; a null node where there is none.
-    Fields fields(YamlNode node, const Sentence& whose, const std::vector<std::string_view>& known) {
+    // Checks the keys of a mapping. Returns a lookup function, which gives a null node for a missing key.
+    Fields fields(YamlNode node, const std::vector<std::string_view>& known) {
         std::map<std::string, YamlNode, std::less<>> found;
         std::string all;
         for (const std::string_view each : known)
             all.append(all.empty() ? "" : ", ").append(each);
-        if (!node.isMapping())
-            say(node, Core::tr("%1 is written as lines such as title: ... It has: %2.", whose, all));
+        if (!node.isMapping()) say(node, Core::tr("Expected “key: value” pairs. Valid keys: %1.", all));
         for (const auto& [key, value] : node.pairs()) {
             const std::string name = key.scalar();
             if (std::ranges::find(known, name) == known.end())
-                say(key, Core::tr("%1 has no “%2”. It has: %3.", whose, name, all));
+                say(key, Core::tr("Unknown key “%1”. Valid keys: %2.", name, all));
             else if (!found.emplace(name, value).second)
-                say(key, Core::tr("“%1” stands there twice. Remove one of the two.", name));
+                say(key, Core::tr("Duplicate key “%1”. Remove one of the two entries.", name));
         }
         return [found = std::move(found)](std::string_view name) {
             const auto value = found.find(name);
@@ -70,16 +69,16 @@ class Reader {
         };
     }
 
-    // Either the same in both languages, or {en: ..., zh: ...}.
+    // Reads either one text for both languages, or {en: ..., zh: ...}.
     Text text(YamlNode node) {
         if (node.isNull()) return {};
         if (node.isScalar()) return {node.scalar(), node.scalar()};
-        const auto at = fields(node, Core::tr("A text in two languages"), {"en", "zh"});
+        const auto at = fields(node, {"en", "zh"});
         return {at("en").scalar(), at("zh").scalar()};
     }
     Text needed(YamlNode whose, const Fields& at, std::string_view name) {
         Text read = text(at(name));
-        if (read.empty()) say(whose, Core::tr("“%1” is missing here.", name));
+        if (read.empty()) say(whose, Core::tr("The required key “%1” is missing.", name));
         return read;
     }
 
@@ -87,18 +86,18 @@ class Reader {
         if (node.isNull()) return usual;
         const auto read = node.number();
         if (read && *read >= least && *read <= most) return *read;
-        say(node, Core::tr("Write a number from %1 to %2 here.", least, most));
+        say(node, Core::tr("The value must be an integer from %1 to %2.", least, most));
         return usual;
     }
 
     bool isOlder(YamlNode election) {
         const std::string name = election.scalar();
         if (!election.isNull() && name != "fast" && name != "older")
-            say(election, Core::tr("Write fast or older here."));
+            say(election, Core::tr("The value of “election” must be “fast” or “older”."));
         return name == "older";
     }
 
-    // Of one line, or of a list of them. YAML takes "A: ls /" for a key and its value.
+    // Parses one line or a list of lines. YAML reads "A: ls /" as a mapping, so such a pair is joined again.
     template <class T>
     std::vector<T> lines(YamlNode node, Result<T> (*parse)(const std::string&, const Seats&)) {
         std::vector<T> all;
@@ -120,7 +119,7 @@ class Reader {
             if (const auto* const one = std::get_if<Act::OfClient>(&act.what)) meet(*one, act.line, node);
         return all;
     }
-    // Which servers a client knows is said when it connects, and holds until it quits.
+    // A client's server is chosen when the client connects, and cannot change until it quits.
     void meet(const Act::OfClient& act, const std::string& line, YamlNode where) {
         clients_.insert(act.client);
         if (act.command.spec->verb == shell::Verb::Quit) {
@@ -129,23 +128,22 @@ class Reader {
         }
         const auto [before, isNew] = connected_.try_emplace(act.client, act.at);
         if (!isNew && act.at && act.at != before->second)
-            say(where, Core::tr("“%1”: Client %2 is connected already. Name server %3 in its first act.",
+            say(where, Core::tr("“%1”: Client %2 is already connected. To use server %3, specify it in the "
+                                "client's first command.",
                                 line, act.client, *act.at));
     }
     std::vector<Condition> conditions(YamlNode node) {
         std::vector<Condition> all = lines<Condition>(node, parseCondition);
         for (const Condition& each : all)
             if (!each.client.empty() && !clients_.contains(each.client))
-                say(node,
-                    Core::tr(
-                        "“%1”: Client %2 has done nothing so far. Let it begin with an act such as %2: ls /.",
-                        each.line, each.client));
+                say(node, Core::tr("“%1”: Client %2 has not run any command yet. First add an action such as "
+                                   "“%2: ls /”.",
+                                   each.line, each.client));
         return all;
     }
 
     Step step(YamlNode node) {
-        const auto at = fields(node, Core::tr("A step"),
-                               {"title", "text", "do", "until", "within", "slower", "question"});
+        const auto at = fields(node, {"title", "text", "do", "until", "within", "slower", "question"});
         Step made;
         made.title = needed(node, at, "title");
         made.text = text(at("text"));
@@ -153,7 +151,9 @@ class Reader {
         made.until = conditions(at("until"));
         if (const YamlNode within = at("within"); !within.isNull()) {
             const auto time = parseTime(within.scalar());
-            if (!time) say(within, Core::tr("Write a time such as 5 s, 200 ms or 2 min here."));
+            if (!time)
+                say(within, Core::tr("The value of “within” must be a duration of at most one hour, such as "
+                                     "200 ms, 5 s or 2 min."));
             made.within = time.value_or(made.within);
         }
         made.slower = static_cast<int>(number(at("slower"), 1, kSlowest, made.slower));
@@ -162,16 +162,16 @@ class Reader {
     }
 
     Question question(YamlNode node) {
-        const auto at = fields(node, Core::tr("A question"), {"ask", "answers", "right", "why"});
+        const auto at = fields(node, {"ask", "answers", "right", "why"});
         Question made;
         made.ask = needed(node, at, "ask");
         made.why = needed(node, at, "why");
         for (const YamlNode each : at("answers").items())
             made.answers.push_back(text(each));
         if (made.answers.size() < 2 || made.answers.size() > Question::kMostAnswers)
-            say(node, Core::tr("A question has from 2 to %1 answers.", Question::kMostAnswers));
+            say(node, Core::tr("A question must have between 2 and %1 answers.", Question::kMostAnswers));
         else if (at("right").isNull())
-            say(node, Core::tr("“%1” is missing here.", std::string_view("right")));
+            say(node, Core::tr("The required key “%1” is missing.", std::string_view("right")));
         else
             made.right = static_cast<std::size_t>(
                 number(at("right"), 1, static_cast<std::int64_t>(made.answers.size()), 1) - 1);
@@ -179,8 +179,9 @@ class Reader {
     }
 
     Read made_;
-    std::set<std::string> clients_;                       // that have acted so far
-    std::map<std::string, std::optional<Sid>> connected_; // of them, with the only server that they know
+    std::set<std::string> clients_; // The clients that have run a command so far.
+    // The connected clients, each with its fixed server, if any.
+    std::map<std::string, std::optional<Sid>> connected_;
 };
 
 } // namespace
@@ -188,7 +189,7 @@ class Reader {
 Read read(std::string_view text) {
     const std::string plain = decodeText(text);
     if (plain.size() > kMostBytes)
-        return {{}, {{0, Core::tr("This is larger than any lesson: more than %1 bytes.", kMostBytes)}}};
+        return {{}, {{0, Core::tr("The lesson file is too large. The limit is %1 bytes.", kMostBytes)}}};
     const auto yaml = YamlTree::parse(plain);
     if (const auto* const fault = std::get_if<Fault>(&yaml)) return {{}, {*fault}};
     return Reader().read(std::get<YamlTree>(yaml).root());

@@ -1,5 +1,5 @@
-// Reads a lesson from its file: YAML, in the form that resources/help/lessons.md describes. Everything that
-// is wrong is found at once, each with its line.
+// Reads a lesson from YAML, in the format that resources/help/lessons.md describes. All errors are reported
+// in one pass, each with its line number.
 #pragma once
 
 #include "lesson/lesson.h"
@@ -13,7 +13,7 @@
 namespace zk::lesson {
 
 struct Read {
-    Lesson lesson; // whole where there are no faults
+    Lesson lesson; // Complete only if there are no faults.
     std::vector<Fault> faults;
 };
 
@@ -21,7 +21,7 @@ inline constexpr std::size_t kMostBytes = 256 * 1024;
 
 // Reads a lesson from its text, in any encoding that decodeText() accepts.
 Read read(std::string_view text);
-// The same of a file on the disk.
+// Reads a lesson from a file.
 Read readFile(const std::string& file);
 
 } // namespace zk::lesson

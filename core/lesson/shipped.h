@@ -1,4 +1,4 @@
-// The lessons that every program brings along: the files of resources/lessons, which the build puts into it.
+// The built-in lessons. The build embeds the files of resources/lessons in the program.
 #pragma once
 
 #include <span>
@@ -7,11 +7,11 @@
 namespace zk::lesson {
 
 struct Shipped {
-    std::string_view name; // "five-one-after-another": the file's, without its number
-    std::string_view text; // for read()
+    std::string_view name; // The file name without its number, such as "five-one-after-another".
+    std::string_view text; // The YAML text, for read().
 };
 
-// In the order in which they are taught.
+// Returns the lessons in teaching order.
 std::span<const Shipped> shipped();
 
 } // namespace zk::lesson

@@ -11,10 +11,10 @@ namespace zk::lesson {
 
 namespace {
 
-// Brackets in brackets cost libyaml the square of their number.
+// The time that libyaml takes is quadratic in the depth of nested brackets.
 constexpr std::ptrdiff_t kMostBrackets = 10'000;
 
-// The line with this number, counted from 0, from its first letter on.
+// Returns the line with this zero-based number, without its indentation and list markers.
 std::string_view lineOf(std::string_view text, std::size_t number) {
     for (; number > 0 && !text.empty(); --number)
         text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
@@ -22,8 +22,8 @@ std::string_view lineOf(std::string_view text, std::size_t number) {
     return text.substr(std::min(text.find_first_not_of(" -"), text.size()));
 }
 
-// Does a part of it stand in several places, as "*name" puts it there? In a small file such parts can be so
-// many, one in the other, that no memory has room for what is read of them.
+// Returns true if the document uses an alias ("*name"), that is, if a node is referenced more than once.
+// Nested aliases let a small file expand until memory is exhausted.
 bool repeatsParts(const yaml_document_t& document) {
     std::ptrdiff_t places = 0;
     for (const yaml_node_t* node = document.nodes.start; node != document.nodes.top; ++node) {
@@ -32,26 +32,26 @@ bool repeatsParts(const yaml_document_t& document) {
         if (node->type == YAML_MAPPING_NODE)
             places += 2 * (node->data.mapping.pairs.top - node->data.mapping.pairs.start);
     }
-    return places > 0 && places >= document.nodes.top - document.nodes.start; // the root has none
+    return places > 0 && places >= document.nodes.top - document.nodes.start; // Nothing refers to the root.
 }
 
-// What libyaml found, at the line where that began.
+// Converts libyaml's error to a Fault at the line where the faulty construct begins.
 Fault faultOf(const yaml_parser_t& parser, std::string_view text) {
     if (parser.error == YAML_READER_ERROR)
-        return {0, Core::tr("This is no text in UTF-8. Save the file as UTF-8.")};
+        return {0, Core::tr("The file is not valid UTF-8 text. Save it as UTF-8.")};
     const std::size_t began = (parser.context != nullptr ? parser.context_mark : parser.problem_mark).line;
     for (const std::size_t line : {began, parser.problem_mark.line})
         if (const auto odd = lookAlikeAtName(lineOf(text, line)))
-            return {static_cast<int>(line) + 1, Core::tr("This is not YAML: %1.", *odd)};
+            return {static_cast<int>(line) + 1, Core::tr("Invalid YAML: %1.", *odd)};
     // A key without a real space after its colon is noticed only on the next line.
     for (const std::size_t line : {began, parser.problem_mark.line, began > 0 ? began - 1 : 0})
         if (const auto odd = invisibleCharacter(lineOf(text, line)))
-            return {static_cast<int>(line) + 1, Core::tr("This is not YAML: %1.", *odd)};
-    return {static_cast<int>(began) + 1,
-            Core::tr("This is not YAML: %1. Look at the colons, the quotation marks and the blanks at the "
-                     "beginning of "
-                     "this line and the next.",
-                     std::string(parser.problem != nullptr ? parser.problem : "?"))};
+            return {static_cast<int>(line) + 1, Core::tr("Invalid YAML: %1.", *odd)};
+    return {
+        static_cast<int>(began) + 1,
+        Core::tr(
+            "Invalid YAML: %1. Check the colons, quotation marks and indentation on this line and the next.",
+            std::string(parser.problem != nullptr ? parser.problem : "?"))};
 }
 
 } // namespace
@@ -105,10 +105,10 @@ std::vector<std::pair<YamlNode, YamlNode>> YamlNode::pairs() const {
 
 std::variant<YamlTree, Fault> YamlTree::parse(std::string_view text) {
     if (std::ranges::count_if(text, [](char each) { return each == '[' || each == '{'; }) > kMostBrackets)
-        return Fault{0, Core::tr("This has more brackets than a lesson needs.")};
+        return Fault{0, Core::tr("The file contains too many brackets. The limit is %1.", kMostBrackets)};
     yaml_parser_t parser;
     if (yaml_parser_initialize(&parser) == 0)
-        return Fault{0, Core::tr("There is no memory left to read it.")};
+        return Fault{0, Core::tr("There is not enough memory to read the lesson.")};
     yaml_parser_set_input_string(&parser, reinterpret_cast<const unsigned char*>(text.data()), text.size());
     yaml_document_t document;
     const bool good = yaml_parser_load(&parser, &document) != 0;
@@ -121,7 +121,8 @@ std::variant<YamlTree, Fault> YamlTree::parse(std::string_view text) {
         delete each;
     }));
     if (repeatsParts(*tree.document_))
-        return Fault{0, Core::tr("A lesson cannot repeat a part of itself with & and *. Write it out.")};
+        return Fault{0, Core::tr("YAML anchors and aliases (& and *) are not supported in lessons. Write out "
+                                 "the repeated content.")};
     return tree;
 }
 

@@ -1,5 +1,5 @@
-// YamlTree: a text in YAML as a tree of nodes that know their lines, by libyaml. YamlNode: one of them, as
-// long as its tree lives; of a null one everything is empty.
+// YamlTree parses YAML with libyaml into a tree of nodes that have line numbers. A YamlNode is valid for as
+// long as its tree exists. The accessors of a null node return empty values.
 #pragma once
 
 #include "base/result.h"
@@ -19,7 +19,7 @@ struct yaml_node_s;     // NOLINT(readability-identifier-naming): declared by li
 namespace zk::lesson {
 
 struct Fault {
-    int line = 0; // from 1; 0: it is about the file as a whole
+    int line = 0; // Counted from 1. 0 if the fault concerns the whole file.
     Sentence what;
     bool operator==(const Fault&) const = default;
 };
@@ -29,13 +29,13 @@ class YamlNode {
     YamlNode() = default;
     YamlNode(yaml_document_s& tree, yaml_node_s* node) : tree_(&tree), node_(node) {}
 
-    bool isNull() const; // or nothing stands there
+    bool isNull() const; // Also true for an empty scalar.
     bool isScalar() const;
     bool isMapping() const;
-    int line() const; // from 1; 0 of a null one
+    int line() const; // Counted from 1. 0 if there is no node.
     std::string scalar() const;
     std::optional<std::int64_t> number() const;
-    // Of a list its items; anything else is a list of one.
+    // Returns the items of a list. Any other non-null node is treated as a list of one item.
     std::vector<YamlNode> items() const;
     std::vector<std::pair<YamlNode, YamlNode>> pairs() const;
 
@@ -46,7 +46,7 @@ class YamlNode {
 
 class YamlTree {
   public:
-    // A fault where the text is no YAML.
+    // Returns a Fault if the text is not valid YAML.
     static std::variant<YamlTree, Fault> parse(std::string_view text);
     YamlNode root() const;
 

@@ -1,5 +1,5 @@
-// What a lesson's clients have made of the tree, for a class to see: the znodes, whose they are, and who
-// watches them.
+// Tracks the znodes that a lesson's clients have created, with their owners and watchers, for display in the
+// classroom.
 #pragma once
 
 #include "ensemble/timeline.h"
@@ -14,13 +14,13 @@ namespace zk::lesson {
 
 struct Znode {
     std::string path, value;
-    bool exists = true; // false: it is only watched
+    bool exists = true; // False if the path is watched but does not exist.
     bool ephemeral = false;
-    std::string owner;              // of an ephemeral: the client's name
-    std::set<std::string> watchers; // of its value, its children or its coming
+    std::string owner;              // The name of the client that owns an ephemeral znode.
+    std::set<std::string> watchers; // The clients with a data, child or existence watch.
     bool operator==(const Znode&) const = default;
 };
-using Znodes = std::vector<Znode>; // a parent before its children
+using Znodes = std::vector<Znode>; // In tree order: a parent precedes its children.
 
 // How the znodes changed at one moment. A lesson stores these instead of a copy of all znodes per step.
 struct ZnodeChange {
@@ -33,11 +33,11 @@ ZnodeChange changeBetween(const Znodes& before, const Znodes& after, Instant at)
 // Applies a change, and keeps the znodes in tree order.
 void applyChange(Znodes& znodes, const ZnodeChange& change);
 
-// Which session is whose, and which watches there are. One thread at a time.
+// Maps sessions to client names, and tracks the clients' watches. Not thread-safe.
 class Holdings {
   public:
     void name(SessionId session, const std::string& client);
-    // The client watches the path for as long as what is returned lives.
+    // Records that the client watches the path, until the returned token is destroyed.
     std::shared_ptr<const void> leave(const std::string& client, const std::string& path);
     Znodes on(const std::vector<ensemble::Timeline::Znode>& tree) const;
 

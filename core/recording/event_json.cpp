@@ -33,14 +33,14 @@ std::string_view name(trace::Severity severity) {
     return {};
 }
 
-// What a peer has sent may have no name: then the number stands for it.
+// A peer may send a value that has no name. Such a value is written as a number.
 template <class Enum>
 json::value nameOrNumber(Enum value) {
     const std::string_view known = name(value);
     return known == "UNKNOWN" ? json::value(static_cast<std::int32_t>(value)) : json::value(known);
 }
 
-// The one of that name among those from the first to the last.
+// Parses a number, or the name of an enumerator in the range from `first` to `last`.
 template <class Enum>
 bool takeName(const json::value& value, Enum& into, Enum first, Enum last) {
     if (std::int32_t number = 0; fromJson(value, number)) {
@@ -113,7 +113,7 @@ bool fromJson(const json::value& value, std::string& into) {
     if (text != nullptr) into.assign(text->data(), text->size());
     return text != nullptr;
 }
-// As deep as the parser lets it be.
+// The JSON parser's depth limit bounds this recursion.
 bool fromJson(const json::value& value, Sentence& into) {
     std::string text;
     if (fromJson(value, text)) {

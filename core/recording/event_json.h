@@ -1,8 +1,8 @@
-// Records as JSON objects, over the fields that they list with ZK_FIELDS: for people and for other programs.
+// Converts records to and from JSON objects, using the fields that they list with ZK_FIELDS.
 //
-// Numbers stand as numbers, up to what a double holds whole; larger ones and zxids as text in hexadecimal
-// digits. States and kinds stand by their names. A sentence keeps its data apart: plain data is text,
-// anything else a list, the text with its %1, %2 ... first and its values behind it.
+// An integer is a JSON number if a double can represent it exactly. Larger integers and zxids are hexadecimal
+// strings. Enumerators are written by name. A Sentence that is plain data is a string. Any other Sentence is
+// an array: the template with its %1, %2 and so on, followed by the arguments.
 #pragma once
 
 #include "trace/trace.h"
@@ -48,7 +48,7 @@ void addFields(boost::json::object& out, const T& record) {
     T::visit(record, [&out](const char* name, const auto& field) { out[name] = toJson(field); });
 }
 
-// The counterparts: false where the value is of another kind, or out of range.
+// The inverses of toJson(). They return false if the value has the wrong type or is out of range.
 bool fromJson(const boost::json::value& value, std::int64_t& into);
 bool fromJson(const boost::json::value& value, std::int32_t& into);
 bool fromJson(const boost::json::value& value, bool& into);
@@ -60,8 +60,8 @@ bool fromJson(const boost::json::value& value, trace::ServerState& into);
 bool fromJson(const boost::json::value& value, trace::Port& into);
 bool fromJson(const boost::json::value& value, jute::PacketType& into);
 
-// Gives the name of the first field that is missing or wrong; empty: all are there. What else the object has
-// is passed over.
+// Reads the record's fields. Returns the name of the first field that is missing or invalid, or an empty
+// string on success. Unknown keys are ignored.
 template <jute::Record T>
 std::string_view takeFields(const boost::json::object& in, T& record);
 template <jute::Record T>

@@ -21,7 +21,7 @@ using storage::Compression;
 
 namespace {
 
-// What stands in a line beside the events of core/trace.
+// The records that a file can contain in addition to the events of core/trace.
 struct LinkCut {
     Sid from = 0, to = 0;
     ZK_FIELDS(LinkCut, from, to);
@@ -34,7 +34,7 @@ struct Noted {
     std::string text;
     ZK_FIELDS(Noted, text);
 };
-// The last line: without it the file is cut short.
+// The last line. A file without it is truncated.
 struct End {
     ZK_FIELDS(End);
 };
@@ -49,9 +49,9 @@ struct Server {
 };
 
 constexpr std::string_view kSign = "vivarium", kRecording = "recording", kGzip = "\x1f\x8b";
-constexpr std::size_t kPiece = 4 * 1024;                                // of a packed file, unpacked at once
+constexpr std::size_t kPiece = 4 * 1024; // Compressed bytes to decompress at a time.
 constexpr std::size_t kLongestLine = 16 * kMiB, kMostEmptyLines = 1000; // The latter in a row.
-// Whatever moments are added up, they stay within what an Instant holds.
+// Limits timestamps, so that sums of them cannot overflow an Instant.
 constexpr Duration kLongest = std::chrono::hours(24 * 365 * 100);
 
 // --- Writing ---
@@ -67,7 +67,7 @@ class Lines {
         all_.emplace_back(at, json::serialize(line));
     }
     json::object at(Instant moment) const { return {{"ns", (moment - start_).count()}}; }
-    // In order of time.
+    // Appends the lines in chronological order.
     void appendTo(std::string& text) {
         std::ranges::stable_sort(all_, {}, &std::pair<Instant, std::string>::first);
         for (const auto& [at, line] : all_)
@@ -79,7 +79,7 @@ class Lines {
     std::vector<std::pair<Instant, std::string>> all_;
 };
 
-// What most servers do not have stands there only where one has it.
+// Optional fields are written only if they differ from their defaults.
 json::object lineOf(const ServerView& view) {
     json::object line;
     addFields(line, Server{view.sid, view.observer, view.state, view.serving, view.epoch, view.zxid});
@@ -128,10 +128,9 @@ class Parser {
         if (!text_.empty() && !ended_ && !wrong_) take(text_);
         if (!wrong_ && !begun_) isNone();
         if (!wrong_ && !ended_)
-            refuse(
-                Core::tr("%1 is cut short: it has %2 lines, and no last one. Copy it again from where it was "
-                         "whole.",
-                         file_, line_));
+            refuse(Core::tr("The recording %1 is truncated: it stops at line %2 without an End record. Copy "
+                            "the original file again.",
+                            file_, line_));
         if (wrong_) return *std::exchange(wrong_, {});
         const auto byTime = [](auto& all) {
             std::ranges::stable_sort(all, {}, [](const auto& each) { return each.at; });
@@ -143,15 +142,16 @@ class Parser {
   private:
     void refuse(const Sentence& why) { wrong_ = Error{Errc::Malformed, why}; }
     void isNone() {
-        refuse(Core::tr("%1 is no recording. Vivarium makes them in the classroom, and with viv ensemble "
-                        "record.",
+        refuse(Core::tr("%1 is not a Vivarium recording. To create a recording, use the classroom or “viv "
+                        "ensemble record”.",
                         file_));
     }
     void damaged(const Sentence& what) {
-        refuse(Core::tr("%1 is damaged in line %2: %3. Take another copy of it.", file_, line_, what));
+        refuse(Core::tr("The recording %1 is corrupt at line %2: %3. Use another copy of the file.", file_,
+                        line_, what));
     }
 
-    void lacks(std::string_view field) { damaged(Core::tr("it lacks %1", field)); }
+    void lacks(std::string_view field) { damaged(Core::tr("the field “%1” is missing or invalid", field)); }
 
     void take(std::string_view text) {
         ++line_;
@@ -161,12 +161,12 @@ class Parser {
         }
         emptyLines_ = 0;
         json::parse_options options;
-        options.allow_invalid_utf8 = true; // what clients have said
+        options.allow_invalid_utf8 = true; // Events may quote arbitrary client data.
         boost::system::error_code wrong;
         const json::value value = json::parse(text, wrong, {}, options);
         const bool isFirst = !std::exchange(begun_, true);
         if (wrong || !value.is_object())
-            return isFirst ? isNone() : damaged(Core::tr("it is no JSON object"));
+            return isFirst ? isNone() : damaged(Core::tr("the line is not a JSON object"));
         isFirst ? takeHead(value.get_object()) : takeLine(value.get_object());
     }
 
@@ -178,21 +178,20 @@ class Parser {
             !fromJson(*version, number))
             return isNone();
         if (number != kVersion)
-            return refuse(
-                Core::tr("%1 has version %2 of its form, and this program reads version %3. Open it "
-                         "with a newer Vivarium.",
-                         file_, number, kVersion));
+            return refuse(Core::tr("The recording %1 has format version %2, but this program supports only "
+                                   "version %3. Open it with a newer version of Vivarium.",
+                                   file_, number, kVersion));
         const json::value* const servers = line.if_contains("servers");
         if (servers == nullptr || !servers->is_array()) return lacks("servers");
         for (const json::value& each : servers->get_array()) {
             ServerView view;
             if (!each.is_object() || !takeServer(each.get_object(), view))
-                return damaged(Core::tr("a server is not whole"));
+                return damaged(Core::tr("an entry in “servers” is incomplete or invalid"));
             made_.servers.push_back(std::move(view));
         }
     }
 
-    // False where it is there and of another kind.
+    // Reads an optional field. Returns false if it is present but invalid.
     template <class T>
     static bool takeIfThere(const json::object& line, std::string_view name, T& into) {
         const json::value* const found = line.if_contains(name);
@@ -217,12 +216,12 @@ class Parser {
         return true;
     }
 
-    // The fields of a record; false, and what is wrong is said, where they are not whole.
+    // Reads the fields of a record. If one is missing or invalid, sets the error and returns false.
     template <jute::Record T>
     bool fill(const json::object& line, T& record) {
         const std::string_view field = takeFields(line, record);
         if (!field.empty())
-            damaged(Core::tr("%1 lacks %2, or has another kind of value there", T::kName, field));
+            damaged(Core::tr("the field “%2” of the %1 event is missing or invalid", T::kName, field));
         return field.empty();
     }
     template <jute::Record T>
@@ -263,8 +262,9 @@ class Parser {
         if (!takeWhat(what, line, event.what, std::make_index_sequence<std::variant_size_v<trace::What>>()))
             return;
         if (made_.events.size() == Recorded::kMostEvents)
-            return refuse(Core::tr("%1 has more than %2 events, too many to be shown. Record a shorter time.",
-                                   file_, Recorded::kMostEvents));
+            return refuse(
+                Core::tr("The recording %1 exceeds the limit of %2 events. Make a shorter recording.", file_,
+                         Recorded::kMostEvents));
         made_.events.push_back(std::move(event));
     }
     template <std::size_t... kinds>
@@ -273,7 +273,7 @@ class Parser {
         const bool known = ((what == std::variant_alternative_t<kinds, trace::What>::kName &&
                              (into.emplace<kinds>(), true)) ||
                             ...);
-        if (!known) damaged(Core::tr("there is no event “%1”", what));
+        if (!known) damaged(Core::tr("unknown event type “%1”", what));
         return known && std::visit([&](auto& record) { return fill(line, record); }, into);
     }
 
@@ -287,7 +287,7 @@ class Parser {
 };
 
 Error withAdvice(const Error& error) {
-    return {error.code, Core::tr("%1. Take another copy of it.", error.sentence())};
+    return {error.code, Core::tr("%1. Use another copy of the file.", error.sentence())};
 }
 
 } // namespace
@@ -319,18 +319,17 @@ Result<Recorded> read(std::string_view text, const std::string& file) {
 
 Result<void> save(const Recorded& recorded, const std::string& file) {
     std::string bytes = write(recorded);
-    if (storage::compressionOf(file) == Compression::Gz) { // the only one that open() knows
-        const auto packer = storage::compressorFor(Compression::Gz);
-        std::string packed;
-        packer->add(bytes, packed);
-        packer->finish(packed);
-        bytes = std::move(packed);
+    if (storage::compressionOf(file) == Compression::Gz) { // The only compression that open() supports.
+        const auto compressor = storage::compressorFor(Compression::Gz);
+        std::string compressed;
+        compressor->add(bytes, compressed);
+        compressor->finish(compressed);
+        bytes = std::move(compressed);
     }
     const auto written = storage::replaceFile(*storage::systemDisk(), file, bytes);
     if (written) return {};
-    return Error{written.error().code,
-                 Core::tr("The recording could not be written: %1. Choose another place.",
-                          written.error().sentence())};
+    return Error{written.error().code, Core::tr("Cannot save the recording: %1. Choose another location.",
+                                                written.error().sentence())};
 }
 
 Result<Recorded> open(const std::string& file) {

@@ -1,7 +1,7 @@
-// A recording as a file: lines of JSON, one for each thing that happened, in order of time. The manual's page
-// "Recordings" says what stands in it. Files whose names end in .gz are packed.
+// Reads and writes recording files: JSON Lines, with one event per line in chronological order.
+// resources/help/recordings.md describes the format. Files whose names end in .gz are compressed.
 //
-// Reading and writing block, and may take a second; any thread.
+// These functions block, possibly for a second. They may be called from any thread.
 #pragma once
 
 #include "recording/recorded.h"
@@ -12,14 +12,14 @@
 namespace zk::recording {
 
 inline constexpr int kVersion = 1;
-inline constexpr std::size_t kMostBytes = std::size_t(512) << 20; // of the text
+inline constexpr std::size_t kMostBytes = std::size_t(512) << 20; // The limit for the uncompressed text.
 
 std::string write(const Recorded& recorded);
-// Errors: Errc::Malformed: it is no recording, of a later version, cut short or damaged; `file` for the
-// sentence, which says in which line.
+// Fails with Errc::Malformed if the text is not a recording, has an unsupported version, or is truncated or
+// corrupt. `file` is used only in the error message.
 Result<Recorded> read(std::string_view text, const std::string& file);
 
-// Takes the place of a file that is there, whole or not at all.
+// Writes the file atomically, replacing any existing file.
 Result<void> save(const Recorded& recorded, const std::string& file);
 Result<Recorded> open(const std::string& file);
 

@@ -1,8 +1,8 @@
-// Recorded: everything that a recording holds: the servers as they were when it began, what they told from
-// then on, which links were cut, and the notes of people. Values only; what is to be seen of them at a
-// moment, ElectionScene makes.
+// Recorded is the content of a recording: the initial state of the servers, the events that they reported,
+// the changes to links, and the user's notes. It is a plain value. ElectionScene computes the state at a
+// given time from it.
 //
-// Moments are those of any clock. In a file the recording begins at 0.
+// Timestamps can come from any clock. In a file, the recording starts at 0.
 #pragma once
 
 #include "ensemble/ensemble.h"
@@ -12,7 +12,7 @@
 
 namespace zk::recording {
 
-// From then on `to` hears nothing of `from`, or hears it again.
+// At this time, the link from `from` to `to` was cut or restored.
 struct Link {
     Instant at{};
     Sid from = 0, to = 0;
@@ -20,7 +20,7 @@ struct Link {
     bool operator==(const Link&) const = default;
 };
 
-// What a person has written about a moment.
+// A user's note about a point in time.
 struct Note {
     Instant at{};
     std::string text;
@@ -32,18 +32,19 @@ struct Recorded {
 
     Instant start{}, end{};
     std::vector<ensemble::ServerView> servers;
-    std::vector<trace::Event> events; // these three in order of time
+    std::vector<trace::Event> events; // Events, links and notes are each in chronological order.
     std::vector<Link> links;
     std::vector<Note> notes;
-    bool hasNewNotes = false; // that no file has yet
+    bool hasNewNotes = false; // True if some notes have not been saved.
 };
 
-// Moves it to another time.
+// Adds `by` to every timestamp.
 void shift(Recorded& recorded, Duration by);
-// Where the first server looks for a leader; the start, where one does already or none ever does.
+// Returns the time at which the first server becomes LOOKING. Returns the start if a server is already
+// LOOKING then, or if none ever is.
 Instant firstLooking(const Recorded& recorded);
-// Moves `other` so that both look for a leader at the same moment, and lets both begin and end together: so
-// that they can be compared.
+// Prepares two recordings for comparison. Shifts `other` so that both have the same firstLooking(), and
+// extends both to the same start and end.
 void align(Recorded& one, Recorded& other);
 
 } // namespace zk::recording

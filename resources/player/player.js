@@ -1,10 +1,10 @@
-// Plays a recording of an election in a browser. It knows no rule of ZooKeeper's: the program that made the page
-// tells what each moment shows, and this draws it. Nothing is asked of any other place.
+// Plays a recording of an election in a browser. This script contains no ZooKeeper logic: the console computes the
+// state at each point in time, and the script only draws it. It makes no network requests.
 //
-// The recording is JSON in the page (ui/classroom/views/web_page.cpp): `moments`, each with what has changed since the one
-// before; `messages`, with when they were sent and received; `steps`, the times that one goes to by keys; `axis`, where
-// a time stands in the diagram; and `said`, every text in each language, which elsewhere is a number. Times are
-// milliseconds.
+// ui/classroom/views/web_page.cpp embeds the recording in the page as JSON. `moments` lists the changes of state.
+// `messages` has the send and receive times. `steps` lists the times at which stepping stops. `axis` maps times to
+// positions in the timeline. `said` holds every text in each language, and other fields refer to it by index. Times are
+// in milliseconds.
 'use strict';
 
 const recording = JSON.parse(document.getElementById('recording').textContent);
@@ -12,7 +12,7 @@ const {axis, end, messages, notes, servers} = recording;
 const find = (id) => document.getElementById(id);
 const SEEN_FOR = 250, SILENCE = 20, WAIT = 1200, LANE = 34, PLACE = 24, EDGE = 26;
 
-// Each moment whole.
+// Expands the changes into the full state at each point in time.
 const moments = [];
 for (const change of recording.moments) {
   const before = moments.at(-1) ?? {servers: {}};
@@ -23,9 +23,9 @@ const state = {at: 0, plays: false, slowness: recording.slowness, language: 0, f
 const say = (text) => (text === undefined ? '' : recording.said[text][state.language]);
 const word = (name) => say(recording.words[name]);
 
-// --- Finding things ---
+// --- Lookup ---
 
-// How many of them are not after the time.
+// Returns the number of items at or before the time.
 function countUntil(all, time, timeOf) {
   let from = 0, to = all.length;
   while (from < to) {
@@ -38,18 +38,18 @@ function countUntil(all, time, timeOf) {
 
 const momentAt = (time) => moments[Math.max(0, countUntil(moments, time, (each) => each.at) - 1)];
 
-// From a time to its place in the diagram, or back.
+// Converts a time to a position in the timeline, or the reverse.
 function along(value, from, to) {
   const next = Math.max(1, Math.min(countUntil(axis, value, (knot) => knot[from]), axis.length - 1));
-  const a = axis[next - 1], b = axis[next] ?? a; // one that has just begun has a single knot
+  const a = axis[next - 1], b = axis[next] ?? a; // A recording that has just started has a single knot.
   const span = b[from] - a[from];
   return span === 0 ? a[to] : a[to] + (b[to] - a[to]) * (value - a[from]) / span;
 }
 const placeOf = (time) => along(time, 0, 1);
 const timeOf = (place) => Math.min(end, Math.max(0, along(place, 1, 0)));
 
-// Messages that are on their way, and how far each is.
-function underWay(time) {
+// Returns the messages in flight, with the progress of each.
+function inFlight(time) {
   const least = SEEN_FOR / state.slowness;
   const last = countUntil(messages, time, (each) => each.sent);
   const flights = [];
@@ -89,16 +89,16 @@ const SHAPES = {
 };
 const colour = (server) => `var(--${server.state})`;
 
-// The sign of a state, of this radius.
+// Returns the icon for the server's state, with the given radius.
 function sign(server, x, y, radius) {
-  const [path, filled] = SHAPES[server.state] ?? SHAPES.STOPPED; // a state that this version does not know
+  const [path, filled] = SHAPES[server.state] ?? SHAPES.STOPPED; // The fallback is for unknown states.
   return element('path', {
     d: path, transform: `translate(${x} ${y}) scale(${radius})`, stroke: colour(server),
     'stroke-width': (filled ? 0.1 : 1.8 / radius), 'stroke-linecap': 'round', fill: filled ? colour(server) : 'none',
   });
 }
 
-// Where the servers stand: the first one at the top.
+// Lays out the servers on a ring, with the first one at the top.
 function ring() {
   const width = Math.max(280, find('stage').clientWidth - 32), height = Math.min(460, Math.max(300, width * 0.8));
   const half = Math.min(width, height) / 2 - 30, apart = Math.sin(Math.PI / Math.max(2, servers.length)) * 0.62;
@@ -111,7 +111,7 @@ function ring() {
   return {width, height, disc, places};
 }
 
-// What is left of a wait, as an arc that runs down.
+// Draws the remaining time of a timer as a shrinking arc.
 function arc(centre, wait, time, radius, attributes) {
   if (!wait || time < wait[0] || time >= wait[1]) return [];
   const round = 2 * Math.PI * radius, left = (wait[1] - time) / (wait[1] - wait[0]) * round;
@@ -161,7 +161,7 @@ function drawStage(moment, time) {
     const [a, b] = [places.get(from), places.get(to)], share = 0.7;
     if (a && b) parts.push(sign({state: 'CRASHED'}, a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share, 7));
   }
-  for (const flight of underWay(time)) parts.push(...drawFlight(flight, room));
+  for (const flight of inFlight(time)) parts.push(...drawFlight(flight, room));
   parts.push(element('text', {x: width / 2, y: height / 2 - 8, 'font-size': disc * 0.62, 'font-weight': 700, class: 'over'}, moment.running));
   parts.push(element('text', {x: width / 2, y: height / 2 + 16, 'font-size': 13, class: 'quiet over'}, say(moment.front)));
   for (const sid of servers) parts.push(...drawServer(sid, moment.servers[sid], room, time));
@@ -198,12 +198,12 @@ function drawVotes(moment) {
   find('reason').textContent = say(moment.reason);
 }
 
-// --- What happened ---
+// --- Timeline ---
 
 const laneOf = (sid) => 16 + LANE * servers.indexOf(sid);
 const xOf = (time) => EDGE + PLACE * placeOf(time);
 
-// The line of a message, with a head where it arrives. One that is lost ends on its way.
+// Returns the arrow for a message. A lost message is a short line without an arrowhead.
 function arrow(message) {
   const lost = message.received === undefined, x1 = xOf(message.sent), y1 = laneOf(message.from);
   const x2 = lost ? x1 + 10 : xOf(message.received), y2 = lost ? y1 + (laneOf(message.to) > y1 ? 12 : -12) : laneOf(message.to);
@@ -267,18 +267,19 @@ function show(time) {
   find('time').value = 10000 * placeOf(state.at) / Math.max(placeOf(end), 1e-9);
   find('time').setAttribute('aria-valuetext', clockText(state.at));
   const written = countUntil(notes, state.at, (each) => each.at), note = written === 0 ? '' : notes[written - 1].text;
-  if (find('note').textContent !== note) find('note').textContent = note; // it is read out whenever it is set
+  // Screen readers announce the note each time it is set.
+  if (find('note').textContent !== note) find('note').textContent = note;
   now.setAttribute('x1', x);
   now.setAttribute('x2', x);
   if (x < history.scrollLeft + EDGE || x > history.scrollLeft + history.clientWidth - 40) history.scrollLeft = x - history.clientWidth / 4;
 }
 
-// The time in which nothing moves is soon over.
+// Advances playback, and fast-forwards through idle periods.
 function advance(passed) {
   const knot = countUntil(axis, state.at, ([time]) => time);
   const before = axis[knot - 1][0], next = axis[knot]?.[0] ?? end;
   const slow = state.at + passed / state.slowness;
-  if (next - before < SILENCE || underWay(state.at).length > 0) return show(slow);
+  if (next - before < SILENCE || inFlight(state.at).length > 0) return show(slow);
   show(Math.max(slow, Math.min(next - SILENCE / 4, state.at + (next - before) * passed / WAIT)));
 }
 
@@ -330,7 +331,7 @@ function putOn(theme) {
 }
 
 function begin() {
-  // page.html#at=600&language=zh_CN&theme=dark opens it there.
+  // The URL fragment sets the initial state: page.html#at=600&language=zh_CN&theme=dark
   const asked = new URLSearchParams(location.hash.slice(1));
   document.title = recording.title;
   find('title').textContent = recording.title;
@@ -352,7 +353,7 @@ function begin() {
       ' ': () => play(!state.plays), PageDown: () => step(true), PageUp: () => step(false), Home: () => show(0), End: () => show(end),
       ...(target === find('time') ? {ArrowRight: () => step(true), ArrowLeft: () => step(false)} : {}),
     }[key];
-    // The blank presses a button, and a list has a use for all of them.
+    // A focused button needs Space, and a focused list needs all of these keys.
     if (!act || target.matches(key === ' ' ? 'button, select' : 'select') || event.ctrlKey || event.altKey || event.metaKey) return;
     event.preventDefault();
     act();

@@ -1,5 +1,5 @@
-// resources/help/lessons.md says of every act and condition what the code's tables say. VIV_REWRITE=1 writes
-// the tables anew. The Chinese page has the same lines, in words of its own.
+// Checks that the tables of actions and conditions in resources/help/lessons.md match the code. VIV_REWRITE=1
+// regenerates them. The Chinese page must list the same syntax and examples.
 #include "lesson/acts.h"
 #include "lesson/conditions.h"
 
@@ -20,16 +20,17 @@ std::string contentsOf(const std::string& file) {
 }
 
 std::string tableOf(std::span<const Form> forms) {
-    std::string text = "| form | such as | |\n|---|---|---|\n";
+    std::string text = "| Syntax | Example | Meaning |\n|---|---|---|\n";
     for (const Form& each : forms)
         text += "| " + std::string(each.form) + " | `" + std::string(each.example) + "` | " +
                 std::string(each.meaning) + " |\n";
     return text;
 }
 
-// The text with the table in its place.
+// Returns the text with the generated table between its markers.
 std::string with(std::string text, const std::string& file, std::span<const Form> forms) {
-    const std::string from = "<!-- the rows of core/lesson/" + file + " -->\n", to = "<!-- their end -->\n";
+    const std::string from = "<!-- Generated from core/lesson/" + file + " -->\n",
+                      to = "<!-- End of generated table -->\n";
     const auto begin = text.find(from), end = text.find(to, begin);
     if (begin == std::string::npos || end == std::string::npos) return from + " is missing";
     return text.replace(begin + from.size(), end - begin - from.size(), tableOf(forms));

@@ -14,9 +14,10 @@ using zk::trace::VoteSent;
 
 namespace {
 
-constexpr Duration kLongest = std::chrono::seconds(2); // from a cause to its effect, and of a message's way
+// The limit for a message's latency, and for the delay from cause to effect.
+constexpr Duration kLongest = std::chrono::seconds(2);
 
-// The message that arrives with this event.
+// Returns the message whose arrival this event reports.
 std::optional<std::size_t> arrivingWith(const Recording& recording, std::size_t event) {
     const auto& messages = recording.messages();
     const Instant at = recording.events()[event].at;
@@ -32,7 +33,8 @@ std::optional<std::size_t> causeOf(const Recording& recording, std::size_t messa
     const auto& events = recording.events();
     const Recording::Message& sent = recording.messages()[message];
     const auto* packet = events[sent.sending].as<PacketSent>();
-    if (packet != nullptr && packet->zxid == zk::zab::kNoZxid) packet = nullptr; // it waited for no disk
+    // Without a zxid, the packet did not wait for the disk.
+    if (packet != nullptr && packet->zxid == zk::zab::kNoZxid) packet = nullptr;
     for (std::size_t each = sent.sending; each-- > 0;) {
         const Event& event = events[each];
         const bool inTurn = event.at == sent.sent;

@@ -1,8 +1,8 @@
-// Causes: which message made a server send another one, as far as a recording tells. What a server does on a
-// message it does in the same turn, so at the same time; a packet that had to wait for a disk carries the
-// zxid of the one that it answers. What comes of a timer or of a client has no cause here.
+// Infers from a recording which message caused a server to send another. A server reacts to a message in the
+// same turn, so cause and effect have the same timestamp. The exception is a packet that waited for the disk,
+// which has the zxid of the packet that it answers. Messages triggered by a timer or a client have no cause.
 //
-// A message is its place in Recording::messages().
+// A message is identified by its index in Recording::messages().
 #pragma once
 
 #include "ui/classroom/models/recording.h"
@@ -13,10 +13,10 @@
 namespace viv {
 
 std::optional<std::size_t> causeOf(const Recording& recording, std::size_t message);
-// At most kMostEffects.
+// Returns the messages that this one caused, at most kMostEffects of them.
 std::vector<std::size_t> effectsOf(const Recording& recording, std::size_t message);
 inline constexpr std::size_t kMostEffects = 64;
-// What the same server told the same one the last time, of the same kind: a vote or a packet.
+// Returns the previous message of the same kind (vote or packet) with the same sender and receiver.
 std::optional<std::size_t> formerOf(const Recording& recording, std::size_t message);
 
 } // namespace viv

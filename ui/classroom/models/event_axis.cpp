@@ -7,7 +7,7 @@ namespace viv {
 
 namespace {
 
-constexpr double kTenfold = 2; // by so much longer is a silence that is ten times as long
+constexpr double kTenfold = 2; // The length added when an idle period is ten times as long.
 
 double wholeMs() {
     return std::chrono::duration<double, std::milli>(EventAxis::kWhole).count();
@@ -36,7 +36,7 @@ std::size_t EventAxis::nextAfter(Instant moment) const {
     return std::size_t(std::ranges::upper_bound(knots_, moment, {}, &Knot::at) - knots_.begin());
 }
 
-// Between two events time passes evenly.
+// Interpolates linearly between two events.
 double EventAxis::at(Instant moment) const {
     const std::size_t next = nextAfter(moment);
     const Knot from = before(next);

@@ -1,7 +1,6 @@
-// EventAxis: a scale on which moments stand as far apart as they are for an eye that follows events. Messages
-// take a millisecond and waits two hundred: on a true scale one sees either. Here the first milliseconds
-// between two events count whole, and the rest of a silence little: 200 ms are as long as 7, a minute as long
-// as 12.
+// EventAxis is a nonlinear time axis that compresses idle periods. A message takes a millisecond and a
+// timeout takes 200, so a linear axis cannot show both. The first milliseconds between two events are drawn
+// to scale, and the rest logarithmically: 200 ms takes the space of 7 ms, and a minute that of 12 ms.
 #pragma once
 
 #include "base/time.h"
@@ -15,16 +14,16 @@ class EventAxis {
   public:
     using Instant = zk::Instant;
 
-    // A silence shorter than this has its true length.
+    // An idle period shorter than this is not compressed.
     static constexpr zk::Duration kWhole = std::chrono::milliseconds(3);
 
     explicit EventAxis(Instant start = {}) : start_(start) {}
-    // Events are added in order of time.
+    // Events must be added in chronological order.
     void add(Instant event);
-    // Forgets all but the first so many of them.
+    // Keeps the given number of events and discards the later ones.
     void keep(std::size_t events) { knots_.resize(events); }
 
-    // Where a moment stands: 0 at the start, and 1 further for each millisecond that counts.
+    // Returns the position of a time. The start is at 0, and the unit is one uncompressed millisecond.
     double at(Instant moment) const;
     Instant momentAt(double place) const;
 
@@ -33,7 +32,7 @@ class EventAxis {
         Instant at;
         double place;
     };
-    // The last event up to there, or the start.
+    // Returns the knot before the index `next`, or the start if there is none.
     Knot before(std::size_t next) const { return next == 0 ? Knot{start_, 0} : knots_[next - 1]; }
     std::size_t nextAfter(Instant moment) const;
 

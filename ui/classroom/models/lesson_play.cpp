@@ -23,7 +23,7 @@ LessonPlay::LessonPlay(Lesson lesson, StagedEnsemble& staged, zk::ensemble::Stag
       answered_(lesson_.steps.size()), from_(from) {
     connect(&staged_, &StagedEnsemble::tookOver, this, [this] {
         player_->giveUp();
-        if (isOver()) staged_.playback().play(); // the lesson had stopped it
+        if (isOver()) staged_.playback().play(); // The lesson had paused playback.
         Q_EMIT changed();
     });
     connect(&staged_.playback(), &Playback::moved, this, &LessonPlay::follow);
@@ -39,8 +39,8 @@ LessonPlay::~LessonPlay() {
 void LessonPlay::enter(std::size_t step) {
     step_ = step;
     if (step < played_.size()) return play();
-    if (underWay_) return;
-    underWay_ = true;
+    if (stepRunning_) return;
+    stepRunning_ = true;
     const auto back = guarded(this, [this](Played played) { take(std::move(played)); });
     QThreadPool::globalInstance()->start(
         [player = player_, step = lesson_.steps[step], back,
@@ -60,7 +60,7 @@ void LessonPlay::take(Played played) {
     played_.push_back(std::move(played));
     staged_.catchUp(until, links, [this, alive = QPointer(this)] {
         if (!alive) return;
-        underWay_ = false;
+        stepRunning_ = false;
         if (step_ >= from_) return play();
         staged_.playback().seek(played_[step_].until);
         done_ = step_ + 1;
@@ -68,24 +68,24 @@ void LessonPlay::take(Played played) {
     });
 }
 
-// Shows the step from its beginning, at its speed.
+// Plays the current step from its start, at the step's speed.
 void LessonPlay::play() {
     Playback& playback = staged_.playback();
-    playback.seek(played_[step_].from); // first: each of these tells follow() of the moment
+    playback.seek(played_[step_].from); // Seeks first, because each of these calls triggers follow().
     playback.setSlowness(shown().slower);
     playback.play();
     follow();
     Q_EMIT changed();
 }
 
-// The picture stops where a step ends. Whoever goes to another moment by hand is in the step of that moment.
+// Pauses playback at the end of a step. If the user seeks outside the step, selects the step at that time.
 void LessonPlay::follow() {
-    if (underWay_ || isLeft()) return;
+    if (stepRunning_ || isLeft()) return;
     Playback& playback = staged_.playback();
     const Played& now = played_[step_];
     if (playback.plays() && !playback.seeks() && playback.moment() >= now.until) {
         playback.pause();
-        if (playback.moment() > now.until) return playback.seek(now.until); // and back here
+        if (playback.moment() > now.until) return playback.seek(now.until); // Seeking calls follow() again.
     } else if (playback.moment() < now.from || playback.moment() > now.until) {
         const auto other = std::ranges::find_if(
             played_, [&](const Played& each) { return playback.moment() <= each.until; });
@@ -97,7 +97,7 @@ void LessonPlay::follow() {
 }
 
 bool LessonPlay::isOver() const {
-    return step_ < played_.size() && !underWay_ && staged_.playback().moment() >= played_[step_].until;
+    return step_ < played_.size() && !stepRunning_ && staged_.playback().moment() >= played_[step_].until;
 }
 
 bool LessonPlay::isSecret(std::size_t step) const {
@@ -146,7 +146,7 @@ zk::lesson::Znodes LessonPlay::znodes() const {
 }
 
 void LessonPlay::goOn() {
-    if (underWay_ || isLeft()) return;
+    if (stepRunning_ || isLeft()) return;
     if (!isOver()) {
         staged_.playback().pause();
         return staged_.playback().seek(played_[step_].until);
@@ -156,10 +156,10 @@ void LessonPlay::goOn() {
 }
 
 void LessonPlay::show(std::size_t step) {
-    if (!underWay_ && !isLeft() && step < played_.size()) enter(step);
+    if (!stepRunning_ && !isLeft() && step < played_.size()) enter(step);
 }
 
-// --- Its question ---
+// --- The step's question ---
 
 void LessonPlay::answer(std::size_t choice) {
     if (!asks() || answered().revealed || choice >= shown().question->answers.size()) return;

@@ -1,9 +1,9 @@
-// LessonPlay: a lesson on the stage: which step is shown, whether it is over at the moment that is shown,
-// what its clients were told by then, and what the class has answered.
+// LessonPlay is the state of a lesson in the classroom: the current step, whether it has ended at the
+// playback position, the clients' output up to that position, and the answers of the class.
 //
-// A step is played beside the GUI thread as soon as it begins, in the ensemble's own time, and then shown as
-// slowly as it asks for. So one can go back to any step that has been, without a server knowing of it.
-// Whoever acts on the stage leaves the lesson: what follows is their own. GUI thread.
+// When a step starts, it runs in the background in simulated time. The result is then played back at the
+// step's speed, so the user can revisit any earlier step without affecting the servers. A manual action on
+// the ensemble leaves the lesson. Use this class on the GUI thread only.
 #pragma once
 
 #include "lesson/player.h"
@@ -20,8 +20,8 @@ class LessonPlay : public QObject {
     Q_OBJECT
 
   public:
-    // On the stage is `on`, with the lesson's servers, none of which runs, to be led. The first step that is
-    // shown is `from`. `staged` outlives this.
+    // `on` is the ensemble that `staged` shows. It must have the lesson's servers, all stopped. `staged` must
+    // use Time::Led and outlive this object. `from` is the first step to show.
     LessonPlay(zk::lesson::Lesson lesson, StagedEnsemble& staged, zk::ensemble::Stage::Opened on,
                std::size_t from = 0);
     ~LessonPlay() override;
@@ -29,46 +29,48 @@ class LessonPlay : public QObject {
     const zk::lesson::Lesson& lesson() const { return lesson_; }
     std::size_t step() const { return step_; }
     const zk::lesson::Step& shown() const { return lesson_.steps[step_]; }
-    // Has the step been shown once to its end?
+    // Returns true if the step has been played to its end at least once.
     bool isDone(std::size_t step) const { return step < done_; }
-    // A question stands before it that waits for its answer, which the step's title would tell.
+    // Returns true if the step's title must be hidden, because it could give away the answer to an open
+    // question.
     bool isSecret(std::size_t step) const;
-    // Does what the step waits for hold at the moment that is shown?
+    // Returns true if playback has reached the end of the current step.
     bool isOver() const;
     bool isLast() const { return step_ + 1 == lesson_.steps.size(); }
-    // Somebody has acted on the stage.
+    // Returns true if the user has left the lesson by acting on the ensemble.
     bool isLeft() const { return !staged_.isLed(); }
-    // What did not come true in this step; empty: all did.
+    // Returns the error of the current step, or an empty message if it succeeded.
     zk::Sentence problem() const;
-    // By and to clients in this step, up to the moment that is shown.
+    // Returns the clients' commands and output in this step, up to the playback position.
     std::vector<zk::lesson::Said> said() const;
-    // At the moment that is shown; none once the lesson is left.
+    // Returns the znodes at the playback position, or none if the user has left the lesson.
     zk::lesson::Znodes znodes() const;
 
-    // To the end of the step, then to the next one. A question is answered first.
+    // Skips to the end of the step. At the end, reveals the answer to an open question or starts the next
+    // step.
     void goOn();
-    // To the beginning of the step before.
+    // Goes to the start of the previous step.
     void goBack() { show(step_ > 0 ? step_ - 1 : 0); }
-    // From the beginning of a step that has been played.
+    // Replays a step that has already run.
     void show(std::size_t step);
 
-    // --- Its question ---
+    // --- The step's question ---
     struct Answered {
         bool revealed = false;
-        std::optional<std::size_t> chosen; // by a click or a key; none: it was only revealed
-        std::map<std::size_t, int> hands;  // that were counted for each answer
+        std::optional<std::size_t> chosen; // Empty if the answer was revealed without a choice.
+        std::map<std::size_t, int> hands;  // The number of raised hands for each answer.
     };
-    // The question waits: it stands at the end of its step.
+    // Returns true if the step has a question and playback has reached the end of the step.
     bool asks() const { return shown().question && isOver(); }
     const Answered& answered() const { return answered_[step_]; }
-    // The class has yet to say what comes: nobody else tells it.
+    // Returns true if predictions must be hidden, because the step's question has not been answered.
     bool keepsQuiet() const { return shown().question && !answered().revealed && !isLeft(); }
     void answer(std::size_t choice);
     void reveal();
     void countHands(std::size_t choice, int hands);
 
   Q_SIGNALS:
-    // Another step, its end, an answer, something that a client was told, or other znodes.
+    // Emitted when the step, its completion, an answer, the clients' output or the znodes change.
     void changed();
 
   private:
@@ -82,12 +84,12 @@ class LessonPlay : public QObject {
     const zk::lesson::Lesson lesson_;
     StagedEnsemble& staged_;
     const std::shared_ptr<zk::lesson::Player> player_;
-    std::vector<zk::lesson::Played> played_; // of each step that has begun
+    std::vector<zk::lesson::Played> played_; // One entry for each step that has run.
     std::vector<Answered> answered_;
     const std::size_t from_;
     std::size_t step_ = 0, done_ = 0;
-    bool underWay_ = false; // the last step is being played
-    struct Shown {          // when changed() was told last
+    bool stepRunning_ = false; // True while a step runs in the background.
+    struct Shown {             // The state at the last changed() signal.
         std::size_t step = 0, said = 0;
         bool over = false;
         std::size_t znodeChanges = 0;

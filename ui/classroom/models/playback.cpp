@@ -17,7 +17,8 @@ using zk::trace::StateChanged;
 using zk::trace::VoteReceived;
 
 namespace {
-constexpr Duration kTail = std::chrono::milliseconds(600); // on screen, for what was sent last to arrive
+// Screen time for the last message to finish its animation.
+constexpr Duration kTail = std::chrono::milliseconds(600);
 constexpr Duration kWaitOnScreen = std::chrono::milliseconds(1200), kLongestWait = std::chrono::seconds(1);
 } // namespace
 
@@ -48,7 +49,7 @@ void Playback::play() {
     Q_EMIT changed();
 }
 
-// While somebody who follows a live ensemble has seen everything, nothing runs.
+// Starts the frame timer. The timer stops whenever playback has caught up with a live ensemble.
 void Playback::run() {
     if (!plays_ || frames_.isActive()) return;
     clock_.start();
@@ -67,7 +68,7 @@ void Playback::setSlowness(double times) {
     if (times == slowness_) return;
     slowness_ = times;
     Q_EMIT changed();
-    Q_EMIT moved(); // what is under way is seen for as long as before
+    Q_EMIT moved(); // The positions of messages in flight depend on the speed.
 }
 
 void Playback::setFollows(bool follows) {
@@ -80,7 +81,7 @@ void Playback::setFollows(bool follows) {
     Q_EMIT changed();
 }
 
-// What was sent last has yet to arrive on screen.
+// Returns the last playable time. When following, this includes time for the last message's animation.
 Instant Playback::last() const {
     return recording_.end() + (follows_ ? span(kTail) : Duration(0));
 }
@@ -104,9 +105,9 @@ void Playback::askForMore() {
     if (!follows_ && recording_.end() - moment_ < kAhead) Q_EMIT needed(moment_ + 2 * kAhead);
 }
 
-// There is more than there was, or less.
+// Handles a recording that has grown or shrunk.
 void Playback::goOn() {
-    seen_ = std::min(seen_, last()); // the ensemble has been turned back
+    seen_ = std::min(seen_, last()); // The simulation may have been rewound.
     if (moment_ > last() || moment_ < recording_.start())
         show(std::clamp(moment_, recording_.start(), last()));
     else
@@ -115,10 +116,10 @@ void Playback::goOn() {
     if (awaited_) step(*awaited_, true);
 }
 
-// Nobody need sit through the time in which an ensemble is silent: what it waits for in an election runs down
-// in a second, and the longer rests of a live one are left out. A silence of which no end is known may have
-// none: after a while time goes at its own speed there. A link that is cut is no event, but breaks the
-// silence.
+// Fast-forwards through idle periods. An election timeout takes about a second on screen, and longer idle
+// periods of a live ensemble are skipped. If no further event is known, there may never be one, so playback
+// returns to the selected speed after kLongestStep. A change to a link is not an event, but it also ends an
+// idle period.
 Instant Playback::quickened(Instant to, Duration passed) const {
     const auto& events = recording_.events();
     const auto& links = recording_.links();

@@ -1,8 +1,8 @@
-// Playback: which moment of a recording is shown, and how it moves: by itself, slower or faster than it was,
-// or in steps, forwards and back.
+// Playback holds the playback position in a recording, and moves it continuously at a chosen speed or in
+// single steps. Idle periods are fast-forwarded.
 //
-// Time in which nothing happens runs quicker. A live ensemble is followed: the picture comes behind, as slow
-// as it takes to see what happens. A simulated one has no more time than it was given: needed() asks for it.
+// For a live ensemble, playback lags behind real time so that events can be shown slowly. A simulated
+// ensemble advances only on request, which is what needed() is for.
 #pragma once
 
 #include "ui/classroom/models/recording.h"
@@ -19,51 +19,51 @@ class Playback : public QObject {
 
   public:
     enum class Step {
-        Message, // one arrives
-        State,   // a server becomes something else
-        Round,   // an election begins, or is decided
+        Message, // A message arrives.
+        State,   // A server changes its state.
+        Round,   // An election starts or is decided.
     };
-    // How many times slower than it was; below 1: faster.
+    // Returns the available slowdown factors. A factor below 1 is faster than real time.
     static std::span<const double> speeds();
     static constexpr int kFrameMs = 16;
-    // So far beyond what is shown a simulated ensemble is asked to be.
+    // A simulation is kept this far ahead of the playback position.
     static constexpr Duration kAhead = std::chrono::milliseconds(1000);
-    // Servers that say nothing for so long are silent.
+    // A gap of this length between events counts as an idle period.
     static constexpr Duration kQuiet = std::chrono::milliseconds(20);
-    // Where a step finds nothing for so long it ends, and time no longer runs quicker.
+    // After this long without an event, stepping gives up and fast-forwarding stops.
     static constexpr Duration kLongestStep = std::chrono::seconds(60);
 
     explicit Playback(Recording& recording, QObject* parent = nullptr);
 
     Instant moment() const { return moment_; }
-    // The latest moment that has been shown: a simulated ensemble is ahead of it, and that is not told. A
-    // recording that is over is known to its end.
+    // Returns the latest time that has been shown. A simulation runs ahead of it, and views must not reveal
+    // that part. For a finished recording, returns its end.
     Instant seen() const { return recording_.isOver() ? recording_.end() : seen_; }
     bool plays() const { return plays_; }
     double slowness() const { return slowness_; }
-    // Of the recording, and not of the clock, so that it is nothing while an ensemble rests.
+    // Returns the lag behind the end of the recording, not the clock, so it is zero for an idle ensemble.
     Duration behind() const { return std::max(Duration(0), recording_.end() - moment_); }
     bool follows() const { return follows_; }
-    // The time that passes in the recording while a person's eye has `onScreen` of it.
+    // Converts screen time to recording time at the current speed.
     Duration span(Duration onScreen) const;
 
     void play();
     void pause();
     void setSlowness(double times);
-    // Of a live ensemble: plays whatever comes from now on.
+    // Turns on or off the following of a live ensemble. Turning it on jumps to the present.
     void setFollows(bool follows);
     void seek(Instant moment);
-    // moved() tells of a seek(), and not of time that has passed.
+    // Returns true while moved() is being emitted because of seek(), rather than by playing.
     bool seeks() const { return seeks_; }
-    // To the next such moment, or the one before; at the end of what is known needed() asks for more.
+    // Moves to the next or previous event of this kind. At the end of the recording, emits needed().
     void step(Step what, bool forwards);
-    // As if so much time had passed on the clock.
+    // Advances playback as if this much real time had passed.
     void advance(Duration passed);
 
   Q_SIGNALS:
     void moved();
-    void changed(); // it plays or not, or at another speed
-    // More of a simulated ensemble's time, up to this moment.
+    void changed(); // Playback started, paused or changed its speed.
+    // Requests that the simulation run up to this time.
     void needed(zk::Instant until);
 
   private:
@@ -81,7 +81,7 @@ class Playback : public QObject {
     Instant moment_{}, seen_{};
     double slowness_ = 100;
     bool plays_ = false, follows_ = false, seeks_ = false;
-    std::optional<Step> awaited_; // a step that needs more time than there has been
+    std::optional<Step> awaited_; // A step that is waiting for the simulation to advance.
 };
 
 } // namespace viv

@@ -19,9 +19,9 @@ namespace {
 constexpr std::size_t kKeepEvery = 512;
 constexpr Duration kLongestWay = std::chrono::seconds(2);
 constexpr std::size_t kMostFlights = 300;
-constexpr double kFallsFor = 1.6; // as long as a message that arrives at once
+constexpr double kFallsFor = 1.6; // A lost message is shown this many times as long as an instant one.
 
-// Whom a message went to or came from; nothing for an event that tells of none between servers.
+// The other server of a send or receive event. mailOf() returns nothing for other events.
 struct Mail {
     Sid peer = 0;
     bool sent = false;
@@ -44,7 +44,7 @@ bool isEarlier(const Event& one, const Event& other) {
 
 } // namespace
 
-// --- What is told ---
+// --- Input ---
 
 void Recording::begin(const std::vector<ServerView>& servers, Instant at) {
     events_.clear();
@@ -67,7 +67,7 @@ void Recording::begin(const std::vector<ServerView>& servers, Instant at) {
                        : view.state == zk::trace::ServerState::Looking ? Phase::Election
                                                                        : Phase::Discovery;
     }
-    // Who leads was voted for before anybody looked.
+    // The current leader was elected before the recording started, so the votes are reconstructed.
     const auto leader = std::ranges::find(servers, zk::trace::ServerState::Leading, &ServerView::state);
     for (auto& [sid, server] : first.servers)
         if (leader != servers.end() && server.isUp() && server.state != zk::trace::ServerState::Looking)
@@ -142,7 +142,7 @@ void Recording::take(const std::vector<Event>& told) {
     if (told.empty()) return;
     std::vector<Event> sorted = told;
     std::ranges::stable_sort(sorted, isEarlier);
-    // What this recording does not reach back to is no part of it.
+    // Drops events from before the start of the recording.
     std::erase_if(sorted, [this](const Event& event) { return event.at < start_; });
     if (sorted.empty()) return;
     const std::size_t from = countAt(sorted.front().at);
@@ -150,7 +150,7 @@ void Recording::take(const std::vector<Event>& told) {
     unindexFrom(from);
     events_.insert(events_.end(), std::make_move_iterator(sorted.begin()),
                    std::make_move_iterator(sorted.end()));
-    if (from < before) { // some of it is late
+    if (from < before) { // Some events arrived out of order.
         const auto begin = events_.begin() + std::ptrdiff_t(from);
         std::inplace_merge(begin, events_.begin() + std::ptrdiff_t(before), events_.end(), isEarlier);
         forgetFrom(from);
@@ -165,7 +165,7 @@ void Recording::take(const std::vector<Event>& told) {
 void Recording::setLink(const Link& link) {
     links_.insert(std::ranges::upper_bound(links_, link.at, {}, &Link::at), link);
     forgetFrom(countAt(link.at - Duration(1)));
-    end_ = std::max(end_, link.at); // the servers may say nothing for long after it
+    end_ = std::max(end_, link.at); // The next event may be much later.
     Q_EMIT changed();
 }
 
@@ -214,13 +214,13 @@ void Recording::shareAxis(Recording& other) {
     Q_EMIT other.changed();
 }
 
-// --- What is made of it ---
+// --- Derived data ---
 
 std::size_t Recording::countAt(Instant moment) const {
     return std::size_t(std::ranges::upper_bound(events_, moment, {}, &Event::at) - events_.begin());
 }
 
-// The scenes that such an event may be in.
+// Discards the cached scenes that may include this event.
 void Recording::forgetFrom(std::size_t event) {
     const std::size_t good = event / kKeepEvery + 1;
     if (kept_.size() > good) kept_.resize(good);
@@ -254,11 +254,11 @@ void Recording::indexAll() {
         index(each);
 }
 
-// The message that arrives with this event: where it is said again, the latest sending.
+// Returns the message whose arrival this event reports. If it was resent, returns the latest copy.
 std::size_t Recording::arriving(const Event& event) const {
     const auto latest = latest_.find(zk::trace::messageNumber(event).value_or(0));
     std::size_t sent = latest == latest_.end() ? kNone : latest->second;
-    while (sent != kNone && messages_[sent].sent >= event.at) // it is on its way yet
+    while (sent != kNone && messages_[sent].sent >= event.at) // This copy cannot have arrived yet.
         sent = messages_[sent].former;
     return sent;
 }
@@ -278,15 +278,15 @@ void Recording::index(std::size_t at) {
         return;
     }
     const std::size_t sent = arriving(event);
-    if (sent == kNone || messages_[sent].receiving != kNone) return; // it was sent before the recording began
+    if (sent == kNone || messages_[sent].receiving != kNone) return; // Sent before the recording started.
     Message& message = messages_[sent];
     message.received = event.at;
     message.receiving = at;
     longest_ = std::clamp(event.at - message.sent, longest_, kLongestWay);
 }
 
-// Takes back what index() made of the events from there on, the last one first. The longest way stays: it is
-// only a bound.
+// Reverts index() for the events from `first` on, in reverse order. longest_ is kept, because it is only an
+// upper bound.
 void Recording::unindexFrom(std::size_t first) {
     for (std::size_t at = events_.size(); at-- > first;) {
         const Event& event = events_[at];
@@ -306,7 +306,7 @@ void Recording::unindexFrom(std::size_t first) {
     axis_.keep(first);
 }
 
-// Takes a scene on to the moment, up to which there are so many events.
+// Advances a scene to the time `until`. `events` is the number of events up to that time.
 void Recording::play(Kept& kept, std::size_t events, Instant until) const {
     const auto link = [&](Instant moment) {
         for (; kept.links < links_.size() && links_[kept.links].at <= moment; ++kept.links) {
@@ -333,7 +333,7 @@ const ElectionScene& Recording::sceneAt(Instant moment) const {
     return shown_.scene;
 }
 
-std::vector<Recording::Flight> Recording::underWay(Instant moment, Duration least) const {
+std::vector<Recording::Flight> Recording::inFlight(Instant moment, Duration least) const {
     std::vector<Flight> all;
     const auto seconds = [](Duration span) { return std::chrono::duration<double>(span).count(); };
     const Duration falls = std::chrono::duration_cast<Duration>(least * kFallsFor);

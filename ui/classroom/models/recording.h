@@ -1,8 +1,8 @@
-// Recording: what the servers of an ensemble told, in order of time, and from it what there was to see at any
-// moment: the scene, and the messages that were under way. It is the same for a live ensemble, which goes on
-// telling, for a simulated one, whose time can be turned back, and for one that is long over.
+// Recording stores the events of an ensemble in chronological order, and computes the scene and the messages
+// in flight for any point in time. The ensemble can be live, simulated (and therefore rewindable), or loaded
+// from a file.
 //
-// What is told late is put where it belongs. GUI thread.
+// Events that arrive late are inserted in order. Use this class on the GUI thread only.
 #pragma once
 
 #include <QObject>
@@ -32,23 +32,23 @@ class Recording : public QObject {
     Q_OBJECT
 
   public:
-    // Then the older half is forgotten.
+    // Beyond this limit, the older half of the events is discarded.
     static constexpr std::size_t kMostEvents = zk::recording::Recorded::kMostEvents;
     static constexpr std::size_t kNone = SIZE_MAX;
-    // Nobody has received it after so long: it is lost.
+    // A message that has not been received after this time counts as lost.
     static constexpr Duration kLostAfter = std::chrono::milliseconds(500);
 
     struct Message {
         Sid from = 0, to = 0;
-        Instant sent{}, received = zk::kNever;      // never: it is lost, or still under way
-        std::size_t sending = 0, receiving = kNone; // the events that tell of it
+        Instant sent{}, received = zk::kNever;      // kNever if it is lost or still in flight.
+        std::size_t sending = 0, receiving = kNone; // Indexes into events().
         std::uint64_t number = 0;
-        std::size_t former = kNone; // the same message as it was sent the time before
+        std::size_t former = kNone; // The index of the previous copy, if this message was resent.
     };
-    // A message as it is on its way.
+    // A message in flight.
     struct Flight {
         const Message* message = nullptr;
-        double way = 0; // from 0, where it is sent, to 1
+        double way = 0; // The progress, from 0 at the sender to 1 at the receiver.
         bool lost = false;
     };
 
@@ -57,50 +57,50 @@ class Recording : public QObject {
 
     explicit Recording(QObject* parent = nullptr) : QObject(parent) {}
 
-    // Begins anew with the servers as they are.
+    // Starts a new recording from the current state of the servers.
     void begin(const std::vector<zk::ensemble::ServerView>& servers, Instant at);
-    // With what was recorded before: nothing is told any more.
+    // Loads a finished recording. No further events are expected.
     void begin(const zk::recording::Recorded& recorded);
     bool isOver() const { return isOver_; }
-    // Everything up to a moment, to be kept. Of an election that was half over when this began only how the
-    // servers stood is left.
+    // Returns everything up to `until`, for saving. If an election was in progress at the start of the
+    // recording, only the servers' states are kept from before the start, not their votes.
     zk::recording::Recorded kept(Instant until) const;
-    // Servers have come or gone; what the others do is told by events.
+    // Updates the set of servers. Changes of state arrive as events instead.
     void setServers(const std::vector<zk::ensemble::ServerView>& servers);
     void take(const std::vector<zk::trace::Event>& events);
     void setLink(const Link& link);
-    // Everything up to this moment has been told.
+    // Extends the recording to this time. All events up to it must have been delivered.
     void reach(Instant moment);
-    // What came after it has not happened.
+    // Discards everything after this time.
     void cutAfter(Instant moment);
-    // What a person says about a moment, in the place of what was said there before. Empty: nothing.
+    // Sets or replaces the note at this time. An empty text deletes the note.
     void note(Instant moment, const std::string& text);
-    // Are there notes that would be lost with it? Those of a file that it was read from are not.
+    // Returns true if there are unsaved notes. Notes that were loaded from a file count as saved.
     bool hasNewNotes() const { return !notes_.empty() && notes_ != written_; }
-    // A file has these now. Of the recording itself that changes nothing.
+    // Marks these notes as saved. The content of the recording does not change.
     void notesAreWritten(const std::vector<Note>& notes) const { written_ = notes; }
-    // Both get a scale of the same moments, which are those of one clock: so they can be compared. For those
-    // that are over.
+    // Gives both recordings the same axis, so that they can be compared. Both must be finished, and their
+    // timestamps must be aligned.
     void shareAxis(Recording& other);
 
     Instant start() const { return start_; }
     Instant end() const { return end_; }
     const std::vector<zk::trace::Event>& events() const { return events_; }
-    // A scale for pictures of it.
+    // Returns the time axis for drawing the recording.
     const EventAxis& axis() const { return axis_; }
-    // How many events there were up to a moment, those of the moment included.
+    // Returns the number of events at or before this time.
     std::size_t countAt(Instant moment) const;
-    // In the order in which they were sent.
+    // Returns the messages in the order in which they were sent.
     const std::vector<Message>& messages() const { return messages_; }
-    const std::vector<Link>& links() const { return links_; } // these two in order of time
+    const std::vector<Link>& links() const { return links_; } // Links and notes are in chronological order.
     const std::vector<Note>& notes() const { return notes_; }
-    // Of each server, which of the events changed its state.
+    // Returns the indexes of the state changes of each server.
     const std::map<Sid, std::vector<std::size_t>>& changes() const { return changes_; }
 
-    // Good until the next call.
+    // Returns the scene at this time. The reference is valid until the next call.
     const ElectionScene& sceneAt(Instant moment) const;
-    // Each message is to be seen for `least`, however quick it was.
-    std::vector<Flight> underWay(Instant moment, Duration least) const;
+    // Returns the messages in flight. Each stays visible for at least `least`, even if it arrived sooner.
+    std::vector<Flight> inFlight(Instant moment, Duration least) const;
 
   Q_SIGNALS:
     void changed();
@@ -108,7 +108,7 @@ class Recording : public QObject {
   private:
     struct Kept {
         ElectionScene scene;
-        std::size_t events = 0, links = 0; // that are in it
+        std::size_t events = 0, links = 0; // How many have been applied to the scene.
     };
 
     void forgetFrom(std::size_t event);
@@ -123,15 +123,16 @@ class Recording : public QObject {
     std::vector<zk::trace::Event> events_;
     std::vector<Link> links_;
     std::vector<Note> notes_;
-    mutable std::vector<Note> written_; // the notes as a file has them
+    mutable std::vector<Note> written_; // The notes as last saved or loaded.
     bool isOver_ = false;
     EventAxis axis_;
     std::vector<Message> messages_;
-    std::unordered_map<std::uint64_t, std::size_t> latest_; // the message that was sent last with this number
+    // The most recent message for each message number.
+    std::unordered_map<std::uint64_t, std::size_t> latest_;
     std::map<Sid, std::vector<std::size_t>> changes_;
-    Duration longest_{};                                    // of a message's way, within reason
-    mutable std::vector<Kept> kept_ = std::vector<Kept>(1); // after none, after kKeepEvery, and so on
-    mutable Kept shown_;                                    // the one that was asked for last
+    Duration longest_{};                                    // The highest latency, at most kLongestWay.
+    mutable std::vector<Kept> kept_ = std::vector<Kept>(1); // The scene after every kKeepEvery events.
+    mutable Kept shown_;                                    // The scene that was requested last.
     mutable Instant shownAt_{};
 };
 

@@ -41,7 +41,7 @@ StagedEnsemble::StagedEnsemble(LiveEnsemble& ensemble, std::shared_ptr<zk::ensem
     playback_.setFollows(true);
 }
 
-// Servers that wait say nothing, and what they wait for runs out all the same.
+// Servers report no events while they wait, so the recording is extended to let their timeouts count down.
 void StagedEnsemble::passTime() {
     if (!pass_.isActive() && awaitsTimeout()) pass_.start();
 }
@@ -65,7 +65,7 @@ void StagedEnsemble::setWatched(bool watched) {
     if (!watched) return transactions_.reset();
     transactions_ = ensemble_->listenToTransactions();
     ensemble_->look();
-    std::vector<zk::trace::Event> reached; // in the meantime
+    std::vector<zk::trace::Event> reached; // Commits made while nobody was watching.
     for (const auto& server : ensemble_->view().servers)
         reached.push_back({clockNow(), {}, server.sid, zk::trace::Committed{server.zxid}});
     recording_.take(reached);
@@ -74,8 +74,8 @@ void StagedEnsemble::setWatched(bool watched) {
 // --- Time ---
 
 void StagedEnsemble::runTo(Instant until) {
-    const bool isUnderWay = asked_ > recording_.end();
-    if (!simulated_ || !ensemble_ || led_ || turning_ > 0 || isUnderWay || until <= asked_) return;
+    const bool isAdvancing = asked_ > recording_.end();
+    if (!simulated_ || !ensemble_ || led_ || turning_ > 0 || isAdvancing || until <= asked_) return;
     asked_ = until;
     ensemble_->runTo(until, whileHere([this, until] { recording_.reach(until); }));
 }
@@ -84,7 +84,7 @@ void StagedEnsemble::catchUp(Instant until, const std::vector<Recording::Link>& 
                              std::function<void()> done) {
     if (!ensemble_) return;
     ensemble_->runTo(until, whileHere([this, until, links, done = std::move(done)] {
-                         if (!led_) return; // it is another story by now
+                         if (!led_) return; // The user has left the lesson in the meantime.
                          for (const Recording::Link& link : links)
                              recording_.setLink(link);
                          recording_.reach(until);
@@ -92,7 +92,7 @@ void StagedEnsemble::catchUp(Instant until, const std::vector<Recording::Link>& 
                      }));
 }
 
-// Some of what happened is not known: from here on it is as the servers say.
+// Some events were lost, so this resynchronises with the states that the servers report now.
 void StagedEnsemble::onMissed() {
     const Instant now = simulated_ ? recording_.end() : clockNow();
     std::vector<zk::trace::Event> states;
@@ -103,9 +103,9 @@ void StagedEnsemble::onMissed() {
     recording_.take(states);
 }
 
-// --- Acts ---
+// --- Actions ---
 
-// What the servers do at the moment that is shown: there a simulated ensemble begins anew.
+// Performs an action. A simulation is first rewound to the playback position, and continues from there.
 void StagedEnsemble::now(std::function<void(Instant)> act) {
     if (!ensemble_) return;
     if (!simulated_) return act(clockNow());
@@ -115,7 +115,7 @@ void StagedEnsemble::now(std::function<void(Instant)> act) {
     ensemble_->returnTo(moment, whileHere([this, moment, act = std::move(act)] {
                             --turning_;
                             recording_.cutAfter(moment);
-                            client_.reset(); // its session has not been
+                            client_.reset(); // Its session no longer exists after the rewind.
                             act(moment);
                             asked_ = moment;
                             runTo(moment + 2 * Playback::kAhead);

@@ -1,9 +1,9 @@
-// StagedEnsemble: an ensemble on the stage: what its servers did, the moment of it that is shown, and acts.
-// Of one that was recorded there are no servers any more, and no acts.
+// StagedEnsemble is the ensemble that the classroom shows: its recording, its playback, and the actions on
+// it. An ensemble that was loaded from a file has no servers and supports no actions.
 //
-// A live ensemble is watched, and acts take effect now. The time of a simulated one is given to it as the
-// picture needs it; an act takes effect at the moment that is shown, and what had come after has not
-// happened. GUI thread.
+// On a live ensemble, actions take effect immediately. A simulated ensemble advances as playback requires. An
+// action on it takes effect at the playback position and discards all later events. Use this class on the GUI
+// thread only.
 #pragma once
 
 #include "ui/bridge/live_ensemble.h"
@@ -26,59 +26,61 @@ class StagedEnsemble : public QObject {
   public:
     using Verb = zk::ensemble::Verb;
 
-    // Who lets the time of a simulated one go on: the picture, as it needs it; or somebody else, as a lesson
-    // does, until the next act on the stage.
+    // Specifies what advances simulated time: playback (OfThePicture), or an external driver such as a lesson
+    // (Led). Led ends with the user's first action.
     enum class Time { OfThePicture, Led };
-    // The dialer is that of a simulated one, by which it gets a client of its own.
+    // The dialer, if not null, connects a client to the simulated ensemble.
     StagedEnsemble(LiveEnsemble& ensemble, std::shared_ptr<zk::ensemble::Dialer> dialer,
                    Time time = Time::OfThePicture);
     explicit StagedEnsemble(const zk::recording::Recorded& recorded);
 
     const Recording& recording() const { return recording_; }
-    // What has been seen of it, to be kept.
+    // Returns the recording for saving. For a simulation, this is only the part that has been shown.
     zk::recording::Recorded kept() const;
     void note(Instant moment, const std::string& text) { recording_.note(moment, text); }
     void shareAxis(StagedEnsemble& other) { recording_.shareAxis(other.recording_); }
     Playback& playback() { return playback_; }
     const Playback& playback() const { return playback_; }
-    // As it is shown.
+    // Returns the scene at the playback position.
     const ElectionScene& scene() const { return recording_.sceneAt(playback_.moment()); }
     bool isSimulated() const { return simulated_; }
     bool isLive() const { return !simulated_ && !recording_.isOver(); }
     bool takesActs() const { return offers(Verb::Start); }
     bool isOf(const LiveEnsemble* ensemble) const { return ensemble_.data() == ensemble; }
     bool offers(Verb verb) const { return ensemble_ && ensemble_->offers(verb); }
-    // Somebody else's, who is only asked how its servers stand.
+    // Returns true for a remote ensemble, whose servers are only polled for their status.
     bool isOnlyWatched() const { return ensemble_ && !takesActs(); }
-    // Whose client creates znodes on the stage: of a lab the session of its tab, with its lock.
+    // Sets the session that createZnode() uses. A lab passes the session of its tab, so the tab's lock
+    // applies.
     void setClient(Session* client) { lent_ = client; }
     bool hasClient() const { return lent_ != nullptr || dialer_ != nullptr; }
     bool isLed() const { return led_; }
-    // Who leads it has done that, up to this moment and with these links cut or joined. `done` follows once
-    // it can be shown.
+    // The external driver calls this after it has run the simulation up to `until` and made these changes to
+    // links. `done` is called when the events are ready to be shown.
     void catchUp(Instant until, const std::vector<Recording::Link>& links, std::function<void()> done);
-    // Does somebody look at it? The servers of a lab tell single transactions only for that.
+    // Sets whether the ensemble is visible. A lab's servers report individual transactions only while it is.
     void setWatched(bool watched);
     // Returns true while the recording of a live ensemble grows without events, because a timeout is running.
     bool isPassingTime() const { return pass_.isActive() || awaitsTimeout(); }
 
     void act(Verb verb, Sid sid);
     void actOnAll(Verb verb);
-    // In both directions each.
+    // setLinks() cuts or restores each link in both directions.
     using Links = std::vector<std::pair<Sid, Sid>>;
     void setLinks(const Links& links, bool cut);
-    // Cuts a server off from all others, or joins it to them again.
+    // Cuts or restores the links between a server and all others.
     void isolate(Sid sid, bool cut);
     void healAll();
-    // A client creates one, which every server then proposes, logs and commits.
+    // Creates a znode through a client, to show a write being proposed, logged and committed.
     void createZnode();
 
   Q_SIGNALS:
-    void said(const QString& sentence); // what was refused
-    void tookOver();                    // by an act on the stage: nobody leads it any more
+    void said(const QString& sentence); // An action failed.
+    void tookOver();                    // A user action has ended Time::Led.
 
   private:
-    // What the ensemble calls when it is done: it may live longer than this.
+    // Wraps a callback so that it does nothing if this object has been destroyed. The ensemble may outlive
+    // it.
     template <class Done>
     auto whileHere(Done done) {
         return [alive = QPointer(this), done = std::move(done)] {
@@ -94,17 +96,17 @@ class StagedEnsemble : public QObject {
     Session* client();
 
     QPointer<LiveEnsemble> ensemble_;
-    zk::ensemble::Subscription transactions_; // which the stage shows, too
+    zk::ensemble::Subscription transactions_; // Subscribes to individual transactions.
     std::shared_ptr<zk::ensemble::Dialer> dialer_;
     const bool simulated_;
     Recording recording_;
     Playback playback_;
     QPointer<Session> lent_;
-    std::unique_ptr<Session> client_; // made when it is first needed
-    Instant asked_{};                 // so far its time has been told to go
-    QTimer pass_;                     // of a live one that tells nothing, while somebody waits
+    std::unique_ptr<Session> client_; // Created on first use.
+    Instant asked_{};                 // The time up to which the simulation has been asked to run.
+    QTimer pass_;                     // Extends a live recording while a timeout is running.
     bool led_ = false;
-    int turning_ = 0; // acts that wait for it to be back at their moment: until then it stands still
+    int turning_ = 0; // The number of actions waiting for a rewind. The simulation pauses until it is 0.
 };
 
 } // namespace viv

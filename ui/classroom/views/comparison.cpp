@@ -14,10 +14,10 @@ namespace viv {
 Comparison::Comparison(HappenedView& above, QWidget* parent)
     : QWidget(parent), view_(new HappenedView(this)), name_(new QLabel(this)) {
     makeCaption(*name_);
-    view_->setAccessibleName(tr("What happened in the other recording"));
+    view_->setAccessibleName(tr("Timeline of the second recording"));
     auto* close = new QToolButton(this);
     close->setIcon(icon(QStringLiteral("close")));
-    close->setToolTip(tr("End the comparison"));
+    close->setToolTip(tr("Close the comparison"));
     close->setAccessibleName(close->toolTip());
     close->setFocusPolicy(Qt::TabFocus);
     connect(close, &QToolButton::clicked, this, &Comparison::end);

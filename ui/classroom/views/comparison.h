@@ -1,5 +1,5 @@
-// Comparison: beneath what happened in the recording on the stage what happened in another one, moment by
-// moment from their first LOOKING. Whoever moves in one of them moves in both.
+// Comparison shows the timeline of a second recording below the main timeline. Both are aligned at their
+// first LOOKING state, and seeking or scrolling in one also moves the other.
 #pragma once
 
 #include "ui/classroom/views/happened_view.h"
@@ -16,13 +16,13 @@ class Comparison : public QWidget {
     Q_OBJECT
 
   public:
-    // `above`: the view of the first.
+    // `above` is the main timeline.
     explicit Comparison(HappenedView& above, QWidget* parent = nullptr);
-    // Both have been aligned (see recording/recorded.h). `first` is on the stage.
+    // The recordings must be aligned (see recording/recorded.h). `first` is the one that the classroom shows.
     void begin(StagedEnsemble& first, const zk::recording::Recorded& other, const QString& name);
     void end();
     HappenedView& view() { return *view_; }
-    // Null: nothing is compared.
+    // Returns the second recording, or null if there is no comparison.
     StagedEnsemble* other() const { return other_.get(); }
 
   private:

@@ -19,7 +19,7 @@ namespace viv {
 
 namespace {
 constexpr QSize kSize(1000, 560);
-constexpr int kSharp = 2; // a picture has so many pixels for one on a usual screen
+constexpr int kSharp = 2; // The device pixel ratio of exported PNG images.
 } // namespace
 
 Exhibit::Exhibit(StagedEnsemble& staged)
@@ -27,7 +27,7 @@ Exhibit::Exhibit(StagedEnsemble& staged)
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
     auto* votes = new VotePanel(this);
-    note_->setTextFormat(Qt::PlainText); // what somebody has written
+    note_->setTextFormat(Qt::PlainText); // Notes are user input.
     note_->setWordWrap(true);
     note_->setAlignment(Qt::AlignCenter);
     note_->setFont(scaled(note_->font(), 1.15));
@@ -66,10 +66,10 @@ QString Exhibit::save(const QString& file) {
     if (file.endsWith(QLatin1String(".svg"), Qt::CaseInsensitive)) {
         QSvgGenerator drawing;
         drawing.setOutputDevice(&bytes);
-        drawing.setResolution(logicalDpiX()); // in which its letters are measured
+        drawing.setResolution(logicalDpiX()); // The resolution at which the fonts were measured.
         drawing.setSize(size());
         drawing.setViewBox(rect());
-        drawing.setTitle(tr("An election of ZooKeeper's servers"));
+        drawing.setTitle(tr("ZooKeeper leader election"));
         QPainter painter(&drawing);
         render(&painter);
     } else {

@@ -1,5 +1,5 @@
-// Exhibit: the stage and the votes beside it, and what somebody has noted, in a size of its own and on no
-// screen: for pictures and films. What is chosen on the stage is not marked there.
+// Exhibit renders the ensemble view, the votes and the current note off screen at a fixed size, for export as
+// an image or an animated GIF. The selected server is not highlighted.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -17,13 +17,13 @@ class Exhibit : public QWidget {
     Q_OBJECT
 
   public:
-    // In the program's theme. `staged` outlives it.
+    // Uses the application's theme. `staged` must outlive this widget.
     explicit Exhibit(StagedEnsemble& staged);
 
     StageView& stage() { return *stage_; }
-    // The moment that it shows now.
+    // Renders the playback position.
     QImage picture();
-    // Its name ends in .png or .svg. Empty: it is written; otherwise a sentence.
+    // Writes a .png or .svg file. Returns an error message, or an empty string on success.
     QString save(const QString& file);
 
   private:

@@ -9,7 +9,7 @@
 namespace viv {
 
 namespace {
-constexpr int kHundredths = 8; // of a second, for each picture
+constexpr int kHundredths = 8; // The duration of a frame, in hundredths of a second.
 constexpr int kLastHundredths = 300;
 } // namespace
 
@@ -17,7 +17,7 @@ Film::Film(const zk::recording::Recorded& recorded, double slowness, const QStri
     : QObject(parent), staged_(recorded), exhibit_(staged_), writer_(exhibit_.size(), themeOf(exhibit_)),
       file_(file) {
     staged_.playback().setSlowness(slowness);
-    exhibit_.stage().setFilmed();
+    exhibit_.stage().setAnimated();
     connect(&pace_, &QTimer::timeout, this, &Film::takeNext);
 }
 
@@ -31,9 +31,9 @@ void Film::takeNext() {
     taken_ += step;
     if (taken_ > kLongest) {
         pace_.stop();
-        return Q_EMIT over(
-            tr("The film would be longer than %1 minutes. Choose a higher speed, or record a shorter time.")
-                .arg(std::chrono::duration_cast<std::chrono::minutes>(kLongest).count()));
+        return Q_EMIT over(tr("The animated GIF would be longer than %1 minutes. Choose a higher playback "
+                              "speed or make a shorter recording.")
+                               .arg(std::chrono::duration_cast<std::chrono::minutes>(kLongest).count()));
     }
     playback.advance(step);
     const EventAxis& axis = staged_.recording().axis();
@@ -43,7 +43,8 @@ void Film::takeNext() {
 void Film::end() {
     pace_.stop();
     const QByteArray bytes = writer_.finish();
-    Q_EMIT over(bytes.isEmpty() ? tr("The film could not be made.") : writeFile(file_, bytes));
+    Q_EMIT over(bytes.isEmpty() ? tr("Cannot create the animated GIF because encoding failed.")
+                                : writeFile(file_, bytes));
 }
 
 } // namespace viv

@@ -1,5 +1,5 @@
-// Film: a recording from its beginning to its end as an animated GIF, as the classroom plays it at that
-// speed. It is made in between what else the window does, one picture after another. GUI thread.
+// Film exports a whole recording as an animated GIF, as the classroom would play it at the given speed. It
+// renders one frame per event loop iteration, so the window stays responsive. Use it on the GUI thread only.
 #pragma once
 
 #include "ui/classroom/views/exhibit.h"
@@ -13,17 +13,17 @@ class Film : public QObject {
     Q_OBJECT
 
   public:
-    // On screen. One that took longer nobody would watch to its end.
+    // The maximum duration of the animation.
     static constexpr std::chrono::seconds kLongest{180};
 
     Film(const zk::recording::Recorded& recorded, double slowness, const QString& file,
          QObject* parent = nullptr);
-    // Nothing is written where it goes before it is over.
+    // Starts the export. If this object is destroyed before the export finishes, no file is written.
     void begin() { pace_.start(); }
 
   Q_SIGNALS:
     void progressed(int percent);
-    // Empty: it is written; otherwise a sentence.
+    // `problem` is an error message, or empty on success.
     void over(const QString& problem);
 
   private:

@@ -16,15 +16,15 @@ namespace viv {
 namespace {
 
 constexpr std::size_t kColours = 256;
-constexpr unsigned char kSame = kColours - 1; // as in the picture before
-constexpr int kTransitions = 8;               // between two colours, as smooth edges have them
+constexpr unsigned char kSame = kColours - 1; // Transparent: the pixel is unchanged from the previous frame.
+constexpr int kTransitions = 8;               // The number of shades between two colours, for antialiasing.
 
 int append(GifFileType* file, const GifByteType* bytes, int count) {
     static_cast<QByteArray*>(file->UserData)->append(reinterpret_cast<const char*>(bytes), count);
     return count;
 }
 
-// Each colour of the theme, and its way to each ground that it may stand on.
+// Returns the palette: each colour of the theme, and its blends with each background colour.
 std::vector<QRgb> coloursOf(const Theme& theme) {
     std::vector<QRgb> all;
     const auto add = [&all](const QColor& colour) {
@@ -62,7 +62,7 @@ GifWriter::GifWriter(QSize size, const Theme& theme) : size_(size), colours_(col
     ColorMapObject* const map = GifMakeMapObject(int(kColours), table.data());
     sound_ = EGifPutScreenDesc(file_, size.width(), size.height(), 8, 0, map) == GIF_OK;
     GifFreeMapObject(map);
-    // It begins again for ever.
+    // Makes the animation loop forever.
     const std::array<GifByteType, 3> loops{1, 0, 0};
     sound_ = sound_ && EGifPutExtensionLeader(file_, APPLICATION_EXT_FUNC_CODE) == GIF_OK &&
              EGifPutExtensionBlock(file_, 11, "NETSCAPE2.0") == GIF_OK &&

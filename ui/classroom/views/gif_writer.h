@@ -1,7 +1,7 @@
-// GifWriter: pictures of one size, one after another, as an animated GIF that begins again at its end. All
-// have the colours of one theme; of each picture only what differs from the one before is written.
+// GifWriter encodes frames of equal size as a looping animated GIF. The palette is derived from one theme.
+// Each frame stores only its differences from the previous frame.
 //
-// Where this was built without giflib, isBuilt() is false and nothing is written.
+// In a build without giflib, isBuilt() returns false and nothing is written.
 #pragma once
 
 #include "ui/common/models/theme.h"
@@ -25,9 +25,9 @@ class GifWriter {
     GifWriter(const GifWriter&) = delete;
     GifWriter& operator=(const GifWriter&) = delete;
 
-    // Format_RGB32, shown for so many hundredths of a second.
+    // Adds a frame in Format_RGB32, with its duration in hundredths of a second.
     void add(const QImage& picture, int hundredths);
-    // The whole file, once; empty where it could not be made.
+    // Returns the encoded file, or an empty array on failure. Call this only once.
     QByteArray finish();
 
   private:
@@ -39,7 +39,7 @@ class GifWriter {
     const QSize size_;
     std::vector<QRgb> colours_;
     QHash<QRgb, unsigned char> known_;
-    Indexes shown_, pending_; // the pending one is written once it is known for how long it stands
+    Indexes shown_, pending_; // The pending frame is written once its duration is known.
     int hundredths_ = 0;
     bool sound_ = true;
     QByteArray bytes_;

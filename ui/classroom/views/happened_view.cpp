@@ -18,15 +18,16 @@ namespace {
 
 constexpr double kGutter = 60, kTallestLane = 38;
 constexpr double kLeastSpan = 1, kUsualSpan = 40, kMostSpan = 1e7;
-constexpr Duration kEarliest = std::chrono::seconds(2); // a message that began earlier is not looked for
-constexpr double kNear = 5;                             // pixels from a message to the pointer
+// How far before the visible range to search for messages.
+constexpr Duration kEarliest = std::chrono::seconds(2);
+constexpr double kNear = 5; // The tolerance for hit tests, in pixels.
 
 } // namespace
 
 HappenedView::HappenedView(QWidget* parent) : Picture(parent) {
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
-    setAccessibleName(tr("What happened"));
+    setAccessibleName(tr("Timeline"));
 }
 
 void HappenedView::show(StagedEnsemble* staged) {
@@ -86,7 +87,7 @@ void HappenedView::stale() {
     update();
 }
 
-// --- Where things are ---
+// --- Geometry ---
 
 QRectF HappenedView::plot() const {
     return area().adjusted(kGutter, 4, -kMargin, -kAxis);
@@ -123,7 +124,7 @@ void HappenedView::look(double left, double span) {
     Q_EMIT looked(left, span);
 }
 
-// Keeps the moment in sight, with more of what led to it than of what is to come.
+// Scrolls to keep the playback position visible, with more room for the past than for the future.
 void HappenedView::follow() {
     const double place = staged_->recording().axis().at(staged_->playback().moment());
     if (place < left_ || place > left_ + span_ * 0.92) look(place - span_ * 2 / 3, span_);
@@ -144,7 +145,7 @@ void HappenedView::forEachInSight(const std::function<void(const Message&)>& use
     }
 }
 
-// One that is lost ends on its way.
+// A lost message is a short line that does not reach the receiver.
 QLineF HappenedView::lineOf(const Message& message) const {
     const QPointF from(xOf(message.sent), laneOf(message.from));
     if (message.receiving != Recording::kNone)
@@ -185,7 +186,7 @@ void HappenedView::open(std::size_t message) {
     (new LetterDialog(*staged_, message, this))->QDialog::open();
 }
 
-// --- Moving about ---
+// --- Navigation ---
 
 void HappenedView::resizeEvent(QResizeEvent*) {
     stale();
@@ -221,7 +222,7 @@ void HappenedView::leaveEvent(QEvent*) {
     update();
 }
 
-// Scrolls; with Ctrl it comes nearer, or shows more, around the pointer.
+// Scrolls the timeline. With Ctrl, zooms around the pointer.
 void HappenedView::wheelEvent(QWheelEvent* event) {
     if (!staged_) return;
     const QPoint turned = event->angleDelta();

@@ -1,7 +1,7 @@
-// HappenedView: what happened, as a space-time diagram: a line for each server in the colours of its states,
-// and the messages between them. The one under the pointer shows which message made its sender send it, and
-// what came of it; a double click or Enter opens it. Silences are shown shorter than they were. Only what is
-// in sight is looked at, however long the recording is.
+// HappenedView is the classroom's timeline, a space-time diagram. Each server is a line in the colours of its
+// states, and messages are arrows between the lines. Hovering over a message highlights its cause and its
+// effects. A double click or Enter opens its details. Idle periods are compressed. Only the visible range is
+// processed, so long recordings stay fast.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -25,20 +25,20 @@ class HappenedView : public Picture {
     explicit HappenedView(QWidget* parent = nullptr);
     void show(StagedEnsemble* staged);
     void setShown(Matter matter, bool shown);
-    // At so much of the recording's axis, from there on.
+    // Sets the visible range, in units of the recording's axis.
     void look(double left, double span);
     void setShown(Sid server, bool shown);
     bool isShown(Sid server) const { return !away_.contains(server); }
-    // Each server, to be shown or not.
+    // Fills the menu with a checkable item that shows or hides each server.
     void listServers(QMenu& menu);
-    // Shows a message with all that is known of it.
+    // Opens the details of a message.
     void open(std::size_t message);
     QSize sizeHint() const override { return QSize(900, 240) * zoom(); }
     QSize minimumSizeHint() const override { return QSize(320, 120) * zoom(); }
 
   Q_SIGNALS:
     void looked(double left, double span);
-    void serverChosen(zk::Sid server, bool shown); // in listServers()
+    void serverChosen(zk::Sid server, bool shown); // An item from listServers() was toggled.
 
   protected:
     void paintEvent(QPaintEvent* event) override;
@@ -54,7 +54,7 @@ class HappenedView : public Picture {
 
   private:
     using Message = Recording::Message;
-    static constexpr double kMargin = 16, kAxis = 22; // at the left and right; beneath, for the times
+    static constexpr double kMargin = 16, kAxis = 22; // The side margins, and the height of the time labels.
 
     double xOf(Instant moment) const;
     Instant momentAt(double x) const;
@@ -63,11 +63,11 @@ class HappenedView : public Picture {
     void follow();
     std::pair<Instant, Instant> inSight() const;
     void stale();
-    // Calls `use` with each message that is to be seen.
+    // Calls `use` for each visible message.
     void forEachInSight(const std::function<void(const Message&)>& use) const;
     QLineF lineOf(const Message& message) const;
     std::optional<std::size_t> messageAt(QPointF point) const;
-    std::optional<std::size_t> lastArrived() const; // at the moment that is shown
+    std::optional<std::size_t> lastArrived() const; // As of the playback position.
 
     void draw();
     void drawTime(QPainter& painter);
@@ -84,11 +84,11 @@ class HappenedView : public Picture {
     QPointer<StagedEnsemble> staged_;
     std::vector<Sid> lanes_;
     std::set<Matter> hidden_;
-    std::set<Sid> away_;                            // servers that are left out
-    double left_ = 0, span_ = 0;                    // what is in sight, on the recording's axis
-    QPixmap drawn_;                                 // all but the moment that is shown, and
-    std::vector<std::pair<double, QString>> times_; // what stands beneath: where, and which time
-    std::optional<std::size_t> under_;              // the message under the pointer
+    std::set<Sid> away_;                            // The hidden servers.
+    double left_ = 0, span_ = 0;                    // The visible range on the recording's axis.
+    QPixmap drawn_;                                 // A cache of the static part of the diagram.
+    std::vector<std::pair<double, QString>> times_; // The position and text of each time label.
+    std::optional<std::size_t> under_;              // The message under the pointer.
 };
 
 } // namespace viv

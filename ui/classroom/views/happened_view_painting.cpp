@@ -1,4 +1,4 @@
-// What HappenedView paints.
+// The painting code of HappenedView.
 #include "ui/classroom/views/happened_view.h"
 
 #include "ui/bridge/text.h"
@@ -19,7 +19,7 @@ using zk::trace::StateChanged;
 namespace {
 
 constexpr double kLife = 5;
-constexpr std::size_t kManyLines = 1200; // then without arrows, and quickly
+constexpr std::size_t kManyLines = 1200; // Above this count, details are omitted for speed.
 
 double ms(Duration span) {
     return std::chrono::duration<double, std::milli>(span).count();
@@ -36,7 +36,7 @@ void arrow(QPainter& painter, const QLineF& line) {
 
 } // namespace
 
-// A line at an event wherever there is room for its time beneath.
+// Draws a grid line at each event that has room for a time label.
 void HappenedView::drawTime(QPainter& painter) {
     constexpr double kApart = 96;
     const Recording& recording = staged_->recording();
@@ -55,7 +55,7 @@ void HappenedView::drawTime(QPainter& painter) {
     }
 }
 
-// Where time is shortened the ground is another.
+// Shades the idle periods, in which time is compressed.
 void HappenedView::drawSilences(QPainter& painter) const {
     const Recording& recording = staged_->recording();
     const auto [from, to] = inSight();
@@ -71,7 +71,7 @@ void HappenedView::drawSilences(QPainter& painter) const {
     }
 }
 
-// Each server's line has the colour of its state; where it is down there is hardly one.
+// Draws each server's line in the colour of its state. The line is thin and dotted while the server is down.
 void HappenedView::drawLives(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
     const Recording& recording = staged_->recording();
@@ -130,15 +130,15 @@ void HappenedView::drawMessages(QPainter& painter) const {
     painter.drawLines(lost);
 }
 
-// Where a leader begins to serve.
+// Marks the times at which a leader starts serving in a new epoch.
 void HappenedView::drawEpochs(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
     const auto& events = staged_->recording().events();
     const auto [from, to] = inSight();
     const std::size_t first = staged_->recording().countAt(from), last = staged_->recording().countAt(to);
     if (last - first > kManyLines) return;
-    painter.setFont(scaled(letters(), 0.86));
-    std::int64_t epoch = 0; // that has begun: who joins it later begins none
+    painter.setFont(scaled(baseFont(), 0.86));
+    std::int64_t epoch = 0; // The current epoch. Servers that join it later get no mark.
     for (const auto& [sid, server] : staged_->recording().sceneAt(from).servers)
         if (server.phase == Phase::Broadcast) epoch = std::max(epoch, server.epoch);
     for (std::size_t each = first; each < last; ++each) {
@@ -150,12 +150,12 @@ void HappenedView::drawEpochs(QPainter& painter) const {
         painter.drawLine(QPointF(x, plot().top()), QPointF(x, plot().bottom()));
         const QString text = tr("epoch %1").arg(epoch);
         const QRectF place(QPointF(x + 4, plot().top()), QFontMetricsF(painter.font()).size(0, text));
-        painter.fillRect(place, theme.ground); // on the first server's line
+        painter.fillRect(place, theme.ground); // The label overlaps the first server's line.
         painter.drawText(place, Qt::AlignLeft, text);
     }
 }
 
-// Between the two, on the side of the one that hears nothing from then on.
+// Marks each change to a link with a half line, on the side of the receiving server.
 void HappenedView::drawCuts(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
     for (const Recording::Link& link : staged_->recording().links()) {
@@ -185,7 +185,7 @@ void HappenedView::draw() {
     drawEpochs(painter);
 }
 
-// The message, the one that made its sender send it, and those that it made another one send.
+// Highlights the message, its cause and its effects.
 void HappenedView::drawCauses(QPainter& painter, std::size_t message) const {
     const Theme& theme = themeOf(*this);
     const Recording& recording = staged_->recording();
@@ -204,16 +204,17 @@ void HappenedView::drawCauses(QPainter& painter, std::size_t message) const {
     line(message, theme.text, 2.4);
 }
 
-// What it said, beside it.
+// Draws a box with the message's content next to its arrow.
 void HappenedView::drawLetter(QPainter& painter, const Message& message) const {
     const Theme& theme = themeOf(*this);
     const zk::trace::Event& sending = staged_->recording().events()[message.sending];
     const QPointF middle = lineOf(message).center();
     const bool lost = message.receiving == Recording::kNone;
-    const QString title = tr("%1 to %2, %3").arg(message.from).arg(message.to).arg(letterOf(sending).brief);
-    const QString when = lost ? tr("never received")
-                              : tr("%1 ms on its way").arg(ms(message.received - message.sent), 0, 'f', 2);
-    const QFont plain = letters();
+    const QString title =
+        tr("Server %1 to %2: %3").arg(message.from).arg(message.to).arg(letterOf(sending).brief);
+    const QString when = lost ? tr("Never received")
+                              : tr("Latency: %1 ms").arg(ms(message.received - message.sent), 0, 'f', 2);
+    const QFont plain = baseFont();
     QFont bold = plain;
     bold.setBold(true);
     const QString whole = letterOf(sending).whole;
@@ -242,7 +243,7 @@ void HappenedView::drawLetter(QPainter& painter, const Message& message) const {
 void HappenedView::drawNames(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
     const auto& servers = staged_->scene().servers;
-    QFont bold = letters();
+    QFont bold = baseFont();
     bold.setBold(true);
     for (const Sid sid : lanes_) {
         const double lane = laneOf(sid);
@@ -274,11 +275,11 @@ void HappenedView::paintEvent(QPaintEvent*) {
     painter.scale(zoom(), zoom());
     if (drawn_.isNull()) draw();
     painter.drawPixmap(0, 0, drawn_);
-    // What has not been shown yet is not told.
+    // Hides the part that has not been played yet.
     const double future = std::clamp(xOf(staged_->playback().seen()), plot().left(), plot().right() + 1);
     painter.fillRect(QRectF(QPointF(future, plot().top()), area().bottomRight()), theme.ground);
     painter.setPen(theme.quiet);
-    painter.setFont(scaled(letters(), 0.86));
+    painter.setFont(scaled(baseFont(), 0.86));
     for (const auto& [x, time] : times_)
         if (x <= future)
             painter.drawText(QRectF(x - 50, plot().bottom() + 2, 100, kAxis), Qt::AlignHCenter | Qt::AlignTop,

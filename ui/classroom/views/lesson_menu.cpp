@@ -20,18 +20,18 @@ constexpr std::size_t kFaultsShown = 3;
 
 LessonMenu::LessonMenu(QWidget* parent) : QToolButton(parent) {
     setText(tr("Lessons"));
-    setToolTip(tr("Choose a lesson, or play freely"));
+    setToolTip(tr("Choose a lesson, or experiment without one"));
     setFocusPolicy(Qt::TabFocus);
     setPopupMode(QToolButton::InstantPopup);
     setMenu(new QMenu(this));
-    menu()->setObjectName(QStringLiteral("lesson")); // most of what it shows is the lessons'
+    menu()->setObjectName(QStringLiteral("lesson")); // Marks the menu's text as lesson content.
     connect(menu(), &QMenu::aboutToShow, this, &LessonMenu::fill);
 }
 
-// When it is first opened: until then nobody need have read all lessons.
+// Fills the menu when it is first opened, to avoid parsing all lessons at startup.
 void LessonMenu::fill() {
     if (!menu()->isEmpty()) return;
-    menu()->addAction(tr("&Free play"), this, &LessonMenu::freePlayChosen);
+    menu()->addAction(tr("&Free experiment (no lesson)"), this, &LessonMenu::freePlayChosen);
     menu()->addSeparator();
     const auto all = zk::lesson::shipped();
     for (std::size_t each = 0; each < all.size(); ++each)
@@ -39,7 +39,7 @@ void LessonMenu::fill() {
                               withoutKeys(textOf(zk::lesson::read(all[each].text).lesson.title))),
                           this, [this, each] { open(each); });
     menu()->addSeparator();
-    menu()->addAction(tr("&Open a lesson…"), this, &LessonMenu::askForFile);
+    menu()->addAction(tr("&Open a lesson file…"), this, &LessonMenu::askForFile);
 }
 
 void LessonMenu::open(std::size_t number) {
@@ -60,12 +60,12 @@ void LessonMenu::openFile(const QString& file) {
         faults += fault.line > 0 ? tr("Line %1: %2").arg(fault.line).arg(what) : what;
     }
     if (made.faults.size() > kFaultsShown)
-        faults += tr("and %1 more.").arg(made.faults.size() - kFaultsShown);
-    Q_EMIT refused(tr("%1 is no lesson yet. %2").arg(name, oneAfterTheOther(faults)));
+        faults += tr("%Ln more errors are not shown.", nullptr, int(made.faults.size() - kFaultsShown));
+    Q_EMIT refused(tr("%1 is not a valid lesson file. %2").arg(name, oneAfterTheOther(faults)));
 }
 
 void LessonMenu::askForFile() {
-    auto* dialog = new QFileDialog(this, tr("Open a lesson"), {}, tr("Lessons (*.yaml *.yml)"));
+    auto* dialog = new QFileDialog(this, tr("Open a lesson file"), {}, tr("Lessons (*.yaml *.yml)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, &LessonMenu::openFile);

@@ -1,5 +1,5 @@
-// LessonMenu: the button that leads to lessons: those that come with the program, one of one's own, and free
-// play without any.
+// LessonMenu is the toolbar button for choosing a built-in lesson, a lesson file, or a simulation without a
+// lesson.
 #pragma once
 
 #include "lesson/lesson.h"
@@ -15,16 +15,16 @@ class LessonMenu : public QToolButton {
 
   public:
     explicit LessonMenu(QWidget* parent);
-    // One that comes with the program, from 0; the first one again behind the last.
+    // Opens a built-in lesson by its zero-based index. The index wraps around after the last lesson.
     void open(std::size_t number);
     void openNext() { open(latest_ + 1); }
-    // Goes on where another one has come to.
+    // Continues from another menu's position in the list of lessons.
     void takeOver(const LessonMenu& former) { latest_ = former.latest_; }
-    // Says what is wrong with it where it is no lesson.
+    // Opens a lesson file. Emits refused() if the file is invalid.
     void openFile(const QString& file);
 
   Q_SIGNALS:
-    // `place`: "Lesson 2 of 18", or the name of its file.
+    // `place` is a label such as "Lesson 2 of 18", or the file name.
     void chosen(const zk::lesson::Lesson& lesson, const QString& place);
     void freePlayChosen();
     void refused(const QString& why);
@@ -33,7 +33,8 @@ class LessonMenu : public QToolButton {
     void fill();
     void askForFile();
 
-    std::size_t latest_ = SIZE_MAX; // that was opened; none: the next one is the first
+    // The built-in lesson opened last. SIZE_MAX makes openNext() open the first.
+    std::size_t latest_ = SIZE_MAX;
 };
 
 } // namespace viv

@@ -29,10 +29,10 @@ namespace viv {
 namespace {
 
 constexpr int kPanelWidth = 300, kStepDot = 14, kPanelIndent = 16;
-constexpr int kStepLines = 20; // of text, at most: then the steps scroll
+constexpr int kStepLines = 20; // The list of steps scrolls beyond this many lines of text.
 constexpr double kTitleSize = 1.15;
 
-// A disc for a step that has been, and for the one that is shown; a ring for one to come.
+// Returns a step's icon: a disc for a finished or current step, and a ring for a later one.
 QIcon dot(const QColor& colour, bool filled, qreal ratio) {
     QPixmap picture(QSize(kStepDot, kStepDot) * ratio);
     picture.setDevicePixelRatio(ratio);
@@ -43,7 +43,7 @@ QIcon dot(const QColor& colour, bool filled, qreal ratio) {
     painter.setBrush(filled ? QBrush(colour) : QBrush());
     painter.drawEllipse(QRectF(1.5, 1.5, kStepDot - 3, kStepDot - 3));
     QIcon made(picture);
-    made.addPixmap(picture, QIcon::Selected); // as it is
+    made.addPixmap(picture, QIcon::Selected); // Prevents tinting when selected.
     return made;
 }
 
@@ -63,7 +63,7 @@ LessonPanel::LessonPanel(QWidget& page)
     for (QLabel* each : {title_, text_, clients_, notice_})
         each->setWordWrap(true);
     for (QWidget* each : std::initializer_list<QWidget*>{title_, text_, clients_, steps_})
-        each->setObjectName(QStringLiteral("lesson")); // what it shows is the lesson's
+        each->setObjectName(QStringLiteral("lesson")); // Marks the widget's text as lesson content.
     clients_->setFont(scaled(fixedFont(), 0.94));
     notice_->setProperty("problem", true);
     steps_->setAccessibleName(tr("Steps"));
@@ -87,12 +87,13 @@ LessonPanel::LessonPanel(QWidget& page)
     for (QWidget* each : std::initializer_list<QWidget*>{text_, notice_, question_, clients_})
         wordsColumn->addWidget(each);
     wordsColumn->addStretch(1);
-    words->installEventFilter(this); // before the area does: it knows the new size then
+    // Installed first, so that it runs after the scroll area has seen the new size.
+    words->installEventFilter(this);
     words_->setWidgetResizable(true);
     words_->setFrameShape(QFrame::NoFrame);
     words_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     words_->setWidget(words);
-    words_->setAccessibleName(tr("What the lesson says"));
+    words_->setAccessibleName(tr("Lesson text"));
     auto* line = new QFrame(this);
     line->setObjectName(QStringLiteral("hairline"));
     line->setFixedHeight(1);
@@ -165,7 +166,7 @@ void LessonPanel::markSteps() {
     fitSteps();
 }
 
-// All of them are in sight, also where one takes two lines; but many leave room for the rest.
+// Sizes the list to show all steps, including wrapped ones, up to kStepLines lines.
 void LessonPanel::fitSteps() {
     layout()->activate();
     const QRect first = steps_->visualItemRect(steps_->item(0));
@@ -182,7 +183,8 @@ void LessonPanel::refresh() {
     clients_->setText(saidByClients());
     clients_->setVisible(!clients_->text().isEmpty());
     const bool left = play_->isLeft(), over = play_->isOver();
-    notice_->setText(left   ? tr("You have gone your own way. Try whatever you like.")
+    notice_->setText(left   ? tr("You have left the lesson by changing the ensemble. You can keep "
+                                   "experimenting or return to the lesson.")
                      : over ? fromCore(play_->problem())
                             : QString());
     notice_->setVisible(!notice_->text().isEmpty());
@@ -193,12 +195,12 @@ void LessonPanel::refresh() {
                  : waits_                  ? tr("S&how the answer")
                  : over && play_->isLast() ? tr("Next &lesson")
                                            : tr("&Continue →"));
-    // The next key goes on, wherever the answer was given.
+    // Moves the focus to the Continue button, however the answer was given.
     if (waited && !waits_ && (inUse == nullptr || question_->isAncestorOf(inUse))) on_->setFocus();
     if (waits_ && !waited && inUse == on_) question_->beginToCount();
 }
 
-// As they typed it, and what came of it.
+// Returns the clients' commands and output as a transcript.
 QString LessonPanel::saidByClients() const {
     QStringList lines;
     for (const auto& each : play_->said()) {
@@ -210,12 +212,12 @@ QString LessonPanel::saidByClients() const {
 
 void LessonPanel::goOn() {
     if (!play_) return;
-    if (play_->isLeft()) return Q_EMIT returnAsked();
-    if (play_->isOver() && play_->isLast() && !waits_) return Q_EMIT nextAsked();
+    if (play_->isLeft()) return Q_EMIT returnRequested();
+    if (play_->isOver() && play_->isLast() && !waits_) return Q_EMIT nextRequested();
     play_->goOn();
 }
 
-// Where there is not room for all, the question is in sight, and then its answer.
+// If the text does not fit, scrolls to keep the question and its answer visible.
 bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize && question_->isVisibleTo(this))
         words_->ensureWidgetVisible(question_, 0, 0);
@@ -224,7 +226,7 @@ bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
 
 void LessonPanel::changeEvent(QEvent* event) {
     QFrame::changeEvent(event);
-    if (event->type() == QEvent::FontChange) { // a third as much wider as its letters are larger
+    if (event->type() == QEvent::FontChange) { // The width grows at a third of the font's rate.
         const double zoom = font().pointSizeF() / QApplication::font().pointSizeF();
         setFixedWidth(qRound(kPanelWidth * (2 + zoom) / 3));
     }

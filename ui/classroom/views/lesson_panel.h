@@ -1,5 +1,5 @@
-// LessonPanel: the lesson beside the stage: its steps, what is said of the one that is shown, what its
-// clients were told, its question, and the way on.
+// LessonPanel is the sidebar for a lesson. It shows the list of steps, the text of the current step, the
+// clients' output, the question and the Continue button.
 #pragma once
 
 #include "ui/classroom/models/lesson_play.h"
@@ -21,15 +21,15 @@ class LessonPanel : public QFrame {
     Q_OBJECT
 
   public:
-    // `page`: where the keys of answers hold.
+    // The shortcuts for answers are active anywhere in `page`.
     explicit LessonPanel(QWidget& page);
-    // `place`: which lesson it is, such as "Lesson 2 of 18". Null: there is none, and the panel hides.
+    // Shows a lesson, with a label such as "Lesson 2 of 18". If `play` is null, the panel is hidden.
     void follow(LessonPlay* play, const QString& place);
 
   Q_SIGNALS:
-    // Somebody has gone their own way, and wants to be back at the step that was shown.
-    void returnAsked();
-    void nextAsked(); // lesson
+    // The user has left the lesson and wants to return to the current step.
+    void returnRequested();
+    void nextRequested(); // The user wants the next lesson.
 
   protected:
     void changeEvent(QEvent* event) override;
@@ -47,10 +47,10 @@ class LessonPanel : public QFrame {
     QLabel *place_, *title_, *text_, *clients_, *notice_;
     QListWidget* steps_;
     LessonQuestion* question_;
-    QScrollArea* words_; // what is said, with the question
+    QScrollArea* words_; // Contains the step's text and the question.
     QPushButton* on_;
-    QActionGroup* answers_; // their keys hold while a question waits
-    bool waits_ = false;    // for an answer
+    QActionGroup* answers_; // Enabled while a question is open.
+    bool waits_ = false;    // True while a question is open.
 };
 
 } // namespace viv

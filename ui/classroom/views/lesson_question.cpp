@@ -25,9 +25,9 @@ namespace viv {
 namespace {
 
 constexpr int kMostHands = 999;
-constexpr std::size_t kShort = 3; // letters of an answer that has room beside the others
+constexpr std::size_t kShort = 3; // Answers of at most this many characters share one row.
 
-// Takes as many lines as its text needs in the room that there is.
+// A button that wraps its text to the available width.
 class AnswerButton : public QPushButton {
   public:
     AnswerButton(QString words, QWidget* parent) : QPushButton(parent), words_(std::move(words)) {
@@ -60,7 +60,7 @@ class AnswerButton : public QPushButton {
 QLabel* wrapped(QWidget* parent) {
     auto* label = new QLabel(parent);
     label->setWordWrap(true);
-    label->setObjectName(QStringLiteral("lesson")); // what it shows is the lesson's
+    label->setObjectName(QStringLiteral("lesson")); // Marks the label's text as lesson content.
     return label;
 }
 
@@ -70,11 +70,12 @@ LessonQuestion::LessonQuestion(QWidget* parent)
     : QFrame(parent), question_(wrapped(this)), hands_(wrapped(this)), why_(wrapped(this)),
       counts_(new QToolButton(this)), grid_(new QGridLayout) {
     setObjectName(QStringLiteral("card"));
-    auto* caption = new QLabel(tr("Before you go on"), this);
+    auto* caption = new QLabel(tr("Before you continue"), this);
     makeCaption(*caption);
     makeQuiet(*hands_);
     counts_->setText(tr("Count hands"));
-    counts_->setToolTip(tr("Count hands for each answer before it is shown"));
+    counts_->setToolTip(
+        tr("Enter how many students raised their hands for each answer before you reveal the correct one"));
     counts_->setCheckable(true);
     counts_->setFocusPolicy(Qt::TabFocus);
     connect(counts_, &QToolButton::toggled, this, [this] {
@@ -122,7 +123,7 @@ void LessonQuestion::ask() {
 void LessonQuestion::add(std::size_t choice) {
     const QString text = textOf(play_->shown().question->answers[choice]);
     auto* button = new AnswerButton(text, this);
-    button->setToolTip(tr("Answer (%1)").arg(choice + 1)); // its key
+    button->setToolTip(tr("Choose this answer (%1)").arg(choice + 1)); // The number is its shortcut.
     button->setMinimumWidth(36);
     button->setObjectName(QStringLiteral("lesson"));
     connect(button, &QPushButton::clicked, this, [this, choice] {
@@ -132,7 +133,7 @@ void LessonQuestion::add(std::size_t choice) {
     hands->setRange(0, kMostHands);
     hands->setButtonSymbols(QAbstractSpinBox::NoButtons);
     hands->setObjectName(QStringLiteral("lesson"));
-    hands->setAccessibleName(tr("Hands for “%1”").arg(text));
+    hands->setAccessibleName(tr("Hands raised for “%1”").arg(text));
     hands->setToolTip(hands->accessibleName());
     connect(hands, &QSpinBox::valueChanged, this, [this, choice](int count) {
         if (play_) play_->countHands(choice, count);
@@ -140,7 +141,7 @@ void LessonQuestion::add(std::size_t choice) {
     answers_.push_back({button, hands});
 }
 
-// Short answers stand beside one another, unless each has its hands there.
+// Puts short answers in one row, unless each needs a field for counting hands.
 void LessonQuestion::arrange() {
     const bool inARow = !countsHands() && std::ranges::all_of(answers_, [](const Answer& each) {
         return std::size_t(each.button->accessibleName().size()) <= kShort;
@@ -158,8 +159,8 @@ void LessonQuestion::arrange() {
     }
 }
 
-// Answers come while an audience looks on, too, and have its letters.
-void LessonQuestion::fitLetters() {
+// Applies the card's font to the answers, which may have been created in presentation mode.
+void LessonQuestion::applyFont() {
     for (const Answer& each : answers_)
         for (QWidget* one : std::initializer_list<QWidget*>{each.button, each.hands})
             one->setFont(font());
@@ -167,7 +168,7 @@ void LessonQuestion::fitLetters() {
 
 void LessonQuestion::changeEvent(QEvent* event) {
     QFrame::changeEvent(event);
-    if (event->type() == QEvent::FontChange) fitLetters();
+    if (event->type() == QEvent::FontChange) applyFont();
 }
 
 bool LessonQuestion::countsHands() const {
@@ -176,10 +177,10 @@ bool LessonQuestion::countsHands() const {
 
 void LessonQuestion::beginToCount() {
     if (!countsHands() || answers_.empty()) return;
-    answers_.front().hands->setFocus(Qt::TabFocusReason); // what stands there is overwritten
+    answers_.front().hands->setFocus(Qt::TabFocusReason); // Selects the old value for overwriting.
 }
 
-// Enter goes from one number to the next.
+// Enter moves to the next count field.
 void LessonQuestion::keyPressEvent(QKeyEvent* event) {
     const auto at = std::ranges::find_if(answers_, [](const Answer& each) { return each.hands->hasFocus(); });
     if ((event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) || at == answers_.end())
@@ -196,7 +197,7 @@ void LessonQuestion::refresh() {
         answers_[each].button->setIcon(wrong ? icon(QStringLiteral("close")) : QIcon());
         if (answered.revealed && each == right) makePrimary(*answers_[each].button);
     }
-    fitLetters(); // a button that begins to stand out has forgotten its own
+    applyFont(); // makePrimary() resets the button's font.
     counts_->setVisible(!answered.revealed);
     hands_->setText(handsTold());
     hands_->setVisible(!hands_->text().isEmpty());
@@ -204,25 +205,27 @@ void LessonQuestion::refresh() {
     why_->setVisible(answered.revealed);
 }
 
-// "3 is right. Their logs are all empty ..."
+// Returns the verdict followed by the explanation.
 QString LessonQuestion::told() const {
     const auto& asked = *play_->shown().question;
     const QString right = textOf(asked.answers[asked.right]), why = textOf(asked.why);
     const auto chosen = play_->answered().chosen;
-    return chosen == asked.right ? tr("Right. %1").arg(why) : tr("The answer is “%1”. %2").arg(right, why);
+    return chosen == asked.right ? tr("Correct. %1").arg(why)
+                                 : tr("The correct answer is “%1”. %2").arg(right, why);
 }
 
-// "24 hands up: 3 has 17, 5 has 7"
+// Returns a summary such as "Hands raised: 24 (17 for “3”, 7 for “5”)".
 QString LessonQuestion::handsTold() const {
     int all = 0;
     QString each;
     for (const auto& [choice, hands] : play_->answered().hands) {
         if (hands == 0) continue;
         all += hands;
-        const QString one = tr("%1 has %2").arg(textOf(play_->shown().question->answers[choice])).arg(hands);
+        const QString one =
+            tr("%1 for “%2”").arg(hands).arg(textOf(play_->shown().question->answers[choice]));
         each = each.isEmpty() ? one : tr("%1, %2").arg(each, one);
     }
-    return all == 0 ? QString() : tr("%1 hands up: %2").arg(all).arg(each);
+    return all == 0 ? QString() : tr("Hands raised: %1 (%2)").arg(all).arg(each);
 }
 
 } // namespace viv

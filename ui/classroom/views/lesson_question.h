@@ -1,5 +1,5 @@
-// LessonQuestion: the card on which a lesson asks. One answers with a click or its key; a teacher counts
-// hands for each answer first. Then it says what is right, and why.
+// LessonQuestion is the card that shows a lesson's question. The user answers with a click or a digit key,
+// and a teacher can first enter a show of hands. The card then shows the correct answer and explains it.
 #pragma once
 
 #include "ui/classroom/models/lesson_play.h"
@@ -22,15 +22,15 @@ class LessonQuestion : public QFrame {
 
   public:
     explicit LessonQuestion(QWidget* parent);
-    // What the lesson asks now; null or nothing: the card hides.
+    // Shows the lesson's current question. The card is hidden if `play` is null or there is no question.
     void follow(LessonPlay* play);
-    // Hands are counted: numbers are typed, and are no answers.
+    // Returns true while hands are being counted. Digit keys then enter counts instead of answering.
     bool countsHands() const;
     void beginToCount();
 
   Q_SIGNALS:
     void countingChanged();
-    void counted(); // for the last answer
+    void counted(); // The count for the last answer was entered.
 
   protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -40,13 +40,13 @@ class LessonQuestion : public QFrame {
     void ask();
     void add(std::size_t choice);
     void arrange();
-    void fitLetters();
+    void applyFont();
     void refresh();
     QString told() const;
     QString handsTold() const;
 
     QPointer<LessonPlay> play_;
-    std::size_t step_ = SIZE_MAX; // whose question stands here
+    std::size_t step_ = SIZE_MAX; // The step whose question is shown.
     QLabel *question_, *hands_, *why_;
     QToolButton* counts_;
     QGridLayout* grid_;

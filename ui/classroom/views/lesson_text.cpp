@@ -22,7 +22,8 @@ struct LessonText {
 
 QString textOf(const zk::lesson::Text& text) {
     QString whole = fromUtf8(text.in(LessonText::isChinese())).trimmed();
-    whole.replace(QLatin1String(" /"), QStringLiteral(" /\u2060")); // no line ends between / and a name
+    // Prevents a line break after a path's first slash.
+    whole.replace(QLatin1String(" /"), QStringLiteral(" /\u2060"));
     return whole.split(QLatin1Char('\n'), Qt::SkipEmptyParts).join(QLatin1String("\n\n"));
 }
 

@@ -1,4 +1,4 @@
-// The texts of a lesson in the language that the window speaks.
+// Selects a lesson's text in the language of the user interface.
 #pragma once
 
 #include "lesson/lesson.h"
@@ -7,7 +7,7 @@
 
 namespace viv {
 
-// As a text has it: paragraphs with an empty line between them.
+// Returns the text for display, with an empty line between paragraphs.
 QString textOf(const zk::lesson::Text& text);
 
 } // namespace viv

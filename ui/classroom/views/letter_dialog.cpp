@@ -25,15 +25,15 @@ namespace {
 
 struct Field {
     QString name, value;
-    std::size_t bytes = 0; // of those that the picture knows; 0: none
+    std::size_t bytes = 0; // The field's size on the wire, or 0 if it was not recorded.
 };
 
 struct Wire {
-    std::vector<Field> fields; // in their order
+    std::vector<Field> fields; // In wire order.
     std::string bytes;
 };
 
-// The members follow every vote, and what a packet carries follows that: the trace does not tell them.
+// The trace omits the member list at the end of a vote and the payload of a packet.
 Wire wireOf(const Event& sending) {
     if (const auto* const sent = sending.as<VoteSent>()) {
         const auto& [leader, zxid, round, epoch] = sent->vote;
@@ -43,7 +43,7 @@ Wire wireOf(const Event& sending) {
                  {LetterDialog::tr("round"), QString::number(round), 8},
                  {LetterDialog::tr("epoch"), QString::number(epoch), 8},
                  {LetterDialog::tr("version"), QStringLiteral("2"), 4},
-                 {LetterDialog::tr("members"), LetterDialog::tr("the list of all servers"), 0}},
+                 {LetterDialog::tr("members"), LetterDialog::tr("list of all servers"), 0}},
                 zk::election::encode(zk::election::Notification{sent->state, sent->vote, 2, {}})};
     }
     const auto* const packet = sending.as<PacketSent>();
@@ -52,16 +52,16 @@ Wire wireOf(const Event& sending) {
     zk::jute::Writer out(bytes);
     out.i32(static_cast<std::int32_t>(packet->type));
     out.i64(packet->zxid.value);
-    const bool hasZxid = packet->zxid.value >= 0; // UPTODATE speaks of no transaction
+    const bool hasZxid = packet->zxid.value >= 0; // UPTODATE does not refer to a transaction.
     return {{{LetterDialog::tr("type"), fromUtf8(name(packet->type)), 4},
              {LetterDialog::tr("zxid"), hasZxid ? zxidText(packet->zxid) : LetterDialog::tr("none"), 8},
-             {LetterDialog::tr("data"), LetterDialog::tr("what it carries"), 0}},
+             {LetterDialog::tr("data"), LetterDialog::tr("payload (not recorded)"), 0}},
             bytes};
 }
 
 QString titleOf(const Recording& recording, std::size_t message) {
     const Recording::Message& one = recording.messages()[message];
-    return LetterDialog::tr("%1 to %2, %3")
+    return LetterDialog::tr("Server %1 to %2: %3")
         .arg(one.from)
         .arg(one.to)
         .arg(letterOf(recording.events()[one.sending]).brief);
@@ -75,7 +75,7 @@ LetterDialog::LetterDialog(StagedEnsemble& staged, std::size_t message, QWidget*
       toCause_(new QPushButton(this)), toEffect_(new QPushButton(this)) {
     setObjectName(QStringLiteral("letterDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("A message"));
+    setWindowTitle(tr("Message details"));
     QFont large = scaled(title_->font(), 1.15);
     large.setBold(true);
     title_->setFont(large);
@@ -110,7 +110,7 @@ std::optional<LetterDialog::Place> LetterDialog::placeOf(std::optional<std::size
     return Place{*message, staged_->recording().messages()[*message].sent};
 }
 
-// The stage shows it, too: as it arrives or, where it never does, as it is sent.
+// Opens another message, and seeks to its arrival or, if it was lost, to its sending.
 void LetterDialog::go(const std::optional<Place>& place) {
     if (!staged_ || !place) return;
     const auto& messages = staged_->recording().messages();
@@ -127,9 +127,10 @@ void LetterDialog::read(std::size_t message) {
     title_->setText(titleOf(recording, message));
     whole_->setText(letterOf(sending).whole);
     const QString sent = Words::time(one.sent - recording.start());
-    way_->setText(one.receiving == Recording::kNone
-                      ? tr("Sent at %1, and never received.").arg(sent)
-                      : tr("Sent at %1, received %2 later.").arg(sent, Words::time(one.received - one.sent)));
+    way_->setText(
+        one.receiving == Recording::kNone
+            ? tr("Sent at %1 and never received.").arg(sent)
+            : tr("Sent at %1 and received %2 later.").arg(sent, Words::time(one.received - one.sent)));
     meaning_->setText(Meanings::of(matterOf(sending)));
     readFields(message);
 
@@ -142,8 +143,9 @@ void LetterDialog::read(std::size_t message) {
     toEffect_->setVisible(!effects.empty());
     if (!effects.empty()) toEffect_->setText(tr("&Led to: %1").arg(titleOf(recording, effects.front())));
     QStringList told;
-    if (!cause) told += tr("No message made the server send it: its time had come, or a client asked.");
-    if (effects.size() > 1) told += tr("It made the other server send %1 messages.").arg(effects.size());
+    if (!cause)
+        told += tr("This message was triggered by a timer or a client request, not by another message.");
+    if (effects.size() > 1) told += tr("The receiver sent %1 messages in response.").arg(effects.size());
     effects_->setVisible(!told.isEmpty());
     effects_->setText(oneAfterTheOther(told));
 }
@@ -178,7 +180,7 @@ void LetterDialog::readFields(std::size_t message) {
         put(row, 2, size > 0 ? QString::fromLatin1(bytes.toHex(' ')) : QStringLiteral("\u2026"), fixedFont(),
             true);
         const QString& old = before.fields[std::size_t(row)].value;
-        if (old != value) put(row, 3, tr("before: %1").arg(old), font(), false);
+        if (old != value) put(row, 3, tr("previously %1").arg(old), font(), false);
     }
     grid->setColumnStretch(3, 1);
     static_cast<QVBoxLayout*>(layout())->insertWidget(3, fields_);

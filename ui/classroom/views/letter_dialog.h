@@ -1,5 +1,5 @@
-// LetterDialog: one message between two servers, opened: its fields, the bytes of each as they go over the
-// wire, what differs from the one before, and which message it answers.
+// LetterDialog shows the details of one message between two servers: its fields, their bytes on the wire, the
+// differences from the previous message, and its cause and effects.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -17,11 +17,11 @@ class LetterDialog : public QDialog {
     Q_OBJECT
 
   public:
-    // `message`: its place in the recording.
+    // `message` is an index into Recording::messages().
     LetterDialog(StagedEnsemble& staged, std::size_t message, QWidget* parent = nullptr);
 
   private:
-    // A message that is there as long as the recording has it where it was.
+    // A reference to a message. It is valid only while the message at that index still has this send time.
     struct Place {
         std::size_t message = 0;
         Instant sent{};

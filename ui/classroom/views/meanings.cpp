@@ -7,32 +7,29 @@ using zk::trace::ServerState;
 QString Meanings::of(ServerState state) {
     switch (state) {
     case ServerState::Looking:
-        return tr("It knows no leader, and tells the others whom it votes for. Until a majority has the same "
-                  "vote, it serves no client.");
+        return tr("This server has no leader and is sending its vote to the other servers. It does not serve "
+                  "clients until a majority agrees on a leader.");
     case ServerState::Following:
-        return tr(
-            "It has a leader, whose writes it logs and acknowledges. It answers reads itself, and hands "
-            "writes on.");
+        return tr("This follower logs and acknowledges the writes that the leader proposes. It serves reads "
+                  "itself and forwards writes to the leader.");
     case ServerState::Leading:
-        return tr(
-            "It gives each write its number, and commits it once a majority has it on disk. It leads for "
-            "as long as a majority follows.");
+        return tr("The leader assigns a zxid to each write and commits the write once a majority has it on "
+                  "disk. It remains the leader as long as a majority follows it.");
     case ServerState::Observing:
-        return tr("It is told what is committed, and answers reads. It votes neither for a leader nor for a "
-                  "write, so that more of them slow nobody down.");
+        return tr("This observer receives committed writes and serves reads. Observers do not vote in "
+                  "elections or on writes, so adding them does not slow down the ensemble.");
     case ServerState::Stopped:
-        return tr(
-            "Its process has ended in order, and all that it accepted is on its disk. It has no vote until "
-            "it starts again.");
+        return tr("This server shut down cleanly, and every write that it accepted is on its disk. It cannot "
+                  "vote until it restarts.");
     case ServerState::Crashed:
-        return tr("Its process was killed, and what was not yet on its disk is lost. It has no vote until it "
-                  "starts again.");
+        return tr("This server was killed, and any data that had not reached its disk is lost. It cannot "
+                  "vote until it restarts.");
     case ServerState::Standalone:
-        return tr("It stands alone, without an ensemble. A write is committed once it is on its disk.");
+        return tr("This server is standalone and not part of an ensemble. It commits a write as soon as the "
+                  "write is on its disk.");
     case ServerState::Paused:
-        return tr(
-            "Its process is there and does nothing, as in a long garbage collection. The others miss it "
-            "when it has been silent for too long.");
+        return tr("This server's process is frozen, as in a long garbage collection pause. The other servers "
+                  "notice only after a timeout.");
     }
     return {};
 }
@@ -41,21 +38,18 @@ QString Meanings::of(Phase phase) {
     switch (phase) {
     case Phase::Down: break;
     case Phase::Election:
-        return tr(
-            "Election: the servers look for the one that knows most. It ends when a majority has the same "
-            "vote.");
+        return tr("Election: the servers vote for the candidate with the most recent data. The election ends "
+                  "when a majority votes for the same server.");
     case Phase::Discovery:
-        return tr(
-            "Discovery: the new leader asks a majority which epochs they know, and offers a larger one. "
-            "From then on nobody takes anything from a former leader.");
+        return tr("Discovery: the new leader collects the epochs of a majority of the servers and proposes a "
+                  "larger epoch. Servers that accept it reject proposals from earlier leaders.");
     case Phase::Synchronisation:
         return tr(
-            "Synchronisation: each follower gets what it lacks, and cuts off what only it has. Then all "
-            "have the history of the leader.");
+            "Synchronisation: each follower receives the transactions that it is missing and discards any "
+            "that the leader does not have. Afterwards, all followers have the same history as the leader.");
     case Phase::Broadcast:
-        return tr(
-            "Broadcast: the ensemble serves clients. Each write is proposed, acknowledged by a majority, "
-            "and committed.");
+        return tr("Broadcast: the ensemble serves clients. The leader proposes each write and commits it "
+                  "once a majority has acknowledged it.");
     }
     return {};
 }
@@ -63,17 +57,18 @@ QString Meanings::of(Phase phase) {
 QString Meanings::of(Matter matter) {
     switch (matter) {
     case Matter::Votes:
-        return tr("A vote: whom the sender wants to lead, and what speaks for that one. Who knows a better "
-                  "candidate answers with it; who does not takes this one.");
-    case Matter::Epoch: return tr("A message about the new epoch. It begins once a majority has taken it.");
+        return tr("A vote names the sender's candidate for leader, with that candidate's epoch and zxid. The "
+                  "receiver adopts the vote if it is better than its own, and otherwise replies with its own "
+                  "vote.");
+    case Matter::Epoch:
+        return tr("This message is part of agreeing on a new epoch. The epoch starts once a majority has "
+                  "accepted it.");
     case Matter::Synchronisation:
-        return tr(
-            "A message that brings a follower to the history of its leader. After it the follower serves "
-            "clients.");
+        return tr("This message is part of synchronising a follower with the leader. Once the follower is "
+                  "synchronised, it serves clients.");
     case Matter::Transactions:
-        return tr(
-            "A message about a write. The leader proposes it, a majority acknowledges it, and the leader "
-            "commits it.");
+        return tr("This message is part of a write. The leader proposes the write, a majority acknowledges "
+                  "it, and the leader commits it.");
     }
     return {};
 }
@@ -81,35 +76,31 @@ QString Meanings::of(Matter matter) {
 QString Meanings::of(OnStage thing) {
     switch (thing) {
     case OnStage::LastWait:
-        return tr(
-            "The last wait: a majority has its vote. It waits for a better one, 200 ms at most, then the "
-            "election is decided.");
-    case OnStage::Patience:
-        return tr("It hears nothing of its leader, or a leader of its majority. When this ring has run down "
-                  "(syncLimit), it gives up and looks for a leader.");
+        return tr("Final wait: a majority agrees with this server's vote. The server waits up to 200 ms for "
+                  "a better vote and then ends the election.");
+    case OnStage::SyncTimeout:
+        return tr("This server has lost contact with its leader or, if it is the leader, with the majority. "
+                  "When the countdown ring runs out (syncLimit), it starts a new election.");
     case OnStage::Session:
-        return tr(
-            "A client has lost this server. Its session, with the ephemeral znodes, ends when this ring has "
-            "run down, unless it finds another server before.");
+        return tr("A client has lost its connection to this server. Unless it reconnects before the "
+                  "countdown ring runs out, its session expires and its ephemeral znodes are deleted.");
     case OnStage::Link:
-        return tr("The link between two servers: each hears the other. Draw a line across it to cut it.");
+        return tr("This is the network link between two servers. Drag the mouse across the link to cut it.");
     case OnStage::CutLink:
-        return tr(
-            "This link is cut: a server beside a cross hears nothing of the other. Draw a line across it to "
-            "join it again.");
+        return tr("This link is cut. A cross in the middle means both directions; a cross next to a server "
+                  "means that this server receives nothing. Drag the mouse across the link to restore it.");
     case OnStage::LostMessage:
-        return tr(
-            "A message that nobody received: the link is cut, or the other is down. Votes are sent again; "
-            "whoever waits for anything else gives up after a while.");
+        return tr("This message was lost because the link is cut or the receiver is down. Votes are resent. "
+                  "A server that is waiting for any other message eventually times out.");
     case OnStage::Majority:
         return tr(
-            "How many servers run, and how many votes the first candidate has. The mark is the majority: two "
-            "of them always share a server, so there are never two leaders in one epoch.");
+            "This shows how many servers are running and how many votes the top candidate has. The mark on "
+            "the bar is the quorum. Any two quorums share a server, so an epoch never has two leaders.");
     case OnStage::Time:
-        return tr("How the time of this picture runs. 1:100 shows a hundredth of a second for a whole one.");
+        return tr("This is the playback speed. At 1:100, 10 ms in the ensemble takes one second on screen.");
     case OnStage::Inferred:
-        return tr("Drawn dashed: these servers are only asked how they stand, and are numbered as the "
-                  "connection lists them. One that does not answer may be down, or out of reach.");
+        return tr("Dashed servers are only polled for their status, and are numbered by their order in the "
+                  "connection string. A server that does not respond may be down or unreachable.");
     }
     return {};
 }
@@ -117,13 +108,14 @@ QString Meanings::of(OnStage thing) {
 QString Meanings::of(OfZnodes thing) {
     switch (thing) {
     case OfZnodes::Znode:
-        return tr("A znode that the lesson's clients have made, with its value. It stands here once a "
-                  "majority has committed it.");
+        return tr("This list shows the znodes that the lesson's clients have created, with their values. A "
+                  "znode appears once its creation is committed.");
     case OfZnodes::Ephemeral:
-        return tr("An ephemeral znode: it belongs to the session of this client. When that ends, it goes.");
+        return tr("This ephemeral znode belongs to the session of the client shown. It is deleted when the "
+                  "session ends.");
     case OfZnodes::Watch:
-        return tr("These clients have left a watch here. They are told of the next change, and then it is "
-                  "used up.");
+        return tr(
+            "The clients shown have set a watch on this znode. The watch fires once, on the next change.");
     }
     return {};
 }
@@ -131,35 +123,31 @@ QString Meanings::of(OfZnodes thing) {
 QString Meanings::of(OfVotes thing) {
     switch (thing) {
     case OfVotes::Voter:
-        return tr("The server that votes, and its state. Servers have one vote each; an observer has none.");
+        return tr(
+            "This column shows each server and its state. Every server has one vote, except observers.");
     case OfVotes::For:
         return tr(
-            "Whom it votes for, and whom it voted for before. First each votes for itself, and then for "
-            "the best candidate that it has heard of.");
+            "This column shows each server's current candidate and, after the arrow, its previous one. A "
+            "server first votes for itself and then switches to the best candidate that it learns of.");
     case OfVotes::Zxid:
         return tr(
-            "The last transaction in its log: the epoch, and its number within that. With the same epoch "
-            "the larger zxid wins an election, since it knows more.");
+            "This is the last zxid in the candidate's log, shown as the epoch and a counter. If the epochs "
+            "are equal, the candidate with the larger zxid wins because its data is more recent.");
     case OfVotes::Epoch:
-        return tr(
-            "The epoch of the candidate: the number of the last leader that it has followed. The larger one "
-            "wins, whatever the zxid.");
+        return tr("This is the candidate's epoch, which increases with each new leader. The candidate with "
+                  "the larger epoch wins, regardless of its zxid.");
     case OfVotes::Round:
-        return tr(
-            "The election in which the vote was cast, as this server counts them (the logical clock). A vote "
-            "of a former round does not count.");
+        return tr("This is the election round (logical clock) in which the server cast its vote. Votes from "
+                  "an earlier round are ignored.");
     case OfVotes::Weight:
-        return tr(
-            "Here servers vote in groups, and a vote may weigh more than another. A majority is more than "
-            "half of the weight in more than half of the groups.");
+        return tr("This ensemble uses groups and weighted votes. A quorum needs more than half of the weight "
+                  "in more than half of the groups.");
     case OfVotes::Tally:
-        return tr(
-            "The votes for the first candidate, against what is needed. Behind the mark it is a majority, "
-            "and it can lead.");
+        return tr("The bar shows the votes for the top candidate. When the votes reach the mark, the "
+                  "candidate has a quorum and can become the leader.");
     case OfVotes::Prediction:
-        return tr(
-            "Who will lead, from what each server has and who hears whom. Afterwards it says whether it came "
-            "so and, if not, why.");
+        return tr("The console predicts the leader from each server's data and the working links. After the "
+                  "election, it shows whether the prediction was correct and, if not, why.");
     }
     return {};
 }
@@ -167,18 +155,17 @@ QString Meanings::of(OfVotes thing) {
 QString Meanings::of(InHistory thing) {
     switch (thing) {
     case InHistory::Life:
-        return tr(
-            "The life of one server, from left to right, in the colour of its state. Where it is dotted the "
-            "server is down.");
-    case InHistory::Silence:
-        return tr("Nothing happened here for a while. This time is drawn shorter than it was.");
+        return tr("Each line shows one server over time, coloured by its state. The line is dotted while the "
+                  "server is down.");
+    case InHistory::Silence: return tr("Nothing happened during this period, so the timeline compresses it.");
     case InHistory::NewEpoch:
-        return tr("A leader begins to serve in a new epoch. Every zxid from here on begins with its number.");
+        return tr("At this point, a leader starts serving in a new epoch. Every later zxid begins with the "
+                  "new epoch number.");
     case InHistory::Cut:
-        return tr(
-            "A link is cut here, or joined again. The half line stands at the server that hears nothing from "
-            "then on.");
-    case InHistory::Moment: return tr("The moment that is shown. Click anywhere to go to another one.");
+        return tr("At this point, a link was cut or restored. The dashed mark touches the server at the "
+                  "receiving end of the link.");
+    case InHistory::Moment:
+        return tr("This is the playback position. Click anywhere on the timeline to move it.");
     }
     return {};
 }

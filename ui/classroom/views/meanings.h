@@ -1,5 +1,5 @@
-// Meanings: what each thing in the theatre's pictures is, in two sentences, for somebody who has never seen
-// it.
+// Meanings provides the tooltips that explain each element of the classroom to a newcomer, in a few
+// sentences.
 #pragma once
 
 #include "ui/classroom/views/words.h"
@@ -14,7 +14,7 @@ class Meanings {
   public:
     enum class OnStage {
         LastWait,
-        Patience,
+        SyncTimeout,
         Session,
         Link,
         CutLink,
@@ -32,7 +32,7 @@ class Meanings {
     static QString of(OfZnodes thing);
     static QString of(zk::trace::ServerState state);
     static QString of(Phase phase);
-    static QString of(Matter matter); // of messages
+    static QString of(Matter matter); // Explains a category of messages.
 };
 
 } // namespace viv

@@ -19,7 +19,7 @@
 namespace viv {
 
 namespace {
-constexpr int kMostLetters = 300; // what one reads at a glance
+constexpr int kMaxNoteLength = 300; // Keeps notes short enough to read at a glance.
 }
 
 NoteLine::NoteLine(QWidget* parent) : QWidget(parent), time_(new QLabel(this)), text_(new QLineEdit(this)) {
@@ -36,19 +36,19 @@ NoteLine::NoteLine(QWidget* parent) : QWidget(parent), time_(new QLabel(this)), 
         connect(made, &QToolButton::clicked, this, act);
         row->addWidget(made);
     };
-    button(QStringLiteral("back"), tr("To the note before (Alt+Page up)"), [this] { go(false); });
-    button(QStringLiteral("forward"), tr("To the next note (Alt+Page down)"), [this] { go(true); });
+    button(QStringLiteral("back"), tr("Previous note (Alt+Page up)"), [this] { go(false); });
+    button(QStringLiteral("forward"), tr("Next note (Alt+Page down)"), [this] { go(true); });
     time_->setFont(fixedFont());
     makeQuiet(*time_);
     row->addSpacing(8);
     row->addWidget(time_);
     text_->setAccessibleName(tr("Note"));
-    text_->setPlaceholderText(tr("What is to be seen here?"));
-    text_->setMaxLength(kMostLetters);
+    text_->setPlaceholderText(tr("Describe what happens at this point"));
+    text_->setMaxLength(kMaxNoteLength);
     text_->installEventFilter(this);
     row->addWidget(text_, 1);
-    button(QStringLiteral("trash"), tr("Remove this note"), [this] { remove(); });
-    // Each letter is kept at once: whoever saves or closes while somebody writes has all of it.
+    button(QStringLiteral("trash"), tr("Delete this note"), [this] { remove(); });
+    // Stores the note on every keystroke, so that saving or closing during an edit loses nothing.
     connect(text_, &QLineEdit::textEdited, this, [this](const QString& text) {
         if (staged_ && of_) staged_->note(*of_, text.trimmed().toStdString());
     });
@@ -64,7 +64,7 @@ void NoteLine::show(StagedEnsemble* staged) {
 }
 
 void NoteLine::refresh() {
-    if (text_->hasFocus() && of_) return; // somebody writes
+    if (text_->hasFocus() && of_) return; // The user is editing.
     const auto* const notes = staged_ ? &staged_->recording().notes() : nullptr;
     setVisible(notes != nullptr && !notes->empty());
     const auto* const now = [&]() -> const Recording::Note* {
@@ -100,7 +100,7 @@ void NoteLine::write() {
     text_->selectAll();
 }
 
-// Nobody writes any more.
+// Ends editing.
 void NoteLine::end() {
     of_.reset();
     refresh();

@@ -1,6 +1,5 @@
-// NoteLine: what people have written about moments of a recording. The note of the moment that is shown, or
-// the last one before it, stands there to be read, and is changed where it stands. While there is none the
-// line is away.
+// NoteLine shows the most recent note at or before the playback position, and lets the user edit it in place.
+// The widget is hidden while the recording has no notes.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -23,9 +22,9 @@ class NoteLine : public QWidget {
     void show(StagedEnsemble* staged);
 
   public Q_SLOTS:
-    // A new one at the moment that is shown, or the one that is there.
+    // Starts editing the note at the playback position, or a new one if there is none.
     void write();
-    // To the next one, or the one before.
+    // Seeks to the next or previous note.
     void go(bool forwards);
     void remove();
 
@@ -33,7 +32,7 @@ class NoteLine : public QWidget {
     void removed(std::function<void()> putBack);
 
   protected:
-    bool eventFilter(QObject* watched, QEvent* event) override; // Escape leaves it as it was
+    bool eventFilter(QObject* watched, QEvent* event) override; // Escape cancels the edit.
 
   private:
     void refresh();
@@ -43,9 +42,9 @@ class NoteLine : public QWidget {
     QPointer<StagedEnsemble> staged_;
     QLabel* time_;
     QLineEdit* text_;
-    std::optional<Instant> of_; // whose note stands there
-    std::string before_;        // what it was before somebody wrote
-    QPointer<QWidget> from_;    // where the focus was before somebody wrote
+    std::optional<Instant> of_; // The time of the note that is shown.
+    std::string before_;        // The note's text before the edit.
+    QPointer<QWidget> from_;    // The widget that had the focus before the edit.
 };
 
 } // namespace viv

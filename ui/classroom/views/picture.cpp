@@ -23,7 +23,7 @@ QRectF Picture::area() const {
     return {0, 0, width() / zoom(), height() / zoom()};
 }
 
-QFont Picture::letters() const {
+QFont Picture::baseFont() const {
     return scaled(font(), 1 / zoom());
 }
 
@@ -31,9 +31,9 @@ double Picture::hairline() const {
     return zoom() > 1 ? 2 / zoom() : 1;
 }
 
-void Picture::explainAsked() {
-    if (const QString text = explain(asked()); !text.isEmpty())
-        QWhatsThis::showText(mapToGlobal(outside(asked())), text, this);
+void Picture::explainSelection() {
+    if (const QString text = explain(selectionPoint()); !text.isEmpty())
+        QWhatsThis::showText(mapToGlobal(outside(selectionPoint())), text, this);
 }
 
 bool Picture::event(QEvent* event) {
@@ -41,7 +41,7 @@ bool Picture::event(QEvent* event) {
     case QEvent::ToolTip: {
         const auto* const help = static_cast<QHelpEvent*>(event);
         const QString text = inLines(explain(inside(help->pos())), QToolTip::font(), kWidestTip);
-        QToolTip::showText(help->globalPos(), text, this); // nothing hides it
+        QToolTip::showText(help->globalPos(), text, this); // An empty text hides the tooltip.
         return true;
     }
     case QEvent::QueryWhatsThis: return true;
@@ -53,7 +53,7 @@ bool Picture::event(QEvent* event) {
     case QEvent::KeyPress: {
         const auto* const key = static_cast<QKeyEvent*>(event);
         if (key->key() != Qt::Key_F1 || key->modifiers() != Qt::ShiftModifier) break;
-        explainAsked();
+        explainSelection();
         return true;
     }
     default: break;

@@ -1,6 +1,6 @@
-// Picture: a widget that paints itself, and can say of each thing in it what that is: as a tooltip, and by
-// "What's this?" (Shift+F1) also without a pointer. Where its letters are larger than usual, as for an
-// audience, all of it is: everything inside is measured as at the usual size.
+// Picture is the base class of the classroom's custom-painted widgets. It explains their elements in tooltips
+// and through "What's this?" (Shift+F1). If its font is enlarged, as in presentation mode, the whole picture
+// is scaled by the same factor. Subclasses work in unscaled coordinates.
 #pragma once
 
 #include <QWidget>
@@ -13,21 +13,21 @@ class Picture : public QWidget {
   public:
     using QWidget::QWidget;
 
-    // Says what the thing is that is chosen, or the picture.
-    void explainAsked();
+    // Shows the explanation of the selected element, or of the picture's centre.
+    void explainSelection();
 
   protected:
     double zoom() const;
-    QRectF area() const;     // in place of rect()
-    QFont letters() const;   // in place of font()
-    double hairline() const; // the width of a thin line, which an audience sees, too
-    QPointF inside(QPointF position) const { return position / zoom(); } // of the pointer
+    QRectF area() const;     // Use this instead of rect().
+    QFont baseFont() const;  // Use this instead of font().
+    double hairline() const; // The width of a thin line that is still visible on a projector.
+    QPointF inside(QPointF position) const { return position / zoom(); } // Converts from widget coordinates.
     QPoint outside(QPointF place) const { return (place * zoom()).toPoint(); }
 
-    // What lies there: a sentence or two; empty: nothing.
+    // Returns the explanation of the element at this point, or an empty string if there is none.
     virtual QString explain(QPointF place) const = 0;
-    // What somebody asks about who has no pointer.
-    virtual QPointF asked() const { return area().center(); }
+    // Returns the point to explain when help is requested with the keyboard.
+    virtual QPointF selectionPoint() const { return area().center(); }
 
     bool event(QEvent* event) override;
 };

@@ -15,7 +15,7 @@
 
 namespace viv {
 
-// What is drawn with the pen, over the whole page. It takes the pointer while the pen is in the hand.
+// An overlay for pen drawings that covers the page. It receives mouse events only while the pen is on.
 class Ink : public QWidget {
   public:
     explicit Ink(QWidget& page) : QWidget(&page) {
@@ -60,7 +60,7 @@ class Ink : public QWidget {
 namespace {
 
 constexpr double kLarger = 1.6;
-constexpr double kLeastPageWidth = 720, kLeastHeight = 500; // that a page needs, at its usual size
+constexpr double kLeastPageWidth = 720, kLeastHeight = 500; // The size that the page needs without scaling.
 
 void enlargeParts(QWidget& one, double factor) {
     if (auto* button = qobject_cast<QAbstractButton*>(&one)) button->setIconSize(button->iconSize() * factor);
@@ -75,7 +75,7 @@ Presenter::Presenter(QWidget& page, QWidget& aside)
     page.installEventFilter(this);
 }
 
-// Each by itself: with a style sheet no widget takes over the font of the one that it stands in.
+// Sets the font of each widget separately, because widgets with a style sheet do not inherit fonts.
 void Presenter::enlarge() {
     usual_.emplace_back(&page_, page_.testAttribute(Qt::WA_SetFont) ? page_.font() : QFont());
     std::vector<QFont> larger = {scaled(page_.font(), factor_)};
@@ -89,7 +89,7 @@ void Presenter::enlarge() {
     }
 }
 
-// The innermost first: what stands around them is laid out anew with them.
+// Restores the innermost widgets first, so that their parents are laid out with the restored sizes.
 void Presenter::reduce() {
     for (; !usual_.empty(); usual_.pop_back())
         if (const auto& [widget, font] = usual_.back(); widget != nullptr) {
@@ -124,24 +124,24 @@ void Presenter::end() {
     Q_EMIT moved();
 }
 
-// With Alt or Ctrl they are keys of something else.
+// Handles a key. Combinations with Alt, Ctrl or Meta are left to other shortcuts.
 bool Presenter::press(const QKeyEvent& event) {
     if (event.modifiers() & (Qt::AltModifier | Qt::ControlModifier | Qt::MetaModifier)) return false;
     if (event.key() == Qt::Key_F5) return begin(), true;
     if (!isOn()) return false;
     switch (event.key()) {
     case Qt::Key_Escape: return ink_->isTaken() ? ink_->take(false) : end(), true;
-    case Qt::Key_PageDown: Q_EMIT stepAsked(true); return true;
-    case Qt::Key_PageUp: Q_EMIT stepAsked(false); return true;
-    case Qt::Key_Period: Q_EMIT playAsked(); return true;
+    case Qt::Key_PageDown: Q_EMIT stepRequested(true); return true;
+    case Qt::Key_PageUp: Q_EMIT stepRequested(false); return true;
+    case Qt::Key_Period: Q_EMIT playRequested(); return true;
     case Qt::Key_P: ink_->take(!ink_->isTaken()); return true;
     case Qt::Key_E: ink_->wipe(); return true;
     default: return false;
     }
 }
 
-// Keys come to the page from whatever part of it does not use them. The window has another use for F5: where
-// the page has the focus, this one goes before.
+// The page receives the keys that its children do not handle. While the page has the focus, F5 overrides the
+// main window's F5 shortcut.
 bool Presenter::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize) ink_->resize(page_.size());
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_F5) {
@@ -149,7 +149,8 @@ bool Presenter::eventFilter(QObject* watched, QEvent* event) {
         return true;
     }
     if (event->type() == QEvent::KeyPress && press(*static_cast<QKeyEvent*>(event))) return true;
-    if (isOn() && event->type() == QEvent::Close) { // its own window is closed, not the page
+    // Closing the full-screen window only ends the presentation.
+    if (isOn() && event->type() == QEvent::Close) {
         event->ignore();
         end();
         return true;

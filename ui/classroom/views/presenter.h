@@ -1,8 +1,8 @@
-// Presenter: shows a page to an audience: alone on the whole screen and about half as large again, with the
-// keys of a clicker and a pen. The page stays where it stands in its window, and comes back there.
+// Presenter shows a page in presentation mode: full screen, up to 1.6 times as large, with support for a
+// presentation remote and a pen. The page keeps its place in the window's layout and returns there.
 //
-// Keys, beside those of the page: F5 begins it and Escape ends it, Page down and Page up go a step, the full
-// stop plays or pauses, P takes the pen or puts it away, E wipes what was drawn.
+// F5 starts presentation mode and Escape ends it. Page down and Page up step, the full stop key plays or
+// pauses, P toggles the pen, and E erases the drawing.
 #pragma once
 
 #include <QFont>
@@ -23,18 +23,18 @@ class Presenter : public QObject {
     Q_OBJECT
 
   public:
-    // `page` stands in a box or grid layout: those leave a window alone.
-    // `aside`: a part of the page that is not for an audience.
+    // `page` must be in a box or grid layout, because those ignore a widget that has become a window. `aside`
+    // is a part of the page that is hidden during the presentation.
     Presenter(QWidget& page, QWidget& aside);
-    // Also while the page becomes a window of its own, or comes back: for a moment it is hidden then.
+    // Also returns true while the page is briefly hidden as it enters or leaves full screen.
     bool isOn() const { return factor_ != 1; }
     void begin();
     void end();
 
   Q_SIGNALS:
-    void moved(); // the page, into a window of its own or back: nothing in it has the focus
-    void stepAsked(bool forwards);
-    void playAsked();
+    void moved(); // The page entered or left full screen, and has lost the focus.
+    void stepRequested(bool forwards);
+    void playRequested();
 
   protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -46,8 +46,8 @@ class Presenter : public QObject {
 
     QWidget &page_, &aside_;
     Ink* ink_;
-    double factor_ = 1;                                      // how much larger everything is now
-    std::vector<std::pair<QPointer<QWidget>, QFont>> usual_; // the fonts that were set; empty: none
+    double factor_ = 1;                                      // The current scale factor.
+    std::vector<std::pair<QPointer<QWidget>, QFont>> usual_; // The original fonts. QFont() if none was set.
 };
 
 } // namespace viv

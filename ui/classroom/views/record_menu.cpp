@@ -26,7 +26,7 @@ namespace viv {
 
 namespace {
 
-// Without the folder and what says the kind: "class 1.5.jsonl.gz" is "class 1.5".
+// Returns the file name without its directory and extensions: "class 1.5.jsonl.gz" becomes "class 1.5".
 QString plainName(const QString& file) {
     static const QRegularExpression kKind(QStringLiteral("(\\.(jsonl?|gz|html|gif|png|svg))+$"),
                                           QRegularExpression::CaseInsensitiveOption);
@@ -37,22 +37,21 @@ QString plainName(const QString& file) {
 
 RecordMenu::RecordMenu(QWidget* parent) : QToolButton(parent) {
     setText(tr("&Recording"));
-    setToolTip(tr("Keep what happened, open it again, and show it to others"));
+    setToolTip(tr("Save, open, compare or export a recording"));
     setToolButtonStyle(Qt::ToolButtonTextOnly);
     setPopupMode(QToolButton::InstantPopup);
     setFocusPolicy(Qt::TabFocus);
     auto* menu = new QMenu(this);
     setMenu(menu);
-    menu->addAction(viv::icon(QStringLiteral("folder")), tr("&Open a recording\u2026"), this,
+    menu->addAction(viv::icon(QStringLiteral("folder")), tr("&Open a recording…"), this,
                     &RecordMenu::askToOpen);
-    ofStage_ += menu->addAction(viv::icon(QStringLiteral("save")), tr("&Save as a recording\u2026"), this,
+    ofStage_ += menu->addAction(viv::icon(QStringLiteral("save")), tr("&Save as a recording…"), this,
                                 &RecordMenu::askWhereToSave);
-    ofStage_ += menu->addAction(tr("&Compare with another\u2026"), this, [this] {
+    ofStage_ += menu->addAction(tr("&Compare with another recording…"), this, [this] {
         askForRecording(tr("Compare with another recording"), &RecordMenu::openToCompare);
     });
     menu->addSeparator();
-    ofStage_ +=
-        menu->addAction(tr("&Export a picture, a film or a page\u2026"), this, &RecordMenu::askWhereToExport);
+    ofStage_ += menu->addAction(tr("&Export as image, GIF or HTML…"), this, &RecordMenu::askWhereToExport);
     show(nullptr);
 }
 
@@ -74,13 +73,13 @@ void RecordMenu::letGo(std::function<void()> next) {
     const bool loses = std::ranges::any_of(
         known_, [](const auto& each) { return !each.isNull() && each->recording().hasNewNotes(); });
     if (!loses) return next();
-    auto* question = new QMessageBox(
-        QMessageBox::NoIcon, tr("Notes that no file has"),
-        tr("Notes on what is in the classroom would be lost. Save it as a recording to keep them."),
-        QMessageBox::NoButton, this);
+    auto* question = new QMessageBox(QMessageBox::NoIcon, tr("Unsaved notes"),
+                                     tr("The classroom has unsaved notes, which will be lost if you "
+                                        "continue. To keep them, cancel and save the recording."),
+                                     QMessageBox::NoButton, this);
     question->setAttribute(Qt::WA_DeleteOnClose);
-    connect(question->addButton(tr("&Go on without saving"), QMessageBox::DestructiveRole),
-            &QPushButton::clicked, this, std::move(next));
+    connect(question->addButton(tr("&Discard notes"), QMessageBox::DestructiveRole), &QPushButton::clicked,
+            this, std::move(next));
     question->setDefaultButton(question->addButton(tr("Cancel"), QMessageBox::RejectRole));
     question->open();
 }
@@ -121,7 +120,7 @@ void RecordMenu::open(const QString& file) {
 
 void RecordMenu::openToCompare(const QString& file) {
     read(file, [this, file](const auto& recorded) {
-        coming_ = nameOr({}); // what is on the stage comes there anew
+        coming_ = nameOr({}); // The current recording is reloaded and keeps its name.
         Q_EMIT compared(recorded, plainName(file));
         coming_.clear();
     });
@@ -129,7 +128,7 @@ void RecordMenu::openToCompare(const QString& file) {
 
 void RecordMenu::askWhereToSave() {
     auto* dialog = new QFileDialog(this, tr("Save as a recording"), {},
-                                   tr("Recordings (*.jsonl);;Packed recordings (*.jsonl.gz)"));
+                                   tr("Recordings (*.jsonl);;Compressed recordings (*.jsonl.gz)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(QStringLiteral("jsonl"));
@@ -159,12 +158,12 @@ void RecordMenu::tell(const QString& file, const QString& problem) {
     problem.isEmpty() ? Q_EMIT written(file) : Q_EMIT failed(problem);
 }
 
-// --- For people without Vivarium ---
+// --- Export ---
 
 void RecordMenu::askWhereToExport() {
-    QStringList kinds = {tr("Page that plays in a browser (*.html)"), tr("Picture of this moment (*.png)"),
-                         tr("Drawing of this moment (*.svg)")};
-    if (GifWriter::isBuilt()) kinds.insert(1, tr("Film (*.gif)"));
+    QStringList kinds = {tr("Interactive HTML page (*.html)"), tr("PNG image of the current view (*.png)"),
+                         tr("SVG image of the current view (*.svg)")};
+    if (GifWriter::isBuilt()) kinds.insert(1, tr("Animated GIF (*.gif)"));
     auto* dialog = new QFileDialog(this, tr("Export"), {}, kinds.join(QStringLiteral(";;")));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
@@ -184,32 +183,33 @@ void RecordMenu::askWhereToExport() {
 void RecordMenu::exportTo(const QString& file) {
     if (!staged_) return;
     const QString end = QFileInfo(file).suffix().toLower();
-    if (end == QLatin1String("gif")) return makeFilm(file);
+    if (end == QLatin1String("gif")) return exportGif(file);
     if (end == QLatin1String("html")) return tell(file, makePage(file));
     if (end == QLatin1String("png") || end == QLatin1String("svg"))
         return tell(file, Exhibit(*staged_).save(file));
     Q_EMIT failed(
-        tr("%1 was not written: its name says not as what. Let it end in .html, .gif, .png or .svg.")
-            .arg(file));
+        tr("Cannot export to %1: unknown file extension. Use .html, .gif, .png or .svg.").arg(file));
 }
 
 QString RecordMenu::makePage(const QString& file) const {
     const Recorded recorded = staged_->kept();
     if (recorded.events.size() > WebPage::kMostEvents)
-        return tr("A page holds %1 events, and this recording has %2. Record a shorter time.")
+        return tr("An HTML export can contain at most %1 events, but this recording has %2. Make a shorter "
+                  "recording.")
             .arg(countText(WebPage::kMostEvents), countText(recorded.events.size()));
-    return writeFile(file, WebPage::of(recorded, nameOr(tr("An election")), staged_->playback().slowness()));
+    return writeFile(file,
+                     WebPage::of(recorded, nameOr(tr("Leader election")), staged_->playback().slowness()));
 }
 
-void RecordMenu::makeFilm(const QString& file) {
+void RecordMenu::exportGif(const QString& file) {
     if (!GifWriter::isBuilt())
-        return Q_EMIT failed(tr("This Vivarium was built without giflib, and makes no films."));
+        return Q_EMIT failed(tr("GIF export is not supported because Vivarium was built without giflib."));
     staged_->playback().pause();
-    auto* progress = new QProgressDialog(tr("Making the film\u2026"), tr("Cancel"), 0, 100, this);
+    auto* progress = new QProgressDialog(tr("Creating the animated GIF…"), tr("Cancel"), 0, 100, this);
     progress->setAttribute(Qt::WA_DeleteOnClose);
     progress->setAutoReset(false);
     auto* bar = new QProgressBar(progress);
-    bar->setTextVisible(false); // it is thinner than letters
+    bar->setTextVisible(false); // The bar is thinner than the text.
     progress->setBar(bar);
     auto* film = new Film(staged_->kept(), staged_->playback().slowness(), file, progress);
     connect(film, &Film::progressed, progress, &QProgressDialog::setValue);

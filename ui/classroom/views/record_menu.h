@@ -1,5 +1,5 @@
-// RecordMenu: the files of the classroom: recordings, kept and opened again, and what is made of them for
-// people without Vivarium.
+// RecordMenu is the classroom's Recording menu. It saves, opens and compares recordings, and exports them as
+// an image, an animated GIF or an HTML page.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -23,20 +23,20 @@ class RecordMenu : public QToolButton {
     void show(StagedEnsemble* staged);
 
     void askToOpen();
-    // Each reads or writes beside the GUI thread, where that may take long.
+    // These three read or write the file in the background.
     void open(const QString& file);
     void openToCompare(const QString& file);
     void save(const QString& file);
-    // Its name says as what: .png, .svg, .gif or .html.
+    // The extension selects the format: .png, .svg, .gif or .html.
     void exportTo(const QString& file);
-    // Goes on with what takes everything off the stage for good. Where notes would be lost by it that no file
-    // has, somebody is asked first.
+    // Calls `next`, which is about to discard the recordings. If there are unsaved notes, asks the user for
+    // confirmation first.
     void letGo(std::function<void()> next);
 
   Q_SIGNALS:
     void opened(std::shared_ptr<const viv::RecordMenu::Recorded> recorded, const QString& name);
     void compared(std::shared_ptr<const viv::RecordMenu::Recorded> other, const QString& name);
-    void written(const QString& file); // saved, or exported
+    void written(const QString& file); // A file was saved or exported.
     void failed(const QString& sentence);
 
   private:
@@ -45,15 +45,15 @@ class RecordMenu : public QToolButton {
     void askWhereToExport();
     template <class Use>
     void read(const QString& file, Use use);
-    void makeFilm(const QString& file);
+    void exportGif(const QString& file);
     QString makePage(const QString& file) const;
     void tell(const QString& file, const QString& problem);
-    // That of the file which what is on the stage was read from or written to last, without its ending.
+    // Returns the base name of the file that the recording was last loaded from or saved to, or else `usual`.
     QString nameOr(const QString& usual) const;
 
     QPointer<StagedEnsemble> staged_;
-    std::vector<QPointer<StagedEnsemble>> known_; // that have been on the stage, and may come back
-    QString coming_;                              // the name of what comes on the stage next
+    std::vector<QPointer<StagedEnsemble>> known_; // The ensembles shown so far, which may be shown again.
+    QString coming_;                              // The name for the next ensemble that is shown.
     QList<QAction*> ofStage_;
 };
 

@@ -8,9 +8,9 @@ namespace viv {
 
 namespace {
 constexpr double kLargestDisc = 46, kSmallestDisc = 18;
-constexpr double kShare = 0.62;   // of the room between neighbours
-constexpr double kOfStage = 0.25; // at most, so that a small one has room for messages
-constexpr double kWords = 26;     // beneath a server, and above the upper ones
+constexpr double kShare = 0.62;   // A disc's share of the distance between neighbours.
+constexpr double kOfStage = 0.25; // Limits the discs, so that a small view has room for messages.
+constexpr double kWords = 26;     // Room for the labels above and below the ring.
 } // namespace
 
 Ring::Ring(const QRectF& area, std::vector<Sid> servers)
@@ -18,7 +18,7 @@ Ring::Ring(const QRectF& area, std::vector<Sid> servers)
     const double half = std::min(area.width(), area.height()) / 2 - kWords;
     const auto count = double(std::max<std::size_t>(servers_.size(), 2));
     const double apart =
-        std::sin(std::numbers::pi / count); // of two neighbours, half of it, as a share of the radius
+        std::sin(std::numbers::pi / count); // Half the distance between neighbours, in radii.
     disc_ = std::clamp(half * std::min(apart * kShare / (1 + apart * kShare), kOfStage), kSmallestDisc,
                        kLargestDisc);
     radius_ = std::max(half - disc_, 0.0);

@@ -1,5 +1,5 @@
-// Ring: where the servers of a stage stand, and the links between them. Only geometry: whoever paints and
-// whoever asks what lies under the pointer get the same answer.
+// Ring computes the positions of the servers and links in the ensemble view. Painting and hit testing share
+// this geometry.
 #pragma once
 
 #include "base/ids.h"
@@ -17,20 +17,21 @@ using zk::Sid;
 
 class Ring {
   public:
-    // The first server stands at the top, the others follow clockwise.
+    // The first server is at the top, and the others follow clockwise.
     Ring(const QRectF& area, std::vector<Sid> servers);
 
     QPointF centre() const { return centre_; }
-    // Where the majority stands: in the centre, but beside the only link of two servers.
+    // Returns the position of the quorum summary: the centre or, with two servers, a point next to their
+    // link.
     QPointF middle() const { return centre_ + QPointF(servers_.size() == 2 ? radius_ * 0.7 : 0, 0); }
-    double disc() const { return disc_; } // the radius of a server
+    double disc() const { return disc_; } // The radius of a server's disc.
     double radius() const { return radius_; }
     QPointF of(Sid sid) const;
-    bool isAtTop(Sid sid) const; // its word stands above it
-    // From the edge of one to the edge of the other.
+    bool isAtTop(Sid sid) const; // If true, the label is drawn above the server.
+    // Returns the line from the edge of one disc to the edge of the other.
     QLineF link(Sid from, Sid to) const;
     std::optional<Sid> serverAt(QPointF point) const;
-    // The links that a line goes across.
+    // Returns the links that the line crosses.
     std::vector<std::pair<Sid, Sid>> crossed(const QLineF& line) const;
 
   private:

@@ -22,29 +22,29 @@ StageActs::StageActs(StageView& view, QWidget& page)
     row_->setContentsMargins(0, 0, 0, 0);
     row_->setSpacing(2);
     const auto verb = [this](Verb what) { return [this, what](Sid sid) { staged_->act(what, sid); }; };
-    start_ = add(QStringLiteral("play"), tr("&Start it"), QKeySequence(tr("Alt+S")), verb(Verb::Start));
-    stop_ = add(QStringLiteral("stop"), tr("S&top it"), QKeySequence(tr("Alt+T")), verb(Verb::Stop));
-    crash_ = add(QStringLiteral("crash"), tr("&Crash it, as kill -9 does"), QKeySequence(tr("Alt+X")),
+    start_ = add(QStringLiteral("play"), tr("&Start server"), QKeySequence(tr("Alt+S")), verb(Verb::Start));
+    stop_ = add(QStringLiteral("stop"), tr("S&top server"), QKeySequence(tr("Alt+T")), verb(Verb::Stop));
+    crash_ = add(QStringLiteral("crash"), tr("&Crash server, like kill -9"), QKeySequence(tr("Alt+X")),
                  verb(Verb::Crash));
-    pause_ = add(QStringLiteral("pause"), tr("&Pause it, or let it go on"), QKeySequence(tr("Alt+P")),
+    pause_ = add(QStringLiteral("pause"), tr("&Pause or resume server"), QKeySequence(tr("Alt+P")),
                  [this](Sid sid) {
                      staged_->act(chosen()->state == ServerState::Paused ? Verb::Resume : Verb::Pause, sid);
                  });
-    isolate_ = add(QStringLiteral("isolate"), tr("Cut it &off from all others, or join it again"),
-                   QKeySequence(tr("Alt+O")), [this](Sid sid) { staged_->isolate(sid, !isCutOff()); });
-    wipe_ = add(QStringLiteral("trash"), tr("&Wipe its disk"), QKeySequence(tr("Alt+W")),
+    isolate_ = add(QStringLiteral("isolate"), tr("Is&olate or reconnect server"), QKeySequence(tr("Alt+O")),
+                   [this](Sid sid) { staged_->isolate(sid, !isCutOff()); });
+    wipe_ = add(QStringLiteral("trash"), tr("&Wipe the server's disk"), QKeySequence(tr("Alt+W")),
                 [this](Sid sid) { wipe(sid); });
-    advance_ = add(QStringLiteral("advance"), tr("Give it a n&ewer zxid than all others"),
+    advance_ = add(QStringLiteral("advance"), tr("Give this server the n&ewest zxid"),
                    QKeySequence(tr("Alt+E")), verb(Verb::Advance));
     row_->addSpacing(12);
-    heal_ = add(QStringLiteral("heal"), tr("&Join all links again"), QKeySequence(tr("Alt+J")),
+    heal_ = add(QStringLiteral("heal"), tr("Restore all lin&ks"), QKeySequence(tr("Alt+J")),
                 [this](Sid) { staged_->healAll(); });
     startAll_ = add(QStringLiteral("lab"), tr("Start &all servers"), QKeySequence(tr("Alt+A")),
                     [this](Sid) { staged_->actOnAll(Verb::Start); });
     create_ = add(QStringLiteral("add"), tr("Create a &znode"), QKeySequence(tr("Alt+Z")),
                   [this](Sid) { staged_->createZnode(); });
     connect(&view_, &StageView::choiceChanged, this, &StageActs::refresh);
-    connect(&view_, &StageView::menuAsked, this, &StageActs::openMenu);
+    connect(&view_, &StageView::menuRequested, this, &StageActs::openMenu);
     refresh();
 }
 
@@ -90,7 +90,7 @@ bool StageActs::isCutOff() const {
     });
 }
 
-// What can be done at the moment that is shown.
+// Enables the actions that are possible at the playback position.
 void StageActs::refresh() {
     const SceneServer* const server = chosen();
     const bool down = server != nullptr && !zk::ensemble::isRunning(server->state);
@@ -109,28 +109,27 @@ void StageActs::refresh() {
     create_->setEnabled(staged_ && staged_->hasClient());
 }
 
-// In a lab that is somebody's data. A simulated ensemble can go back to before.
+// Asks for confirmation in a lab, whose data is real. A simulation can simply be rewound.
 void StageActs::wipe(Sid sid) {
     if (staged_->isSimulated()) return staged_->act(Verb::Wipe, sid);
     const auto act = [this, sid, of = staged_] {
         if (of && of == staged_) of->act(Verb::Wipe, sid);
     };
-    question_->ask(
-        tr("Wipe the disk of server %1? What the others have it takes from them when it starts; what "
-           "only it has is lost.")
-            .arg(sid),
-        tr("W&ipe it"), act, Question::Focus::Takes);
+    question_->ask(tr("Wipe the disk of server %1? On its next start, it copies the data from the other "
+                      "servers. Data that exists only on this server will be lost.")
+                       .arg(sid),
+                   tr("W&ipe disk"), act, Question::Focus::Takes);
 }
 
-// Each other server, whose link can be cut or joined.
+// Adds an item for each other server that cuts or restores the link to it.
 void StageActs::listLinks(QMenu& menu) {
     const ElectionScene& scene = staged_->scene();
     const Sid sid = *view_.chosen();
     for (const auto& [other, server] : scene.servers) {
         if (other == sid) continue;
         const bool joined = scene.joined(sid, other);
-        menu.addAction(joined ? tr("Cut the link to %1").arg(other)
-                              : tr("Join the link to %1 again").arg(other),
+        menu.addAction(joined ? tr("Cut the link to server %1").arg(other)
+                              : tr("Restore the link to server %1").arg(other),
                        this, [this, sid, other, joined] {
                            if (staged_) staged_->setLinks({{sid, other}}, joined);
                        });
@@ -145,7 +144,7 @@ void StageActs::openMenu(const QPoint& at) {
     menu->addSeparator();
     menu->addActions({heal_, startAll_, create_});
     menu->addSeparator();
-    menu->addAction(tr("What is t&his?"), &view_, &StageView::explainAsked);
+    menu->addAction(tr("What is t&his?"), &view_, &StageView::explainSelection);
     menu->popup(at);
 }
 

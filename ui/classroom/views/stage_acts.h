@@ -1,5 +1,5 @@
-// StageActs: what can be done with the ensemble on the stage, and with the server that is chosen there: the
-// same actions as buttons, in the menu, and by their keys anywhere on the page.
+// StageActs provides the actions on the ensemble and on the selected server, as toolbar buttons, a context
+// menu and keyboard shortcuts.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -20,11 +20,11 @@ class StageActs : public QWidget {
     Q_OBJECT
 
   public:
-    // `page`: where their keys hold.
+    // The shortcuts are active anywhere in `page`.
     StageActs(StageView& view, QWidget& page);
     void show(StagedEnsemble* staged);
     void openMenu(const QPoint& at);
-    // Where it asks before somebody's data goes.
+    // Returns the widget that asks for confirmation before a disk is wiped.
     Question& question() { return *question_; }
 
   private:

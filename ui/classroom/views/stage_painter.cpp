@@ -21,10 +21,11 @@ using zk::trace::ServerState;
 namespace {
 
 constexpr double kDot = 3.5;
-constexpr double kRingWidth = 4, kLane = 9;    // messages of both directions keep to their side of a link
-constexpr double kLostAt = 0.35;               // of its way, where a lost message falls
-constexpr std::size_t kCrowd = 14;             // messages at once
-constexpr double kPaper = 600, kCovered = 0.2; // what a small one covers, and how much all may of the ring
+constexpr double kRingWidth = 4, kLane = 9; // kLane offsets a message to its direction's side of the link.
+constexpr double kLostAt = 0.35;            // The fraction of its route at which a lost message drops.
+constexpr std::size_t kCrowd = 14;          // With more messages in flight, envelopes are drawn smaller.
+// The area of a small envelope, and the share of the ring that all may cover.
+constexpr double kPaper = 600, kCovered = 0.2;
 
 using Look = Envelope::Look;
 
@@ -44,7 +45,7 @@ void write(QPainter& painter, QPointF centre, const QString& text, const QFont& 
         Qt::AlignCenter, text);
 }
 
-// Its link, less the room that an envelope needs to be read beside a server: time stops where one sets out.
+// Returns the message's route: its link, shortened so that the envelope is readable next to either server.
 QLineF routeOf(const Ring& ring, const Recording::Message& message) {
     const QLineF link = ring.link(message.from, message.to);
     if (link.length() < 1) return link;
@@ -56,7 +57,7 @@ QPointF asideOf(const QLineF& line) {
     return QPointF(-line.dy(), line.dx()) / line.length() * kLane;
 }
 
-// From 0 to 1: how far a lost message has fallen.
+// Returns how far a lost message has dropped, from 0 to 1.
 double fallenBy(const Recording::Flight& flight) {
     return flight.lost ? std::max(0.0, (flight.way - kLostAt) / (1 - kLostAt)) : 0;
 }
@@ -77,7 +78,7 @@ QSizeF sizeOf(Look look, const Recording::Message& message, const StagePicture& 
     return {metrics.horizontalAdvance(text) + flapOf(look, height) + 12, height};
 }
 
-// The nearest place above or beneath at which it lies on none of the others; its own where none is near.
+// Moves an envelope up or down to the nearest free position. Leaves it in place if there is none nearby.
 QRectF besideOthers(const QRectF& paper, const std::vector<Envelope>& others) {
     for (int pixels = 0; pixels <= int(3 * paper.height()); pixels += 2)
         for (const int side : {-1, 1}) {
@@ -122,7 +123,8 @@ void Stage::cross(QPointF at) {
     painter_.drawLine(at + QPointF(kReach, -kReach), at + QPointF(-kReach, kReach));
 }
 
-// Whole between two that run and hear each other; a cross stands beside the one that hears nothing.
+// A link is solid if both servers are running and connected. A cross marks a cut link: in the middle if both
+// directions are cut, and otherwise next to the server that receives nothing.
 void Stage::links() {
     for (const auto& [one, first] : scene_.servers)
         for (const auto& [other, second] : scene_.servers) {
@@ -145,7 +147,7 @@ void Stage::links() {
         }
 }
 
-// What is left of it, as an arc that runs down.
+// Draws the remaining time of a timer as a shrinking arc.
 void Stage::wait(QPointF centre, const Wait& wait, double radius, double width, const QColor& colour) {
     if (!wait.runsAt(picture_.moment)) return;
     const auto seconds = [](Duration span) { return std::chrono::duration<double>(span).count(); };
@@ -185,7 +187,8 @@ void Stage::server(Sid sid, const SceneServer& server) {
     const double side = ring_.isAtTop(sid) ? -1 : 1;
     const QPointF word = centre + QPointF(0, side * (radius + kRingWidth / 2 + height * 0.65));
     const QString state = stateWord(server.state);
-    const QSizeF size(QFontMetricsF(wordFont).horizontalAdvance(state) + 4, height); // over messages
+    // The label hides messages.
+    const QSizeF size(QFontMetricsF(wordFont).horizontalAdvance(state) + 4, height);
     painter_.fillRect(QRectF(word - QPointF(size.width() / 2, size.height() / 2), size), theme_.ground);
     write(painter_, word, state, wordFont, colour);
     const bool onItsWay = server.phase == Phase::Discovery || server.phase == Phase::Synchronisation;
@@ -199,7 +202,8 @@ void Stage::servers() {
         server(sid, each);
 }
 
-// One that has lost its server, and how long its session lasts. Of several of one server the first that ends.
+// Draws disconnected clients with their remaining session time. For each server, only the session that
+// expires first is drawn.
 void Stage::clients() {
     std::map<Sid, Wait> first;
     for (const auto& [id, session] : scene_.sessions) {
@@ -243,7 +247,7 @@ void Stage::envelope(const Envelope& envelope) {
     painter_.drawText(paper.adjusted(flap + 4, 0, -4, 0), Qt::AlignCenter, letterOf(sending).brief);
 }
 
-// Where it comes from.
+// Draws a trail that shows where the message comes from.
 void Stage::trail(const Envelope& envelope) {
     const Recording::Message& message = *envelope.flight.message;
     const QLineF line = routeOf(ring_, message);
@@ -262,7 +266,7 @@ void Stage::messages() {
         envelope(each);
 }
 
-// How many run, how many are needed, and who has most of the votes.
+// Draws the number of running servers, the quorum, and the votes of the leading candidate.
 void Stage::majority() {
     const int voters = scene_.voters();
     const std::set<Sid> running = scene_.running();
@@ -320,7 +324,7 @@ QPointF placeOf(const Ring& ring, const Recording::Flight& flight, bool still) {
 
 std::vector<Envelope> envelopesOf(const Ring& ring, const StagePicture& picture) {
     const auto& servers = picture.recording.sceneAt(picture.moment).servers;
-    const auto flights = picture.recording.underWay(picture.moment, picture.shortest);
+    const auto flights = picture.recording.inFlight(picture.moment, picture.shortest);
     const double room = std::numbers::pi * ring.radius() * ring.radius();
     const Look usual = flights.size() <= kCrowd                             ? Look::Whole
                        : double(flights.size()) * kPaper <= room * kCovered ? Look::Small
@@ -329,7 +333,7 @@ std::vector<Envelope> envelopesOf(const Ring& ring, const StagePicture& picture)
     for (const Recording::Flight& flight : flights) {
         const Recording::Message& message = *flight.message;
         if (!servers.contains(message.from) || !servers.contains(message.to)) continue;
-        // It is shown for longer than it took, but not on its way to somebody who has had it and is gone.
+        // Animations outlast the real latency. Skips a message whose receiver got it and has gone down since.
         const bool arrived = message.receiving != Recording::kNone && message.received <= picture.moment;
         if ((arrived && !servers.at(message.to).isUp()) || routeOf(ring, message).length() < 1) continue;
         const Look look = usual == Look::Whole && flight.lost ? Look::Small : usual;
@@ -354,7 +358,7 @@ void paintStage(QPainter& painter, const Ring& ring, const StagePicture& picture
     Stage stage(painter, ring, picture);
     stage.links();
     stage.majority();
-    stage.messages(); // over it: on a small stage they pass there, and the votes tell the same
+    stage.messages(); // Messages may cover the summary, which the vote panel repeats.
     stage.servers();
     stage.clients();
     painter.restore();

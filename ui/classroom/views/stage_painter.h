@@ -1,5 +1,5 @@
-// Paints the stage of an ensemble at one moment: servers on a ring, what they and their clients wait for, the
-// messages between them, and in the middle the majority. On a widget or into a picture.
+// Paints the ensemble view for one point in time: the servers on a ring, their timers, the messages in
+// flight, and the quorum summary in the centre. The target can be a widget or an image.
 #pragma once
 
 #include "ui/classroom/models/recording.h"
@@ -17,32 +17,31 @@ namespace viv {
 struct StagePicture {
     const Recording& recording;
     Instant moment;
-    Duration shortest{}; // a message is to be seen for so long of the recording's time
+    Duration shortest{}; // The minimum time that a message is visible, in recording time.
     const Theme& theme;
     QFont font, fixed;
-    std::optional<Sid> chosen; // by the keyboard or the pointer
+    std::optional<Sid> chosen; // The selected server.
     bool hasFocus = false;
-    bool still =
-        false; // nothing is to move: a message stands between the two for as long as it is on its way
-    bool rests = false; // the time stands: messages that would hide one another make room
+    bool still = false; // Reduced motion: a message in flight stays in the middle of its link.
+    bool rests = false; // Playback is paused, so overlapping messages are moved apart.
 };
 
-// A message as it is drawn: where there are many each is smaller, and where they would hide the stage a dot.
+// A message as it is drawn. As the number of messages grows, envelopes shrink and finally become dots.
 struct Envelope {
     enum class Look { Whole, Small, Dot };
     Recording::Flight flight;
     Look look = Look::Whole;
     QRectF paper;
 };
-// Who was sent last comes last, and lies on top.
+// Returns the envelopes in painting order, so the message sent last is on top.
 std::vector<Envelope> envelopesOf(const Ring& ring, const StagePicture& picture);
 
 Ring ringOf(const ElectionScene& scene, const QRectF& area);
-// Where a message is on its way.
+// Returns the position of a message in flight.
 QPointF placeOf(const Ring& ring, const Recording::Flight& flight, bool still);
-// Where a client stands that has lost this server, beside it.
+// Returns the position, next to the server, of a client that has lost its connection to it.
 QPointF clientOf(const Ring& ring, Sid server);
-inline constexpr double kClient = 9; // its radius
+inline constexpr double kClient = 9; // The radius of a client's marker.
 void paintStage(QPainter& painter, const Ring& ring, const StagePicture& picture);
 
 } // namespace viv

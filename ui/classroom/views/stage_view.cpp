@@ -17,14 +17,14 @@
 namespace viv {
 
 namespace {
-constexpr Duration kSeenFor = std::chrono::milliseconds(250); // on screen, however quick a message was
+constexpr Duration kSeenFor = std::chrono::milliseconds(250); // The minimum screen time of a message.
 constexpr int kAround = 16;
-constexpr double kBeside = 6; // of the pointer to a link or to a message, beyond its edge
+constexpr double kBeside = 6; // The tolerance for hit tests on links and messages.
 } // namespace
 
 StageView::StageView(QWidget* parent) : Picture(parent) {
     setFocusPolicy(Qt::StrongFocus);
-    setAccessibleName(tr("Stage"));
+    setAccessibleName(tr("Ensemble view"));
     setMouseTracking(true);
 }
 
@@ -38,20 +38,20 @@ void StageView::show(StagedEnsemble* staged) {
         const auto& servers = staged->scene().servers;
         if (!servers.empty()) chosen_ = servers.begin()->first;
     }
-    moving_ = true; // the first picture, as far as anybody knows
+    moving_ = true; // Forces a repaint on the first move.
     describe();
     update();
     Q_EMIT choiceChanged();
 }
 
-// Time goes on, and often nothing on the stage moves with it.
+// Repaints only if something visible has changed, which is often not the case.
 void StageView::follow() {
     const bool changed = staged_->scene() != shown_;
     if (changed) {
         shown_ = staged_->scene();
         describe();
     }
-    const bool moved = std::exchange(moving_, isMoving()); // then it is gone, or has arrived
+    const bool moved = std::exchange(moving_, isMoving()); // One more repaint is needed after motion ends.
     const QString before = std::exchange(time_, time());
     if (changed || moved || moving_ || time_ != before) update();
 }
@@ -63,15 +63,15 @@ bool StageView::isMoving() const {
     return scene.waitsAt(moment) ||
            std::ranges::any_of(scene.servers,
                                [moment](const auto& each) { return each.second.notice.runsAt(moment); }) ||
-           !staged_->recording().underWay(moment, playback.span(kSeenFor)).empty();
+           !staged_->recording().inFlight(moment, playback.span(kSeenFor)).empty();
 }
 
 Ring StageView::ring() const {
-    const double head = 2.0 * QFontMetricsF(letters()).height();
+    const double head = 2.0 * QFontMetricsF(baseFont()).height();
     return ringOf(staged_->scene(), area().adjusted(kAround, head, -kAround, -kAround / 2.0));
 }
 
-// For somebody who hears what others see.
+// Updates the description for screen readers.
 void StageView::describe() {
     QStringList all;
     if (staged_)
@@ -119,21 +119,21 @@ QString StageView::headline(const ElectionScene& scene) {
     switch (phaseOf(scene)) {
     case Phase::Down: return scene.running().empty() ? tr("Stopped") : tr("No leader");
     case Phase::Election: return tr("Election, round %1").arg(round);
-    case Phase::Discovery: return tr("Discovery: a new epoch");
+    case Phase::Discovery: return tr("Discovery, new epoch");
     case Phase::Synchronisation: return tr("Synchronisation, epoch %1").arg(epoch);
     case Phase::Broadcast: break;
     }
     return tr("Broadcast, epoch %1").arg(epoch);
 }
 
-// How the time runs.
+// Returns the caption that describes the time source and the speed.
 QString StageView::time() const {
     const Playback& playback = staged_->playback();
-    if (staged_->isOnlyWatched()) return tr("asked once a second: votes and messages are not known");
-    return staged_->isSimulated()            ? tr("simulated time, %1").arg(Words::speed(playback.slowness()))
-           : !staged_->isLive()              ? tr("recorded, %1").arg(Words::speed(playback.slowness()))
-           : playback.behind() > Duration(0) ? tr("live, %1 behind").arg(Words::time(playback.behind()))
-                                             : tr("live, %1").arg(Words::speed(playback.slowness()));
+    if (staged_->isOnlyWatched()) return tr("Polled every second; votes and messages not visible");
+    return staged_->isSimulated() ? tr("Simulated, speed %1").arg(Words::speed(playback.slowness()))
+           : !staged_->isLive()   ? tr("Recorded, speed %1").arg(Words::speed(playback.slowness()))
+           : playback.behind() > Duration(0) ? tr("Live, delayed by %1").arg(Words::time(playback.behind()))
+                                             : tr("Live, speed %1").arg(Words::speed(playback.slowness()));
 }
 
 StagePicture StageView::picture() const {
@@ -142,12 +142,12 @@ StagePicture StageView::picture() const {
             .moment = playback.moment(),
             .shortest = playback.span(kSeenFor),
             .theme = themeOf(*this),
-            .font = letters(),
+            .font = baseFont(),
             .fixed = fixedFont(),
             .chosen = chosen_,
             .hasFocus = hasFocus(),
             .still = !moves(*this),
-            .rests = !playback.plays() && !filmed_};
+            .rests = !playback.plays() && !animated_};
 }
 
 void StageView::paintEvent(QPaintEvent*) {
@@ -158,7 +158,7 @@ void StageView::paintEvent(QPaintEvent*) {
     painter.scale(zoom(), zoom());
     paintStage(painter, ring(), picture());
     const QRectF head = area().adjusted(kAround, 10, -kAround, 0);
-    QFont bold = scaled(letters(), 0.92);
+    QFont bold = scaled(baseFont(), 0.92);
     painter.setPen(theme.quiet);
     painter.setFont(bold);
     painter.drawText(head, Qt::AlignRight | Qt::AlignTop, time());
@@ -172,7 +172,7 @@ void StageView::paintEvent(QPaintEvent*) {
     }
 }
 
-// --- Acting ---
+// --- Input ---
 
 void StageView::mousePressEvent(QMouseEvent* event) {
     if (!staged_) return;
@@ -195,7 +195,7 @@ void StageView::mouseReleaseEvent(QMouseEvent*) {
     if (staged_) cutAcross(line);
 }
 
-// Cuts the links, or joins them again where all are cut.
+// Cuts the links that the line crosses. If all of them are already cut, restores them.
 void StageView::cutAcross(const QLineF& line) {
     const auto links = ring().crossed(line);
     const ElectionScene& scene = staged_->scene();
@@ -212,18 +212,18 @@ void StageView::keyPressEvent(QKeyEvent* event) {
     case Qt::Key_Left:
     case Qt::Key_Up: return chooseNext(-1);
     case Qt::Key_Return:
-    case Qt::Key_Enter: return Q_EMIT menuAsked(mapToGlobal(outside(asked())));
+    case Qt::Key_Enter: return Q_EMIT menuRequested(mapToGlobal(outside(selectionPoint())));
     default: QWidget::keyPressEvent(event);
     }
 }
 
 void StageView::contextMenuEvent(QContextMenuEvent* event) {
-    if (staged_) Q_EMIT menuAsked(event->globalPos());
+    if (staged_) Q_EMIT menuRequested(event->globalPos());
 }
 
-// --- What is this? ---
+// --- Explanations ---
 
-QPointF StageView::asked() const {
+QPointF StageView::selectionPoint() const {
     return staged_ && chosen_ ? ring().of(*chosen_) : area().center();
 }
 
@@ -239,28 +239,28 @@ QString StageView::explain(QPointF place) const {
     if (QLineF(at.middle(), place).length() < at.radius() / 3)
         return Meanings::of(Meanings::OnStage::Majority);
     if (const QString link = explainLink(place); !link.isEmpty()) return link;
-    if (place.y() > 2 * QFontMetricsF(letters()).height()) return {};
+    if (place.y() > 2 * QFontMetricsF(baseFont()).height()) return {};
     return place.x() <= area().width() / 2 ? Meanings::of(phaseOf(staged_->scene()))
            : staged_->isOnlyWatched()      ? Meanings::of(Meanings::OnStage::Inferred)
                                            : Meanings::of(Meanings::OnStage::Time);
 }
 
-// How it stands, and what that is.
+// Returns the server's status, followed by an explanation of it.
 QString StageView::explainServer(Sid sid) const {
     const SceneServer& server = staged_->scene().servers.at(sid);
     const Instant moment = staged_->playback().moment();
     QStringList lines = {tr("Server %1, %2").arg(sid).arg(stateWord(server.state)),
                          tr("epoch %1   zxid %2").arg(server.epoch).arg(zxidText(server.zxid))};
     if (server.notice.runsAt(moment) && !server.lastWait.runsAt(moment))
-        lines += tr("It sends its vote again in %1, and then after twice as long.")
+        lines += tr("This server resends its vote in %1. The interval doubles each time.")
                      .arg(Words::time(server.notice.until - moment));
     if (const QString why = Words::whyChanged(server); !why.isEmpty()) lines += why;
     if (server.inferred) lines += Meanings::of(Meanings::OnStage::Inferred);
-    // Nobody knows whether it has ended, and how.
+    // A remote server that does not respond may still be running, so its state is not explained.
     if (server.inferred && !zk::ensemble::isRunning(server.state)) return lines.join(QLatin1Char('\n'));
     lines += QString();
     lines += server.lastWait.runsAt(moment)   ? Meanings::of(Meanings::OnStage::LastWait)
-             : server.patience.runsAt(moment) ? Meanings::of(Meanings::OnStage::Patience)
+             : server.patience.runsAt(moment) ? Meanings::of(Meanings::OnStage::SyncTimeout)
                                               : Meanings::of(server.state);
     return lines.join(QLatin1Char('\n'));
 }
@@ -273,7 +273,7 @@ QString StageView::explainMessage(QPointF place) const {
         const Recording::Message& message = *flight.message;
         const auto& sending = staged_->recording().events()[message.sending];
         return QStringLiteral("%1\n%2\n\n%3")
-            .arg(tr("%1 to %2").arg(message.from).arg(message.to), letterOf(sending).whole,
+            .arg(tr("From server %1 to server %2").arg(message.from).arg(message.to), letterOf(sending).whole,
                  flight.lost ? Meanings::of(Meanings::OnStage::LostMessage)
                              : Meanings::of(matterOf(sending)));
     }

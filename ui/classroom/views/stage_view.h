@@ -1,5 +1,5 @@
-// StageView: the stage, to look at and to act on. A click or the arrow keys choose a server, a line drawn
-// across links cuts them or joins them again, and the menu has everything that can be done with the server.
+// StageView is the interactive ensemble view. A click or the arrow keys select a server, and the context menu
+// lists the actions on it. Dragging across links cuts or restores them.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -15,20 +15,20 @@ class StageView : public Picture {
 
   public:
     explicit StageView(QWidget* parent = nullptr);
-    // Null: nobody is on the stage.
+    // Shows an ensemble. Null clears the view.
     void show(StagedEnsemble* staged);
     std::optional<Sid> chosen() const { return chosen_; }
     void choose(std::optional<Sid> sid);
-    // Its pictures become a film: the time goes on, though nobody plays.
-    void setFilmed() { filmed_ = true; }
-    // What the ensemble as a whole is at.
+    // Draws messages as if playback were running, for export as an animated GIF.
+    void setAnimated() { animated_ = true; }
+    // Returns a caption for the phase of the whole ensemble.
     static QString headline(const ElectionScene& scene);
     QSize sizeHint() const override { return QSize(640, 460) * zoom(); }
     QSize minimumSizeHint() const override { return QSize(320, 260) * zoom(); }
 
   Q_SIGNALS:
     void choiceChanged();
-    void menuAsked(const QPoint& at);
+    void menuRequested(const QPoint& at);
 
   protected:
     void paintEvent(QPaintEvent* event) override;
@@ -38,7 +38,7 @@ class StageView : public Picture {
     void keyPressEvent(QKeyEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
     QString explain(QPointF place) const override;
-    QPointF asked() const override; // the server that is chosen
+    QPointF selectionPoint() const override; // The position of the selected server.
 
   private:
     void follow();
@@ -48,7 +48,7 @@ class StageView : public Picture {
     void chooseNext(int step);
     void cutAcross(const QLineF& line);
     void describe();
-    static Phase phaseOf(const ElectionScene& scene); // of the ensemble as a whole
+    static Phase phaseOf(const ElectionScene& scene); // The phase of the whole ensemble.
     QString explainServer(Sid sid) const;
     QString explainMessage(QPointF place) const;
     QString explainLink(QPointF place) const;
@@ -56,12 +56,12 @@ class StageView : public Picture {
 
     QPointer<StagedEnsemble> staged_;
     std::optional<Sid> chosen_;
-    std::optional<QLineF> stroke_; // being drawn
-    // What follow() has seen last.
+    std::optional<QLineF> stroke_; // The line that the user is dragging.
+    // The state at the last call of follow().
     ElectionScene shown_;
     QString time_;
     bool moving_ = false;
-    bool filmed_ = false;
+    bool animated_ = false;
 };
 
 } // namespace viv

@@ -6,7 +6,7 @@ namespace viv {
 
 void paintShare(QPainter& painter, const QRectF& bar, const ElectionScene& scene, const Share& share,
                 const std::set<Sid>& votes, const QColor& colour, const Theme& theme) {
-    constexpr double kGap = 3, kBeyond = 4; // between the pieces; of the mark, above and below
+    constexpr double kGap = 3, kBeyond = 4; // The gap between segments, and the overhang of the quorum mark.
     const double step = (bar.width() + kGap) / double(share.all);
     double left = bar.left();
     painter.setPen(Qt::NoPen);

@@ -1,5 +1,5 @@
-// Votes against a majority, as a bar: a piece for each voter, as wide as its vote weighs, those that have
-// voted first, and a mark where enough is reached.
+// Paints a vote count as a bar. Each voter is a segment whose width is its weight, and the candidate's voters
+// come first. A mark shows the quorum.
 #pragma once
 
 #include "ui/classroom/models/recording.h"
@@ -11,7 +11,7 @@ namespace viv {
 
 using zk::ensemble::Share;
 
-// Of one share of the voters: see ElectionScene::shares().
+// Paints the bar for one share of the voters. See ElectionScene::shares().
 void paintShare(QPainter& painter, const QRectF& bar, const ElectionScene& scene, const Share& share,
                 const std::set<Sid>& votes, const QColor& colour, const Theme& theme);
 

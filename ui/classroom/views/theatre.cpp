@@ -48,7 +48,7 @@ void Theatre::showSources() {
     which_->clear();
     for (const ClassroomModel::Source& source : model_.sources()) {
         switch (source.kind) {
-        case Kind::Simulated: which_->addItem(tr("A simulated ensemble")); break;
+        case Kind::Simulated: which_->addItem(tr("Simulated ensemble")); break;
         case Kind::Lab: which_->addItem(tr("Lab: %1").arg(source.name)); break;
         case Kind::Remote: which_->addItem(tr("Connection: %1").arg(source.name)); break;
         case Kind::Recording: which_->addItem(tr("Recording: %1").arg(source.name)); break;
@@ -72,7 +72,9 @@ void Theatre::showEnsemble() {
     place_->setCurrentIndex(staged() != nullptr ? 1 : 0);
     switch (model_.problem()) {
     case None: return empty_->clear();
-    case Closed: return empty_->setText(tr("It has been closed. Choose what comes on the stage now."));
+    case Closed:
+        return empty_->setText(
+            tr("The lab or connection was closed. Choose another ensemble from the list above."));
     case LabNotOpen: return empty_->setText(tr("The lab is not open yet."));
     case Refused: return empty_->setText(fromCore(model_.refusal()));
     }
@@ -114,7 +116,7 @@ void Theatre::present(StagedEnsemble* staged) {
     time_->show(staged);
 }
 
-// In front of an audience it is a clicker that asks: it leads through a lesson, if there is one.
+// In presentation mode, the step keys move through the lesson if there is one, so that a remote can drive it.
 void Theatre::step(bool forwards) {
     if (!presenter_->isOn() || lesson() == nullptr || lesson()->isLeft()) return time_->step(forwards);
     forwards ? lesson()->goOn() : lesson()->goBack();
@@ -126,8 +128,7 @@ void Theatre::compare(const zk::recording::Recorded& other, const QString& name)
     zk::recording::Recorded one = staged()->kept(), second = other;
     const Instant moment = zk::recording::firstLooking(one);
     zk::recording::align(one, second);
-    model_.replay(one, staged()->recording().isOver() ? model_.sources().back().name
-                                                      : tr("what was on the stage"));
+    model_.replay(one, staged()->recording().isOver() ? model_.sources().back().name : tr("current run"));
     comparison_->begin(*staged(), second, name);
     staged()->playback().seek(moment);
 }

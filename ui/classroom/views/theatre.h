@@ -1,6 +1,6 @@
-// Theatre: the page on which one watches an ensemble elect, and plays with it: the stage, the votes, what
-// happened, and its time. On it stands a simulated ensemble, with or without a lesson, any lab or connection
-// that is open, or a recording.
+// Theatre is the classroom page. It contains the ensemble view, the votes, the timeline and the playback
+// controls. It shows a simulated ensemble with or without a lesson, an open lab or connection, or a
+// recording.
 #pragma once
 
 #include "ui/classroom/models/classroom_model.h"
@@ -38,12 +38,12 @@ class Theatre : public QWidget {
     ClassroomModel& model() { return model_; }
     // Continues where the page of a previous window was in the list of lessons.
     void takeOver(const Theatre& former);
-    // Null: nobody is on it.
+    // Returns the ensemble that is shown, or null if there is none.
     StagedEnsemble* staged() const { return model_.staged(); }
     StageView& view() { return *view_; }
     RecordMenu& records() { return *records_; }
     Comparison& comparison() { return *comparison_; }
-    // Null: there is none on the stage.
+    // Returns the current lesson, or null if there is none.
     LessonPlay* lesson() const { return model_.lesson(); }
 
   Q_SIGNALS:
@@ -72,7 +72,7 @@ class Theatre : public QWidget {
     ClassroomModel& model_;
     QComboBox* which_;
     QSpinBox *voters_, *observers_;
-    QStackedWidget* place_; // the work, or why there is none
+    QStackedWidget* place_; // Shows the views, or the reason why there is no ensemble.
     QLabel* empty_;
     LessonMenu* lessons_;
     LessonPanel* panel_;
@@ -81,9 +81,9 @@ class Theatre : public QWidget {
     RecordMenu* records_;
     Presenter* presenter_;
     VotePanel* votes_;
-    ZnodePanel* znodes_; // beneath them
+    ZnodePanel* znodes_; // Below the votes.
     HappenedView* happened_;
-    Comparison* comparison_; // beneath it
+    Comparison* comparison_; // Below the timeline.
     TimeBar* time_;
     QuietMessage* done_;
     bool viewing_ = false; // True while the model counts this widget as a viewer.

@@ -1,4 +1,4 @@
-// How the classroom's page is laid out, and which of its parts listen to which.
+// Creates the widgets of the classroom page, lays them out and connects them.
 #include "ui/classroom/views/comparison.h"
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/lesson_menu.h"
@@ -85,13 +85,13 @@ Theatre::Theatre(ClassroomModel& model, QWidget* parent)
     picture->addWidget(time_);
     page->addLayout(picture, 1);
     column->addLayout(page, 1);
-    connect(panel_, &LessonPanel::nextAsked, lessons_, &LessonMenu::openNext);
-    connect(panel_, &LessonPanel::returnAsked, this,
+    connect(panel_, &LessonPanel::nextRequested, lessons_, &LessonMenu::openNext);
+    connect(panel_, &LessonPanel::returnRequested, this,
             [this] { model_.teach(lesson()->lesson(), model_.lessonPlace(), lesson()->step()); });
     connect(&time_->notes(), &NoteLine::removed, done_, [this](const std::function<void()>& putBack) {
-        done_->tell(tr("The note was removed."), putBack);
+        done_->tell(tr("The note was deleted."), putBack);
     });
-    // Where a picture has the focus: elsewhere these keys press buttons and turn through lists.
+    // These shortcuts apply only to the painted views. Buttons and lists need the same keys themselves.
     const auto key = [this](const QKeySequence& sequence, auto act) {
         auto* action = new QAction(this);
         action->setShortcut(sequence);
@@ -116,28 +116,28 @@ QWidget* Theatre::makeSide() {
     return side;
 }
 
-// What is on the stage, and what can be done there.
+// Creates the toolbar, with the choice of ensemble and the actions on it.
 QWidget* Theatre::makeHead() {
     auto* head = new QFrame(this);
     head->setObjectName(QStringLiteral("toolbar"));
     which_ = new QComboBox(head);
-    which_->setAccessibleName(tr("On the stage"));
+    which_->setAccessibleName(tr("Ensemble to show"));
     which_->setToolTip(which_->accessibleName());
     which_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     which_->setMinimumWidth(kNarrowestName);
     which_->setMaximumWidth(kWidestName);
-    const auto count = [head](int least, int most, const QString& name, const QString& suffix) {
+    const auto count = [head](int least, int most, const QString& name, const QString& prefix) {
         auto* box = new QSpinBox(head);
         box->setRange(least, most);
-        box->setSuffix(suffix);
+        box->setPrefix(prefix + QLatin1Char(' '));
         box->setButtonSymbols(QAbstractSpinBox::NoButtons);
         box->setAccessibleName(name);
         box->setToolTip(name);
         return box;
     };
-    voters_ = count(1, kMostServers, tr("Servers that vote"), tr(" servers"));
+    voters_ = count(1, kMostServers, tr("Number of voting servers"), tr("Voters:"));
     voters_->setValue(model_.voters());
-    observers_ = count(0, kMostObservers, tr("Servers without a vote"), tr(" observers"));
+    observers_ = count(0, kMostObservers, tr("Number of observers"), tr("Observers:"));
     observers_->setValue(model_.observers());
     lessons_ = new LessonMenu(head);
     connect(lessons_, &LessonMenu::chosen, this,
@@ -172,22 +172,22 @@ RecordMenu* Theatre::makeRecords(QWidget* head) {
     connect(records, &RecordMenu::compared, this,
             [this](const auto& other, const QString& name) { compare(*other, name); });
     connect(records, &RecordMenu::written, this,
-            [this](const QString& file) { done_->tell(tr("Written to %1").arg(file)); });
+            [this](const QString& file) { done_->tell(tr("Saved to %1").arg(file)); });
     connect(records, &RecordMenu::failed, this, &Theatre::said);
     return records;
 }
 
 QWidget* Theatre::makePresenter(QWidget* head) {
     presenter_ = new Presenter(*this, *head);
-    connect(presenter_, &Presenter::stepAsked, this, &Theatre::step);
-    connect(presenter_, &Presenter::playAsked, time_, &TimeBar::playOrPause);
+    connect(presenter_, &Presenter::stepRequested, this, &Theatre::step);
+    connect(presenter_, &Presenter::playRequested, time_, &TimeBar::playOrPause);
     connect(presenter_, &Presenter::moved, view_,
             [this] { lesson() != nullptr ? panel_->setFocus() : view_->setFocus(); });
     auto* present = new QToolButton(head);
     present->setObjectName(QStringLiteral("present"));
     present->setIcon(icon(QStringLiteral("present")));
     present->setIconSize({20, 20});
-    present->setToolTip(tr("Show it to an audience (F5); Escape ends that"));
+    present->setToolTip(tr("Start presentation mode (F5); press Esc to leave it"));
     present->setAccessibleName(present->toolTip());
     present->setFocusPolicy(Qt::TabFocus);
     connect(present, &QToolButton::clicked, presenter_, &Presenter::begin);
@@ -199,7 +199,7 @@ QWidget* Theatre::makeFilters() {
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(16, 6, 16, 4);
     row->setSpacing(6);
-    auto* caption = new QLabel(tr("What happened"), bar);
+    auto* caption = new QLabel(tr("Timeline"), bar);
     makeCaption(*caption);
     row->addWidget(caption);
     row->addSpacing(8);
@@ -220,7 +220,7 @@ QWidget* Theatre::makeFilters() {
     }
     auto* servers = new QToolButton(bar);
     servers->setText(tr("Servers"));
-    servers->setToolTip(tr("Whose lines are shown"));
+    servers->setToolTip(tr("Choose which servers the timeline shows"));
     servers->setPopupMode(QToolButton::InstantPopup);
     servers->setFocusPolicy(Qt::TabFocus);
     auto* menu = new QMenu(servers);

@@ -28,11 +28,11 @@ using zk::trace::StateChanged;
 
 namespace {
 constexpr double kEdge = 10, kGroove = 5, kMarksApart = 16;
-constexpr double kFlag = 8;    // so near the pointer takes it
-constexpr int kShares = 10000; // of the time that there is, as the slider counts
+constexpr double kFlag = 8;    // The width of a note's flag, and the tolerance for hitting it.
+constexpr int kShares = 10000; // The slider's resolution.
 } // namespace
 
-// --- The line ---
+// --- Scrubber ---
 
 Scrubber::Scrubber(QWidget* parent) : QAbstractSlider(parent) {
     setFocusPolicy(Qt::StrongFocus);
@@ -84,7 +84,7 @@ void Scrubber::take(double x) {
     staged_->playback().seek(share == 1 ? end : std::min(end, axis.momentAt(axis.at(end) * share)));
 }
 
-// The number of each server that starts, stops or crashes, where there is room for it.
+// Marks each time a server starts, stops or crashes, and adds the server's ID if there is room.
 void Scrubber::drawMarks(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
     const Recording& recording = staged_->recording();
@@ -119,7 +119,7 @@ void Scrubber::drawMarks(QPainter& painter) const {
     }
 }
 
-// A flag on the line, which the numbers do not cover.
+// Draws a flag for each note, below the server IDs.
 void Scrubber::drawNotes(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
     for (const Recording::Note& note : staged_->recording().notes()) {
@@ -189,9 +189,9 @@ void Scrubber::keyPressEvent(QKeyEvent* event) {
     }
 }
 
-// --- The bar ---
+// --- TimeBar ---
 
-// It must not jump while the time runs; and where its size is fixed, a new text lays out nothing anew.
+// A label that never shrinks. Its fixed size avoids jitter and a new layout on every frame.
 class TimeBar::Clock : public QLabel {
   public:
     using QLabel::QLabel;
@@ -204,7 +204,7 @@ class TimeBar::Clock : public QLabel {
     void changeEvent(QEvent* event) override {
         QLabel::changeEvent(event);
         if (event->type() != QEvent::FontChange) return;
-        setMinimumSize(0, 0); // it was as wide as its letters were
+        setMinimumSize(0, 0); // The old minimum was for the previous font.
         tell(text());
     }
 };
@@ -222,17 +222,17 @@ TimeBar::TimeBar(QWidget* parent) : QWidget(parent), notes_(new NoteLine(this)) 
         row->addWidget(made);
         return made;
     };
-    add(QStringLiteral("to-start"), tr("To the start (Home)"),
+    add(QStringLiteral("to-start"), tr("Go to the start (Home)"),
         [this] { staged_->playback().seek(staged_->recording().start()); });
-    add(QStringLiteral("step-back"), tr("A step back (Page up)"), [this] { step(false); });
-    play_ = add(QStringLiteral("play"), tr("Play, or pause (Space)"), [this] { playOrPause(); });
-    add(QStringLiteral("step-forward"), tr("A step forwards (Page down)"), [this] { step(true); });
+    add(QStringLiteral("step-back"), tr("Step back (Page up)"), [this] { step(false); });
+    play_ = add(QStringLiteral("play"), tr("Play or pause (Space)"), [this] { playOrPause(); });
+    add(QStringLiteral("step-forward"), tr("Step forward (Page down)"), [this] { step(true); });
     step_ = new QComboBox(this);
-    step_->setAccessibleName(tr("What a step is"));
+    step_->setAccessibleName(tr("How far one step moves"));
     step_->setToolTip(step_->accessibleName());
-    step_->addItem(tr("Step: message"), int(Playback::Step::Message));
-    step_->addItem(tr("Step: state"), int(Playback::Step::State));
-    step_->addItem(tr("Step: round"), int(Playback::Step::Round));
+    step_->addItem(tr("Step by message"), int(Playback::Step::Message));
+    step_->addItem(tr("Step by state"), int(Playback::Step::State));
+    step_->addItem(tr("Step by round"), int(Playback::Step::Round));
     row->addSpacing(8);
     row->addWidget(step_);
     scrubber_ = new Scrubber(this);
@@ -245,12 +245,14 @@ TimeBar::TimeBar(QWidget* parent) : QWidget(parent), notes_(new NoteLine(this)) 
     row->addSpacing(8);
     speed_ = new QComboBox(this);
     speed_->setAccessibleName(tr("Speed"));
-    speed_->setToolTip(tr("How much slower than it was: 1:100 makes a second of a hundredth"));
+    speed_->setToolTip(tr("Playback speed: 1:100 is 100 times slower than real time"));
     for (const double slowness : Playback::speeds())
         speed_->addItem(Words::speed(slowness), slowness);
     row->addWidget(speed_);
-    live_ = add({}, tr("Follow what happens now"), [this] { staged_->playback().setFollows(true); });
-    add(QStringLiteral("bookmark"), tr("A note about this moment (Alt+N)"), [this] { notes_->write(); });
+    live_ = add({}, tr("Jump to the present and follow live events"),
+                [this] { staged_->playback().setFollows(true); });
+    add(QStringLiteral("bookmark"), tr("Add a note at the playback position (Alt+N)"),
+        [this] { notes_->write(); });
     live_->setText(tr("Live"));
     live_->setCheckable(true);
     connect(speed_, &QComboBox::activated, this,

@@ -1,6 +1,5 @@
-// TimeBar: the time of what is on the stage in somebody's hands: play, pause, steps either way, the speed,
-// and a line on which any moment can be taken. Scrubber: that line, with a mark wherever a server came or
-// went, and a flag wherever somebody has written a note.
+// TimeBar contains the playback controls: play, pause, step, speed and the time slider. Scrubber is that
+// slider. It has a mark wherever a server started or stopped, and a flag for each note.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -29,11 +28,11 @@ class Scrubber : public QAbstractSlider {
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
-    bool event(QEvent* event) override; // a flag under the pointer tells its note
+    bool event(QEvent* event) override; // Shows a flag's note as a tooltip.
 
   private:
     QRectF groove() const;
-    double shareOf(Instant moment) const; // of what has been seen
+    double shareOf(Instant moment) const; // As a fraction of the part played so far.
     double xOf(Instant moment) const;
     void take(double x);
     void drawMarks(QPainter& painter) const;
@@ -47,7 +46,7 @@ class TimeBar : public QWidget {
     Q_OBJECT
 
   public:
-    // The keys for notes hold anywhere in the parent.
+    // The shortcuts for notes are active anywhere in the parent.
     explicit TimeBar(QWidget* parent = nullptr);
     void show(StagedEnsemble* staged);
     Playback::Step chosenStep() const;

@@ -17,8 +17,9 @@ using zk::trace::ServerState;
 
 namespace {
 constexpr double kIndent = 16, kRow = 26, kWhyRow = 18, kSign = 14;
-constexpr double kBeneath = 165; // the rows: for the tally and the prediction
-constexpr double kVoter = 0, kFor = 0.17, kZxid = 0.4, kEpoch = 0.66, kRound = 0.84; // shares of the width
+constexpr double kBeneath = 165; // The height reserved below the rows for the tally and the prediction.
+// Column positions, as fractions of the width.
+constexpr double kVoter = 0, kFor = 0.17, kZxid = 0.4, kEpoch = 0.66, kRound = 0.84;
 constexpr std::pair<double, Meanings::OfVotes> kColumns[] = {{kVoter, Meanings::OfVotes::Voter},
                                                              {kFor, Meanings::OfVotes::For},
                                                              {kZxid, Meanings::OfVotes::Zxid},
@@ -42,7 +43,7 @@ void VotePanel::setPredicts(bool predicts) {
     if (std::exchange(predicts_, predicts) != predicts) refresh();
 }
 
-// From one event to the next time goes on, and the votes stay as they are.
+// Refreshes only when the scene changes, because the votes are constant between events.
 void VotePanel::follow() {
     if (staged_->scene() != shown_) refresh();
 }
@@ -58,7 +59,7 @@ void VotePanel::describe() {
     if (staged_) {
         const ElectionScene& scene = staged_->scene();
         for (const auto& [sid, server] : scene.servers)
-            if (server.vote) all += tr("%1 votes for %2").arg(sid).arg(server.vote->leader);
+            if (server.vote) all += tr("Server %1 votes for server %2").arg(sid).arg(server.vote->leader);
         const Words::Told told = Words::of(scene.predict(), scene);
         if (predicts_) all += {told.title, told.reason};
     }
@@ -75,7 +76,8 @@ void VotePanel::cell(QPainter& painter, double column, double top, const QString
                      text);
 }
 
-// A line, and beneath it why the vote has changed, where there is room for that. Returns where it ends.
+// Draws a server's row and, if `roomy` is set, the reason for its last change of vote. Returns the bottom
+// edge.
 double VotePanel::row(QPainter& painter, double top, Sid sid, const SceneServer& server, bool roomy) const {
     const Theme& theme = themeOf(*this);
     const QString why = Words::whyChanged(server);
@@ -87,7 +89,7 @@ double VotePanel::row(QPainter& painter, double top, Sid sid, const SceneServer&
     }
     paintState(painter, QRectF(kIndent, top + (kRow - kSign) / 2, kSign, kSign), server.state,
                server.inferred, theme);
-    QFont bold = letters(), fixed = scaled(fixedFont(), 0.94);
+    QFont bold = baseFont(), fixed = scaled(fixedFont(), 0.94);
     bold.setBold(true);
     painter.setPen(theme.text);
     painter.setFont(bold);
@@ -96,9 +98,10 @@ double VotePanel::row(QPainter& painter, double top, Sid sid, const SceneServer&
     cell(painter, kVoter + id, top, number);
     if (server.observer || !server.vote) {
         painter.setPen(theme.quiet);
-        painter.setFont(letters());
-        cell(painter, kFor, top, server.observer ? tr("no vote: an observer") : QStringLiteral("\u2013"));
-        if (!server.observer && !server.inferred && !server.isUp()) { // what it will come back with
+        painter.setFont(baseFont());
+        cell(painter, kFor, top, server.observer ? tr("observer, does not vote") : QStringLiteral("\u2013"));
+        // Shows the values that it will restart with.
+        if (!server.observer && !server.inferred && !server.isUp()) {
             painter.setFont(fixed);
             cell(painter, kZxid, top, zxidText(server.zxid));
             cell(painter, kEpoch, top, QString::number(server.epoch));
@@ -107,7 +110,7 @@ double VotePanel::row(QPainter& painter, double top, Sid sid, const SceneServer&
     }
     if (shown_.votesInGroups()) {
         painter.setPen(theme.quiet);
-        painter.setFont(scaled(letters(), 0.88));
+        painter.setFont(scaled(baseFont(), 0.88));
         cell(painter, kVoter + id + (QFontMetricsF(bold).horizontalAdvance(number) + 4) / room(), top,
              QStringLiteral("\u00d7%1").arg(server.weight));
         painter.setPen(theme.text);
@@ -119,7 +122,7 @@ double VotePanel::row(QPainter& painter, double top, Sid sid, const SceneServer&
     fixed.setBold(false);
     painter.setFont(fixed);
     cell(painter, kZxid, top, zxidText(zxid));
-    if (!server.polls) { // the votes of the older election have neither
+    if (!server.polls) { // Votes in the older election have no epoch or round.
         cell(painter, kEpoch, top, QString::number(epoch));
         cell(painter, kRound, top, QString::number(round));
     }
@@ -128,15 +131,15 @@ double VotePanel::row(QPainter& painter, double top, Sid sid, const SceneServer&
     if (server.before && server.before->leader != leader)
         cell(painter, kFor + arrow / room(), top, QStringLiteral("\u2190 %1").arg(server.before->leader));
     if (height > kRow) {
-        painter.setFont(scaled(letters(), 0.88));
+        painter.setFont(scaled(baseFont(), 0.88));
         painter.drawText(QRectF(kIndent + kFor * room(), top + kRow - 5, area().width(), kWhyRow),
                          Qt::AlignLeft | Qt::AlignVCenter, why);
     }
     return top + height;
 }
 
-// The votes for the one that has most of them, against what is needed: in one line or, where servers vote in
-// groups, in one for each.
+// Draws the leading candidate's votes against the quorum, with one row per group if servers vote in groups.
+// Returns the bottom edge.
 double VotePanel::tally(QPainter& painter, double top, const ElectionScene& scene) const {
     const Theme& theme = themeOf(*this);
     const auto [leader, votes] = scene.front();
@@ -144,7 +147,7 @@ double VotePanel::tally(QPainter& painter, double top, const ElectionScene& scen
     painter.drawLine(QPointF(kIndent, top + 6), QPointF(kIndent + room(), top + 6));
     top += 14;
     if (votes.empty()) return top;
-    QFont bold = letters();
+    QFont bold = baseFont();
     bold.setBold(true);
     painter.setFont(bold);
     painter.setPen(theme.text);
@@ -159,10 +162,10 @@ double VotePanel::tally(QPainter& painter, double top, const ElectionScene& scen
         paintShare(painter, QRectF(left, top + kRow / 2 - 6, width, 12), scene, share, votes,
                    decided ? theme.leading : theme.looking, theme);
         const QString count = share.isEnough() ? (grouped ? tr("group %1 agrees").arg(share.group.value_or(0))
-                                                          : tr("a majority"))
-                                               : tr("%1 of %2 needed").arg(share.votes).arg(share.needed());
+                                                          : tr("quorum reached"))
+                                               : tr("has %1, needs %2").arg(share.votes).arg(share.needed());
         painter.setPen(theme.quiet);
-        painter.setFont(scaled(letters(), 0.94));
+        painter.setFont(scaled(baseFont(), 0.94));
         cell(painter, (left - kIndent + width + 12) / room(), top, count);
         top += kRow;
     }
@@ -171,8 +174,8 @@ double VotePanel::tally(QPainter& painter, double top, const ElectionScene& scen
     painter.drawText(
         QRectF(left, top, room(), kWhyRow), Qt::AlignLeft | Qt::AlignVCenter,
         scene.isMajority(votes)
-            ? tr("%1 of %2 groups: a majority").arg(agree).arg(shares.size())
-            : tr("%1 of %2 groups, %3 are needed").arg(agree).arg(shares.size()).arg(shares.size() / 2 + 1));
+            ? tr("%1 of %2 groups: quorum reached").arg(agree).arg(shares.size())
+            : tr("%1 of %2 groups, quorum %3").arg(agree).arg(shares.size()).arg(shares.size() / 2 + 1));
     return top + kWhyRow;
 }
 
@@ -182,15 +185,15 @@ void VotePanel::prediction(QPainter& painter, double top, const ElectionScene& s
     const Words::Told told = Words::of(prediction, scene);
     const bool leads =
         prediction.kind == Prediction::Kind::Will || prediction.kind == Prediction::Kind::Leads;
-    const QFont small = scaled(letters(), 0.94);
-    QFont large = scaled(letters(), 1.15);
+    const QFont small = scaled(baseFont(), 0.94);
+    QFont large = scaled(baseFont(), 1.15);
     large.setBold(true);
     const double inner = room() - 2 * kIndent;
     const QRectF reason =
         QFontMetricsF(small).boundingRect(QRectF(0, 0, inner, 1000), Qt::TextWordWrap, told.reason);
     const double title = QFontMetricsF(large).height(), caption = QFontMetricsF(small).height();
     const QRectF card(kIndent, top, room(), caption + title + reason.height() + 36);
-    const bool fits = card.bottom() <= area().height(); // otherwise its title stands alone
+    const bool fits = card.bottom() <= area().height(); // Otherwise only the title is drawn.
     const QRectF text = fits ? card.adjusted(kIndent, 10, -kIndent, 0) : card;
     const double line = fits ? text.top() + caption + 6 : top - 8;
     if (fits) {
@@ -200,7 +203,8 @@ void VotePanel::prediction(QPainter& painter, double top, const ElectionScene& s
         painter.setFont(small);
         painter.setPen(theme.quiet);
         painter.drawText(text, Qt::AlignLeft | Qt::AlignTop,
-                         prediction.kind == Prediction::Kind::Leads ? tr("Elected") : tr("Predicted"));
+                         prediction.kind == Prediction::Kind::Leads ? tr("Election result")
+                                                                    : tr("Prediction"));
         painter.drawText(QRectF(text.left(), line + title + 6, inner, reason.height() + 4), Qt::TextWordWrap,
                          told.reason);
     }
@@ -213,14 +217,14 @@ void VotePanel::prediction(QPainter& painter, double top, const ElectionScene& s
                      told.title);
 }
 
-// Returns where it ends.
+// Draws the caption and the column titles. Returns the bottom edge.
 double VotePanel::head(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
-    QFont caption = scaled(letters(), 0.92);
+    QFont caption = scaled(baseFont(), 0.92);
     painter.setPen(theme.quiet);
     caption.setBold(true);
     painter.setFont(caption);
-    cell(painter, 0, 4, tr("Votes, as each server has them"));
+    cell(painter, 0, 4, tr("Current vote of each server"));
     caption.setBold(false);
     painter.setFont(caption);
     double top = 4 + kRow;

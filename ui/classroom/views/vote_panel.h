@@ -1,4 +1,5 @@
-// VotePanel: who votes for whom and why, how near that is to a majority, and who will lead.
+// VotePanel shows each server's vote and the reason for it, the progress towards a quorum, and the predicted
+// leader.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -15,7 +16,7 @@ class VotePanel : public Picture {
   public:
     explicit VotePanel(QWidget* parent = nullptr);
     void show(StagedEnsemble* staged);
-    // Does it say who will lead? Not while a class is asked.
+    // Shows or hides the prediction. It is hidden while a lesson's question is open.
     void setPredicts(bool predicts);
     QSize sizeHint() const override { return QSize(390, 420) * zoom(); }
     QSize minimumSizeHint() const override { return QSize(330, 200) * zoom(); }
@@ -34,12 +35,12 @@ class VotePanel : public Picture {
     double row(QPainter& painter, double top, Sid sid, const SceneServer& server, bool roomy) const;
     double tally(QPainter& painter, double top, const ElectionScene& scene) const;
     void prediction(QPainter& painter, double top, const ElectionScene& scene) const;
-    double room() const; // between the margins
+    double room() const; // The width between the margins.
     void cell(QPainter& painter, double column, double top, const QString& text) const;
 
     QPointer<StagedEnsemble> staged_;
     ElectionScene shown_;
-    double tally_ = 0, prediction_ = 0; // where they begin, as painted last
+    double tally_ = 0, prediction_ = 0; // The top edges of these sections, as last painted.
     bool predicts_ = true;
 };
 

@@ -30,7 +30,7 @@ using zk::trace::ServerState;
 
 namespace {
 
-// Says everything as the source has it.
+// A translator that returns the source text. It overrides the language of the user interface.
 class English : public QTranslator {
   public:
     bool isEmpty() const override { return false; }
@@ -51,6 +51,7 @@ std::vector<Language> languages() {
     const QDir catalogues(QStringLiteral(":/translations"));
     for (const QString& file : catalogues.entryList({start + QLatin1Char('*') + end})) {
         const QString code = file.sliced(start.size(), file.size() - start.size() - end.size());
+        if (code == all.front().code) continue; // The English catalogue has only plural forms.
         auto translator = std::make_unique<QTranslator>();
         if (translator->load(catalogues.filePath(file)))
             all.push_back({code, QLocale(code).nativeLanguageName(), std::move(translator)});
@@ -58,8 +59,8 @@ std::vector<Language> languages() {
     return all;
 }
 
-// Numbers for texts. Everything is said once in each language, in the same order: so the numbers are the
-// same.
+// Assigns an index to each text. The page is generated once per language, and each pass adds its texts in the
+// same order, so the indexes match.
 class Texts {
   public:
     void begin() { all_.push_back({}), next_ = 0; }
@@ -78,7 +79,7 @@ class Texts {
         if (number >= now.size()) now.push_back(text);
         return number;
     }
-    // For each number what it says in each language.
+    // Returns, for each index, the text in every language.
     QJsonArray json() const {
         QJsonArray made;
         for (qsizetype each = 0; each < all_.front().size(); ++each) {
@@ -92,7 +93,7 @@ class Texts {
 
   private:
     std::vector<QStringList> all_;
-    QHash<QString, int> known_; // of the first language
+    QHash<QString, int> known_; // The indexes of the first language's texts.
     std::vector<int> order_;
     std::size_t next_ = 0;
 };
@@ -111,7 +112,7 @@ QString nameOf(Matter matter) {
     return {};
 }
 
-// What the page shows of a recording, in the language that is spoken now.
+// Converts a recording to the page's JSON, in the language that is currently installed.
 class Told {
   public:
     Told(const Recording& recording, Texts& texts) : recording_(recording), texts_(texts) {}
@@ -169,7 +170,7 @@ QJsonObject Told::whole(const ElectionScene& scene) {
             {QStringLiteral("reason"), texts_.say(told.reason)}};
 }
 
-// What `next` has that `before` had not.
+// Returns the entries of `next` that are new or differ from `before`.
 QJsonObject changed(const QJsonObject& before, const QJsonObject& next) {
     QJsonObject made;
     for (auto each = next.begin(); each != next.end(); ++each)
@@ -218,7 +219,7 @@ QJsonArray Told::messages() {
     return made;
 }
 
-// What no language changes: the servers, the times, and what people have written.
+// Returns the language-independent data: the servers, the times and the notes.
 QJsonObject timesOf(const Recording& recording) {
     QJsonArray servers, axis, steps, notes;
     for (const auto& [sid, server] : recording.sceneAt(recording.start()).servers)
@@ -267,23 +268,23 @@ QByteArray part(const char* name) {
 
 } // namespace
 
-// The page's own words.
+// Returns the labels of the page's controls.
 QJsonObject WebPage::words(const std::function<int(const QString&)>& say) {
     const std::pair<const char*, QString> all[] = {
-        {"votes", VotePanel::tr("Votes, as each server has them")},
+        {"votes", VotePanel::tr("Current vote of each server")},
         {"voter", VotePanel::tr("voter")},
-        {"for", VotePanel::tr("for")},
+        {"votes for", VotePanel::tr("for")},
         {"epoch", VotePanel::tr("epoch")},
         {"round", VotePanel::tr("round")},
-        {"happened", HappenedView::tr("What happened")},
-        {"history", HappenedView::tr("What happened")},
-        {"start", TimeBar::tr("To the start (Home)")},
-        {"back", TimeBar::tr("A step back (Page up)")},
-        {"play", TimeBar::tr("Play, or pause (Space)")},
-        {"forward", TimeBar::tr("A step forwards (Page down)")},
+        {"happened", HappenedView::tr("Timeline")},
+        {"history", HappenedView::tr("Timeline")},
+        {"start", TimeBar::tr("Go to the start (Home)")},
+        {"back", TimeBar::tr("Step back (Page up)")},
+        {"play", TimeBar::tr("Play or pause (Space)")},
+        {"forward", TimeBar::tr("Step forward (Page down)")},
         {"time", Scrubber::tr("Time")},
-        {"speed", TimeBar::tr("How much slower than it was: 1:100 makes a second of a hundredth")},
-        {"theme", tr("Light or dark")},
+        {"speed", TimeBar::tr("Playback speed: 1:100 is 100 times slower than real time")},
+        {"theme", tr("Switch between the light and dark themes")},
         {"language", tr("Language")},
     };
     QJsonObject made;
@@ -318,7 +319,7 @@ QByteArray WebPage::of(const zk::recording::Recorded& recorded, const QString& t
         speeds.push_back(each);
     all[QStringLiteral("speeds")] = speeds;
     QByteArray data = QJsonDocument(all).toJson(QJsonDocument::Compact);
-    data.replace('<', "\\u003c"); // nothing in it ends the script
+    data.replace('<', "\\u003c"); // Prevents the data from closing the script element.
     QByteArray page = part("html");
     page.replace("/*style*/", ":root{" + variables(lightTheme()) + "}\n[data-theme=dark]{" +
                                   variables(darkTheme()) + "}\n" + part("css"));

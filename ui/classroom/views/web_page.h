@@ -1,6 +1,6 @@
-// WebPage: a recording as one page that plays in any browser, with nothing installed and nothing asked of any
-// other place. What each moment shows is worked out here, in each language that the program speaks;
-// resources/player draws it. GUI thread.
+// WebPage exports a recording as a self-contained HTML page that plays in any browser and makes no network
+// requests. This class computes the state at each point in time, in every supported language, and the script
+// in resources/player draws it. Use it on the GUI thread only.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -17,7 +17,7 @@ class WebPage {
     Q_DECLARE_TR_FUNCTIONS(WebPage)
 
   public:
-    // A page with more is slow on a phone.
+    // A page with more events is slow on a phone.
     static constexpr std::size_t kMostEvents = 20'000;
 
     static QByteArray of(const zk::recording::Recorded& recorded, const QString& title, double slowness);

@@ -33,18 +33,19 @@ QString Words::whyChanged(const SceneServer& server) {
     if (!server.vote || !server.before) return {};
     const Sid now = server.vote->leader, before = server.before->leader;
     if (now == before) return {};
-    if (server.joined) return tr("%1 leads already").arg(now);
+    if (server.joined) return tr("Server %1 is already the leader").arg(now);
     if (server.vote->round != server.before->round)
-        return tr("round %1 has begun: all vote anew").arg(server.vote->round);
+        return tr("Round %1 started, so all servers vote again").arg(server.vote->round);
     const Edge edge = edgeOf(*server.vote, *server.before);
-    if (server.polls) // the older election knows no epochs
-        return (edge == Edge::Id ? tr("%1 beats %2: same zxid, larger id") : tr("%1 beats %2: larger zxid"))
+    if (server.polls) // The older election ignores epochs.
+        return (edge == Edge::Id ? tr("Server %1 beats %2: same zxid, larger ID")
+                                 : tr("Server %1 beats %2: larger zxid"))
             .arg(now)
             .arg(before);
     switch (edge) {
-    case Edge::Epoch: return tr("%1 beats %2: larger epoch").arg(now).arg(before);
-    case Edge::Zxid: return tr("%1 beats %2: same epoch, larger zxid").arg(now).arg(before);
-    case Edge::Id: return tr("%1 beats %2: same epoch, same zxid, larger id").arg(now).arg(before);
+    case Edge::Epoch: return tr("Server %1 beats %2: larger epoch").arg(now).arg(before);
+    case Edge::Zxid: return tr("Server %1 beats %2: same epoch, larger zxid").arg(now).arg(before);
+    case Edge::Id: return tr("Server %1 beats %2: same epoch/zxid, larger ID").arg(now).arg(before);
     case Edge::None: break;
     }
     return {};
@@ -57,32 +58,39 @@ QString absent(const Prediction& prediction, const ElectionScene& scene) {
     for (const Sid sid : prediction.out)
         (scene.servers.at(sid).isUp() ? far : down).insert(sid);
     QStringList all;
-    if (!down.empty()) all += Words::tr("Down: %1.").arg(Words::list(down));
-    if (!far.empty()) all += Words::tr("Out of its reach: %1.").arg(Words::list(far));
+    if (!down.empty()) all += Words::tr("Servers down: %1.").arg(Words::list(down));
+    if (!far.empty()) all += Words::tr("Unreachable servers: %1.").arg(Words::list(far));
     return oneAfterTheOther(all);
 }
 
 QString reasonOf(Edge edge) {
     switch (edge) {
-    case Edge::Epoch: return Words::tr("It has the largest epoch of those that reach one another.");
-    case Edge::Zxid: return Words::tr("Same epoch: it has the largest zxid of those that reach one another.");
+    case Edge::Epoch: return Words::tr("It has the largest epoch among the connected servers.");
+    case Edge::Zxid:
+        return Words::tr("The epochs are tied, and it has the largest zxid among the connected servers.");
     case Edge::Id:
-        return Words::tr("Same epoch, same zxid: it has the largest id of those that reach one another.");
+        return Words::tr(
+            "The epochs and zxids are tied, and it has the largest ID among the connected servers.");
     case Edge::None: break;
     }
     return Words::tr("There is no other candidate.");
 }
 
-// How it came to the leader that there is.
+// Explains how the current leader was elected, compared with the prediction.
 QString historyOf(const ElectionScene& scene, Sid leader) {
     const auto& outcome = scene.outcome;
-    if (!outcome || outcome->leader != leader) return Words::tr("A majority follows it.");
+    if (!outcome || outcome->leader != leader)
+        return Words::tr("A majority of the servers follow this leader.");
     const Sid expected = outcome->expected.leader;
     if (outcome->cameTrue())
-        return Words::tr("As predicted. Who comes now follows it, whatever its id and zxid.");
+        return Words::tr("The prediction was correct. Servers that join later follow this leader, regardless "
+                         "of their ID and zxid.");
     return outcome->heard
-               ? Words::tr("%1 was predicted, but a majority had decided already.").arg(expected)
-               : Words::tr("%1 was predicted, but its vote had not reached %2 when the last wait was over.")
+               ? Words::tr(
+                     "Server %1 was predicted to win, but a majority had already chosen another server.")
+                     .arg(expected)
+               : Words::tr("Server %1 was predicted to win, but its vote did not reach server %2 before the "
+                           "final wait ended.")
                      .arg(expected)
                      .arg(leader);
 }
@@ -90,27 +98,30 @@ QString historyOf(const ElectionScene& scene, Sid leader) {
 } // namespace
 
 Words::Told Words::of(const Prediction& prediction, const ElectionScene& scene) {
-    const QString nobody = tr("Nobody can lead");
+    const QString nobody = tr("No leader possible");
     const QString away = absent(prediction, scene);
     const auto with = [&away](const QString& sentence) { return oneAfterTheOther({sentence, away}); };
     switch (prediction.kind) {
     case Prediction::Kind::TooFew:
         if (scene.votesInGroups())
-            return {nobody, with(tr("Those that run are no majority in more than half of the groups."))};
-        return {nobody, with(tr("%1 of %2 run, %3 are needed.")
+            return {nobody,
+                    with(tr("The running servers do not have a majority in more than half of the groups."))};
+        return {nobody, with(tr("%1 of %2 running, quorum %3.")
                                  .arg(scene.running().size())
                                  .arg(scene.voters())
                                  .arg(scene.needed()))};
     case Prediction::Kind::Apart:
         if (prediction.leader == 0)
-            return {nobody, with(tr("Enough run, but too few of them hear one another."))};
-        return {nobody, with(tr("%1 gets the votes, but too few can reach it.").arg(prediction.leader))};
+            return {nobody, with(tr("Enough servers are running, but too few can reach each other."))};
+        return {
+            nobody,
+            with(tr("Server %1 gets the votes, but too few servers can reach it.").arg(prediction.leader))};
     case Prediction::Kind::Leads:
-        return {tr("%1 leads").arg(prediction.leader), historyOf(scene, prediction.leader)};
+        return {tr("Leader: server %1").arg(prediction.leader), historyOf(scene, prediction.leader)};
     case Prediction::Kind::Will:
         if (std::ranges::any_of(scene.servers, [](const auto& each) { return each.second.inferred; }))
-            return {tr("Not known"), tr("These servers do not tell which transactions they have.")};
-        return {tr("%1 will lead").arg(prediction.leader), with(reasonOf(prediction.edge))};
+            return {tr("No prediction"), tr("These servers do not report which transactions they have.")};
+        return {tr("Server %1 will lead").arg(prediction.leader), with(reasonOf(prediction.edge))};
     }
     return {};
 }
@@ -129,10 +140,10 @@ bool Words::isEven(const ElectionScene& scene) {
 
 QString Words::front(const ElectionScene& scene) {
     const auto [leader, votes] = scene.front();
-    if (votes.empty()) return scene.votesInGroups() ? QString() : tr("%1 needed").arg(scene.needed());
+    if (votes.empty()) return scene.votesInGroups() ? QString() : tr("quorum %1").arg(scene.needed());
     if (isEven(scene)) return tr("1 vote each");
-    return votes.size() == 1 ? tr("1 vote for %1").arg(leader)
-                             : tr("%1 votes for %2").arg(votes.size()).arg(leader);
+    return votes.size() == 1 ? tr("1 vote for server %1").arg(leader)
+                             : tr("%1 votes for server %2").arg(votes.size()).arg(leader);
 }
 
 QString Words::speed(double slowness) {
@@ -171,7 +182,7 @@ namespace {
 
 Letter letterOf(const VoteSent& sent) {
     const auto& [leader, zxid, round, epoch] = sent.vote;
-    if (leader < 0) return {QStringLiteral("?"), Words::tr("It asks who leads.")};
+    if (leader < 0) return {QStringLiteral("?"), Words::tr("The sender asks for the receiver's vote.")};
     return {QStringLiteral("\u2192%1").arg(leader), Words::tr("leader %1   zxid %2   epoch %3   round %4")
                                                         .arg(QString::number(leader), zxidText(zxid),
                                                              QString::number(epoch), QString::number(round))};
@@ -182,33 +193,50 @@ Letter letterOf(const PacketSent& sent) {
     switch (sent.type) {
     case PacketType::FollowerInfo:
     case PacketType::ObserverInfo:
-        return {Words::tr("hello"), Words::tr("I follow you, and have been in epoch %1.").arg(epoch)};
+        return {Words::tr("join"),
+                Words::tr("The sender joins the leader and reports its last accepted epoch, %1.").arg(epoch)};
     case PacketType::LeaderInfo:
-        return {Words::tr("epoch %1").arg(epoch), Words::tr("Epoch %1 is to begin.").arg(epoch)};
+        return {Words::tr("epoch %1").arg(epoch), Words::tr("The leader proposes epoch %1.").arg(epoch)};
     case PacketType::AckEpoch:
-        return {Words::tr("taken"), Words::tr("I take the new epoch. My log ends at %1.").arg(zxid)};
+        return {Words::tr("ack epoch"),
+                Words::tr("The sender accepts the new epoch. Its last zxid is %1.").arg(zxid)};
     case PacketType::Diff:
-        return {Words::tr("diff"), Words::tr("What you lack follows, up to %1.").arg(zxid)};
-    case PacketType::Trunc: return {Words::tr("truncate"), Words::tr("Cut your log after %1.").arg(zxid)};
+        return {Words::tr("diff"),
+                Words::tr("The leader sends the missing transactions, up to zxid %1.").arg(zxid)};
+    case PacketType::Trunc:
+        return {Words::tr("truncate"),
+                Words::tr("The receiver must truncate its log after zxid %1.").arg(zxid)};
     case PacketType::Snap:
-        return {Words::tr("snapshot"), Words::tr("All znodes follow, as of %1.").arg(zxid)};
+        return {Words::tr("snapshot"),
+                Words::tr("The leader sends a full snapshot as of zxid %1.").arg(zxid)};
     case PacketType::NewLeader:
-        return {Words::tr("all sent"), Words::tr("That was all: now I lead epoch %1.").arg(epoch)};
-    case PacketType::UpToDate: return {Words::tr("serve"), Words::tr("You are up to date: serve clients.")};
-    case PacketType::Ack: return {Words::tr("ack"), Words::tr("%1 is on my disk.").arg(zxid)};
+        return {Words::tr("new leader"),
+                Words::tr("The leader of epoch %1 has sent all synchronisation data.").arg(epoch)};
+    case PacketType::UpToDate:
+        return {Words::tr("up to date"), Words::tr("The receiver is up to date and can serve clients.")};
+    case PacketType::Ack:
+        return {Words::tr("ack"), Words::tr("The sender has written zxid %1 to disk.").arg(zxid)};
     case PacketType::Proposal:
-        return {Words::tr("propose"), Words::tr("Log %1, and say when it is on your disk.").arg(zxid)};
+        return {
+            Words::tr("propose"),
+            Words::tr("The leader proposes zxid %1. The follower must log and acknowledge it.").arg(zxid)};
     case PacketType::Commit:
     case PacketType::CommitAndActivate:
-        return {Words::tr("commit"), Words::tr("A majority has %1: apply it.").arg(zxid)};
+        return {Words::tr("commit"),
+                Words::tr("A majority has logged zxid %1. The follower can apply it.").arg(zxid)};
     case PacketType::Inform:
     case PacketType::InformAndActivate:
-        return {Words::tr("inform"), Words::tr("%1 is committed: apply it.").arg(zxid)};
-    case PacketType::Request: return {Words::tr("write"), Words::tr("A client of mine wants to write.")};
-    case PacketType::Revalidate: return {Words::tr("session"), Words::tr("Is this session alive?")};
+        return {Words::tr("inform"), Words::tr("Zxid %1 is committed. The observer can apply it.").arg(zxid)};
+    case PacketType::Request:
+        return {Words::tr("write"), Words::tr("The sender forwards a client's write to the leader.")};
+    case PacketType::Revalidate:
+        return {Words::tr("session"),
+                Words::tr("The servers check whether a client session is still valid.")};
     case PacketType::Sync:
-        return {Words::tr("sync"), Words::tr("Everything before your sync has been sent.")};
-    case PacketType::Ping: return {Words::tr("ping"), Words::tr("I am here.")};
+        return {Words::tr("sync"),
+                Words::tr("The leader has sent all writes that preceded the sync request.")};
+    case PacketType::Ping:
+        return {Words::tr("ping"), Words::tr("This heartbeat shows that the sender is alive.")};
     }
     return {};
 }

@@ -1,4 +1,4 @@
-// What the theatre says: the protocol's own terms in whole sentences, each of which can be translated.
+// The translatable texts that describe votes, predictions and protocol messages in the classroom.
 #pragma once
 
 #include "ui/classroom/models/recording.h"
@@ -13,32 +13,32 @@ class Words {
     Q_DECLARE_TR_FUNCTIONS(Words)
 
   public:
-    // "election"
+    // Returns the name of a phase, such as "election".
     static QString of(Phase phase);
-    // "2 beats 1: same epoch, same zxid, larger id"; empty where the server has not changed its vote.
+    // Returns the reason why the server changed its vote, or an empty string if it has not changed it.
     static QString whyChanged(const SceneServer& server);
-    // "3 will lead", and in a sentence or two why.
+    // A prediction: a title such as "Server 3 will lead", and the reason.
     struct Told {
         QString title, reason;
     };
     static Told of(const Prediction& prediction, const ElectionScene& scene);
-    // "2 votes for 3", of who has most; "2 needed" where nobody votes.
+    // Describes the leading candidate ("2 votes for server 3"), or the quorum if there are no votes.
     static QString front(const ElectionScene& scene);
-    // Several have a vote, and nobody more than one.
+    // Returns true if several servers have voted and no candidate has more than one vote.
     static bool isEven(const ElectionScene& scene);
-    // "1, 2"
+    // Formats server IDs as a list, such as "1, 2".
     static QString list(const std::set<Sid>& servers);
-    // "0.742 s"
+    // Formats a duration, such as "742.0 ms" or "12.345 s".
     static QString time(Duration since);
-    // "1:100", or "10:1" where the picture is quicker.
+    // Formats a speed: "1:100" for slow motion, or "10:1" for faster than real time.
     static QString speed(double slowness);
 };
 
-// What messages are about: what they can be chosen by.
+// The categories of messages, by which the timeline can be filtered.
 enum class Matter { Votes, Epoch, Synchronisation, Transactions };
 Matter matterOf(const zk::trace::Event& sending);
 
-// What a message says: in few letters for its envelope, and whole for somebody who asks.
+// The description of a message: a short label for its envelope, and a full text for tooltips.
 struct Letter {
     QString brief, whole;
 };

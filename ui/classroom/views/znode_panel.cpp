@@ -54,13 +54,13 @@ QSize ZnodePanel::minimumSizeHint() const {
     return QSize(0, int(kCaption + kZnodeRow * kLeastRows + kFoot)) * zoom();
 }
 
-// Where there is no room for all, the last row tells how many more there are.
+// If the znodes do not all fit, the last row is reserved for the number of hidden ones.
 std::size_t ZnodePanel::rowsInSight() const {
     const auto room = std::size_t(std::max(1.0, (area().height() - kCaption) / kZnodeRow));
     return shown_.size() <= room ? shown_.size() : room - 1;
 }
 
-// Beneath its parent its name is enough.
+// Returns the indented name if the parent is listed, and otherwise the full path.
 QString ZnodePanel::nameOf(const zk::lesson::Znode& znode) const {
     if (znode.path == "/") return fromUtf8(znode.path);
     const auto parent = std::ranges::find(shown_, zk::tree::parentOf(znode.path), &zk::lesson::Znode::path);
@@ -70,12 +70,12 @@ QString ZnodePanel::nameOf(const zk::lesson::Znode& znode) const {
 
 QString ZnodePanel::holdersOf(const zk::lesson::Znode& znode) {
     QStringList parts, watchers;
-    if (!znode.exists) parts += tr("not there");
+    if (!znode.exists) parts += tr("does not exist");
     if (znode.ephemeral)
-        parts += znode.owner.empty() ? tr("ephemeral") : tr("ephemeral: %1").arg(fromUtf8(znode.owner));
+        parts += znode.owner.empty() ? tr("ephemeral") : tr("ephemeral, owner %1").arg(fromUtf8(znode.owner));
     for (const std::string& client : znode.watchers)
         watchers += fromUtf8(client);
-    if (!watchers.isEmpty()) parts += tr("watch: %1").arg(watchers.join(u' '));
+    if (!watchers.isEmpty()) parts += tr("watched by %1").arg(watchers.join(u' '));
     return parts.join(QStringLiteral(" \u00b7 "));
 }
 
@@ -92,7 +92,7 @@ void ZnodePanel::row(QPainter& painter, double top, const zk::lesson::Znode& zno
         side == Qt::AlignLeft ? rest.adjust(taken, 0, 0, 0) : rest.adjust(0, 0, -taken, 0);
     };
     const QFont fixed = scaled(fixedFont(), 0.94);
-    put(holdersOf(znode), scaled(letters(), 0.88), znode.watchers.empty() ? theme.quiet : theme.accent,
+    put(holdersOf(znode), scaled(baseFont(), 0.88), znode.watchers.empty() ? theme.quiet : theme.accent,
         Qt::AlignRight);
     put(nameOf(znode), fixed, znode.exists ? theme.text : theme.quiet, Qt::AlignLeft);
     if (!znode.value.empty())
@@ -106,7 +106,7 @@ void ZnodePanel::paintEvent(QPaintEvent*) {
     painter.scale(zoom(), zoom());
     painter.setPen(QPen(theme.line, hairline()));
     painter.drawLine(area().topLeft(), area().topRight());
-    QFont caption = scaled(letters(), 0.92);
+    QFont caption = scaled(baseFont(), 0.92);
     caption.setBold(true);
     painter.setFont(caption);
     painter.setPen(theme.quiet);
@@ -114,12 +114,12 @@ void ZnodePanel::paintEvent(QPaintEvent*) {
     const std::size_t rows = rowsInSight();
     for (std::size_t each = 0; each < rows; ++each)
         row(painter, kCaption + kZnodeRow * double(each), shown_[each]);
-    painter.setFont(scaled(letters(), 0.88));
+    painter.setFont(scaled(baseFont(), 0.88));
     painter.setPen(theme.quiet);
     const QRectF last(kPanelEdge, kCaption + kZnodeRow * double(rows), area().width(), kZnodeRow);
-    if (shown_.empty()) painter.drawText(last, Qt::AlignVCenter, tr("There are none now."));
+    if (shown_.empty()) painter.drawText(last, Qt::AlignVCenter, tr("There are no znodes at this point."));
     if (rows < shown_.size())
-        painter.drawText(last, Qt::AlignVCenter, tr("and %1 more").arg(shown_.size() - rows));
+        painter.drawText(last, Qt::AlignVCenter, tr("%Ln more znodes", nullptr, int(shown_.size() - rows)));
     if (!hasFocus()) return;
     painter.setPen(theme.accent);
     painter.drawRect(area().adjusted(0.5, 0.5, -0.5, -0.5));

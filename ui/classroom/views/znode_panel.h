@@ -1,5 +1,5 @@
-// ZnodePanel: the znodes of a lesson at the moment that is shown, with their values, owners and watches. It
-// is there from the lesson's first znode on, and as tall as they have been many, so that nothing jumps.
+// ZnodePanel lists a lesson's znodes at the playback position, with their values, owners and watches. It
+// appears with the first znode and does not shrink during a lesson, so that the layout stays steady.
 #pragma once
 
 #include "ui/classroom/models/lesson_play.h"

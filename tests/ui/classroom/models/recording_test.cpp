@@ -75,17 +75,17 @@ TEST(Recording, AMessageIsOnItsWayUntilItArrivesOrFalls) {
     three.play("start 1 2");
     three.run(3000);
     // At once, so that what is seen is the true time: 1 ms.
-    const auto flights = three.recording.underWay(three.at(0.5), Duration(0));
+    const auto flights = three.recording.inFlight(three.at(0.5), Duration(0));
     ASSERT_FALSE(flights.empty());
     for (const auto& flight : flights) {
         EXPECT_NE(flight.message->to, 3);
         EXPECT_FALSE(flight.lost);
         EXPECT_NEAR(flight.way, 0.5, 0.01);
     }
-    EXPECT_TRUE(three.recording.underWay(three.at(150), Duration(0)).empty());
+    EXPECT_TRUE(three.recording.inFlight(three.at(150), Duration(0)).empty());
     // For somebody who looks a hundred times slower it takes longer, and those to server 3, which is down,
     // fall.
-    const auto slow = three.recording.underWay(three.at(1), std::chrono::microseconds(2500));
+    const auto slow = three.recording.inFlight(three.at(1), std::chrono::microseconds(2500));
     EXPECT_TRUE(
         std::ranges::any_of(slow, [](const auto& flight) { return flight.lost && flight.message->to == 3; }));
     EXPECT_TRUE(

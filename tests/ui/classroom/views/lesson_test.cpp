@@ -195,7 +195,7 @@ TEST_F(LessonTest, AClickOnAStepShowsItAgain) {
 
 TEST_F(LessonTest, WhoActsOnTheStageCanComeBack) {
     goToQuestionOf(1);
-    QSignalSpy asked(panel, &LessonPanel::returnAsked);
+    QSignalSpy asked(panel, &LessonPanel::returnRequested);
     five.staged.act(StagedEnsemble::Verb::Start, 5);
     EXPECT_EQ(button().text(), QStringLiteral("&Back to the lesson"));
     button().click();

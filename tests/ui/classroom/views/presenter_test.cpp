@@ -59,7 +59,7 @@ TEST_F(Presented, FillsTheScreenLargerAndComesBack) {
 }
 
 TEST_F(Presented, IsLedByAClicker) {
-    QSignalSpy steps(&presenter, &Presenter::stepAsked), plays(&presenter, &Presenter::playAsked);
+    QSignalSpy steps(&presenter, &Presenter::stepRequested), plays(&presenter, &Presenter::playRequested);
     QTest::keyClick(page, Qt::Key_PageDown);
     EXPECT_EQ(steps.size(), 0) << "only in front of an audience";
     presenter.begin();
