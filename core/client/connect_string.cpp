@@ -9,7 +9,7 @@ namespace zk::client {
 namespace {
 
 Error fault(std::string_view text, const Sentence& what) {
-    return {Errc::Malformed, Core::tr("\"%1\" is not a connect string: %2. Write it like "
+    return {Errc::Malformed, Core::tr("\"%1\" is not a valid connect string: %2. Examples: "
                                       "127.0.0.1:2181,127.0.0.1:2182 or zk.example.org:2181/chroot",
                                       text, what)};
 }
@@ -22,7 +22,7 @@ std::optional<Address> parseAddress(std::string_view text, Sentence& why) {
     if (text.starts_with('[')) {
         const std::size_t end = text.find(']');
         if (end == std::string_view::npos || (end + 1 < text.size() && text[end + 1] != ':')) {
-            why = Core::tr("an address in brackets ends with ] or ]:port");
+            why = Core::tr("an address in brackets must end with ] or ]:port");
             return std::nullopt;
         }
         address.host = text.substr(1, end - 1);
@@ -31,7 +31,7 @@ std::optional<Address> parseAddress(std::string_view text, Sentence& why) {
     } else {
         const std::size_t colon = text.rfind(':');
         if (colon != text.find(':')) {
-            why = Core::tr("an IPv6 address stands in brackets, [::1]:2181");
+            why = Core::tr("an IPv6 address must be in brackets, as in [::1]:2181");
             return std::nullopt;
         }
         address.host = text.substr(0, colon);
@@ -43,13 +43,13 @@ std::optional<Address> parseAddress(std::string_view text, Sentence& why) {
         return std::nullopt;
     }
     if (address.host.find_first_of("[] \t") != std::string::npos) {
-        why = Core::tr("\"%1\" is not a host", address.host);
+        why = Core::tr("\"%1\" is not a valid host name", address.host);
         return std::nullopt;
     }
     if (hasPort) {
         const auto [end, error] = std::from_chars(port.data(), port.data() + port.size(), address.port);
         if (error != std::errc() || end != port.data() + port.size() || address.port == 0) {
-            why = Core::tr("\"%1\" is not a port from 1 to 65535", port);
+            why = Core::tr("\"%1\" is not a valid port (1 to 65535)", port);
             return std::nullopt;
         }
     }
@@ -67,8 +67,10 @@ Sentence chrootFault(std::string_view chroot) {
     for (std::size_t start = 1; start <= chroot.size();) {
         const std::size_t end = std::min(chroot.find('/', start), chroot.size());
         const std::string_view part = chroot.substr(start, end - start);
-        if (part.empty()) return Core::tr("the chroot has an empty part or ends with a slash");
-        if (part == "." || part == "..") return Core::tr("the chroot may not hold . or ..");
+        if (part.empty())
+            return Core::tr("the chroot must not contain two slashes in a row or end with a slash");
+        if (part == "." || part == "..")
+            return Core::tr("the chroot must not contain \".\" or \"..\" as a path component");
         start = end + 1;
     }
     return {};
@@ -81,7 +83,8 @@ Sentence commonMistake(std::string_view text) {
     if (const auto character = lookAlike(hosts)) return *character;
     if (const auto character = invisibleCharacter(text)) return *character;
     if (hosts.ends_with(':') && text.substr(slash).starts_with("//"))
-        return Core::tr("it is not a URL; remove %1// and set up TLS separately if you need it", hosts);
+        return Core::tr("URLs are not supported; remove %1// and configure TLS separately if you need it",
+                        hosts);
     if (hosts.find_first_of("\"'") != std::string_view::npos) return Core::tr("remove the quotation marks");
     for (std::size_t start = 0; start < hosts.size();) {
         const std::size_t end = std::min(hosts.find(',', start), hosts.size());

@@ -7,42 +7,42 @@ using jute::ErrorCode;
 
 namespace {
 
-// Tries the znode; where its parent is missing, the parent first.
-struct Ladder : std::enable_shared_from_this<Ladder> {
+// Tries to create the znode. If its parent is missing, creates the parent first and tries again.
+struct RecursiveCreate : std::enable_shared_from_this<RecursiveCreate> {
     Client& client;
-    std::vector<CreateOp> rungs; // the znode first, then each ancestor that was found missing
-    const Buffer none;           // an ancestor's value
+    std::vector<CreateOp> stack; // The znode, followed by each ancestor that was found to be missing.
+    const Buffer none;           // The value that ancestors get.
     CreatedWithParents result;
     const Callback<CreatedWithParents> done;
 
-    Ladder(Client& on, CreateOp op, Callback<CreatedWithParents> then)
-        : client(on), rungs{std::move(op)}, none(rungs.front().data ? Buffer(std::string()) : Buffer()),
+    RecursiveCreate(Client& on, CreateOp op, Callback<CreatedWithParents> then)
+        : client(on), stack{std::move(op)}, none(stack.front().data ? Buffer(std::string()) : Buffer()),
           done(std::move(then)) {}
 
-    void climb() {
-        create(client, rungs.back(),
-               [self = shared_from_this()](const Result<Created>& made) { self->answered(made); });
+    void createNext() {
+        create(client, stack.back(),
+               [self = shared_from_this()](const Result<Created>& made) { self->handleReply(made); });
     }
-    void answered(const Result<Created>& made) {
-        const bool ancestor = rungs.size() > 1;
+    void handleReply(const Result<Created>& made) {
+        const bool ancestor = stack.size() > 1;
         if (!made) {
-            const std::string& path = rungs.back().path;
+            const std::string& path = stack.back().path;
             const std::string parent = path.substr(0, path.rfind('/'));
             if (is(made.error(), ErrorCode::NoNode) && !parent.empty())
-                rungs.push_back({parent, none, rungs.front().acl, CreateMode::Persistent, {}});
+                stack.push_back({parent, none, stack.front().acl, CreateMode::Persistent, {}});
             else if (is(made.error(), ErrorCode::NodeExists) && ancestor)
-                rungs.pop_back(); // somebody else has just made it
+                stack.pop_back(); // Another client has just created it.
             else
                 return done(made.error());
-            return climb();
+            return createNext();
         }
-        rungs.pop_back();
-        if (rungs.empty()) {
+        stack.pop_back();
+        if (stack.empty()) {
             result.znode = *made;
             return done(std::move(result));
         }
         result.made.push_back(*made);
-        climb();
+        createNext();
     }
 };
 
@@ -57,7 +57,7 @@ void create(Client& client, CreateOp op, Callback<Created> done) {
 }
 
 void createWithParents(Client& client, CreateOp op, Callback<CreatedWithParents> done) {
-    std::make_shared<Ladder>(client, std::move(op), std::move(done))->climb();
+    std::make_shared<RecursiveCreate>(client, std::move(op), std::move(done))->createNext();
 }
 
 } // namespace zk::client

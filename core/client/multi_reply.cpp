@@ -56,11 +56,11 @@ Result<std::vector<Outcome>> decodeReply(std::string_view bytes, std::size_t exp
 } // namespace
 
 Result<std::vector<OpOutcome>> decodeMultiReply(std::string_view bytes, std::size_t expected) {
-    return decodeReply<OpOutcome>(bytes, expected, Core::tr("the answer to a multi"));
+    return decodeReply<OpOutcome>(bytes, expected, Core::tr("the response to a multi request"));
 }
 
 Result<std::vector<ReadOutcome>> decodeMultiReadReply(std::string_view bytes, std::size_t expected) {
-    return decodeReply<ReadOutcome>(bytes, expected, Core::tr("the answer to a multiRead"));
+    return decodeReply<ReadOutcome>(bytes, expected, Core::tr("the response to a multiRead request"));
 }
 
 } // namespace zk::client

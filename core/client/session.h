@@ -33,7 +33,10 @@ class SessionClient : public Client {
     virtual void start(Instant now) = 0;
     virtual void connected(Instant now) = 0;
     virtual void received(Instant now, std::string_view bytes) = 0; // any piece of the stream
+    // Both report that there is no connection. disconnected() puts the server's address in front of `why`.
+    // Call connectFailed() instead if `why` already names the server.
     virtual void disconnected(Instant now, const Sentence& why) = 0;
+    virtual void connectFailed(Instant now, const Sentence& why) = 0;
     // Does that server take writes? One `sound` is answered by one of these at most.
     virtual void sounded(Instant now, const Address& server, bool takesWrites) = 0;
     virtual void tick(Instant now) = 0;

@@ -97,11 +97,11 @@ std::optional<Error> SessionMachine::refusalOf(OpCode op) const {
     if (auto error = tooNew(op)) return error;
     if (options_.readOnly && !isRead(op))
         return refusal(ErrorCode::NotReadOnly,
-                       Core::tr("this connection is locked read-only, and %1 would write", jute::name(op)));
+                       Core::tr("this connection is read-only, so %1 is not allowed", jute::name(op)));
     if (pending_.size() >= kPendingMax)
         return refusal(
             ErrorCode::ThrottledOp,
-            Core::tr("%1 requests wait for their answers already: wait for some of them", kPendingMax));
+            Core::tr("too many outstanding requests (%1); wait for some of them to complete", kPendingMax));
     return std::nullopt;
 }
 
@@ -140,9 +140,7 @@ void SessionMachine::create(std::string path, Buffer data, std::vector<jute::Acl
                             Callback<Created> done) {
     if (hasLifetime(mode))
         return refuse(
-            refusal(
-                ErrorCode::BadArguments,
-                Core::tr("a znode with a lifetime is created with createTtl, which carries the lifetime")),
+            refusal(ErrorCode::BadArguments, Core::tr("use createTtl to create a znode with a TTL")),
             errorTo(std::move(done)));
     const jute::CreateRequest request{toServer(path), std::move(data), std::move(acl),
                                       static_cast<std::int32_t>(mode)};
@@ -161,7 +159,7 @@ void SessionMachine::createTtl(std::string path, Buffer data, std::vector<jute::
                                std::chrono::milliseconds ttl, Callback<Created> done) {
     if (!hasLifetime(mode))
         return refuse(refusal(ErrorCode::BadArguments,
-                              Core::tr("createTtl creates with the modes Ttl and TtlSequential only")),
+                              Core::tr("createTtl accepts only the modes Ttl and TtlSequential")),
                       errorTo(std::move(done)));
     const jute::CreateTtlRequest request{toServer(path), std::move(data), std::move(acl),
                                          static_cast<std::int32_t>(mode), ttl.count()};
@@ -334,10 +332,11 @@ void SessionMachine::request(OpCode op, std::string body, Callback<std::string> 
             done(reply.error());
     };
     if (isOwn(op))
-        return refuse(refusal(ErrorCode::BadArguments,
-                              Core::tr("the session itself sends %1: use the call that is made for it",
-                                       jute::name(op))),
-                      std::move(answer));
+        return refuse(
+            refusal(ErrorCode::BadArguments,
+                    Core::tr("%1 cannot be sent as a raw request; use the client method for this operation",
+                             jute::name(op))),
+            std::move(answer));
     if (auto error = refusalOf(op)) return refuse(std::move(*error), std::move(answer));
     enqueue(op, "", body, std::move(answer));
 }

@@ -27,11 +27,11 @@ void appendFrame(std::string& out, std::string_view payload) {
 // What sends a frame of an impossible length: another program, which the first bytes may tell.
 Sentence notZooKeeper(std::string_view bytes, std::int32_t length) {
     if (bytes.starts_with("HTTP") || bytes.starts_with("<"))
-        return Core::tr("HTTP, not ZooKeeper, answers there");
+        return Core::tr("this port belongs to an HTTP server, not to ZooKeeper");
     if (bytes.starts_with("\x15\x03"))
-        return Core::tr("TLS is spoken there, and this connection is in clear");
-    if (bytes.starts_with("SSH-")) return Core::tr("SSH, not ZooKeeper, answers there");
-    return Core::tr("what answers there is not ZooKeeper: it sends a frame of %1 bytes", length);
+        return Core::tr("this port requires TLS, but the connection is plaintext");
+    if (bytes.starts_with("SSH-")) return Core::tr("this port belongs to an SSH server, not to ZooKeeper");
+    return Core::tr("the response is not from a ZooKeeper server (invalid packet length %1)", length);
 }
 
 constexpr std::size_t kStatBytes = 68; // as a reply carries a Stat
@@ -125,7 +125,7 @@ void SessionMachine::received(Instant now, std::string_view bytes) {
 bool SessionMachine::frame(std::string_view bytes) {
     if (phase_ == Phase::Handshake) return welcome(bytes);
     const auto header = jute::decode<jute::ReplyHeader>(bytes);
-    if (!header) return drop(Core::tr("%1 sends a reply that is cut short", toString(server_)));
+    if (!header) return drop(Core::tr("%1 sent a truncated reply", toString(server_)));
     const std::string_view body = bytes.substr(kHeaderSize);
     switch (header->xid) {
     case jute::kXidNotification: return notification(body);
@@ -138,7 +138,7 @@ bool SessionMachine::frame(std::string_view bytes) {
     case jute::kXidAuth: return authReply(header->err);
     case jute::kXidSetWatches:
         if (header->err != 0)
-            lastError_ = Core::tr("%1 does not set the watches again: %2", toString(server_),
+            lastError_ = Core::tr("%1 failed to restore the watches: %2", toString(server_),
                                   jute::describe(static_cast<ErrorCode>(header->err)));
         break;
     default: return reply(*header, body);
@@ -149,7 +149,7 @@ bool SessionMachine::frame(std::string_view bytes) {
 
 bool SessionMachine::welcome(std::string_view bytes) {
     const auto response = jute::decodeConnectResponse(bytes);
-    if (!response) return drop(Core::tr("%1 does not speak ZooKeeper's protocol", toString(server_)));
+    if (!response) return drop(Core::tr("%1 does not use the ZooKeeper protocol", toString(server_)));
     if (response->timeoutMs <= 0)
         return finish(SessionState::Expired, ErrorCode::SessionExpired, Core::tr("the session has expired"));
     phase_ = Phase::Running;
@@ -197,7 +197,7 @@ void SessionMachine::setWatchesAgain() {
 
 bool SessionMachine::notification(std::string_view body) {
     const auto event = jute::decode<jute::WatcherEvent>(body);
-    if (!event) return drop(Core::tr("%1 sends a watch event that is cut short", toString(server_)));
+    if (!event) return drop(Core::tr("%1 sent a truncated watch event", toString(server_)));
     const auto alive = alive_;
     const WatchEvent told{static_cast<jute::EventType>(event->type), toUser(event->path)};
     for (const Watcher& watcher : watches_.fire(told.type, event->path)) {
@@ -209,7 +209,7 @@ bool SessionMachine::notification(std::string_view body) {
 
 bool SessionMachine::authReply(std::int32_t err) {
     if (authAwaited_.empty())
-        return drop(Core::tr("%1 answers an authentication that was not asked for", toString(server_)));
+        return drop(Core::tr("%1 sent an unexpected authentication reply", toString(server_)));
     KnownIdentity& known = identities_[authAwaited_.front()];
     authAwaited_.pop_front();
     const Callback<void> done = std::exchange(known.done, {});
@@ -219,7 +219,7 @@ bool SessionMachine::authReply(std::int32_t err) {
         if (done) done({});
         return *alive;
     }
-    const Sentence why = Core::tr("%1 refuses the identity of scheme %2: %3", toString(server_), scheme,
+    const Sentence why = Core::tr("%1 rejected the credentials for scheme %2: %3", toString(server_), scheme,
                                   jute::describe(static_cast<ErrorCode>(err)));
     if (done) done(Error{toErrorCode(static_cast<ErrorCode>(err)), why});
     return *alive && finish(SessionState::AuthFailed, ErrorCode::AuthFailed, why);
@@ -228,7 +228,7 @@ bool SessionMachine::authReply(std::int32_t err) {
 bool SessionMachine::reply(const jute::ReplyHeader& header, std::string_view body) {
     if (const auto release = releaseLacking(header)) return doWithout(*release);
     if (awaited_ == 0 || pending_.front().xid != header.xid)
-        return drop(Core::tr("%1 answers request %2 out of its turn", toString(server_), header.xid));
+        return drop(Core::tr("%1 replied to request %2 out of order", toString(server_), header.xid));
     lastZxid_ = std::max(lastZxid_, header.zxid);
     Pending pending = std::move(pending_.front());
     pending_.pop_front();
@@ -255,15 +255,15 @@ bool SessionMachine::reply(const jute::ReplyHeader& header, std::string_view bod
 // A reply of which no more than the header is read. Anything else of that size no server would send.
 bool SessionMachine::tooLarge(const jute::ReplyHeader& header, std::size_t size) {
     if (awaited_ == 0 || pending_.front().xid != header.xid)
-        return drop(Core::tr("%1 sends a frame of %2 bytes", toString(server_), size));
+        return drop(Core::tr("%1 sent an unexpected packet of %2 bytes", toString(server_), size));
     lastZxid_ = std::max(lastZxid_, header.zxid);
     const Pending pending = std::move(pending_.front());
     pending_.pop_front();
     --awaited_;
     const auto alive = alive_;
-    const Sentence why =
-        Core::tr("the reply has %1 bytes, and the limit is %2: raise the limit, or ask for less at once",
-                 size, options_.maxReplyBytes);
+    const Sentence why = Core::tr(
+        "the reply of %1 bytes exceeds the client's limit of %2 bytes; raise the limit or request less data",
+        size, options_.maxReplyBytes);
     pending.done(Error{toErrorCode(ErrorCode::MarshallingError),
                        pending.subject.empty() ? why : Core::tr("%1: %2", pending.subject, why)});
     return *alive && answerRefusals();
@@ -275,7 +275,7 @@ bool SessionMachine::answerRefusals() {
         const Answer told = std::move(cancelled_.front());
         cancelled_.pop_front();
         told(Error{boost::system::errc::make_error_code(boost::system::errc::operation_canceled),
-                   Core::tr("the request was given up")});
+                   Core::tr("the request was cancelled")});
         if (!*alive) return false;
     }
     while (!pending_.empty() && pending_.front().refusal) {
@@ -289,11 +289,13 @@ bool SessionMachine::answerRefusals() {
 }
 
 void SessionMachine::disconnected(Instant now, const Sentence& why) {
+    connectFailed(now, Core::tr("%1: %2", toString(server_), why));
+}
+
+void SessionMachine::connectFailed(Instant now, const Sentence& why) {
     now_ = now;
     if (phase_ == Phase::Idle || phase_ == Phase::Over) return;
-    const std::string server = toString(server_);
-    const bool named = why.english().find(server) != std::string::npos;
-    (void)drop(named ? why : Core::tr("%1: %2", server, why));
+    (void)drop(why);
 }
 
 void SessionMachine::hangUp() {
@@ -387,25 +389,25 @@ void SessionMachine::tick(Instant now) {
     if (!answerRefusals()) return;
     if (closing_ && phase_ != Phase::Over && now >= deadline_) {
         (void)finish(SessionState::Closed, ErrorCode::ConnectionLoss,
-                     Core::tr("the session was closed by us"));
+                     Core::tr("the client closed the session"));
         return;
     }
     if (phase_ != Phase::Over && now >= expiresAt_) {
         (void)finish(SessionState::Expired, ErrorCode::SessionExpired, Core::tr("the session has expired"));
     } else if (phase_ == Phase::Dialing && now >= deadline_) {
-        (void)drop(Core::tr("%1 does not answer within %2 ms", toString(server_), milliseconds(dialTime())));
+        (void)drop(Core::tr("%1 did not respond within %2 ms", toString(server_), milliseconds(dialTime())));
     } else if (phase_ == Phase::Handshake && now >= std::min(silentAt_, deadline_)) {
-        const Sentence why = Core::tr(
-            "%1 takes the connection and says nothing. Is it ZooKeeper's client port, and does it speak TLS?",
-            toString(server_));
+        const Sentence why = Core::tr("%1 accepted the connection but did not respond. Check that this is "
+                                      "ZooKeeper's client port, and whether it requires TLS.",
+                                      toString(server_));
         if (now >= deadline_) return (void)drop(why);
         silentAt_ = kNever;
         lastError_ = why;
         (void)report();
     } else if (phase_ == Phase::Running) {
         if (now - lastHeard_ >= silenceMax()) {
-            (void)drop(
-                Core::tr("%1 has been silent for %2 ms", toString(server_), milliseconds(now - lastHeard_)));
+            (void)drop(Core::tr("%1 has not responded for %2 ms", toString(server_),
+                                milliseconds(now - lastHeard_)));
         } else if (now - lastSent_ >= pingEvery()) {
             pings_.push_back(now);
             sendFixed(jute::kXidPing, jute::OpCode::Ping, {});
@@ -422,7 +424,8 @@ void SessionMachine::sounded(Instant now, const Address& server, bool takesWrite
     now_ = now;
     if (!takesWrites || phase_ != Phase::Running || !readOnlyServer_ || closing_) return;
     hosts_.prefer(server);
-    (void)drop(Core::tr("%1 takes no writes, and %2 does: going there", toString(server_), toString(server)));
+    (void)drop(Core::tr("%1 is read-only; switching to %2, which accepts writes", toString(server_),
+                        toString(server)));
 }
 
 void SessionMachine::sendWaiting() {

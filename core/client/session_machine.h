@@ -39,6 +39,7 @@ class SessionMachine final : public SessionClient {
     void connected(Instant now) override;
     void received(Instant now, std::string_view bytes) override;
     void disconnected(Instant now, const Sentence& why) override;
+    void connectFailed(Instant now, const Sentence& why) override;
     void sounded(Instant now, const Address& server, bool takesWrites) override;
     void tick(Instant now) override;
     SessionReady take() override;

@@ -1,6 +1,6 @@
-// Servers that are older than a request. No handshake tells their version: they answer Unimplemented, ahead
-// of the answers that they still owe, and end the connection (UnimplementedRequestProcessor). A multi with a
-// part that they do not know they cannot read, and answer MarshallingError.
+// Handles servers that are too old for a request. The handshake does not reveal a server's version. Such a
+// server replies Unimplemented, ahead of the replies to earlier requests, and closes the connection (see
+// UnimplementedRequestProcessor). If a multi contains an unknown operation, it replies MarshallingError.
 #include "client/session_machine.h"
 
 #include <algorithm>
@@ -14,7 +14,7 @@ namespace {
 
 constexpr int kFirstRelease = 4, kCreate2Release = 5;
 
-// The release that an operation came with. Create2 counts as old: there is another form of it for all.
+// Returns the minor version that introduced an operation. Create2 counts as old because it has a fallback.
 int releaseOf(OpCode op) {
     switch (op) {
     case OpCode::CreateContainer:
@@ -34,9 +34,9 @@ int releaseOf(OpCode op) {
 
 std::optional<Error> SessionMachine::tooNew(OpCode op) const {
     if (!lacking_ || releaseOf(op) < *lacking_) return std::nullopt;
-    return Error{
-        toErrorCode(ErrorCode::Unimplemented),
-        Core::tr("%1 came with ZooKeeper 3.%2, and these servers are older", jute::name(op), releaseOf(op))};
+    return Error{toErrorCode(ErrorCode::Unimplemented),
+                 Core::tr("%1 requires ZooKeeper 3.%2 or later, but these servers are older", jute::name(op),
+                          releaseOf(op))};
 }
 
 void SessionMachine::offerOlder(OpCode op, std::string_view body) {
@@ -45,14 +45,14 @@ void SessionMachine::offerOlder(OpCode op, std::string_view body) {
     if (lacking_ == kCreate2Release) asked.useOlder();
 }
 
-// A write is answered with its own zxid.
+// Fills in the Stat that an old server does not return. The reply to a write carries the write's own zxid.
 void SessionMachine::completeStat(jute::Stat& stat, jute::CreateMode mode) const {
     if (stat.czxid != Zxid()) return;
     stat.czxid = stat.mzxid = stat.pzxid = lastZxid_;
     if (jute::isEphemeral(mode)) stat.ephemeralOwner = session_;
 }
 
-// The release that this answer shows its server to be older than.
+// If the reply shows that the server is too old for the request, returns the minor version that it needs.
 std::optional<int> SessionMachine::releaseLacking(const jute::ReplyHeader& header) const {
     const auto code = static_cast<ErrorCode>(header.err);
     if (code != ErrorCode::Unimplemented && code != ErrorCode::MarshallingError) return std::nullopt;
@@ -61,14 +61,14 @@ std::optional<int> SessionMachine::releaseLacking(const jute::ReplyHeader& heade
     if (asked == end || (code == ErrorCode::MarshallingError) != (asked->op == OpCode::Multi))
         return std::nullopt;
     if (!asked->older.empty()) return kCreate2Release;
-    // In its turn that is what any server says whose extendedTypesEnabled is off.
+    // A current server also replies Unimplemented, but in order, if extendedTypesEnabled is off.
     if (asked->op == OpCode::CreateTtl && asked == pending_.begin()) return std::nullopt;
     const int release = releaseOf(asked->op);
     return release > kFirstRelease ? std::optional(release) : std::nullopt;
 }
 
-// What is too new gets its older form, or is refused. The next connection is asked for all that this one
-// still owes; but a write may have been carried out, so it is lost, and with it what was asked before it.
+// Converts unsupported requests to their older form, or fails them. Unanswered requests are resent on the
+// next connection. A write may already have been applied, so it fails, as do the requests sent before it.
 bool SessionMachine::doWithout(int release) {
     lacking_ = release;
     std::size_t lost = 0;
@@ -83,8 +83,9 @@ bool SessionMachine::doWithout(int release) {
     }
     awaited_ = lost;
     hosts_.worked();
-    return drop(Core::tr("%1 is older than ZooKeeper 3.%2: it is asked in its own way from now on",
-                         toString(server_), release));
+    return drop(
+        Core::tr("%1 is older than ZooKeeper 3.%2; reconnecting and using only the requests that it supports",
+                 toString(server_), release));
 }
 
 } // namespace zk::client

@@ -4,7 +4,7 @@
 
 namespace zk::examine {
 
-Probe::Outcome ask(const client::Address& server, const TlsOptions* tls, Duration patience) {
+Probe::Outcome ask(const client::Address& server, const TlsOptions* tls, Duration timeout) {
     std::shared_ptr<const net::TlsContext> context;
     if (tls != nullptr) {
         auto made = net::TlsContext::make(*tls, net::TlsContext::Side::Client);
@@ -17,33 +17,36 @@ Probe::Outcome ask(const client::Address& server, const TlsOptions* tls, Duratio
     }
     net::Loop loop;
     std::optional<Probe::Outcome> outcome;
-    const Probe probe(loop, server.host, server.port, server.host, std::move(context), patience,
-                      [&outcome](const Probe::Outcome& told) { outcome = told; });
+    const Probe probe(loop, server.host, server.port, server.host, std::move(context), timeout,
+                      [&outcome](const Probe::Outcome& result) { outcome = result; });
     while (!outcome)
-        loop.turn(net::now() + patience);
+        loop.turn(net::now() + timeout);
     return std::move(*outcome);
 }
 
 Sentence whyNoSession(const Probe::Outcome& outcome) {
-    if (outcome.answer.starts_with("HTTP/")) return Core::tr("HTTP, not ZooKeeper, answers there");
+    if (outcome.answer.starts_with("HTTP/"))
+        return Core::tr("this port belongs to an HTTP server, not to ZooKeeper");
     if (outcome.answer.starts_with("This ZooKeeper instance"))
-        return Core::tr("the server runs, but its ensemble has no leader. Start more of its servers");
+        return Core::tr(
+            "the server is running, but its ensemble has no leader. Start more servers to reach a quorum");
     if (outcome.speaksPlainly()) return {};
-    if (!outcome.answer.empty()) return Core::tr("what answers there is not ZooKeeper: correct the port");
+    if (!outcome.answer.empty())
+        return Core::tr("this port belongs to another service, not to ZooKeeper. Check the port number");
     return {};
 }
 
-bool isKnownHost(const std::string& host, Duration patience) {
+bool isKnownHost(const std::string& host, Duration timeout) {
     net::Loop loop;
     std::optional<bool> known;
-    const net::Lookup lookup(loop, host, patience,
+    const net::Lookup lookup(loop, host, timeout,
                              [&known](const auto& addresses) { known = bool(addresses); });
     while (!known)
-        loop.turn(net::now() + patience);
+        loop.turn(net::now() + timeout);
     return *known;
 }
 
-std::set<Sid> votersThere(const config::ServerConfig& config, Duration patience) {
+std::set<Sid> votersThere(const config::ServerConfig& config, Duration timeout) {
     net::Loop loop;
     std::set<Sid> there;
     std::size_t awaited = 0;
@@ -55,15 +58,14 @@ std::set<Sid> votersThere(const config::ServerConfig& config, Duration patience)
             continue;
         }
         ++awaited;
-        dials.push_back(std::make_unique<net::Dial>(loop, server.election.host, server.election.port,
-                                                    patience,
+        dials.push_back(std::make_unique<net::Dial>(loop, server.election.host, server.election.port, timeout,
                                                     [&there, &awaited, voter = sid](const auto& stream) {
                                                         --awaited;
                                                         if (stream) there.insert(voter);
                                                     }));
     }
     while (awaited > 0)
-        loop.turn(net::now() + patience);
+        loop.turn(net::now() + timeout);
     return there;
 }
 

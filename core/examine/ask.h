@@ -1,5 +1,5 @@
-// Asking a server "srvr", and the members of an ensemble whether they are there: for programs that tell how a
-// server fares, or why it gives no session. Each call waits on the caller's thread, `patience` at most.
+// Blocking checks that commands use to report a server's status, or to explain why it opens no session. Each
+// function runs on the caller's thread and waits at most `timeout` for each network operation.
 #pragma once
 
 #include "client/client.h"
@@ -10,17 +10,18 @@
 
 namespace zk::examine {
 
-// `tls` null: in clear. What cannot be made of its files stands in the outcome's fault.
-Probe::Outcome ask(const client::Address& server, const TlsOptions* tls, Duration patience);
+// Sends "srvr" to the server. If `tls` is null, the connection is plaintext. If the TLS files cannot be
+// loaded, the outcome's `fault` holds the error.
+Probe::Outcome ask(const client::Address& server, const TlsOptions* tls, Duration timeout);
 
-// Why who answered so gives no session: "HTTP, not ZooKeeper, answers there". Empty: the answer does not
-// tell.
+// Returns the reason why a server that responded like this opens no session, for example that it is an HTTP
+// server. Returns an empty message if the response does not show a reason.
 Sentence whyNoSession(const Probe::Outcome& outcome);
 
-// Does this machine know the name, or is it an address?
-bool isKnownHost(const std::string& host, Duration patience);
+// Returns true if `host` is an IP address or a name that this machine can resolve.
+bool isKnownHost(const std::string& host, Duration timeout);
 
-// The voters whose election ports take a connection; this server is not asked and counts as there.
-std::set<Sid> votersThere(const config::ServerConfig& config, Duration patience);
+// Returns the voters whose election ports accept a connection. This server is always included.
+std::set<Sid> votersThere(const config::ServerConfig& config, Duration timeout);
 
 } // namespace zk::examine

@@ -33,15 +33,17 @@ class Walk {
         begin();
         if (!options_.tunnel) return nextServer();
         if (!tunnels_)
-            return tell(failedTunnel(Core::tr("this program opens no tunnels"))),
-                   rest(Core::tr("there is no tunnel"));
+            return tell(failedTunnel(Core::tr("this program does not support SSH tunnels"))),
+                   rest(Core::tr("the SSH tunnel could not be opened"));
         route_ = tunnels_(loop_, *options_.tunnel, options_.connect.servers);
         route_->find(options_.connect.servers.front(), [this](Result<client::Address> at) {
             loop_.post([this, at = std::move(at)] {
                 if (!at)
-                    return tell(failedTunnel(at.error().sentence())), rest(Core::tr("there is no tunnel"));
-                Finding made = skipped(Step::Tunnel, Core::tr("ssh is connected to %1, its end here is %2",
-                                                              options_.tunnel->host, toString(*at)));
+                    return tell(failedTunnel(at.error().sentence())),
+                           rest(Core::tr("the SSH tunnel could not be opened"));
+                Finding made = skipped(Step::Tunnel,
+                                       Core::tr("ssh is connected to %1; the local end of the tunnel is %2",
+                                                options_.tunnel->host, toString(*at)));
                 made.outcome = Outcome::Fine;
                 tell(made);
                 nextServer();
@@ -53,8 +55,7 @@ class Walk {
     static Finding failedTunnel(const Sentence& why) {
         Finding made = skipped(Step::Tunnel, why);
         made.outcome = Outcome::Failed;
-        made.advice =
-            Core::tr("Try the same with ssh in a terminal: what it says there is what it says here.");
+        made.advice = Core::tr("Connect to the same host with ssh in a terminal to see the full error.");
         return made;
     }
 
@@ -72,17 +73,17 @@ class Walk {
         if (at_ == options_.connect.servers.size()) return openSession();
         begin();
         if (options_.tunnel) {
-            tell(skipped(Step::Name, Core::tr("the far end of the tunnel looks it up")));
+            tell(skipped(Step::Name, Core::tr("the SSH host resolves the name")));
             return route_->find(server(), [this](Result<client::Address> at) {
                 loop_.post([this, at = std::move(at)] {
                     if (at) return connect(at->host, at->port);
                     tell(failedTunnel(at.error().sentence()));
-                    rest(Core::tr("there is no tunnel"));
+                    rest(Core::tr("the SSH tunnel could not be opened"));
                 });
             });
         }
         if (const auto proxy = net::proxyFor(server().host, net::systemProxies())) {
-            tell(skipped(Step::Name, Core::tr("the system's proxy %1 looks it up", toString(*proxy))));
+            tell(skipped(Step::Name, Core::tr("the system proxy %1 resolves the name", toString(*proxy))));
             return connect(server().host, server().port);
         }
         lookup_ = std::make_unique<net::Lookup>(loop_, server().host, patience_,
@@ -91,7 +92,8 @@ class Walk {
                                                     loop_.post([this, known = addresses.has_value()] {
                                                         if (known)
                                                             return connect(server().host, server().port);
-                                                        skipServer(Core::tr("its name is not known"));
+                                                        skipServer(
+                                                            Core::tr("the host name could not be resolved"));
                                                     });
                                                 });
     }
@@ -113,9 +115,9 @@ class Walk {
                 Finding bad = skipped(Step::Tls, made.error().sentence());
                 bad.outcome = Outcome::Failed;
                 bad.advice =
-                    Core::tr("Correct the files of this connection's TLS, and the password of the key.");
+                    Core::tr("Check this connection's certificate files, key file and key password.");
                 tell(bad);
-                return skipServer(Core::tr("TLS has no usable files"), Step::Word);
+                return skipServer(Core::tr("the TLS files could not be loaded"), Step::Word);
             }
             tls = *made;
         }
@@ -132,9 +134,9 @@ class Walk {
         Finding connecting = ofConnecting(seen, server(), options_.tunnel.has_value());
         connecting.took = seen.connected.value_or(net::now() - since_);
         tell(connecting);
-        if (!seen.connected) return skipServer(Core::tr("there is no connection"), Step::Tls);
+        if (!seen.connected) return skipServer(Core::tr("the TCP connection failed"), Step::Tls);
         if (!options_.tls) {
-            tell(skipped(Step::Tls, Core::tr("this connection does not use it")));
+            tell(skipped(Step::Tls, Core::tr("this connection does not use TLS")));
             if (!seen.answer.empty()) return worded(seen, nullptr);
             // Nothing came: does it speak TLS?
             auto made = net::TlsContext::make({}, net::TlsContext::Side::Client);
@@ -147,7 +149,7 @@ class Walk {
         }
         probe(nullptr, [this, seen](const Probe::Outcome& plainly) {
             secured(seen, &plainly);
-            skipServer(Core::tr("there is no TLS"), Step::Word);
+            skipServer(Core::tr("the TLS handshake failed"), Step::Word);
         });
     }
 
@@ -198,12 +200,12 @@ class Walk {
         tell(ofSession(status_, options_, patience_));
         if (status_.state != client::SessionState::Connected) {
             for (const Step step : {Step::Authentication, Step::Read})
-                tell(skipped(step, Core::tr("there is no session")));
+                tell(skipped(step, Core::tr("no session was established")));
             return end();
         }
         begin();
         if (options_.identities.empty()) {
-            tell(skipped(Step::Authentication, Core::tr("this connection has no identity")));
+            tell(skipped(Step::Authentication, Core::tr("this connection has no credentials")));
             return read();
         }
         authenticate();
@@ -229,7 +231,7 @@ class Walk {
         const Finding made = ofAuthentication(accepted_, status_);
         tell(made);
         if (made.outcome != Outcome::Failed) return read();
-        tell(skipped(Step::Read, Core::tr("the identity was refused")));
+        tell(skipped(Step::Read, Core::tr("the credentials were rejected")));
         end();
     }
 
@@ -244,8 +246,8 @@ class Walk {
             });
         };
         clock_.at(net::now() + patience_, [told] {
-            told(
-                Error{client::toErrorCode(jute::ErrorCode::OperationTimeout), Core::tr("no answer in time")});
+            told(Error{client::toErrorCode(jute::ErrorCode::OperationTimeout),
+                       Core::tr("the request timed out")});
         });
         transport_->use([told](client::Client& client) { client.getData("/", nullptr, told); });
     }

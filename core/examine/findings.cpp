@@ -47,33 +47,31 @@ Finding skipped(Step step, const Sentence& why) {
 
 Finding ofLookup(const Result<std::vector<std::string>>& addresses, const std::string& host) {
     if (!addresses)
-        return finding(
-            Step::Name, Outcome::Failed, addresses.error().sentence(),
-            Core::tr("Correct the host's name, or see to it that this machine's name service knows %1 (a "
-                     "missing VPN or search domain is the usual cause); its address will do as well.",
-                     host));
+        return finding(Step::Name, Outcome::Failed, addresses.error().sentence(),
+                       Core::tr("Check the spelling of %1, or use its IP address. If the name is correct, "
+                                "check your VPN connection and DNS search domain.",
+                                host));
     std::string all;
     for (const std::string& each : *addresses)
         all += (all.empty() ? "" : ", ") + each;
     return finding(Step::Name, Outcome::Fine,
-                   host == all ? Core::tr("it is an address") : Core::tr("%1 is %2", host, all));
+                   host == all ? Core::tr("the host is an IP address, so no lookup is needed")
+                               : Core::tr("%1 resolves to %2", host, all));
 }
 
 Finding ofConnecting(const Probe::Outcome& seen, const client::Address& server, bool tunnelled) {
     if (seen.connected)
         return finding(Step::Tcp, Outcome::Fine,
-                       tunnelled ? Core::tr("the tunnel's end here takes the connection")
+                       tunnelled ? Core::tr("connected to the local end of the tunnel")
                                  : Core::tr("connected"));
-    const bool refused = contains(seen.fault.english(), "refused");
     const std::string port = std::to_string(server.port);
-    return finding(
-        Step::Tcp, Outcome::Failed, seen.fault,
-        refused ? Core::tr("Start the server, or correct the port: clientPort in its zoo.cfg says it (2181 "
-                           "is the usual one, %1 was tried). Nothing on that machine listens there.",
-                           port)
-                : Core::tr("A firewall on the way may swallow it, or the machine is down: try to reach port "
-                           "%1 of %2 from another place.",
-                           port, server.host));
+    return finding(Step::Tcp, Outcome::Failed, seen.fault,
+                   seen.refused ? Core::tr("Nothing is listening on port %1 of that machine. Start the "
+                                           "server, or use the clientPort from its zoo.cfg (usually 2181).",
+                                           port)
+                                : Core::tr("A firewall may be blocking the connection, or the machine may be "
+                                           "down. Try to reach port %1 of %2 from another machine.",
+                                           port, server.host));
 }
 
 Finding ofTls(const Probe::Outcome& seen, const Probe::Outcome* plainly, const client::Options& options) {
@@ -83,33 +81,34 @@ Finding ofTls(const Probe::Outcome& seen, const Probe::Outcome* plainly, const c
                        Core::tr("%1, %2, %3", seen.peer.protocol, seen.peer.cipher, seen.peer.subject));
         if (!options.tls->hostnameVerification) {
             made.outcome = Outcome::Doubtful;
-            made.advice =
-                Core::tr("The certificate's name is not compared with the host's, so another machine with a "
-                         "certificate of the same authority could stand in between. Turn the check on.");
+            made.advice = Core::tr("Host name verification is off, so any machine with a certificate from "
+                                   "the same authority could impersonate the server. Turn verification on.");
         }
     } else if (plainly != nullptr && plainly->speaksPlainly()) {
         made = finding(
-            Step::Tls, Outcome::Failed, Core::tr("this port speaks ZooKeeper in clear, not TLS"),
-            Core::tr("Turn TLS off for this connection, or give the server's secureClientPort instead."));
+            Step::Tls, Outcome::Failed, Core::tr("this is a plaintext ZooKeeper port, not a TLS port"),
+            Core::tr("Turn TLS off for this connection, or use the server's secureClientPort instead."));
     } else {
         made = finding(Step::Tls, Outcome::Failed, seen.fault);
         const std::string fault = seen.fault.english();
         if (contains(fault, "authority"))
-            made.advice = Core::tr("Look at the certificate that it shows. If it is the right one, give the "
-                                   "certificate of its authority as the trusted one (PEM).");
+            made.advice = Core::tr("Inspect the server's certificate. If it is the one you expect, select "
+                                   "its CA certificate (PEM) as trusted on the TLS tab.");
         else if (contains(fault, "not made out to"))
-            made.advice = Core::tr(
-                "Connect by a name that stands in the certificate, or have one made that names this host.");
+            made.advice = Core::tr("Connect with a host name that the certificate lists, or issue a new "
+                                   "certificate for this host name.");
         else if (contains(fault, "has expired") || contains(fault, "not valid yet"))
-            made.advice = Core::tr("The server needs a new certificate; compare the clocks, too.");
+            made.advice = Core::tr("Check the clocks of both machines. If they are correct, the server needs "
+                                   "a new certificate.");
         else if (contains(fault, "certificate of ours") || contains(fault, "our certificate"))
-            made.advice = Core::tr("The server wants to see a certificate that it trusts: give the client "
-                                   "certificate and its key (PEM).");
+            made.advice = Core::tr("The server may require a client certificate that it trusts. Select the "
+                                   "client certificate and its key (PEM) on the TLS tab.");
         else if (!seen.chain.empty())
-            made.advice = Core::tr("Compare the protocols and ciphers of both sides.");
+            made.advice = Core::tr(
+                "Check that the client and the server have a TLS version and a cipher suite in common.");
         else
-            made.advice = Core::tr("Is this the server's secureClientPort? What listens there does not "
-                                   "answer as a TLS server does.");
+            made.advice = Core::tr("This port does not respond like a TLS server. Check that it is the "
+                                   "server's secureClientPort.");
     }
     made.chain = seen.chain;
     return made;
@@ -118,109 +117,112 @@ Finding ofTls(const Probe::Outcome& seen, const Probe::Outcome* plainly, const c
 Finding ofWord(const Probe::Outcome& seen, const Probe::Outcome* securely, const Sentence& trouble,
                Duration patience) {
     if (seen.answer.starts_with("Zookeeper version")) {
-        std::string mode = after(seen.answer, "Mode: ");
+        const std::string version = after(seen.answer, "Zookeeper version: "),
+                          mode = after(seen.answer, "Mode: ");
         return finding(Step::Word, Outcome::Fine,
-                       Core::tr("ZooKeeper %1%2", after(seen.answer, "Zookeeper version: "),
-                                (mode.empty() ? Sentence() : Core::tr(", %1", mode))));
+                       mode.empty() ? Core::tr("ZooKeeper %1", version)
+                                    : Core::tr("ZooKeeper %1, mode: %2", version, mode));
     }
     if (contains(seen.answer, "not in the whitelist"))
         return finding(Step::Word, Outcome::Doubtful,
-                       Core::tr("the server does not answer srvr: the word is not in its whitelist"),
-                       Core::tr("Sessions do not need it. To see roles and versions, put "
-                                "4lw.commands.whitelist=srvr (or more) into its zoo.cfg."));
+                       Core::tr("the server rejected srvr because the command is not in its whitelist"),
+                       Core::tr("Clients work without srvr. To see the server's role and version, add srvr "
+                                "to 4lw.commands.whitelist in its zoo.cfg."));
     if (seen.answer.starts_with("This ZooKeeper instance"))
-        return finding(
-            Step::Word, Outcome::Failed,
-            Core::tr(
-                "the server runs, but serves nobody: its ensemble has no quorum, or it is just starting"),
-            Core::tr("Look at the other members: more than half of them must run and reach one another on "
-                     "their quorum and election ports."));
+        return finding(Step::Word, Outcome::Failed,
+                       Core::tr("the server is running but not serving requests: its ensemble has no quorum, "
+                                "or it is still starting"),
+                       Core::tr("Check the other servers. More than half of the voting servers must be "
+                                "running and able to reach each other's quorum and election ports."));
     if (!trouble.empty())
         return finding(Step::Word, Outcome::Failed, trouble,
-                       Core::tr("The way through the tunnel ends there: correct the host and port as the far "
-                                "machine knows them."));
+                       Core::tr("The SSH host cannot reach the server. Enter the server's host name and port "
+                                "as seen from the SSH host."));
     if (securely != nullptr && securely->speaksTls())
         return finding(Step::Word, Outcome::Failed,
-                       Core::tr("this port speaks TLS, and was spoken to in clear"),
-                       Core::tr("Turn TLS on for this connection, or give the server's clientPort instead."));
+                       Core::tr("this port requires TLS, but the connection is plaintext"),
+                       Core::tr("Turn TLS on for this connection, or use the server's clientPort instead."));
     if (seen.silent && seen.answer.empty())
         return finding(
             Step::Word, Outcome::Failed,
-            Core::tr("the port takes connections and says nothing within %1", inMilliseconds(patience)),
-            Core::tr("Is it ZooKeeper's client port, and not the one for quorum or election? A server that "
-                     "hangs, or a proxy whose other side is gone, looks like this as well."));
+            Core::tr("the port accepted the connection but did not respond within %1",
+                     inMilliseconds(patience)),
+            Core::tr("Check that this is ZooKeeper's client port, not its quorum or election port. A hung "
+                     "server, or a proxy whose backend is down, has the same symptom."));
     if (seen.answer.empty())
-        return finding(Step::Word, Outcome::Doubtful, Core::tr("no answer to srvr: %1", seen.fault),
-                       Core::tr("Some servers and proxies refuse four-letter words. If there is no session "
-                                "either, something else listens there."));
+        return finding(Step::Word, Outcome::Doubtful, Core::tr("no response to srvr: %1", seen.fault),
+                       Core::tr("Some servers and proxies block four-letter words. If the Session step also "
+                                "fails, this port probably belongs to another service."));
     return finding(Step::Word, Outcome::Failed,
                    seen.answer.starts_with("HTTP/")
-                       ? Core::tr("HTTP, not ZooKeeper, answers there")
-                       : Core::tr("what listens there does not answer as ZooKeeper does"),
-                   Core::tr("Correct the port: another service has this one."));
+                       ? Core::tr("this port belongs to an HTTP server, not to ZooKeeper")
+                       : Core::tr("the response is not from a ZooKeeper server"),
+                   Core::tr("Another service is using this port. Check the port number."));
 }
 
 Finding ofSession(const client::Status& status, const client::Options& options, Duration patience) {
     if (status.state == client::SessionState::Connected) {
         const auto asked = options.sessionTimeout.count(), given = status.timeout.count();
-        return finding(Step::Session, status.readOnlyServer ? Outcome::Doubtful : Outcome::Fine,
-                       Core::tr("session %1 on %2, timeout %3 ms%4", hex(status.session),
-                                status.server ? client::toString(*status.server) : std::string(), given,
-                                (asked == given ? Sentence() : Core::tr(" (%1 ms were asked for)", asked))),
-                       status.readOnlyServer ? Core::tr("This member has no quorum and takes no writes.")
-                                             : Sentence());
+        const std::string server = status.server ? client::toString(*status.server) : std::string();
+        return finding(
+            Step::Session, status.readOnlyServer ? Outcome::Doubtful : Outcome::Fine,
+            asked == given ? Core::tr("session %1 on %2, timeout %3 ms", hex(status.session), server, given)
+                           : Core::tr("session %1 on %2, timeout %3 ms (requested: %4 ms)",
+                                      hex(status.session), server, given, asked),
+            status.readOnlyServer ? Core::tr("This server has lost its quorum and is in read-only mode.")
+                                  : Sentence());
     }
     const Sentence why = status.lastError.empty()
                              ? Core::tr("no server opened a session within %1", inMilliseconds(patience))
                              : status.lastError;
     return finding(
         Step::Session, Outcome::Failed, why,
-        Core::tr("If every step above is fine, the ensemble may have no quorum, the server may have reached "
-                 "maxClientCnxns for this machine, or it may demand SASL: its log says which."));
+        Core::tr("If all previous steps passed, check the server's log. The ensemble may have no quorum, "
+                 "this machine may have reached maxClientCnxns, or the server may require SASL."));
 }
 
 Finding ofAuthentication(const std::vector<std::string>& accepted, const client::Status& status) {
     if (status.state == client::SessionState::AuthFailed)
-        return finding(Step::Authentication, Outcome::Failed, status.lastError,
-                       Core::tr("Correct the user and the password, or leave this identity out."));
+        return finding(
+            Step::Authentication, Outcome::Failed, status.lastError,
+            Core::tr("Check the user name and password, or remove this identity from the connection."));
     std::string all;
     for (const std::string& each : accepted)
         all += (all.empty() ? "" : ", ") + each;
     if (status.state != client::SessionState::Connected)
         return finding(Step::Authentication, Outcome::Failed, status.lastError,
-                       Core::tr("The connection was lost meanwhile: look again."));
+                       Core::tr("The connection was lost during authentication. Run the diagnosis again."));
     return finding(
         Step::Authentication, Outcome::Fine,
-        Core::tr("%1 taken; whether the password is right shows only where an ACL asks for it", all));
+        Core::tr("the server accepted %1; a wrong password is detected only when an ACL is checked", all));
 }
 
 Finding ofRead(const Result<client::Data>& read, const client::Options& options) {
     const std::string path = whole(options.connect);
     if (read)
         return finding(Step::Read, Outcome::Fine,
-                       Core::tr("%1 has %2%3", path, read->stat.numChildren,
-                                (read->stat.numChildren == 1 ? Core::tr(" child") : Core::tr(" children"))));
+                       Core::tr("%1 is readable (children: %2)", path, read->stat.numChildren));
     switch (client::toErrorCode(read.error())) {
     case jute::ErrorCode::NoNode: {
         const std::string once = client::chrootOnce(options.connect);
-        return finding(
-            Step::Read, Outcome::Failed, Core::tr("there is no znode %1 (NoNode)", path),
-            once.empty()
-                ? Core::tr("The chroot does not exist: correct it, or connect without one and create it.")
-                : Core::tr("A chroot is written once, behind the last host: %1", once));
+        return finding(Step::Read, Outcome::Failed, Core::tr("znode %1 does not exist (NoNode)", path),
+                       once.empty() ? Core::tr("The chroot does not exist. Correct it, or connect without a "
+                                               "chroot and create the znode.")
+                                    : Core::tr("Write the chroot only once, after the last host: %1", once));
     }
     case jute::ErrorCode::NoAuth:
-        return finding(
-            Step::Read, Outcome::Failed, Core::tr("these identities may not read %1 (NoAuth)", path),
-            options.identities.empty()
-                ? Core::tr("Its ACL asks for an identity: give a user and a password that stand in it.")
-                : Core::tr("No ACL entry of %1 fits: correct the user or the password, or add the identity "
-                           "that it names.",
-                           path));
+        return finding(Step::Read, Outcome::Failed,
+                       Core::tr("this connection is not allowed to read %1 (NoAuth)", path),
+                       options.identities.empty()
+                           ? Core::tr("The znode's ACL requires authentication. Enter the name and password "
+                                      "of a user that the ACL lists.")
+                           : Core::tr("No ACL entry of %1 matches your credentials. Check the user name and "
+                                      "password, or add an identity that the ACL lists.",
+                                      path));
     default: break;
     }
     return finding(Step::Read, Outcome::Failed, read.error().sentence(),
-                   Core::tr("Look again; if it stays so, the server's log says why."));
+                   Core::tr("Run the diagnosis again. If the error persists, check the server's log."));
 }
 
 } // namespace zk::examine

@@ -16,18 +16,18 @@ bool Probe::Outcome::speaksPlainly() const {
 }
 
 Probe::Probe(net::Loop& loop, const std::string& host, std::uint16_t port, const std::string& name,
-             std::shared_ptr<const net::TlsContext> tls, Duration patience,
+             std::shared_ptr<const net::TlsContext> tls, Duration timeout,
              std::function<void(const Outcome&)> done)
-    : loop_(loop), patience_(patience), begun_(net::now()), since_(begun_), done_(std::move(done)),
+    : loop_(loop), timeout_(timeout), begun_(net::now()), since_(begun_), done_(std::move(done)),
       silence_(loop) {
-    dial_ = std::make_unique<net::ClientDial>(loop, client::Address{host, port}, patience,
+    dial_ = std::make_unique<net::ClientDial>(loop, client::Address{host, port}, timeout,
                                               [this, name, tls](Result<std::unique_ptr<net::Stream>> stream) {
-                                                  if (!stream) return end(stream.error().sentence());
+                                                  if (!stream) return connectFailed(stream.error());
                                                   outcome_.connected = net::now() - begun_;
                                                   since_ = net::now();
                                                   stream_ = std::move(*stream);
                                                   if (tls)
-                                                      stream_->secure({tls, name, false, patience_, shown_});
+                                                      stream_->secure({tls, name, false, timeout_, shown_});
                                                   stream_->start(*this, out_);
                                                   if (!tls && stream_->isOpen()) ask();
                                               });
@@ -35,11 +35,16 @@ Probe::Probe(net::Loop& loop, const std::string& host, std::uint16_t port, const
 
 Probe::~Probe() = default;
 
+void Probe::connectFailed(const Error& error) {
+    outcome_.refused = error.code == boost::system::errc::connection_refused;
+    end(error.sentence());
+}
+
 void Probe::ask() {
     out_ = kWord;
-    silence_.at(net::now() + patience_, [this] {
+    silence_.at(net::now() + timeout_, [this] {
         outcome_.silent = true;
-        end(Core::tr("it says nothing"));
+        end(Core::tr("the server did not respond"));
     });
     stream_->flush();
 }
@@ -53,14 +58,15 @@ void Probe::secured(const net::TlsPeer& peer) {
 
 void Probe::received(std::string_view bytes) {
     outcome_.answer.append(bytes.substr(0, kLongestAnswer - outcome_.answer.size()));
-    if (outcome_.answer.size() == kLongestAnswer) end(Core::tr("it says more than an answer to a word has"));
+    if (outcome_.answer.size() == kLongestAnswer)
+        end(Core::tr("the response is too long for a four-letter word"));
 }
 
 void Probe::lost(const Sentence& why) {
     end(why);
 }
 
-// Not from inside the call of what this stands on: whoever is told may destroy this.
+// The callback is posted because it may destroy the probe, and with it the stream that is calling us.
 void Probe::end(const Sentence& why) {
     if (!done_) return;
     silence_.cancel();

@@ -1,5 +1,5 @@
-// Probe: one connection to one server that says "srvr", in clear or by TLS, and tells how far it came. For
-// the examination; a server that is spoken to so changes nothing.
+// Probe: opens one connection to a server, with or without TLS, sends "srvr", and reports how far it got.
+// The diagnostics use it. A probe changes nothing on the server.
 #pragma once
 
 #include "net/proxy.h"
@@ -13,21 +13,22 @@ namespace zk::examine {
 class Probe : private net::StreamUser {
   public:
     struct Outcome {
-        std::optional<Duration> connected; // how long it took; none: it did not come about
-        std::optional<Duration> secured;   // likewise the handshake
-        Duration answered{0};              // from then on to the end
-        std::string answer;                // to the word; at most kLongestAnswer bytes
-        Sentence fault;                    // why it ended: not connected, not secured, closed
-        bool silent = false;               // it ended because nothing came in time
+        std::optional<Duration> connected; // The time to connect, or nothing if connecting failed.
+        std::optional<Duration> secured;   // The time for the TLS handshake, or nothing if none completed.
+        Duration answered{0};              // The time from the last completed stage to the end.
+        std::string answer;                // The response to "srvr", at most kLongestAnswer bytes.
+        Sentence fault;                    // The reason why the connection failed or ended.
+        bool silent = false;               // True if the probe timed out while waiting for the response.
+        bool refused = false;              // True if nothing listens on the port.
         net::TlsPeer peer;
         std::vector<CertificateInfo> chain;
         bool speaksTls() const { return !chain.empty(); }
-        bool speaksPlainly() const; // what came is an answer to a four-letter word
+        bool speaksPlainly() const; // Returns true if `answer` is a response to a four-letter word.
     };
-    // Calls `host`:`port`, where `name` is whom its certificate must name. `tls` null: in clear. `done` comes
-    // once, each part within `patience`; this may be destroyed in it.
+    // Connects to `host`:`port`. The server's certificate must match `name`. If `tls` is null, the connection
+    // is plaintext. `timeout` applies to each stage. `done` is called once, and may destroy the probe.
     Probe(net::Loop& loop, const std::string& host, std::uint16_t port, const std::string& name,
-          std::shared_ptr<const net::TlsContext> tls, Duration patience,
+          std::shared_ptr<const net::TlsContext> tls, Duration timeout,
           std::function<void(const Outcome&)> done);
     ~Probe() override;
 
@@ -35,11 +36,12 @@ class Probe : private net::StreamUser {
     void received(std::string_view bytes) override;
     void secured(const net::TlsPeer& peer) override;
     void lost(const Sentence& why) override;
+    void connectFailed(const Error& error);
     void ask();
     void end(const Sentence& why);
 
     net::Loop& loop_;
-    const Duration patience_;
+    const Duration timeout_;
     const Instant begun_;
     Instant since_;
     std::function<void(const Outcome&)> done_;
@@ -49,7 +51,7 @@ class Probe : private net::StreamUser {
     std::string out_;
     Outcome outcome_;
     net::Timer silence_;
-    std::shared_ptr<bool> alive_ = std::make_shared<bool>(true); // for what was posted to the loop
+    std::shared_ptr<bool> alive_ = std::make_shared<bool>(true); // Guards callbacks posted to the loop.
 };
 
 inline constexpr std::size_t kLongestAnswer = 4096;

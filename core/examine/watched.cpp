@@ -19,8 +19,8 @@ namespace {
 
 class Watched : public ensemble::Ensemble {
   public:
-    Watched(const client::Options& options, Duration every, Duration patience)
-        : every_(every), patience_(patience), timer_(thread_.loop()) {
+    Watched(const client::Options& options, Duration every, Duration timeout)
+        : every_(every), timeout_(timeout), timer_(thread_.loop()) {
         for (const client::Address& address : options.connect.servers) {
             if (!view_.connectString.empty()) view_.connectString += ',';
             view_.connectString += client::toString(address);
@@ -72,22 +72,23 @@ class Watched : public ensemble::Ensemble {
   private:
     void refuse(std::function<void(Sentence)> done) {
         thread_.post([done = std::move(done)] {
-            done(Core::tr("This ensemble is only watched. Act on it where it is run."));
+            done(Core::tr(
+                "This ensemble can only be monitored from here. Control it on the machines where it runs."));
         });
     }
 
-    // --- The thread's own ---
+    // --- These functions run on thread_. ---
     void ask() {
-        if (!observers_.wantTransactions()) return; // nobody looks
+        if (!observers_.wantTransactions()) return; // There are no listeners.
         for (const ServerView& server : view_.servers)
             if (auto& probe = probes_[server.sid]; probe == nullptr)
                 probe = std::make_unique<Probe>(
-                    thread_.loop(), server.host, server.clientPort, server.host, tls_, patience_,
-                    [this, sid = server.sid](const Probe::Outcome& outcome) { told(sid, outcome); });
+                    thread_.loop(), server.host, server.clientPort, server.host, tls_, timeout_,
+                    [this, sid = server.sid](const Probe::Outcome& outcome) { update(sid, outcome); });
         timer_.at(net::now() + every_, [this] { ask(); });
     }
 
-    void told(Sid sid, const Probe::Outcome& outcome) {
+    void update(Sid sid, const Probe::Outcome& outcome) {
         probes_[sid].reset();
         const ServerView next = viewOf(outcome);
         ServerView& server = view_.servers[static_cast<std::size_t>(sid - 1)];
@@ -101,36 +102,36 @@ class Watched : public ensemble::Ensemble {
             if (next.serving) server.zxid = next.zxid, server.epoch = next.epoch;
         }
         if (changed) {
-            tell(sid, trace::StateChanged{server.state, server.zxid, server.epoch, next.problem});
-            tellLeader();
+            publish(sid, trace::StateChanged{server.state, server.zxid, server.epoch, next.problem});
+            publishLeader();
             observers_.changed();
         } else if (moved && next.serving) {
-            tell(sid, trace::Committed{next.zxid});
+            publish(sid, trace::Committed{next.zxid});
         }
     }
 
-    // Whoever follows follows the one that leads.
-    void tellLeader() {
+    // "srvr" does not name the leader, so every serving server is assumed to follow the one that is leading.
+    void publishLeader() {
         const auto leader = std::ranges::find(view_.servers, ServerState::Leading, &ServerView::state);
         if (leader == view_.servers.end()) return;
         const trace::Vote vote{leader->sid, leader->zxid, 0, leader->epoch};
         for (const ServerView& server : view_.servers) {
             if (!server.serving) continue;
-            tell(server.sid, trace::ElectionDecided{server.state, vote});
-            tell(server.sid, trace::Serving{leader->epoch});
+            publish(server.sid, trace::ElectionDecided{server.state, vote});
+            publish(server.sid, trace::Serving{leader->epoch});
         }
     }
 
-    void tell(Sid sid, trace::What what) {
+    void publish(Sid sid, trace::What what) {
         observers_.event({net::now(), net::wallNow(), sid, std::move(what)});
     }
 
-    const Duration every_, patience_;
+    const Duration every_, timeout_;
     ensemble::Observers observers_;
     std::shared_ptr<const net::TlsContext> tls_;
-    mutable std::mutex mutex_; // taken by the thread to write `view_`, and by others to read it
+    mutable std::mutex mutex_; // Held by thread_ to write `view_`, and by other threads to read it.
     ensemble::EnsembleView view_;
-    std::map<Sid, std::unique_ptr<Probe>> probes_; // null: it has answered
+    std::map<Sid, std::unique_ptr<Probe>> probes_; // An entry is null once its probe has finished.
     net::LoopThread thread_;
     net::Timer timer_;
     ensemble::Subscription wanting_;
@@ -142,20 +143,20 @@ ServerView viewOf(const Probe::Outcome& outcome) {
     ServerView view;
     view.inferred = true;
     view.state = ServerState::Stopped;
-    const auto told = admin::parseSrvr(outcome.answer);
-    const auto mode = told.find("Mode");
+    const auto fields = admin::parseSrvr(outcome.answer);
+    const auto mode = fields.find("Mode");
     if (!outcome.connected) {
         view.problem = outcome.fault;
     } else if (outcome.answer.starts_with(admin::kNotServing) ||
-               (mode != told.end() &&
-                mode->second == "read-only")) { // to readers, while it looks for a leader
+               (mode != fields.end() &&
+                mode->second == "read-only")) { // A read-only server is still looking for a leader.
         view.state = ServerState::Looking;
-    } else if (mode == told.end()) {
+    } else if (mode == fields.end()) {
         view.problem =
             outcome.speaksPlainly()
-                ? Core::tr("It runs, and does not say how it stands: srvr is not in its "
+                ? Core::tr("The server is running, but its status is unknown because srvr is not in its "
                            "4lw.commands.whitelist.")
-                : Core::tr("What answers there is not ZooKeeper, or speaks otherwise: %1", outcome.fault);
+                : Core::tr("The port did not return a valid ZooKeeper response: %1", outcome.fault);
     } else {
         view.serving = true;
         view.observer = mode->second == "observer";
@@ -163,7 +164,7 @@ ServerView viewOf(const Probe::Outcome& outcome) {
                      : mode->second == "standalone" ? ServerState::Standalone
                      : view.observer                ? ServerState::Observing
                                                     : ServerState::Following;
-        if (const auto zxid = told.find("Zxid"); zxid != told.end() && zxid->second.starts_with("0x")) {
+        if (const auto zxid = fields.find("Zxid"); zxid != fields.end() && zxid->second.starts_with("0x")) {
             const std::string_view digits = std::string_view(zxid->second).substr(2);
             std::from_chars(digits.data(), digits.data() + digits.size(), view.zxid.value, 16);
             view.epoch = view.zxid.epoch();
@@ -172,8 +173,8 @@ ServerView viewOf(const Probe::Outcome& outcome) {
     return view;
 }
 
-std::shared_ptr<ensemble::Ensemble> watch(client::Options options, Duration every, Duration patience) {
-    return std::make_shared<Watched>(options, every, patience);
+std::shared_ptr<ensemble::Ensemble> watch(client::Options options, Duration every, Duration timeout) {
+    return std::make_shared<Watched>(options, every, timeout);
 }
 
 } // namespace zk::examine

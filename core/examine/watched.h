@@ -1,6 +1,5 @@
-// The servers of somebody's ensemble, as they answer the word "srvr": an Ensemble that can be watched, and no
-// more (see Examiner::watch()). What they say is inferred: a server that answers nothing may be down, or out
-// of reach.
+// A read-only Ensemble for servers that run elsewhere (see Examiner::watch()). It polls each server with
+// "srvr". The states are inferred: a server that does not respond may be down or only unreachable.
 #pragma once
 
 #include "ensemble/ensemble.h"
@@ -10,9 +9,9 @@ namespace zk::examine {
 
 inline constexpr std::chrono::seconds kWatchEvery{1};
 
-std::shared_ptr<ensemble::Ensemble> watch(client::Options options, Duration every, Duration patience);
+std::shared_ptr<ensemble::Ensemble> watch(client::Options options, Duration every, Duration timeout);
 
-// What an answer tells of a server: its state, whether it serves, and the zxid.
+// Returns the server's state, whether it is serving, and its zxid, as far as the response shows them.
 ensemble::ServerView viewOf(const Probe::Outcome& outcome);
 
 } // namespace zk::examine

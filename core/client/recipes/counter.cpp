@@ -16,7 +16,7 @@ Result<Counter::Value> parse(const std::string& path, const Data& data) {
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value.number);
     if (error == std::errc() && end == text.data() + text.size()) return value;
     return Error{Errc::Malformed,
-                 Core::tr("%1 holds \"%2\", which is not a number", path, text.substr(0, 40))};
+                 Core::tr("%1 contains \"%2\", which is not a number", path, text.substr(0, 40))};
 }
 
 void write(Client& client, const std::string& path, std::int64_t number, std::int32_t version,
@@ -49,7 +49,8 @@ void increase(Client& client, const std::string& path, std::int64_t delta, Callb
             using Limits = std::numeric_limits<std::int64_t>;
             const std::int64_t number = value->number;
             if (delta > 0 ? number > Limits::max() - delta : number < Limits::min() - delta)
-                return done(Error{Errc::Malformed, Core::tr("%1: the sum does not fit into 64 bits", path)});
+                return done(
+                    Error{Errc::Malformed, Core::tr("%1: the result would overflow a 64-bit integer", path)});
             write(client, path, number + delta, value->version,
                   [&client, path, delta, done](const Result<Counter::Value>& written) {
                       if (!written && is(written.error(), ErrorCode::BadVersion))

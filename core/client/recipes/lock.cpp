@@ -54,7 +54,8 @@ void Lock::acquire(Callback<void> done) {
 void Lock::release(std::function<void()> done) {
     const auto alive = whole_.watch();
     if (state_ == LockState::Waiting)
-        become(LockState::Free, withdrawn(Core::tr("the lock was given up before it was held")));
+        become(LockState::Free,
+               withdrawn(Core::tr("the lock request was cancelled before the lock was acquired")));
     else if (state_ != LockState::Free)
         become(LockState::Free);
     if (!alive.expired()) seat_.leave(std::move(done));

@@ -155,7 +155,7 @@ void Presence::withdraw(std::function<void()> done) {
     const auto state = state_; // `done` and the callback of announce() may destroy this
     const auto told = std::exchange(state->done, {});
     state->withdraw(std::move(done));
-    if (told) told(withdrawn(Core::tr("it was withdrawn before it was there")));
+    if (told) told(withdrawn(Core::tr("the registration was cancelled before its znode was created")));
 }
 
 void Presence::onLost(std::function<void(const Error&)> callback) {

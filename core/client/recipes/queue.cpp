@@ -30,7 +30,7 @@ Queue::Queue(Client& client, std::string path) : client_(client), path_(std::mov
 void Queue::put(std::string data, int priority, Callback<std::string> done) {
     if (priority < 0 || priority > kLastPriority)
         return done(Error{make_error_code(boost::system::errc::invalid_argument),
-                          Core::tr("the priority %1 is not one of 0 to 999", priority)});
+                          Core::tr("priority %1 is out of range (0 to 999)", priority)});
     std::string digits = std::to_string(priority);
     digits.insert(0, 3 - digits.size(), '0');
     putEntry(client_, path_, std::string(kEntry) + digits + "-", data, std::move(done));

@@ -14,7 +14,7 @@ Result<CreatedWithParents> make(Client& client, CreateOp op) {
     return result;
 }
 
-TEST(Create, MakesTheAncestorsThatAreMissingAndTellsWhich) {
+TEST(Create, CreatesAndReportsMissingAncestors) {
     acts::FakeClient client;
     client.znodes["/a"] = {};
     const std::vector<jute::Acl> acl{{jute::kPermRead, {"world", "anyone"}}};
@@ -29,7 +29,7 @@ TEST(Create, MakesTheAncestorsThatAreMissingAndTellsWhich) {
     EXPECT_EQ(client.znodes["/a/b"].data, "");
 }
 
-TEST(Create, AnAncestorThatMayNotBeMadeEndsIt) {
+TEST(Create, FailsIfAnAncestorCannotBeCreated) {
     acts::FakeClient client;
     client.refusals["/"] = jute::ErrorCode::NoAuth;
     const auto made = make(client, {"/a/b", "value", jute::openAcl()});
@@ -37,7 +37,7 @@ TEST(Create, AnAncestorThatMayNotBeMadeEndsIt) {
     EXPECT_TRUE(is(made.error(), jute::ErrorCode::NoAuth));
 }
 
-TEST(Create, ALifetimeGoesWithItsModes) {
+TEST(Create, SendsTheTtlForTtlModes) {
     acts::FakeClient client;
     create(client, {"/a", {}, jute::openAcl(), jute::CreateMode::Ttl, std::chrono::seconds(5)},
            [](const Result<Created>& made) { EXPECT_TRUE(made); });

@@ -1,4 +1,4 @@
-// A session with servers that are too old for what it asks.
+// Tests a session with servers that are too old for some of its requests.
 #include "script.h"
 
 namespace zk::client {
@@ -20,7 +20,7 @@ class OlderServers : public testing::Test {
     void create(Client& client, jute::CreateMode mode = jute::CreateMode::Persistent) {
         client.create("/a", "x", jute::openAcl(), mode, noted());
     }
-    // What has been sent since; it stays in `sent`.
+    // Returns the newly sent requests, which also remain in `sent`.
     Ops ops() {
         sent = script.requests();
         Ops all;
@@ -28,7 +28,7 @@ class OlderServers : public testing::Test {
             all.push_back(request.op);
         return all;
     }
-    // The request in this place is answered so, and the next connection is made.
+    // Replies to the request at this index with the error, and then reconnects.
     void refuse(std::size_t index, ErrorCode code = ErrorCode::Unimplemented) {
         script.refuse(script.requests().at(index).xid, code);
         script.reopen();
@@ -39,19 +39,19 @@ class OlderServers : public testing::Test {
     Codes codes;
 };
 
-TEST_F(OlderServers, AreAskedOnceForWhatTheyDoNotKnow) {
+TEST_F(OlderServers, ReceiveAnUnsupportedRequestOnlyOnce) {
     script.use([&](Client& client) { client.getEphemerals("/", noted()); });
     refuse(0);
     script.use([&](Client& client) {
         client.getEphemerals("/", noted());
-        client.whoAmI(noted()); // which came later still
+        client.whoAmI(noted()); // This operation is newer still.
         client.checkWatches("/", jute::WatcherType::Any, noted());
     });
     EXPECT_EQ(codes, Codes(3, ErrorCode::Unimplemented));
     EXPECT_EQ(ops(), Ops{OpCode::CheckWatches});
 }
 
-TEST_F(OlderServers, TakeIdentitiesThoughTheyDoNotTellThem) {
+TEST_F(OlderServers, AcceptCredentialsWithoutSupportingWhoAmI) {
     script.use([&](Client& client) { client.whoAmI(noted()); });
     refuse(0);
     script.use([&](Client& client) { client.addAuth({"digest", "bob:pw"}, noted()); });
@@ -60,7 +60,7 @@ TEST_F(OlderServers, TakeIdentitiesThoughTheyDoNotTellThem) {
     EXPECT_EQ(codes, (Codes{ErrorCode::Unimplemented, ErrorCode::Ok}));
 }
 
-TEST_F(OlderServers, AreAskedAgainForTheReadsThatTheirRefusalHasOvertaken) {
+TEST_F(OlderServers, ReceiveUnansweredReadsAgain) {
     script.use([&](Client& client) {
         client.getData("/", {}, noted());
         client.whoAmI(noted());
@@ -75,9 +75,9 @@ TEST_F(OlderServers, AreAskedAgainForTheReadsThatTheirRefusalHasOvertaken) {
               (Codes{ErrorCode::Ok, ErrorCode::Unimplemented, ErrorCode::Unimplemented, ErrorCode::Ok}));
 }
 
-TEST_F(OlderServers, AreNotAskedAgainForAWriteThatTheyMayHaveCarriedOut) {
+TEST_F(OlderServers, DoNotReceiveAnUnansweredWriteAgain) {
     script.use([&](Client& client) {
-        client.getData("/", {}, noted()); // which would see the write
+        client.getData("/", {}, noted()); // If it were resent, this read could see the later write.
         client.whoAmI(noted());
         create(client);
         client.sync("/", noted());
@@ -87,7 +87,7 @@ TEST_F(OlderServers, AreNotAskedAgainForAWriteThatTheyMayHaveCarriedOut) {
     EXPECT_EQ(ops(), Ops{OpCode::Sync});
 }
 
-TEST_F(OlderServers, CreateWithoutAStatAllThatWasAskedOfThem) {
+TEST_F(OlderServers, ReceivePendingCreatesInTheOlderForm) {
     script.use([&](Client& client) {
         create(client);
         create(client);
@@ -102,8 +102,8 @@ TEST_F(OlderServers, CreateWithoutAStatAllThatWasAskedOfThem) {
     EXPECT_EQ(ops(), Ops{OpCode::Create});
 }
 
-// By it the console knows a znode again, to undo its creation.
-TEST_F(OlderServers, TellTheZxidOfACreationInTheHeadOfTheirAnswer) {
+// The console uses the czxid to identify the znode when it undoes the creation.
+TEST_F(OlderServers, ReportTheCzxidInTheReplyHeader) {
     jute::Stat stat;
     script.use([&](Client& client) {
         client.create("/a", "x", jute::openAcl(), jute::CreateMode::Ephemeral,
@@ -130,7 +130,7 @@ TEST_F(OlderServers, CreateInAMultiToo) {
     EXPECT_EQ(codes, Codes{ErrorCode::MarshallingError}) << "it has no third form";
 }
 
-TEST_F(OlderServers, AreNotThoseThatCanReadAMultiInNeitherForm) {
+TEST_F(OlderServers, AreNotAssumedIfBothFormsOfAMultiFail) {
     script.use([&](Client& client) { client.multi({CreateOp{"/a", "x", jute::openAcl()}}, noted()); });
     refuse(0, ErrorCode::MarshallingError);
     script.refuse(script.requests().at(0).xid, ErrorCode::MarshallingError);
@@ -142,7 +142,7 @@ TEST_F(OlderServers, AreNotThoseThatCanReadAMultiInNeitherForm) {
     EXPECT_EQ(ops(), (Ops{OpCode::Create2, OpCode::WhoAmI}));
 }
 
-TEST_F(OlderServers, AreNotThoseThatOnlyHaveNoLifetimes) {
+TEST_F(OlderServers, AreNotAssumedIfOnlyTtlIsDisabled) {
     script.use([&](Client& client) {
         client.createTtl("/a", "x", jute::openAcl(), jute::CreateMode::Ttl, 1s, noted());
     });

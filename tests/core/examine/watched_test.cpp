@@ -1,4 +1,4 @@
-// An ensemble of which nothing is known but what its servers answer.
+// Tests monitoring an ensemble through its servers' responses to "srvr".
 #include "examine/watched.h"
 #include "tests/core/local/labs.h"
 
@@ -15,7 +15,7 @@ ensemble::ServerView viewOfAnswer(const std::string& answer) {
     return viewOf(outcome);
 }
 
-TEST(Watched, ReadsWhatAServerSaysOfItself) {
+TEST(Watched, ParsesTheSrvrResponse) {
     const auto leader = viewOfAnswer("Zookeeper version: 3.8.0\nZxid: 0x500000007\nMode: leader\n");
     EXPECT_EQ(leader.state, ServerState::Leading);
     EXPECT_EQ(leader.zxid, Zxid(5, 7));
@@ -29,7 +29,7 @@ TEST(Watched, ReadsWhatAServerSaysOfItself) {
     EXPECT_NE(quiet.problem.english().find("4lw.commands.whitelist"), std::string::npos);
 }
 
-TEST(Watched, TellsHowAnEnsembleOfOthersStandsWhileSomebodyLooks) {
+TEST(Watched, ReportsServerStatesWhileThereIsAListener) {
     Directory directory;
     const auto lab = openLab(options(directory));
     ASSERT_TRUE(lab.has_value()) << lab.error().message();

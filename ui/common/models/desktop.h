@@ -1,9 +1,9 @@
-// What the desktop's own settings say, where Qt 6.4 does not tell. Any thread.
+// Desktop settings that Qt 6.4 does not expose. The function may be called on any thread.
 #pragma once
 
 namespace viv {
 
-// Has the user chosen dark windows for programs? Known of Windows; false elsewhere.
+// Returns true if the user has chosen dark mode for applications. Always false except on Windows.
 bool desktopIsDark();
 
 } // namespace viv

@@ -194,14 +194,15 @@ QString Settings::problem() const {
     if (found.problem)
         return oneAfterTheOther(
             {fromCore(found.problem),
-             tr("The settings file is left unchanged, so your changes are not saved. Correct it and restart "
-                "Vivarium, or choose another folder with --settings."),
+             tr("The settings file will not be overwritten, so your changes are not saved. Correct the file "
+                "and restart Vivarium, or choose another directory with --settings."),
              file_->contains(kConnectionsIncompleteKey)
-                 ? tr("Until then, connections open read-only, because the file may mark them as production.")
+                 ? tr("Until the file is corrected, connections open read-only, because it may mark them as "
+                      "production.")
                  : QString()});
     if (!file_->isWritable())
-        return tr("The settings in %1 cannot be written, so what you change now is not saved. Make the "
-                  "folder writable, or choose another one with --settings.")
+        return tr("Cannot write the settings file %1, so your changes will not be saved. Make its directory "
+                  "writable, or choose another directory with --settings.")
             .arg(QDir::toNativeSeparators(path_));
     if (!found.warning) return {};
     return oneAfterTheOther({fromCore(found.warning), tr("This setting is ignored.")});
@@ -209,8 +210,8 @@ QString Settings::problem() const {
 
 QString Settings::notKeptSentence() const {
     if (file_->contains(kSettingsProblemKey)) return problem();
-    return tr("The settings in %1 could not be written, so your last change holds only until you quit. Free "
-              "some space on the disk, or make the file writable; then make the change again.")
+    return tr("Could not write the settings file %1, so your last change will be lost when you quit. Free "
+              "some disk space or make the file writable, then repeat the change.")
         .arg(QDir::toNativeSeparators(path_));
 }
 

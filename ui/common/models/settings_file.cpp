@@ -186,10 +186,10 @@ class Reader {
         if (section == u"connections" && numbered) return readConnectionEntry(connections_[number], entry);
         if (section == u"connections" && name == u"size") return;
         if (section == u"connections" || isOneOf(name, {"hosts", "host", "readonly", "tls", "ssl", "tunnel"}))
-            return reportIncomplete(
-                entry.line, zk::Core::tr("the keys of a connection belong in the section [connections] and "
-                                         "start with its number, as in %1",
-                                         std::string_view("1\\hosts")));
+            return reportIncomplete(entry.line,
+                                    zk::Core::tr("connection keys must be in the [connections] section and "
+                                                 "start with the connection's number, as in %1",
+                                                 std::string_view("1\\hosts")));
         if (section.isEmpty() && name == u"schema") return readSchema(entry);
         if (section.isEmpty() || section == u"choices")
             for (const ChoiceRule& rule : Settings::rules())
@@ -248,7 +248,7 @@ class Reader {
     void checkHosts(const Saved& saved) {
         const QString hosts = saved.values.value(QStringLiteral("hosts")).toString();
         if (hosts.isEmpty())
-            return reportIncomplete(saved.line, zk::Core::tr("this connection has no hosts"));
+            return reportIncomplete(saved.line, zk::Core::tr("this connection has no \"hosts\" key"));
         if (hosts.contains(QChar::ReplacementCharacter)) incomplete_ = true;
         if (const auto parsed = zk::client::parseConnectString(hosts.toStdString()); !parsed)
             reportIncomplete(saved.line, parsed.error().sentence());

@@ -4,18 +4,18 @@
 
 namespace viv {
 
-static constexpr int kPatienceForOthersMs = 2000; // another window holds the lock for some milliseconds
+static constexpr int kLockTimeoutMs = 2000; // Another window holds the lock for only a few milliseconds.
 
 bool isWritten(const QSettings& file) {
-    // One of its own: a QSettings that has failed once says so for ever.
+    // A new object is needed because QSettings never clears an error status.
     QSettings fresh(file.fileName(), file.format());
     fresh.sync();
     return fresh.status() == QSettings::NoError;
 }
 
 bool changeShared(QSettings& file, const std::function<void()>& change) {
-    QLockFile alone(file.fileName() + QStringLiteral(".changing"));
-    alone.tryLock(kPatienceForOthersMs); // where nobody can lock, nobody can write either: that is told below
+    QLockFile lock(file.fileName() + QStringLiteral(".changing"));
+    lock.tryLock(kLockTimeoutMs); // If the lock cannot be created, writing fails too, and that is reported.
     file.sync();
     change();
     return isWritten(file);

@@ -1,6 +1,5 @@
-// How several windows keep lists in one settings file without losing one another's entries: each changes its
-// one entry in what stands there at that moment, under a lock, and everything is written at once or not at
-// all.
+// Lets several windows edit lists in one settings file without losing each other's entries. Each window
+// takes a lock, reloads the file, changes its own entry, and writes the file atomically.
 #pragma once
 
 #include <QSettings>
@@ -9,12 +8,11 @@
 
 namespace viv {
 
-// `change` runs with what other windows and processes have written by now, and changes the file through its
-// own reference to it. False where the disk did not take it: until the program ends it holds here
-// nevertheless.
+// Reloads `file`, calls `change` to modify it, and writes it. Returns false if writing fails; the change then
+// remains in effect only until the program exits.
 bool changeShared(QSettings& file, const std::function<void()>& change);
 
-// Whether everything that was set in this program stands on the disk. What does not is tried once more.
+// Retries any unwritten changes, and returns true if all settings of this process are on disk.
 bool isWritten(const QSettings& file);
 
 } // namespace viv

@@ -1,5 +1,5 @@
-// CutLabel: one line of text that may have less room than it needs, such as a path or a name. It is cut in
-// the middle with "…" then, and the pointer that rests on it shows the whole. text() is always the whole.
+// CutLabel: a single-line label for text that may not fit, such as a path. It elides the middle of the text
+// and shows the full text in a tooltip. text() always returns the full text.
 #pragma once
 
 #include <QLabel>

@@ -18,7 +18,7 @@ FileField::FileField(const QString& name, const QString& placeholder, const QStr
     setFocusProxy(line_);
     auto* choose = new QToolButton(this);
     choose->setIcon(icon(QStringLiteral("folder")));
-    choose->setToolTip((filter.isEmpty() ? tr("Choose a folder: %1") : tr("Choose a file: %1")).arg(name));
+    choose->setToolTip((filter.isEmpty() ? tr("Choose a directory: %1") : tr("Choose a file: %1")).arg(name));
     choose->setAccessibleName(choose->toolTip());
     connect(line_, &QLineEdit::textChanged, this, &FileField::changed);
     connect(choose, &QToolButton::clicked, this, [this, name, filter] {

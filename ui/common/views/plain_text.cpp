@@ -11,7 +11,7 @@
 namespace viv {
 namespace {
 
-// Every widget is polished before it is measured or drawn for the first time; a tooltip is a label, too.
+// Qt polishes every widget before it is first measured or drawn. Tooltips are labels, so they are covered.
 class PlainLabels : public QObject {
   public:
     using QObject::QObject;
@@ -40,7 +40,7 @@ QString inLines(const QString& text, const QFont& font, int width) {
         QTextLayout layout(paragraph, font);
         layout.beginLayout();
         QTextLine line = layout.createLine();
-        if (!line.isValid()) lines += paragraph; // an empty one
+        if (!line.isValid()) lines += paragraph; // The paragraph is empty.
         for (; line.isValid(); line = layout.createLine()) {
             line.setLineWidth(std::max(width, 1));
             lines += paragraph.mid(line.textStart(), line.textLength()).trimmed();

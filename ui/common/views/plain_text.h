@@ -1,5 +1,5 @@
-// Names and values of znodes are text, whatever letters they are made of. Qt takes a label's text for markup
-// where it looks like some: from then on no label and no tooltip of the program does.
+// Forces plain text in all labels and tooltips. By default, Qt renders text that looks like HTML as markup,
+// but the names and values of znodes must be shown literally.
 #pragma once
 
 #include <QFont>
@@ -9,10 +9,10 @@ class QApplication;
 
 namespace viv {
 
-// Once, before there is a window. What is meant to be laid out stands in a QTextBrowser.
+// Call this once, before creating a window. Use a QTextBrowser for rich text.
 void keepLabelsPlain(QApplication& application);
 
-// The text in lines that are no wider than that, for tips and buttons: they break none themselves.
+// Returns the text wrapped to `width` pixels, for tooltips and buttons, which do not wrap text themselves.
 QString inLines(const QString& text, const QFont& font, int width);
 
 } // namespace viv

@@ -47,10 +47,10 @@ void Question::ask(const QString& sentence, const QString& yes, std::function<vo
     if (focus == Focus::Takes) yes_->setFocus();
 }
 
-// A label that wraps gives way where the window is small, and its last line with it.
+// Reserves the height of the wrapped text. Otherwise a small window would clip its last line.
 void Question::makeRoom() {
     const int width = layout()->contentsRect().width();
-    text_->setMinimumHeight(width > 0 ? std::max(0, text_->heightForWidth(width)) : 0); // it has no place yet
+    text_->setMinimumHeight(width > 0 ? std::max(0, text_->heightForWidth(width)) : 0); // 0 before layout
 }
 
 void Question::resizeEvent(QResizeEvent*) {

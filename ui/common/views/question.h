@@ -1,5 +1,5 @@
-// Question: asks or offers something where it arose: a sentence, the answer that does it, and one that does
-// not. Escape is the second.
+// Question: an inline prompt with a message, a button that accepts, and a button that declines. Escape also
+// declines.
 #pragma once
 
 #include <QFrame>
@@ -17,7 +17,7 @@ class Question : public QFrame {
   public:
     explicit Question(QWidget* parent = nullptr);
 
-    // Takes the place of what was asked before. With `focus` the answer can be given by a key at once.
+    // A new prompt replaces the previous one. With Focus::Takes, it can be answered by keyboard at once.
     enum class Focus { Takes, Leaves };
     void ask(const QString& sentence, const QString& yes, std::function<void()> onYes, Focus focus);
     void end() { hide(); }

@@ -18,7 +18,7 @@ QuietMessage::QuietMessage(QWidget& place, Placement placement)
     : QFrame(&place), placement_(placement), text_(new CutLabel(this)),
       undo_(new QPushButton(tr("&Undo"), this)) {
     setObjectName(QStringLiteral("quietMessage"));
-    setAccessibleName(tr("What was done"));
+    setAccessibleName(tr("Last completed operation"));
     setAutoFillBackground(true);
     undo_->setObjectName(QStringLiteral("undoThis"));
     undo_->setFlat(true);

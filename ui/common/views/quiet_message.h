@@ -1,5 +1,5 @@
-// QuietMessage: what has just been done, for some seconds, over the lower edge of the work and with a way
-// back. It moves nothing and asks for nothing; problems stand in the NoticeBar.
+// QuietMessage: confirms a completed operation for a few seconds, with an optional Undo button. It does not
+// move other widgets or require a response. Problems are shown in the NoticeBar instead.
 #pragma once
 
 #include <QFrame>
@@ -16,13 +16,13 @@ class QuietMessage : public QFrame {
     Q_OBJECT
 
   public:
-    static constexpr int kShownMs = 8000; // as long as the pointer or the focus is elsewhere
+    static constexpr int kShownMs = 8000; // The message stays longer while it has the pointer or the focus.
 
     // An overlay floats above the lower edge of `place`. Otherwise the caller adds the message to a layout.
     enum class Placement { Overlay, InLayout };
     explicit QuietMessage(QWidget& place, Placement placement = Placement::Overlay);
 
-    // `undo`: null where there is no way back.
+    // Shows the message. If `undo` is null, there is no Undo button.
     void tell(const QString& sentence, std::function<void()> undo = {});
     QString sentence() const;
 

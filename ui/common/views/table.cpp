@@ -132,7 +132,7 @@ void Table::contextMenuEvent(QContextMenuEvent* event) {
     QMenu menu(this);
     menu.addAction(icon(QStringLiteral("copy")), tr("Copy “%1”").arg(cell.data().toString().left(60)),
                    [text = cell.data().toString()] { QGuiApplication::clipboard()->setText(text); });
-    menu.addAction(tr("Copy the row"), this, &Table::copyRow);
+    menu.addAction(tr("Copy row"), this, &Table::copyRow);
     menu.exec(event->globalPos());
 }
 

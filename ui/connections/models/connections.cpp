@@ -272,7 +272,7 @@ QVariant Connections::data(const QModelIndex& index, int role) const {
     case Qt::ToolTipRole: return QStringLiteral("%1\n%2\n%3").arg(one.name, one.hosts, one.notes).trimmed();
     case Qt::AccessibleTextRole:
         return tr("%1, %2, %3")
-            .arg(one.name, kindWord(one.kind), one.readOnly ? tr("read-only") : tr("not locked"));
+            .arg(one.name, kindWord(one.kind), one.readOnly ? tr("read-only") : tr("writable"));
     default: return {};
     }
 }

@@ -22,7 +22,7 @@ QString stepWord(zk::ensemble::Step step) {
     using zk::ensemble::Step;
     switch (step) {
     case Step::Tunnel: return DiagnosisModel::tr("SSH tunnel");
-    case Step::Name: return DiagnosisModel::tr("Name");
+    case Step::Name: return DiagnosisModel::tr("Name lookup");
     case Step::Tcp: return DiagnosisModel::tr("TCP");
     case Step::Tls: return DiagnosisModel::tr("TLS");
     case Step::Word: return DiagnosisModel::tr("Four-letter word");
@@ -108,9 +108,9 @@ QVariant DiagnosisModel::headerData(int section, Qt::Orientation orientation, in
     switch (section) {
     case Step: return tr("Step");
     case Server: return tr("Server");
-    case Outcome: return tr("Outcome");
+    case Outcome: return tr("Status");
     case Time: return tr("Time");
-    default: return tr("Result");
+    default: return tr("Details");
     }
 }
 

@@ -83,12 +83,12 @@ zk::Result<zk::client::Options> optionsOf(const Connection& connection, const Se
             {"digest", (user + QLatin1Char(':') + secrets.of(passwordOf(user))).toStdString()});
     if (connection.tls.on) {
         if (connection.tls.certificate.isEmpty() && !connection.tls.key.isEmpty())
-            return wrong(Connections::tr("Choose the certificate of the key, too."));
+            return wrong(Connections::tr("Choose the client certificate that belongs to this key."));
         options.tls = tlsOf(connection.tls, secrets.of(keyPassword()));
     }
     if (connection.tunnel.on) {
         if (connection.tunnel.host.isEmpty())
-            return wrong(Connections::tr("Enter the machine that the SSH tunnel goes through."));
+            return wrong(Connections::tr("Enter the SSH host for the tunnel."));
         options.tunnel.emplace();
         options.tunnel->host = connection.tunnel.host.toStdString();
         options.tunnel->port = std::uint16_t(connection.tunnel.port);

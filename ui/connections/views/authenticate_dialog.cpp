@@ -19,8 +19,8 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     setObjectName(QStringLiteral("authenticate"));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(420);
-    auto* why = new QLabel(tr("The ACL of %1 does not let this connection in. Enter a user and password that "
-                              "it names. They hold for this session.")
+    auto* why = new QLabel(tr("The ACL of %1 denies access to this connection. Enter the name and password "
+                              "of a user that the ACL lists. The credentials are valid for this session.")
                                .arg(path),
                            this);
     why->setWordWrap(true);
@@ -64,7 +64,7 @@ void AuthenticateDialog::authenticate() {
     session_->authenticate(identity, this, [this](const zk::Result<void>& result) {
         if (result) return accept();
         problem_->setText(
-            tr("The server did not accept this identity: %1").arg(fromCore(result.error().sentence())));
+            tr("The server rejected these credentials: %1").arg(fromCore(result.error().sentence())));
         problem_->show();
         yes_->setEnabled(true);
     });

@@ -30,7 +30,7 @@ QString validity(const zk::CertificateInfo& one) {
     const QString span = CertificateDialog::tr("%1 to %2").arg(dateOf(one.notBefore), dateOf(one.notAfter));
     if (now.toSecsSinceEpoch() < one.notBefore) return CertificateDialog::tr("%1 (not valid yet)").arg(span);
     if (now.toSecsSinceEpoch() > one.notAfter) return CertificateDialog::tr("%1 (EXPIRED)").arg(span);
-    return CertificateDialog::tr("%1 (%2 days left)").arg(span).arg(days);
+    return CertificateDialog::tr("%1 (expires in %Ln days)", nullptr, int(days)).arg(span);
 }
 
 } // namespace
@@ -43,7 +43,7 @@ CertificateDialog::CertificateDialog(std::vector<zk::CertificateInfo> chain, QWi
                                       : tr("Chain of %1 certificates").arg(chain_.size()));
     setAttribute(Qt::WA_DeleteOnClose);
     resize(980, 500);
-    list_->setAccessibleName(tr("Certificates, from the server's own to its authority's"));
+    list_->setAccessibleName(tr("Certificate chain, starting with the server's certificate"));
     list_->setUniformItemSizes(true);
     list_->setFixedHeight(kRowHeight * std::min(int(chain_.size()), 4) + 8);
     list_->setVisible(chain_.size() > 1);
@@ -52,7 +52,7 @@ CertificateDialog::CertificateDialog(std::vector<zk::CertificateInfo> chain, QWi
     for (int row = 0; row < list_->count(); ++row)
         list_->item(row)->setSizeHint({0, kRowHeight});
     details_->setHorizontalHeaderLabels({tr("Field"), tr("Value")});
-    auto* table = new Table(tr("Fields of the certificate"), {1}, this);
+    auto* table = new Table(tr("Certificate fields"), {1}, this);
     table->setModel(details_);
     table->header()->resizeSection(0, 170);
     auto* copy = new QPushButton(icon(QStringLiteral("copy")), tr("&Copy as PEM"), this);
@@ -84,16 +84,16 @@ void CertificateDialog::showAt(int row) {
     };
     say(tr("Subject"), fromUtf8(one.subject));
     say(tr("Issuer"),
-        one.subject == one.issuer ? tr("%1 (itself)").arg(fromUtf8(one.issuer)) : fromUtf8(one.issuer));
-    if (one.names.empty()) say(tr("Issued to"), tr("only the name in the subject"));
+        one.subject == one.issuer ? tr("%1 (self-signed)").arg(fromUtf8(one.issuer)) : fromUtf8(one.issuer));
+    if (one.names.empty()) say(tr("Issued to"), tr("only the name in the Subject field"));
     for (const std::string& name : one.names)
         say(tr("Issued to"), fromUtf8(name));
-    say(tr("Valid"), validity(one));
+    say(tr("Validity"), validity(one));
     say(tr("SHA-256 fingerprint"), fromUtf8(one.fingerprint));
     say(tr("Serial number"), fromUtf8(one.serial));
     say(tr("Key"), fromUtf8(one.key));
     say(tr("Signature"), fromUtf8(one.signature));
-    say(tr("Authority"), one.authority ? tr("yes: it may sign others") : tr("no"));
+    say(tr("Certificate authority"), one.authority ? tr("yes, it can sign other certificates") : tr("no"));
 }
 
 } // namespace viv

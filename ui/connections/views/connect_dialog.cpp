@@ -99,7 +99,7 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
       group_(new QComboBox(this)), colour_(new QComboBox(this)), form_(new QFormLayout),
       chroot_(new QLineEdit(this)), name_(new QLineEdit(this)), notes_(new QLineEdit(this)),
       timeout_(new QSpinBox(this)), readOnly_(new QCheckBox(this)),
-      keep_(new QCheckBox(tr("&Keep its passwords in the system's keychain"), this)),
+      keep_(new QCheckBox(tr("&Keep passwords in the system keychain"), this)),
       keepHistory_(new QCheckBox(tr("Keep undo histor&y on disk"), this)), care_(new QLabel(this)),
       note_(new QLabel(this)), problem_(new QLabel(this)), connect_(nullptr), diagnose_(nullptr),
       pages_(new QTabWidget(this)), identities_(new IdentitiesPage(this)), tls_(new TlsPage(this)),
@@ -109,15 +109,15 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     pages_->setObjectName(QStringLiteral("pages"));
     pages_->setDocumentMode(true);
     pages_->tabBar()->setDrawBase(false);
-    pages_->setAccessibleName(tr("Parts of the connection"));
+    pages_->setAccessibleName(tr("Connection settings"));
     pages_->tabBar()->setAccessibleName(pages_->accessibleName());
     pages_->addTab(makeGeneral(recent), tr("&General"));
     pages_->addTab(scrolling(identities_), tr("&Identities"));
     pages_->addTab(tls_, tr("&TLS"));
     pages_->addTab(tunnel_, tr("SSH &tunnel"));
     keep_->setObjectName(QStringLiteral("keepSecrets"));
-    keep_->setToolTip(
-        tr("Passwords are never written to a file. Without a keychain, you are asked for them each time."));
+    keep_->setToolTip(tr("Passwords are never written to a file. Without a keychain, you must enter them "
+                         "each time you connect."));
     keepHistory_->setObjectName(QStringLiteral("keepHistory"));
     keepHistory_->setChecked(true);
     keepHistory_->setToolTip(tr("The history contains the previous values of the znodes that you change. If "
@@ -151,7 +151,7 @@ void ConnectDialog::makeButtons() {
     makePrimary(*connect_);
     save_ = buttons->addButton(tr("&Save only"), QDialogButtonBox::ApplyRole);
     save_->setObjectName(QStringLiteral("saveOnly"));
-    save_->setToolTip(tr("Save it without connecting"));
+    save_->setToolTip(tr("Save the connection without connecting"));
     save_->setAutoDefault(false);
     connect(save_, &QPushButton::clicked, this, [this] {
         savesOnly_ = true;
@@ -159,7 +159,7 @@ void ConnectDialog::makeButtons() {
     });
     diagnose_ = buttons->addButton(tr("&Diagnose\u2026"), QDialogButtonBox::HelpRole);
     diagnose_->setObjectName(QStringLiteral("diagnose"));
-    diagnose_->setToolTip(tr("Try each step, and see which one fails"));
+    diagnose_->setToolTip(tr("Test the connection step by step to find the cause of a failure"));
     connect(diagnose_, &QPushButton::clicked, this, &ConnectDialog::diagnosisAsked);
     connect(tls_, &TlsPage::filesAsked, this, &ConnectDialog::filesAsked);
     connect(tls_, &TlsPage::serverAsked, this, &ConnectDialog::serverAsked);
@@ -174,7 +174,7 @@ QWidget* ConnectDialog::makeGeneral(const QStringList& recent) {
     auto* fromFile = new QToolButton(page);
     fromFile->setObjectName(QStringLiteral("fromZooCfg"));
     fromFile->setIcon(icon(QStringLiteral("folder")));
-    fromFile->setToolTip(tr("Take the hosts from a zoo.cfg"));
+    fromFile->setToolTip(tr("Read the hosts from a zoo.cfg file"));
     fromFile->setAccessibleName(fromFile->toolTip());
     connect(fromFile, &QToolButton::clicked, this, &ConnectDialog::readZooCfg);
     auto* hosts = new QHBoxLayout;
@@ -187,7 +187,7 @@ QWidget* ConnectDialog::makeGeneral(const QStringList& recent) {
     form_->addRow(tr("&Hosts"), hosts);
     static_cast<QLabel*>(form_->labelForField(hosts))->setBuddy(hosts_);
     form_->addRow(tr("C&hroot"), chroot_);
-    addTwoFields(*form_, *page, tr("Ki&nd"), kind_, tr("Session time&out"), timeout_);
+    addTwoFields(*form_, *page, tr("E&nvironment"), kind_, tr("Session time&out"), timeout_);
     form_->addRow(QString(), readOnly_);
     form_->addRow(QString(), care_);
     form_->addRow(tr("&Save as"), name_);
@@ -222,14 +222,14 @@ void ConnectDialog::makeFields(const QStringList& recent) {
     for (const Kind kind : {Kind::Development, Kind::Test, Kind::Production})
         kind_->addItem(kindWord(kind), int(kind));
     kind_->setObjectName(QStringLiteral("kind"));
-    kind_->setAccessibleName(tr("Kind"));
+    kind_->setAccessibleName(tr("Environment"));
     readOnly_->setObjectName(QStringLiteral("readOnly"));
-    readOnly_->setText(tr("&Read-only: nothing can be changed over this connection"));
+    readOnly_->setText(tr("&Read-only: block all writes on this connection"));
     care_->setObjectName(QStringLiteral("care"));
     care_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     care_->setWordWrap(true);
     name_->setObjectName(QStringLiteral("saveAs"));
-    name_->setPlaceholderText(tr("a name, to find it again"));
+    name_->setPlaceholderText(tr("enter a name to save this connection"));
     name_->setAccessibleName(tr("Save as"));
     group_->setEditable(true);
     if (saved_ != nullptr) group_->addItems(saved_->groups());
@@ -350,10 +350,11 @@ QString ConnectDialog::careText() const {
     if (known_.name.isEmpty() || known_.name == name_->text().trimmed()) return {};
     if (known_.hosts.isEmpty())
         return tr("The saved connections cannot be read, so these may be production servers.");
-    const QString whose =
-        tr("These are servers of “%1”, %2").arg(known_.name, kindWord(known_.kind).toLower());
-    return readOnly_->isChecked() ? tr("%1: nothing can be changed while “Read-only” is on.").arg(whose)
-                                  : tr("%1: what you change here is changed there, too.").arg(whose);
+    const QString text = readOnly_->isChecked() ? tr("These servers belong to the saved connection “%1” "
+                                                     "(%2). Writes are blocked while “Read-only” is on.")
+                                                : tr("These servers belong to the saved connection “%1” "
+                                                     "(%2). Your changes will affect its data.");
+    return text.arg(known_.name, kindWord(known_.kind).toLower());
 }
 
 void ConnectDialog::treatAs(const Connection& like) {
@@ -370,8 +371,8 @@ void ConnectDialog::say(const QString& sentence) {
 }
 
 void ConnectDialog::readZooCfg() {
-    const QString path = QFileDialog::getOpenFileName(this, tr("Take the hosts from a zoo.cfg"), {},
-                                                      tr("ZooKeeper's configuration (*.cfg);;All files (*)"));
+    const QString path = QFileDialog::getOpenFileName(this, tr("Read the hosts from a zoo.cfg file"), {},
+                                                      tr("ZooKeeper configuration (*.cfg);;All files (*)"));
     if (path.isEmpty()) return;
     const auto text = zk::readTextFile(path.toStdString(), zk::kSmallFileLimit);
     if (!text) return say(fromCore(text.error().sentence()));
@@ -384,10 +385,10 @@ void ConnectDialog::readZooCfg() {
 QString ConnectDialog::problemOf(const Connection& entered) {
     const std::string chroot = chroot_->text().trimmed().toStdString();
     if (const zk::Sentence fault = chroot.empty() ? zk::Sentence() : zk::tree::pathFault(chroot); fault)
-        return tr("The chroot is not a path: %1").arg(fromCore(fault));
+        return tr("The chroot is not a valid path: %1").arg(fromCore(fault));
     if (const QString problem = identities_->problem(); !problem.isEmpty()) return problem;
     const Secrets given = secrets();
-    if (!given.suffice(entered)) return tr("The key is encrypted: give its password, on the page TLS.");
+    if (!given.suffice(entered)) return tr("The key is encrypted. Enter its password on the TLS tab.");
     auto options = optionsOf(entered, given);
     if (!options) return fromCore(options.error().sentence());
     options_ = *options;
@@ -401,7 +402,8 @@ void ConnectDialog::judge() {
     const bool withHosts = hasChroot(hosts_->currentText());
     if (withHosts) chroot_->clear();
     chroot_->setEnabled(!withHosts);
-    chroot_->setPlaceholderText(withHosts ? tr("given after the hosts") : tr("none: the whole tree"));
+    chroot_->setPlaceholderText(withHosts ? tr("already set in the Hosts field")
+                                          : tr("none (show the whole tree)"));
     const QString care = careText();
     care_->setText(care);
     form_->setRowVisible(care_, !care.isEmpty());

@@ -231,8 +231,9 @@ void ConnectionTabs::treatAsMembers(Browser& browser, const Connection& members)
     treat(tab, care);
     showCurrent();
     const Connection* known = saved_->sharingServers(members);
-    browser.say(tr("This is the same ensemble as “%1” (%2), so this connection is treated in the same way.")
-                    .arg(known->name, kindWord(known->kind).toLower()));
+    browser.say(
+        tr("This is the same ensemble as “%1” (%2), so the same write protection applies to this connection.")
+            .arg(known->name, kindWord(known->kind).toLower()));
 }
 
 QString ConnectionTabs::title(int tab) const {
@@ -312,14 +313,13 @@ void ConnectionTabs::showMenu(const QPoint& where) {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const bool isSaved = saved_ != nullptr && saved_->rowOf(browserOf(tab)->connection().name) >= 0;
-    menu->addAction(isSaved ? tr("&Edit\u2026") : tr("&Edit, or save under a name\u2026"), this,
-                    [this, session] {
-                        if (session) Q_EMIT changeAsked(session);
-                    });
+    menu->addAction(isSaved ? tr("&Edit\u2026") : tr("&Edit or save\u2026"), this, [this, session] {
+        if (session) Q_EMIT changeAsked(session);
+    });
     menu->addAction(tr("&Diagnose\u2026"), this, [this, session] {
         if (session) Q_EMIT diagnosisAsked(session);
     });
-    QAction* certificate = menu->addAction(tr("Certificate of the &server\u2026"), this, [this, session] {
+    QAction* certificate = menu->addAction(tr("&Server certificate\u2026"), this, [this, session] {
         if (session) Q_EMIT certificateAsked(session);
     });
     certificate->setEnabled(session->options().tls.has_value());

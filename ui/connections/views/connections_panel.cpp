@@ -66,7 +66,7 @@ ConnectionsPanel::ConnectionsPanel(QWidget* parent)
     makeCaption(*title);
     auto* add = new QToolButton(this);
     add->setIcon(icon(QStringLiteral("add")));
-    add->setToolTip(tr("Connect, and save the connection under a name"));
+    add->setToolTip(tr("Add a connection"));
     add->setAccessibleName(add->toolTip());
     connect(add, &QToolButton::clicked, this, &ConnectionsPanel::addAsked);
     auto* hint = static_cast<QLabel*>(hint_);
@@ -136,7 +136,7 @@ void ConnectionsPanel::showMenu(const QPoint& where) {
     menu->addAction(tr("Edit\u2026"), this, [this, one] { Q_EMIT editAsked(one); });
     menu->addAction(tr("Duplicate\u2026"), this, [this, one] {
         Connection copy = one;
-        copy.name = tr("%1, copy").arg(one.name);
+        copy.name = tr("%1 (copy)").arg(one.name);
         Q_EMIT addLikeAsked(copy);
     });
     menu->addAction(tr("Diagnose\u2026"), this, [this, one] { Q_EMIT diagnosisAsked(one); });

@@ -61,7 +61,9 @@ void Connector::withSecrets(const Connection& connection, Then then) {
         const auto take = [then, name, held](const Keychain::Reading& reading) {
             if (reading.found) held->found.byName[name] = reading.secret;
             if (!reading.problem.isEmpty())
-                return then(held->found, tr("Enter the passwords: %1.").arg(reading.problem));
+                return then(
+                    held->found,
+                    tr("Cannot read the saved passwords: %1. Enter them to connect.").arg(reading.problem));
             held->next();
         };
         ports_.keychain->read(
@@ -70,8 +72,8 @@ void Connector::withSecrets(const Connection& connection, Then then) {
                 ports_.keychain->read(
                     formerlyInKeychain(connection, name), this, [connection, held, take](const auto& former) {
                         if (former.found)
-                            held->note = tr("These passwords were saved for “%1”, without its hosts. Check "
-                                            "the hosts before you send them.")
+                            held->note = tr("An older version saved these passwords for “%1” without "
+                                            "recording the hosts. Check the hosts before you connect.")
                                              .arg(connection.name);
                         take(former);
                     });
@@ -134,7 +136,8 @@ void Connector::finish(zk::client::Options options, const Connection& connection
 void Connector::keep(const Connection& connection, const Secrets& secrets) {
     if (connection.name.isEmpty() || ports_.keychain == nullptr) {
         if (connection.keepSecrets)
-            Q_EMIT said(tr("This system has no keychain, so you are asked for the passwords each time."));
+            Q_EMIT said(
+                tr("This system has no keychain, so you must enter the passwords each time you connect."));
         return;
     }
     if (!connection.keepSecrets) return forget(connection);
@@ -145,7 +148,7 @@ void Connector::keep(const Connection& connection, const Secrets& secrets) {
             inKeychain(connection, at.key()), at.value(), this, [this](const QString& problem) {
                 if (!problem.isEmpty())
                     Q_EMIT said(
-                        tr("The passwords could not be saved, so you are asked for them each time: %1.")
+                        tr("The passwords could not be saved: %1. You must enter them each time you connect.")
                             .arg(problem));
             });
     }

@@ -21,9 +21,9 @@ namespace viv {
 DiagnosisDialog::DiagnosisDialog(zk::ensemble::Examiner& examiner, const zk::client::Options& options,
                                  const QString& name, QWidget* parent)
     : QDialog(parent), examiner_(examiner), options_(options), name_(name),
-      table_(new Table(tr("Steps of the diagnosis"), {DiagnosisModel::Server}, this)),
-      detail_(new QLabel(this)), verdict_(new QLabel(this)), progress_(new MovingBar(this)),
-      again_(new QPushButton(tr("&Again"), this)),
+      table_(new Table(tr("Diagnosis steps"), {DiagnosisModel::Server}, this)), detail_(new QLabel(this)),
+      verdict_(new QLabel(this)), progress_(new MovingBar(this)),
+      again_(new QPushButton(tr("Run &again"), this)),
       certificate_(new QPushButton(tr("Ce&rtificate\u2026"), this)) {
     setObjectName(QStringLiteral("diagnosis"));
     setWindowTitle(tr("Diagnosis of %1").arg(name));
@@ -36,7 +36,7 @@ DiagnosisDialog::DiagnosisDialog(zk::ensemble::Examiner& examiner, const zk::cli
     table_->header()->resizeSection(DiagnosisModel::Time, 80);
     progress_->setRange(0, 0);
     progress_->setTextVisible(false);
-    progress_->setAccessibleName(tr("Under way"));
+    progress_->setAccessibleName(tr("In progress"));
     for (QLabel* label : {detail_, verdict_}) {
         label->setWordWrap(true);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -85,7 +85,7 @@ void DiagnosisDialog::begin() {
     again_->setEnabled(false);
     certificate_->setEnabled(false);
     detail_->clear();
-    verdict_->setText(tr("Trying one step after the other."));
+    verdict_->setText(tr("Testing the connection step by step\u2026"));
     examination_ = examiner_.examine(
         options_, guarded(this, [this](const zk::ensemble::Finding& finding) { found(finding); }),
         guarded(this, [this] { finished(); }));
@@ -104,11 +104,13 @@ void DiagnosisDialog::finished() {
     const int problem = model_.firstProblem();
     using Outcome = zk::ensemble::Finding::Outcome;
     if (problem < 0)
-        verdict_->setText(tr("Every step passed."));
+        verdict_->setText(tr("All steps passed."));
     else if (model_.at(problem).outcome == Outcome::Failed)
-        verdict_->setText(tr("It fails at: %1.").arg(stepWord(model_.at(problem).step)));
+        verdict_->setText(
+            tr("The connection fails at the step “%1”.").arg(stepWord(model_.at(problem).step)));
     else
-        verdict_->setText(tr("It works, with a warning at: %1.").arg(stepWord(model_.at(problem).step)));
+        verdict_->setText(tr("The connection works, but the step “%1” has a warning.")
+                              .arg(stepWord(model_.at(problem).step)));
     verdict_->setAccessibleDescription(verdict_->text());
     table_->setCurrentIndex(model_.index(std::max(problem, 0), 0));
     showCurrent();

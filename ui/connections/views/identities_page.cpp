@@ -15,8 +15,8 @@ namespace viv {
 
 IdentitiesPage::IdentitiesPage(QWidget* parent)
     : QWidget(parent), column_(new QVBoxLayout), add_(new QToolButton(this)), hint_(nullptr) {
-    auto* hint = new QLabel(tr("All of them are sent to the server, and each opens the znodes whose ACL "
-                               "names it. Without any, this connection may do what everyone may."),
+    auto* hint = new QLabel(tr("The connection authenticates as every user listed here. Without an identity, "
+                               "it can access only znodes whose ACL requires no password."),
                             this);
     hint->setWordWrap(true);
     makeQuiet(*hint);

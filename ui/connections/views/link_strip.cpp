@@ -21,10 +21,10 @@ QString untilTheNext(const Status& status) {
     const QString server = status.trying ? fromUtf8(zk::client::toString(*status.trying)) : QString();
     const auto attempt = status.failedAttempts + 1;
     if (status.nextAttemptIn > std::chrono::milliseconds(500))
-        return LinkStrip::tr("attempt %1, at %2, in %3")
+        return LinkStrip::tr("Attempt %1 will connect to %2 in %3.")
             .arg(attempt)
             .arg(server, spanText(status.nextAttemptIn));
-    return LinkStrip::tr("trying %1, attempt %2").arg(server).arg(attempt);
+    return LinkStrip::tr("Connecting to %1 (attempt %2).").arg(server).arg(attempt);
 }
 
 } // namespace
@@ -41,14 +41,14 @@ LinkStrip::LinkStrip(Session* session, QWidget* parent)
       change_(new QPushButton(tr("C&hange\u2026"), this)),
       diagnose_(new QPushButton(tr("&Diagnose\u2026"), this)), close_(new QToolButton(this)) {
     setObjectName(QStringLiteral("notice"));
-    setAccessibleName(tr("State of the connection"));
+    setAccessibleName(tr("Connection status"));
     text_->setObjectName(QStringLiteral("linkState"));
     text_->setWordWrap(true);
     text_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     diagnose_->setObjectName(QStringLiteral("diagnoseLink"));
     close_->setIcon(icon(QStringLiteral("close")));
     close_->setToolTip(tr("Close"));
-    close_->setAccessibleName(tr("Close the message about the lost session"));
+    close_->setAccessibleName(tr("Close the message about the expired session"));
     remedy_->setObjectName(QStringLiteral("remedy"));
     remedy_->hide();
     connect(diagnose_, &QPushButton::clicked, this, &LinkStrip::diagnosisAsked);
@@ -98,7 +98,7 @@ void LinkStrip::refresh() {
         if (!told_) hide();
         return;
     case SessionState::AuthFailed:
-        return say(tr("The server has refused an identity. %1. Open the connection again with another one.")
+        return say(tr("Authentication failed: %1. Reconnect with different credentials.")
                        .arg(fromCore(status.lastError)),
                    true, false);
     case SessionState::Connecting: break;
@@ -113,15 +113,15 @@ void LinkStrip::refresh() {
     }
     if (!wasConnected_ && status.failedAttempts == 0) return hide();
     const QString since = wasConnected_
-                              ? tr("Disconnected for %1").arg(spanText(status.disconnectedFor))
-                              : tr("Not connected yet, for %1").arg(spanText(status.disconnectedFor));
-    QString whole = tr("%1; %2.").arg(since, untilTheNext(status));
+                              ? tr("Disconnected for %1.").arg(spanText(status.disconnectedFor))
+                              : tr("Unable to connect for %1.").arg(spanText(status.disconnectedFor));
+    QString whole = since + QLatin1Char(' ') + untilTheNext(status);
     const auto timeout = session_->options().sessionTimeout;
     if (wasConnected_)
         whole += QLatin1Char(' ') +
                  (status.disconnectedFor < timeout
-                      ? tr("The session is kept until its timeout of %1 is over.").arg(spanText(timeout))
-                      : tr("The session may have expired; the next server will tell."));
+                      ? tr("The session expires after %1 without a connection.").arg(spanText(timeout))
+                      : tr("The session may have expired. This will be known after reconnecting."));
     if (!status.lastError.empty()) whole += QLatin1Char('\n') + fromCore(status.lastError);
     say(whole, true, false);
 }
@@ -130,18 +130,19 @@ void LinkStrip::expired() {
     const Status& status = session_->status();
     if (status.state != SessionState::Expired) return; // it was left on purpose
     const auto& lost = status.lostEphemerals;
-    QString whole = tr("Session %1 has expired. A new session has taken its place, with the same watches.")
+    QString whole = tr("Session %1 has expired. A new session was opened, and the watches were restored.")
                         .arg(fromUtf8(zk::hex(status.session)));
     if (lost.empty()) {
-        whole += QLatin1Char(' ') + tr("No ephemerals were created in it here.");
+        whole += QLatin1Char(' ') + tr("The expired session had no ephemeral znodes.");
     } else {
         QStringList named;
         for (std::size_t each = 0; each < std::min(lost.size(), kPathsNamed); ++each)
             named += fromUtf8(lost[each]);
-        whole +=
-            QLatin1Char(' ') + tr("Its ephemerals are gone (%1): %2").arg(lost.size()).arg(listed(named));
-        if (lost.size() > kPathsNamed) whole += tr(" and more");
-        whole += QLatin1Char('.');
+        const int count = int(lost.size());
+        const QString deleted = lost.size() > kPathsNamed
+                                    ? tr("%Ln ephemeral znodes were deleted, including %1.", nullptr, count)
+                                    : tr("%Ln ephemeral znodes were deleted: %1.", nullptr, count);
+        whole += QLatin1Char(' ') + deleted.arg(listed(named));
     }
     told_ = true;
     say(whole, false, true);

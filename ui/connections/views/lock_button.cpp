@@ -34,10 +34,10 @@ void LockButton::refresh() {
     setVisible(locked || until);
     setIcon(viv::icon(until ? QStringLiteral("unlocked") : QStringLiteral("padlock")));
     setText(until ? tr("unlocked") : tr("read-only"));
-    setToolTip(
-        until ? tr("Unlocked %1. Click to lock this connection again, or to keep it unlocked for longer.")
-                    .arg(untilText(*until))
-              : tr("This connection is read-only. Click to unlock it for some minutes."));
+    setToolTip(until
+                   ? tr("Unlocked %1. Click to make this connection read-only again, or to extend the time.")
+                         .arg(untilText(*until))
+                   : tr("This connection is read-only. Click to unlock it for a few minutes."));
     setAccessibleName(toolTip());
 }
 
@@ -45,7 +45,7 @@ void LockButton::fillMenu() {
     menu()->clear();
     if (!session_) return;
     if (session_->unlockedUntil())
-        menu()->addAction(tr("&Lock it again now"), session_, [this] { session_->setReadOnly(true); });
+        menu()->addAction(tr("&Lock now"), session_, [this] { session_->setReadOnly(true); });
     for (const int minutes : {5, 15, 60})
         menu()->addAction(tr("Unlock for &%1 minutes").arg(minutes), session_,
                           [this, minutes] { session_->unlockFor(std::chrono::minutes(minutes)); });

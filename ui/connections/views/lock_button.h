@@ -1,5 +1,5 @@
-// LockButton: says that a connection is read-only, and lifts the lock for some minutes; then it says until
-// when, and locks again at once. Out of sight where a connection has no lock.
+// LockButton: shows that a connection is read-only, and offers to unlock it for a few minutes. While it is
+// unlocked, the button shows the end time and offers to lock it again. It is hidden for writable connections.
 #pragma once
 
 #include "ui/bridge/session.h"
@@ -23,7 +23,7 @@ class LockButton : public QToolButton {
     QPointer<Session> session_;
 };
 
-// "until 14:35", for a lock that is lifted.
+// Returns the end of a temporary unlock as text, such as "until 14:35".
 QString untilText(const QDateTime& until);
 
 } // namespace viv

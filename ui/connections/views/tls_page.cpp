@@ -14,26 +14,27 @@ namespace viv {
 
 TlsPage::TlsPage(QWidget* parent)
     : QWidget(parent), on_(new QCheckBox(tr("Use T&LS"), this)),
-      verifyHost_(new QCheckBox(tr("Check that the certificate is for this &host"), this)),
-      trust_(new FileField(tr("Trusted authorities"), tr("the authorities that this system trusts"),
+      verifyHost_(new QCheckBox(tr("Verify that the certificate matches the &host name"), this)),
+      trust_(new FileField(tr("Trusted CA certificates"), tr("default: the system's trusted CAs"),
                            tr("Certificates (*.pem *.crt *.cer *.p12)"), this)),
-      certificate_(new FileField(tr("Client certificate"), tr("none: the server does not ask for one"),
+      certificate_(new FileField(tr("Client certificate"), tr("only if the server requires one"),
                                  tr("Certificates (*.pem *.crt *.cer *.p12)"), this)),
-      key_(new FileField(tr("Its key"), tr("in the certificate's file"), tr("Keys (*.pem *.key)"), this)),
+      key_(new FileField(tr("Client key"), tr("default: read from the certificate file"),
+                         tr("Keys (*.pem *.key)"), this)),
       password_(new QLineEdit(this)), warning_(new QLabel(this)),
-      files_(new QPushButton(tr("Certificates in the &files\u2026"), this)),
-      server_(new QPushButton(tr("Certificate of the ser&ver\u2026"), this)) {
+      files_(new QPushButton(tr("View certificate &files\u2026"), this)),
+      server_(new QPushButton(tr("View ser&ver certificate\u2026"), this)) {
     on_->setObjectName(QStringLiteral("tlsOn"));
     verifyHost_->setObjectName(QStringLiteral("verifyHost"));
     password_->setObjectName(QStringLiteral("keyPassword"));
     password_->setEchoMode(QLineEdit::Password);
-    password_->setPlaceholderText(tr("none: the key is not encrypted"));
-    password_->setAccessibleName(tr("Password of the key"));
+    password_->setPlaceholderText(tr("only if the key is encrypted"));
+    password_->setAccessibleName(tr("Key password"));
     files_->setObjectName(QStringLiteral("filesCertificates"));
     server_->setObjectName(QStringLiteral("serverCertificate"));
     warning_->setObjectName(QStringLiteral("verifyWarning"));
-    warning_->setText(tr("Without this check, anyone with a certificate of the same authority can pose as "
-                         "the server and read what you send, passwords included."));
+    warning_->setText(tr("Without host name verification, anyone with a certificate from the same authority "
+                         "can impersonate the server and read what you send, including passwords."));
     warning_->setWordWrap(true);
     warning_->setProperty("problem", true);
     verifyHost_->setChecked(true);
@@ -41,10 +42,10 @@ TlsPage::TlsPage(QWidget* parent)
     form->setHorizontalSpacing(12);
     form->setVerticalSpacing(8);
     form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
-    form->addRow(tr("T&rusted (PEM)"), trust_);
+    form->addRow(tr("T&rusted CAs (PEM)"), trust_);
     form->addRow(tr("C&ertificate (PEM)"), certificate_);
     form->addRow(tr("&Key (PEM)"), key_);
-    form->addRow(tr("Key's &password"), password_);
+    form->addRow(tr("Key &password"), password_);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
     buttons->addWidget(files_);

@@ -17,19 +17,19 @@ TunnelDialog::TunnelDialog(const zk::TunnelQuestion& question, QWidget* parent) 
     setMinimumWidth(520);
     const bool unknown = question.kind == zk::TunnelQuestion::Kind::UnknownHost;
     const QString host = fromUtf8(question.host);
-    setWindowTitle(unknown ? tr("Unknown machine") : tr("SSH to %1").arg(host));
+    setWindowTitle(unknown ? tr("Unknown SSH host") : tr("SSH to %1").arg(host));
     auto* column = makeDialogColumn(*this);
-    auto* text = new QLabel(
-        unknown ? tr("The key of %1 is not known yet. Ask whoever runs that machine for its fingerprint, and "
-                     "trust the key only if both are the same. It is then added to known_hosts.")
-                      .arg(host)
-                : fromUtf8(question.prompt),
-        this);
+    auto* text = new QLabel(unknown ? tr("The host key of %1 is not in known_hosts. Ask the host's "
+                                         "administrator for the key's fingerprint, and trust the key only if "
+                                         "it matches the one below. Trusting the key adds it to known_hosts.")
+                                          .arg(host)
+                                    : fromUtf8(question.prompt),
+                            this);
     text->setWordWrap(true);
     column->addWidget(text);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     auto* accept =
-        buttons->addButton(unknown ? tr("&Trust this key") : tr("Answer"), QDialogButtonBox::AcceptRole);
+        buttons->addButton(unknown ? tr("&Trust this key") : tr("Submit"), QDialogButtonBox::AcceptRole);
     accept->setObjectName(QStringLiteral("accept"));
     if (unknown) {
         auto* print = new QLabel(
@@ -37,7 +37,7 @@ TunnelDialog::TunnelDialog(const zk::TunnelQuestion& question, QWidget* parent) 
         print->setObjectName(QStringLiteral("fingerprint"));
         print->setFont(fixedFont());
         print->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-        print->setAccessibleName(tr("Fingerprint of the key"));
+        print->setAccessibleName(tr("Host key fingerprint"));
         column->addWidget(print);
         accept->setAutoDefault(false);
         buttons->button(QDialogButtonBox::Cancel)->setDefault(true);

@@ -13,33 +13,32 @@
 namespace viv {
 
 TunnelPage::TunnelPage(QWidget* parent)
-    : QWidget(parent), on_(new QCheckBox(tr("Go through an &SSH tunnel"), this)), host_(new QLineEdit(this)),
-      user_(new QLineEdit(this)), port_(new QSpinBox(this)),
-      key_(new FileField(tr("Private key"), tr("those of ssh-agent and ~/.ssh"),
+    : QWidget(parent), on_(new QCheckBox(tr("Connect through an &SSH tunnel"), this)),
+      host_(new QLineEdit(this)), user_(new QLineEdit(this)), port_(new QSpinBox(this)),
+      key_(new FileField(tr("Private key"), tr("default: keys from ssh-agent and ~/.ssh"),
                          tr("Private keys (id_* *.pem *.key)"), this)) {
     on_->setObjectName(QStringLiteral("tunnelOn"));
     host_->setObjectName(QStringLiteral("tunnelHost"));
     host_->setFont(fixedFont());
-    host_->setPlaceholderText(tr("a name, an address, or a Host of ~/.ssh/config"));
-    host_->setAccessibleName(tr("Machine of the tunnel"));
-    user_->setPlaceholderText(tr("as ssh's configuration says, or your own name"));
-    user_->setAccessibleName(tr("User on that machine"));
+    host_->setPlaceholderText(tr("host name, IP address, or alias from ~/.ssh/config"));
+    host_->setAccessibleName(tr("SSH host"));
+    user_->setPlaceholderText(tr("default: from ~/.ssh/config, or your user name"));
+    user_->setAccessibleName(tr("SSH user"));
     port_->setRange(0, 65535);
-    port_->setSpecialValueText(tr("as ssh's configuration says"));
+    port_->setSpecialValueText(tr("from ~/.ssh/config"));
     port_->setButtonSymbols(QAbstractSpinBox::NoButtons);
-    port_->setAccessibleName(tr("Its SSH port"));
-    auto* hint = new QLabel(
-        tr("The system's ssh opens it, with your configuration, agent and known_hosts. A key that is not "
-           "known is shown "
-           "and asked about; one that has changed is refused. Hosts are looked up on that machine."),
-        this);
+    port_->setAccessibleName(tr("SSH port"));
+    auto* hint = new QLabel(tr("The tunnel uses the system's ssh with your configuration, agent and "
+                               "known_hosts. You are asked to confirm an unknown host key, and a changed key "
+                               "is rejected. The SSH host resolves the ZooKeeper host names."),
+                            this);
     hint->setWordWrap(true);
     makeQuiet(*hint);
     auto* form = new QFormLayout;
     form->setHorizontalSpacing(12);
     form->setVerticalSpacing(8);
     form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
-    form->addRow(tr("&Machine"), host_);
+    form->addRow(tr("SSH &host"), host_);
     form->addRow(tr("&User"), user_);
     form->addRow(tr("SSH p&ort"), port_);
     form->addRow(tr("Private &key"), key_);

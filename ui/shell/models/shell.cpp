@@ -34,7 +34,7 @@ QString shownText(std::string_view text) {
         const std::size_t most = std::min(end - at, Shell::kShownOfALine);
         if (at > 0) shown += QLatin1Char('\n');
         shown += fromUtf8(text.substr(at, most));
-        if (most < end - at) shown += Shell::tr(" … and %1 bytes more").arg(end - at - most);
+        if (most < end - at) shown += Shell::tr(" … and %Ln more bytes", nullptr, int(end - at - most));
         at = end + 1;
     }
     for (QChar& letter : shown)
@@ -42,8 +42,8 @@ QString shownText(std::string_view text) {
             letter != QLatin1Char('\t'))
             letter = QChar::ReplacementCharacter;
     if (at < text.size())
-        shown += Shell::tr("\n… and %1 lines more")
-                     .arg(std::count(text.begin() + std::ptrdiff_t(at), text.end(), '\n') + 1);
+        shown += Shell::tr("\n… and %Ln more lines", nullptr,
+                           int(std::count(text.begin() + std::ptrdiff_t(at), text.end(), '\n') + 1));
     return shown;
 }
 
@@ -113,8 +113,8 @@ void Shell::watchServer() {
 
 // Of any session that was spoken to: what it was given here has gone with the old one.
 void Shell::onRenewed() {
-    Q_EMIT printed(Kind::Note, tr("A session has expired, and another one was opened: watches and "
-                                  "ephemerals that it had from here are gone."));
+    Q_EMIT printed(Kind::Note, tr("The session expired and a new one was opened. The watches and ephemeral "
+                                  "znodes that you created in this shell no longer exist."));
     if (spoken_ && spoken_ == sender()) loseCommand();
 }
 
@@ -124,8 +124,7 @@ void Shell::onClosed() {
 
 // It will never be answered.
 void Shell::loseCommand() {
-    Q_EMIT printed(Kind::Error,
-                   tr("The session has ended. Nobody knows whether the command was carried out."));
+    Q_EMIT printed(Kind::Error, tr("The session has ended. The command may or may not have been executed."));
     setBusy(false);
 }
 
@@ -157,7 +156,7 @@ void Shell::take(const QString& line) {
     }
     if (!session_)
         return Q_EMIT printed(Kind::Error,
-                              tr("There is no connection. connect HOST:PORT opens one, and so does Ctrl+O."));
+                              tr("Not connected. Type connect HOST:PORT or press Ctrl+O to connect."));
     if (command.spec->verb == Verb::Close) return Q_EMIT closeAsked();
     begin(command);
 }
@@ -170,7 +169,8 @@ void Shell::begin(const zk::shell::Command& command) {
     if (verb == Verb::Reconfig && careful_ && !session_->readOnly() && !again) {
         confirmed_ = line_;
         return Q_EMIT printed(
-            Kind::Note, tr("This changes the members of %1. Enter the same line again to do it.").arg(name_));
+            Kind::Note,
+            tr("This command changes the ensemble membership of %1. Enter it again to confirm.").arg(name_));
     }
     setBusy(true);
     if (session_->readOnly() || !path) return run(command);
@@ -223,8 +223,8 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
             });
         },
         [ended] {
-            ended(QString(), tr("Cancelled before it began."), std::vector<RecordedChange>(),
-                  std::vector<Seen::Sight>());
+            ended(QString(), tr("The command was cancelled before it started."),
+                  std::vector<RecordedChange>(), std::vector<Seen::Sight>());
         });
 }
 
@@ -271,10 +271,10 @@ void Shell::showFirst(const std::string& path, Seen::Part part, const zk::jute::
     Seen::of(*spoken_).saw(part, path, stat);
     Q_EMIT printed(Kind::Answer, held);
     Q_EMIT printed(Kind::Note,
-                   (part == Seen::Part::Acl ? tr("This is the ACL of %1, version %2, which you had not seen. "
-                                                 "Enter the same line again to overwrite it.")
-                                            : tr("This is the value of %1, version %2, which you had not "
-                                                 "seen. Enter the same line again to overwrite it."))
+                   (part == Seen::Part::Acl ? tr("The current ACL of %1 (version %2) is shown above. Review "
+                                                 "it, then enter the command again to overwrite it.")
+                                            : tr("The current value of %1 (version %2) is shown above. "
+                                                 "Review it, then enter the command again to overwrite it."))
                        .arg(fromUtf8(path))
                        .arg(part == Seen::Part::Acl ? stat.aversion : stat.version));
     setBusy(false);
@@ -285,8 +285,9 @@ void Shell::deleteWhatCanReturn(zk::shell::Command command) {
     const auto read = [this, path, command = std::move(command)](const zk::Result<Image>& image) mutable {
         if (!image && zk::client::toErrorCode(image.error()) == ErrorCode::NoAuth) {
             if (spoken_ == session_) confirmed_ = line_;
-            Q_EMIT printed(Kind::Error, tr("%1 Enter the same line again to do that.")
-                                            .arg(failureSentence(Deed::Delete, path, image.error())));
+            Q_EMIT printed(Kind::Error,
+                           tr("%1 To delete the znode permanently, without undo, enter the command again.")
+                               .arg(failureSentence(Deed::Delete, path, image.error())));
             return setBusy(false);
         }
         if (image && !command.has("v")) command.options["v"] = std::to_string(image->stat.version);
@@ -351,15 +352,15 @@ void Shell::askToDelete(const std::string& path) {
 // Who is asked sees the connection in front, which may be another one by now.
 void Shell::handOn(const std::vector<std::string>& paths) {
     if (spoken_ == session_) return Q_EMIT deleteAsked(paths);
-    decided(tr("Another connection has come to the front: nothing was deleted."));
+    decided(tr("Nothing was deleted, because you switched to another connection."));
 }
 
 void Shell::checkAcl(const zk::shell::Command& command) {
     const auto acl = zk::shell::parseAcl(command.arguments[1]);
     if (!acl) return run(command);
     if (!command.has("v")) return Q_EMIT aclAsked(command.arguments[0], *acl);
-    decided(
-        tr("-R shows here what it will change, each znode in the version that it has then: leave -v out."));
+    decided(tr("-v cannot be combined with -R in the console. -R shows a preview and checks the version of "
+               "each znode itself."));
 }
 
 void Shell::showEvents() {
@@ -368,7 +369,7 @@ void Shell::showEvents() {
     for (const Event& event : taken.values)
         lines +=
             event.connection + QStringLiteral(": ") + shownText(event.text).section(QLatin1Char('\n'), -1);
-    if (taken.overflowed) lines += tr("and more than can be shown");
+    if (taken.overflowed) lines += tr("Further events were omitted because too many arrived at once.");
     if (!lines.isEmpty()) Q_EMIT printed(Kind::Event, lines.join(QLatin1Char('\n')));
 }
 
@@ -380,8 +381,8 @@ void Shell::complete(const QString& line) {
     session_->stat(query.parent, this, [this, line, query, asked = session_](const auto& stat) {
         if (!asked || !stat || !*stat) return;
         if ((*stat)->numChildren > kCompletedAtMost)
-            return Q_EMIT completed(line, {},
-                                    {tr("%1 children: too many to search").arg((*stat)->numChildren)});
+            return Q_EMIT completed(
+                line, {}, {tr("Too many children for Tab completion (%1)").arg((*stat)->numChildren)});
         asked->children(query.parent, false, this, [this, line, query](const auto& children) {
             if (children) offer(line, zk::shell::matchingPaths(query, children->names));
         });

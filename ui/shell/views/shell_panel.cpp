@@ -66,7 +66,7 @@ QWidget* ShellPanel::makeEntry() {
     moving_->setRange(0, 0);
     moving_->setTextVisible(false);
     moving_->setFixedWidth(80);
-    moving_->setAccessibleName(tr("Under way"));
+    moving_->setAccessibleName(tr("In progress"));
     const auto button = [entry](const char* name, const QString& tip) {
         auto* made = new QToolButton(entry);
         made->setObjectName(QString::fromLatin1(name) + QStringLiteral("Shell"));
@@ -75,9 +75,9 @@ QWidget* ShellPanel::makeEntry() {
         made->setAccessibleName(tip);
         return made;
     };
-    stop_ = button("stop", tr("Leave the command (Esc)"));
-    QToolButton* copy = button("copy", tr("Copy what is selected, or everything"));
-    QToolButton* clear = button("trash", tr("Clear what was printed"));
+    stop_ = button("stop", tr("Cancel the command (Esc)"));
+    QToolButton* copy = button("copy", tr("Copy the selection, or all output if nothing is selected"));
+    QToolButton* clear = button("trash", tr("Clear the output"));
     connect(stop_, &QToolButton::clicked, this, &ShellPanel::leave);
     connect(copy, &QToolButton::clicked, transcript_, &Transcript::copyText);
     connect(clear, &QToolButton::clicked, transcript_, &QPlainTextEdit::clear);
@@ -112,8 +112,8 @@ void ShellPanel::showPrompt() {
                                            : tr("%1 ›").arg(name));
     prompt_->setProperty("problem", production);
     prompt_->style()->polish(prompt_);
-    line_->setPlaceholderText(session == nullptr ? tr("connect HOST:PORT opens a connection")
-                                                 : tr("A command, as in ls /"));
+    line_->setPlaceholderText(session == nullptr ? tr("Type connect HOST:PORT to connect")
+                                                 : tr("Type a command, such as ls /"));
 }
 
 void ShellPanel::focusLine() {
@@ -149,9 +149,10 @@ bool ShellPanel::paste() {
         line.remove(QLatin1Char('\r'));
     line_->insert(lines.takeFirst());
     pasted_ = lines;
-    transcript_->add(Shell::Kind::Note,
-                     tr("Pasted lines left: %1. Enter runs one and shows the next; Escape discards them.")
-                         .arg(lines.size()));
+    transcript_->add(
+        Shell::Kind::Note,
+        tr("Pasted lines remaining: %1. Press Enter to run them one at a time, or Esc to discard them.")
+            .arg(lines.size()));
     return true;
 }
 
@@ -200,7 +201,8 @@ void ShellPanel::askToDelete(const std::vector<std::string>& paths) {
     const PreviewDialog* dialog = browser_->tree().confirmDelete(paths);
     connect(dialog, &QDialog::finished, this, [this, dialog] {
         const auto count = dialog->performed();
-        shell_.decided(count == 0 ? tr("Nothing was deleted.") : tr("Deleted: %1.").arg(countText(count)));
+        shell_.decided(count == 0 ? tr("Nothing was deleted.")
+                                  : tr("Deleted %Ln znodes.", nullptr, int(count)));
     });
 }
 
@@ -209,7 +211,7 @@ void ShellPanel::askToSetAcl(const std::string& path, const std::vector<zk::jute
     connect(dialog, &QDialog::finished, this, [this, dialog] {
         const auto count = dialog->performed();
         shell_.decided(count == 0 ? tr("No ACL was changed.")
-                                  : tr("ACLs changed: %1.").arg(countText(count)));
+                                  : tr("Changed the ACL of %Ln znodes.", nullptr, int(count)));
     });
     dialog->open();
 }

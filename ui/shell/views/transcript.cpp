@@ -42,7 +42,7 @@ class Transcript::Colours : public QSyntaxHighlighter {
 
 Transcript::Transcript(QWidget* parent) : QPlainTextEdit(parent), colours_(new Colours(*this)) {
     setObjectName(QStringLiteral("transcript"));
-    setAccessibleName(tr("Output of the shell"));
+    setAccessibleName(tr("Shell output"));
     setPlaceholderText(
         tr("The output of commands appears here. Type help to list them; Tab completes commands and paths."));
     setReadOnly(true);

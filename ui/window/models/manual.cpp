@@ -8,7 +8,7 @@
 namespace viv {
 namespace {
 
-// Without remarks, which are for those who write the page.
+// Returns the page without its HTML comments, which are meant for authors.
 QString readManualPage(const QString& path) {
     static const QRegularExpression kRemark(QStringLiteral("<!--.*?-->\\n?"),
                                             QRegularExpression::DotMatchesEverythingOption);

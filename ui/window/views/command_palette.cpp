@@ -60,7 +60,7 @@ CommandPalette::CommandPalette(std::vector<Command> commands, std::function<void
     setWindowTitle(tr("Commands"));
     setObjectName(QStringLiteral("palette"));
     setAttribute(Qt::WA_DeleteOnClose);
-    line_->setPlaceholderText(tr("An action, a connection, a znode, or a path"));
+    line_->setPlaceholderText(tr("Search for an action, connection, znode or path"));
     line_->setAccessibleName(tr("Command"));
     line_->installEventFilter(this);
     list_->setAccessibleName(tr("Matches"));
@@ -92,7 +92,7 @@ void CommandPalette::type(const QString& text) {
     list_->setCurrentIndex(commands_->index(0));
     none_->setVisible(commands_->rowCount() == 0);
     none_->setText(text.trimmed().startsWith(QLatin1Char('/'))
-                       ? tr("Enter goes to %1.").arg(text.trimmed())
+                       ? tr("Press Enter to go to %1.").arg(text.trimmed())
                        : tr("Nothing matches “%1”. To go to a znode, type its path, which begins with /. "
                             "Ctrl+Shift+F searches all znodes.")
                              .arg(text.trimmed()));

@@ -55,7 +55,7 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
     });
     detach_ = button({});
     detach_->setObjectName(QStringLiteral("detach"));
-    QToolButton* close = button(tr("Put the panel “%1” away").arg(title));
+    QToolButton* close = button(tr("Close the “%1” panel").arg(title));
     close->setIcon(icon(QStringLiteral("close")));
     setTitleBarWidget(bar);
     showFloating(false);
@@ -76,8 +76,8 @@ void Dock::setVisible(bool visible) {
 }
 
 void Dock::showFloating(bool floating) {
-    const QString tip = floating ? tr("Put the panel “%1” back into the window").arg(windowTitle())
-                                 : tr("Detach the panel “%1”").arg(windowTitle());
+    const QString tip = floating ? tr("Dock the “%1” panel in the main window").arg(windowTitle())
+                                 : tr("Detach the “%1” panel").arg(windowTitle());
     detach_->setIcon(icon(floating ? QStringLiteral("attach") : QStringLiteral("detach")));
     const auto* area = qobject_cast<QMainWindow*>(parentWidget());
     collapse_->setHidden(floating || area == nullptr ||
@@ -114,7 +114,7 @@ QAction* DockArea::add(QWidget* panel, const QString& name, const QString& title
     auto* button = new QToolButton(bar_);
     button->setObjectName(QStringLiteral("expand-") + name);
     button->setText(title);
-    button->setToolTip(tr("Show the panel “%1”").arg(title));
+    button->setToolTip(tr("Show the “%1” panel").arg(title));
     button->hide();
     connect(button, &QToolButton::clicked, this, [this, panel] { bringToFront(panel); });
     barRow_->insertWidget(barRow_->count() - 1, button);

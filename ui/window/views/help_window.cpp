@@ -32,7 +32,7 @@ void dressTable(QTextTable& table, const Theme& theme) {
     bool headed = false;
     for (int column = 0; column < table.columns(); ++column)
         headed = headed || !table.cellAt(0, column).firstCursorPosition().block().text().isEmpty();
-    if (!headed) table.removeRows(0, 1); // Markdown has no table without a head
+    if (!headed) table.removeRows(0, 1); // Markdown requires a header row, even an empty one.
     QTextTableFormat format = table.format();
     format.setBorder(1);
     format.setBorderStyle(QTextFrameFormat::BorderStyle_Solid);
@@ -55,42 +55,42 @@ void dressTable(QTextTable& table, const Theme& theme) {
 
 ManualView::ManualView(const Manual& manual, QWidget* parent) : QTextBrowser(parent), manual_(manual) {
     setObjectName(QStringLiteral("manualPage"));
-    setAccessibleName(tr("Page of the manual"));
+    setAccessibleName(tr("Manual page"));
     setOpenExternalLinks(true);
     setTextInteractionFlags(Qt::TextBrowserInteraction | Qt::TextSelectableByKeyboard);
     setFrameShape(QFrame::NoFrame);
     document()->setDocumentMargin(20);
-    connect(this, &QTextBrowser::sourceChanged, this, &ManualView::arrive);
+    connect(this, &QTextBrowser::sourceChanged, this, &ManualView::finishLoading);
 }
 
-void ManualView::turnTo(const QString& file) {
+void ManualView::openPage(const QString& file) {
     setSource(QUrl(QStringLiteral("qrc:/help/") + file), QTextDocument::MarkdownResource);
 }
 
-// Qt lays out a table anew with each cell that it reads, which takes seconds for a long one: the layout rests
-// until the whole page is there, in arrive().
+// Qt lays out a table again after reading each cell, which takes seconds for a long table. Layout is
+// therefore disabled until finishLoading().
 QVariant ManualView::loadResource(int, const QUrl& name) {
     document()->setLayoutEnabled(false);
     const ManualPage* found = manual_.page(name.fileName());
     return found != nullptr ? found->text : tr("The manual has no page “%1”.").arg(name.fileName());
 }
 
-// source() still has the page before this one.
-void ManualView::arrive(const QUrl& address) {
+// At this point, source() still returns the previous page.
+void ManualView::finishLoading(const QUrl& address) {
     shown_ = address;
-    if (!document()->isLayoutEnabled()) { // and not only another heading of the same page
-        dress();
+    if (!document()->isLayoutEnabled()) { // A new page was loaded; this is not a jump within the page.
+        applyTheme();
         document()->setLayoutEnabled(true);
-        // Qt begins with a guess at the length; a place near the end needs the true one.
+        // Qt starts with an estimated height. Scrolling to a heading near the end needs the real one.
         Q_EMIT document()->documentLayout()->documentSizeChanged(document()->size());
     }
     mark(words_.join(QLatin1Char(' ')));
     if (address.hasFragment()) goToHeading(address.fragment());
-    Q_EMIT turned();
+    Q_EMIT pageChanged();
 }
 
-// Markdown brings the structure; how it looks is ours.
-void ManualView::dress() {
+// Applies the theme's formatting to the structure that was parsed from Markdown.
+void ManualView::applyTheme() {
     const Theme& theme = themeOf(*this);
     for (QTextFrame* frame : document()->rootFrame()->childFrames())
         if (auto* table = qobject_cast<QTextTable*>(frame)) dressTable(*table, theme);
@@ -113,7 +113,7 @@ void ManualView::dress() {
 void ManualView::goToHeading(const QString& anchor) {
     for (QTextBlock block = document()->begin(); block.isValid(); block = block.next()) {
         if (block.blockFormat().headingLevel() == 0 || anchorOf(block.text()) != anchor) continue;
-        verticalScrollBar()->setValue(verticalScrollBar()->maximum()); // so that the heading comes to the top
+        verticalScrollBar()->setValue(verticalScrollBar()->maximum()); // This puts the heading at the top.
         setTextCursor(QTextCursor(block));
         ensureCursorVisible();
         return;
@@ -143,7 +143,7 @@ void ManualView::goToNextMark() {
     if (!next.isNull()) setTextCursor(next);
 }
 
-// The colours stand in the page: it is laid out anew with those of the new theme, where it was.
+// The colours are stored in the document, so a theme change reformats it and keeps the scroll position.
 void ManualView::changeEvent(QEvent* event) {
     QTextBrowser::changeEvent(event);
     if (event->type() != QEvent::PaletteChange || shown_.isEmpty()) return;
@@ -160,7 +160,7 @@ HelpWindow::HelpWindow(Manual manual, QWidget* parent)
     auto* across = new QSplitter(Qt::Horizontal, this);
     across->setHandleWidth(1);
     across->setChildrenCollapsible(false);
-    across->addWidget(makeAside());
+    across->addWidget(makeSidebar());
     across->addWidget(makeMain());
     across->setSizes({250, 730});
     across->setStretchFactor(1, 1);
@@ -168,15 +168,15 @@ HelpWindow::HelpWindow(Manual manual, QWidget* parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(across);
     connect(line_, &QLineEdit::textChanged, this, &HelpWindow::showList);
-    connect(line_, &QLineEdit::returnPressed, this, &HelpWindow::goOn);
-    connect(view_, &ManualView::turned, this, &HelpWindow::followPage);
+    connect(line_, &QLineEdit::returnPressed, this, &HelpWindow::findNext);
+    connect(view_, &ManualView::pageChanged, this, &HelpWindow::followPage);
     connect(list_, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
-        if (item != nullptr) view_->turnTo(item->data(Qt::UserRole).toString());
+        if (item != nullptr) view_->openPage(item->data(Qt::UserRole).toString());
     });
     showList();
 }
 
-QWidget* HelpWindow::makeAside() {
+QWidget* HelpWindow::makeSidebar() {
     auto* aside = new QFrame(this);
     aside->setObjectName(QStringLiteral("panel"));
     aside->setMinimumWidth(180);
@@ -194,7 +194,7 @@ QWidget* HelpWindow::makeAside() {
     addAction(find);
     list_ = new QListWidget(aside);
     list_->setObjectName(QStringLiteral("manualPages"));
-    list_->setAccessibleName(tr("Pages of the manual"));
+    list_->setAccessibleName(tr("Manual contents"));
     list_->setFrameShape(QFrame::NoFrame);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     list_->setSpacing(2);
@@ -234,7 +234,7 @@ QWidget* HelpWindow::makeMain() {
     return main;
 }
 
-// In their groups; while words are looked for, those that hold them, best first.
+// Lists the pages by group. During a search, lists only the matching pages, best match first.
 void HelpWindow::showList() {
     const QString words = line_->text().trimmed();
     const QSignalBlocker quiet(list_);
@@ -253,21 +253,21 @@ void HelpWindow::showList() {
         item->setData(Qt::UserRole, page.file);
     }
     if (list_->count() == 0) {
-        auto* none = new QListWidgetItem(tr("No page has these words."), list_);
+        auto* none = new QListWidgetItem(tr("No page contains all of these words."), list_);
         none->setFlags(Qt::NoItemFlags);
     }
     view_->mark(words);
     followPage();
 }
 
-// To the next place with the words; where the open page has none, to the first page that has them.
-void HelpWindow::goOn() {
+// Goes to the next match. If the current page has none, opens the first page that matches.
+void HelpWindow::findNext() {
     if (list_->currentItem() == nullptr && (list_->item(0)->flags() & Qt::ItemIsSelectable))
         list_->setCurrentRow(0);
     view_->goToNextMark();
 }
 
-// The list shows which page is open.
+// Selects the current page in the list.
 void HelpWindow::followPage() {
     const ManualPage* page = view_->page();
     const auto shows = [page](const QListWidgetItem* item) {
@@ -281,7 +281,7 @@ void HelpWindow::followPage() {
 }
 
 void HelpWindow::showPage(const QString& file) {
-    view_->turnTo(file);
+    view_->openPage(file);
     show();
     raise();
     activateWindow();

@@ -1,5 +1,5 @@
-// HelpWindow: the manual to read beside the work: its pages in a list, a search through all of them, and the
-// page itself with links, back and forward.
+// HelpWindow: a non-modal window for the manual, with a list of pages, a full-text search, and a page view
+// with Back and Forward buttons.
 #pragma once
 
 #include "ui/window/models/manual.h"
@@ -12,31 +12,31 @@ class QListWidget;
 
 namespace viv {
 
-// One page, laid out in the theme's colours. Links to other sites open in the system's browser.
+// Shows one page in the theme's colours. Links to other sites open in the system's browser.
 class ManualView : public QTextBrowser {
     Q_OBJECT
 
   public:
     explicit ManualView(const Manual& manual, QWidget* parent = nullptr);
 
-    // Null: no page is open yet.
+    // Returns the current page, or null if none is open yet.
     const ManualPage* page() const { return manual_.page(shown_.fileName()); }
-    void turnTo(const QString& file);
-    // Marked wherever they stand in the page, from now on.
+    void openPage(const QString& file);
+    // Highlights the words in this page and in the pages that are opened later.
     void mark(const QString& words);
-    // Goes to the next place that is marked; behind the last one comes the first.
+    // Goes to the next highlighted word, wrapping around at the end of the page.
     void goToNextMark();
 
   Q_SIGNALS:
-    void turned(); // to another page
+    void pageChanged(); // Another page was opened.
 
   protected:
     QVariant loadResource(int type, const QUrl& name) override;
     void changeEvent(QEvent* event) override;
 
   private:
-    void arrive(const QUrl& address);
-    void dress();
+    void finishLoading(const QUrl& address);
+    void applyTheme();
     void goToHeading(const QString& anchor);
 
     const Manual& manual_;
@@ -50,22 +50,22 @@ class HelpWindow : public QDialog {
   public:
     HelpWindow(Manual manual, QWidget* parent);
 
-    // In front, with that page.
+    // Opens the page and raises the window.
     void showPage(const QString& file);
 
     ManualView& view() { return *view_; }
     QListWidget& list() { return *list_; }
     QLineEdit& line() { return *line_; }
 
-    // The page about what the widget is there for.
+    // Returns the file name of the page that describes the widget.
     static QString pageAbout(const QWidget* widget);
 
   private:
-    QWidget* makeAside();
+    QWidget* makeSidebar();
     QWidget* makeMain();
     void showList();
     void followPage();
-    void goOn();
+    void findNext();
 
     const Manual manual_;
     QLineEdit* line_;

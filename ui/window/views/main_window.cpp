@@ -73,7 +73,7 @@ MainWindow::MainWindow()
     moving->setRange(0, 0);
     moving->setTextVisible(false);
     moving->setFixedWidth(240);
-    moving->setAccessibleName(tr("Under way"));
+    moving->setAccessibleName(tr("In progress"));
     auto* busyColumn = new QVBoxLayout(busyPage);
     busyColumn->setSpacing(12);
     busyColumn->addStretch(1);
@@ -111,8 +111,8 @@ QWidget* MainWindow::makeToolbar() {
         return made;
     };
     lab_ = button(QStringLiteral("lab"), tr("Start a lab"),
-                  tr("Start three servers on this machine (Ctrl+Shift+L)"));
-    connect_ = button(QStringLiteral("connect"), tr("Connect"), tr("Connect to a ZooKeeper (Ctrl+O)"));
+                  tr("Start a lab: three ZooKeeper servers on this machine (Ctrl+Shift+L)"));
+    connect_ = button(QStringLiteral("connect"), tr("Connect"), tr("Connect to ZooKeeper (Ctrl+O)"));
     theme_ = button(QStringLiteral("moon"), {}, tr("Next theme (Ctrl+Shift+D)"));
     menu_ = button(QStringLiteral("menu"), {}, tr("Menu (Alt+M)"));
     menu_->setPopupMode(QToolButton::InstantPopup);
@@ -188,7 +188,7 @@ void MainWindow::makeWork() {
     connect(connector_, &Connector::said, this, &MainWindow::say);
     connect(savedPanel_, &ConnectionsPanel::removed, this, [this](const Connection& connection) {
         notices_
-            ->offer(tr("The saved connection %1 was removed.").arg(connection.name), tr("Put it back"),
+            ->offer(tr("The saved connection “%1” was removed.").arg(connection.name), tr("Restore"),
                     [this, connection] { saved_->put(connection); })
             ->until(saved_, &Connections::changed,
                     [this, connection] { return saved_->rowOf(connection.name) >= 0; });
@@ -273,9 +273,9 @@ void MainWindow::askToClose(Session* session) {
     if (unsaved == 0) return Q_EMIT closeSessionAsked(session);
     notices_
         ->offer(
-            tr("Unsaved edits and pending changes: %1. Save or commit them, or close the connection without "
-               "saving.")
-                .arg(unsaved),
+            tr("This connection has %Ln unsaved changes. Save or commit them, or close the connection "
+               "without saving.",
+               nullptr, unsaved),
             tr("Close without saving"), [this, session] { Q_EMIT closeSessionAsked(session); }, session)
         ->until(connections_, &ConnectionTabs::unsavedChanged,
                 [this, session] { return connections_->unsaved(session) == 0; });
@@ -469,8 +469,8 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     const int unsaved = connections_->unsaved();
     if (unsaved == 0) return Q_EMIT closeAsked();
     notices_
-        ->offer(tr("Unsaved edits and pending changes: %1. Save or commit them, or close without saving.")
-                    .arg(unsaved),
+        ->offer(tr("You have %Ln unsaved changes. Save or commit them, or close without saving.", nullptr,
+                   unsaved),
                 tr("Close without saving"), [this] { Q_EMIT closeAsked(); })
         ->until(connections_, &ConnectionTabs::unsavedChanged,
                 [this] { return connections_->unsaved() == 0; });

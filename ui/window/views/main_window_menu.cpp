@@ -68,11 +68,11 @@ void MainWindow::makeMenu() {
     panelsEnd_ = panels_->addSeparator();
     add(QStringLiteral("shell"), tr("Go to the she&ll"), QKeySequence(tr("Ctrl+Shift+T")), [this] {
         if (anyLab_ || session() != nullptr) return Q_EMIT shellAsked();
-        say(tr("The shell needs a connection. Connect, or start a lab."))
+        say(tr("The shell needs a connection. Connect to ZooKeeper or start a lab first."))
             ->until(connections_, &ConnectionTabs::currentChanged);
     });
     add({}, tr("&Hide or show all panels"), QKeySequence(tr("Ctrl+Shift+H")), [this] { work_->toggleAll(); });
-    add({}, tr("&Reset the places of the panels"), {}, [this] {
+    add({}, tr("&Reset the panel layout"), {}, [this] {
         work_->putBack();
     })->setObjectName(QStringLiteral("first-places"));
     addThemes();
@@ -108,7 +108,7 @@ void MainWindow::addConnectionGroup() {
     add({}, tr("&Previous connection"), {}, step(-1))->setShortcuts(keysOf(Shortcut::PreviousTab));
     add({}, tr("&Diagnose this connection\u2026"), QKeySequence(tr("Ctrl+Shift+I")),
         [this] { diagnose(session()); });
-    add({}, tr("Certificate of the &server\u2026"), QKeySequence(tr("Ctrl+Shift+R")), [this] {
+    add({}, tr("&Server certificate\u2026"), QKeySequence(tr("Ctrl+Shift+R")), [this] {
         if (session() != nullptr && session()->options().tls)
             connector_->showServerCertificate(session()->options());
     });
@@ -125,7 +125,7 @@ void MainWindow::addZnodeGroup() {
             keysOf(Shortcut::Delete).front().toString(QKeySequence::NativeText),
         {}, [this] { tree().remove(); });
     add(QStringLiteral("save"), tr("&Save the value"), QKeySequence::Save, [this] { page().save(); });
-    add({}, tr("&Look at the changes, then save\u2026"), QKeySequence(tr("Ctrl+Shift+S")),
+    add({}, tr("Revie&w changes and save\u2026"), QKeySequence(tr("Ctrl+Shift+S")),
         [this] { page().reviewAndSave(); });
     add({}, tr("&Add the value to the pending changes"), QKeySequence(tr("Ctrl+Shift+P")),
         [this] { page().collect(); });
@@ -170,8 +170,8 @@ void MainWindow::showWorkspace(QWidget* page) {
 
 // To what somebody looks for.
 void MainWindow::addWays() {
-    beginGroup(tr("&Find and go"));
-    add(QStringLiteral("search"), tr("&Find here"), QKeySequence::Find, &MainWindow::findHere);
+    beginGroup(tr("&Find and navigate"));
+    add(QStringLiteral("search"), tr("&Find in the current view"), QKeySequence::Find, &MainWindow::findHere);
     add(QStringLiteral("search"), tr("&Search znodes\u2026"), QKeySequence(tr("Ctrl+Shift+F")),
         &MainWindow::showSearch);
     add({}, tr("Filter the &log"), {}, &MainWindow::filterLogAsked);
@@ -236,7 +236,7 @@ std::vector<Command> MainWindow::commands() {
     if (workspace_ == nullptr && ensemble_->lab() != nullptr) addLabCommands(*ensemble_, all);
     const QStringList titles = connections_->titles();
     for (int tab = 0; titles.size() > 1 && tab < titles.size(); ++tab)
-        all.push_back({icon(QStringLiteral("connect")), titles[tab], tr("open connection"), [this, tab] {
+        all.push_back({icon(QStringLiteral("connect")), titles[tab], tr("switch to this tab"), [this, tab] {
                            showWorkspace(nullptr);
                            connections_->bringToFront(tab);
                        }});
@@ -248,7 +248,7 @@ std::vector<Command> MainWindow::commands() {
     for (int row = 0; labs_ != nullptr && row < labs_->rowCount(); ++row) {
         const QString name = fromUtf8(labs_->at(row).name);
         if (!labs_->isOpenHere(row))
-            all.push_back({icon(QStringLiteral("lab")), tr("Open the lab %1").arg(name),
+            all.push_back({icon(QStringLiteral("lab")), tr("Open the lab “%1”").arg(name),
                            portsText(labs_->at(row).clientPorts),
                            [this, name] { Q_EMIT openLabAsked(name); }});
     }
@@ -276,7 +276,7 @@ void MainWindow::showPalette() {
 HelpWindow& MainWindow::help() {
     if (help_ != nullptr) return *help_;
     const QString title = tr("Keyboard shortcuts"), row = QStringLiteral("| %1 | %2 |\n");
-    QString keys = QStringLiteral("# %1\n\n").arg(title) + row.arg(tr("Keys"), tr("What they do")) +
+    QString keys = QStringLiteral("# %1\n\n").arg(title) + row.arg(tr("Shortcuts"), tr("Action")) +
                    QStringLiteral("|---|---|\n") +
                    row.arg(palette_->shortcut().toString(QKeySequence::NativeText),
                            tr("Find any action, connection, lab or znode"));
@@ -287,7 +287,7 @@ HelpWindow& MainWindow::help() {
     loadManual();
     const QString language = tr("en", "the folder of resources/help with the pages in this language");
     Manual manual(QStringLiteral(":/help"), QStringLiteral(":/help/") + language);
-    manual.add({kKeysPage, title, tr("Keys"), keys});
+    manual.add({kKeysPage, title, tr("Shortcuts"), keys});
     help_ = new HelpWindow(std::move(manual), this);
     return *help_;
 }

@@ -27,24 +27,24 @@ SettingsDialog::SettingsDialog(Settings& settings, QWidget* parent)
     grid_->setHorizontalSpacing(12);
     grid_->setVerticalSpacing(8);
     grid_->setColumnStretch(1, 1);
-    addGroup(tr("LOOK"));
+    addGroup(tr("APPEARANCE"));
     // Languages are called what they call themselves.
     addChoice(Choice::Language, tr("Lan&guage"),
-              {tr("as in the system"), QStringLiteral("English"), QStringLiteral("简体中文")});
+              {tr("System default"), QStringLiteral("English"), QStringLiteral("简体中文")});
     addChoice(Choice::Theme, tr("&Theme"), {tr("Light"), tr("Dark"), tr("High contrast")});
-    addSwitch(Choice::Motion, tr("Motion"), tr("&Animate what is in progress"));
-    addNumber(Choice::ValueLetters, tr("Font size of &values"), tr(" pt"), tr("as in the system"));
+    addSwitch(Choice::Motion, tr("Animation"), tr("&Animate progress indicators"));
+    addNumber(Choice::ValueLetters, tr("Font size for &values"), tr(" pt"), tr("System default"));
     addGroup(tr("ZNODES"));
-    addChoice(Choice::Live, tr("&Watch for changes of"),
-              {tr("no znodes"), tr("znodes in sight"), tr("pinned znodes")});
+    addChoice(Choice::Live, tr("&Watch for changes in"),
+              {tr("no znodes"), tr("visible znodes"), tr("pinned znodes")});
     addNumber(Choice::LargeBranch, tr("Ask before &loading more than"), tr(" children"));
-    addNumber(Choice::LargeValue, tr("Show only the &beginning of values over"), tr(" kB"));
-    addSwitch(Choice::Review, tr("Saving"), tr("Show the &changes before a value is saved"));
-    addChoice(Choice::TypedName, tr("Type the &name to delete"),
+    addNumber(Choice::LargeValue, tr("Preview only the &beginning of values over"), tr(" kB"));
+    addSwitch(Choice::Review, tr("Saving"), tr("Review &changes before saving a value"));
+    addChoice(Choice::TypedName, tr("Type the &name to confirm a deletion"),
               {tr("on production connections"), tr("always")});
     addGroup(tr("CONNECTIONS AND LABS"));
-    addNumber(Choice::SessionTimeout, tr("&Session timeout of new connections"), tr(" s"));
-    addFolder(Choice::LabsFolder, tr("F&older of labs"), tr("the default folder"));
+    addNumber(Choice::SessionTimeout, tr("&Session timeout for new connections"), tr(" s"));
+    addFolder(Choice::LabsFolder, tr("Lab direct&ory"), tr("default directory"));
 
     auto* where =
         new QLabel(tr("These settings are saved in %1").arg(QDir::toNativeSeparators(settings.path())), this);
@@ -134,7 +134,7 @@ void SettingsDialog::addRow(Choice choice, const QString& label, QWidget* contro
     auto* reset = new QToolButton(this);
     reset->setIcon(icon(QStringLiteral("undo")));
     reset->setObjectName(control->objectName() + QStringLiteral("Reset"));
-    reset->setToolTip(tr("Reset to the default: %1").arg(name));
+    reset->setToolTip(tr("Reset “%1” to its default").arg(name));
     reset->setAccessibleName(reset->toolTip());
     QSizePolicy keeps = reset->sizePolicy();
     keeps.setRetainSizeWhenHidden(true);

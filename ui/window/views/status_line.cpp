@@ -95,26 +95,26 @@ void StatusLine::refresh() {
             state_->setText(!session_->absence().sentence.isEmpty() ? tr("no server to connect to")
                             : status.failedAttempts == 0 && status.lastError.empty()
                                 ? tr("connecting\u2026")
-                                : tr("no connection for %1, attempt %2")
+                                : tr("disconnected for %1 (attempt %2)")
                                       .arg(spanText(status.disconnectedFor))
                                       .arg(status.failedAttempts + 1));
             break;
         case SessionState::AuthFailed:
             colour = theme.crashed;
-            state_->setText(tr("the server has refused the identity: connect again with another one"));
+            state_->setText(tr("authentication failed: reconnect with different credentials"));
             break;
         default: colour = theme.crashed; state_->setText(fromCore(zk::client::name(status.state)));
         }
         const double ms = status.roundTrip ? double(status.roundTrip->count()) / 1e6 : 0;
         roundTrip_->setText(tr("%1 ms").arg(ms, 0, 'f', ms < 10 ? 1 : 0));
         timeout_->setText(tr("timeout %1").arg(spanText(status.timeout)));
-        timeout_->setToolTip(tr("The session's timeout, as the server has granted it; %1 were asked for")
+        timeout_->setToolTip(tr("The session timeout granted by the server (requested: %1)")
                                  .arg(spanText(session_->options().sessionTimeout)));
         zxid_->setText(tr("zxid %1").arg(zxidText(status.lastZxid)));
         zxid_->setToolTip(fromUtf8(zk::hex(status.lastZxid)));
-        watches_->setText(status.watches == 1 ? tr("1 watch") : tr("%1 watches").arg(status.watches));
-        watches_->setToolTip(tr("Znodes watched for the tree: %1").arg(session_->following()));
-        pending_->setText(tr("%1 pending").arg(status.pending));
+        watches_->setText(tr("%Ln watches", nullptr, int(status.watches)));
+        watches_->setToolTip(tr("Znodes watched to keep the tree up to date: %1").arg(session_->following()));
+        pending_->setText(tr("%Ln pending requests", nullptr, int(status.pending)));
         setToolTip(tr("Session %1, timeout %2 ms")
                        .arg(fromUtf8(zk::hex(status.session)))
                        .arg(status.timeout.count()));

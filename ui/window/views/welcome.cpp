@@ -27,7 +27,7 @@ Welcome::Welcome(QWidget* parent) : QWidget(parent) {
     QFont large = scaled(title->font(), 2);
     large.setBold(true);
     title->setFont(large);
-    auto* words = new QLabel(tr("A console for ZooKeeper, with the server inside."), this);
+    auto* words = new QLabel(tr("A ZooKeeper console with a built-in server."), this);
     makeQuiet(*words);
 
     auto* column = new QVBoxLayout;
@@ -72,10 +72,10 @@ Welcome::Welcome(QWidget* parent) : QWidget(parent) {
         column->addSpacing(8);
     };
     others({{tr("&New lab\u2026"), &Welcome::newLabAsked}, {tr("&Saved labs\u2026"), &Welcome::labsAsked}});
-    choice(QStringLiteral("connect"), tr("&Connect\u2026"), tr("To any ZooKeeper, by its hosts and ports"),
-           &Welcome::connectAsked);
+    choice(QStringLiteral("connect"), tr("&Connect\u2026"),
+           tr("Browse and edit an existing ZooKeeper ensemble"), &Welcome::connectAsked);
     choice(QStringLiteral("present"), tr("&Watch an election"),
-           tr("Lessons and simulated servers, in the classroom"), &Welcome::classroomAsked);
+           tr("Open the classroom, with lessons and simulated servers"), &Welcome::classroomAsked);
     others({{tr("&Open a recording\u2026"), &Welcome::openRecordingAsked}});
 
     auto* whole = new QVBoxLayout(this);
@@ -110,7 +110,8 @@ void Welcome::fill(const Connections& saved) {
         saved_->addWidget(button, 0, Qt::AlignHCenter);
     }
     if (saved.rowCount() > kSavedAtMost) {
-        auto* more = new QLabel(tr("and %1 more, by Ctrl+K").arg(saved.rowCount() - kSavedAtMost), this);
+        auto* more =
+            new QLabel(tr("and %1 more (press Ctrl+K to search)").arg(saved.rowCount() - kSavedAtMost), this);
         makeQuiet(*more);
         saved_->addWidget(more, 0, Qt::AlignHCenter);
     }
@@ -118,8 +119,8 @@ void Welcome::fill(const Connections& saved) {
 }
 
 void Welcome::showLastLab(const QString& name) {
-    labWords_->setText(name.isEmpty() ? tr("Three servers on this machine, at 2181, 2182 and 2183")
-                                      : tr("“%1”, as you left it").arg(name));
+    labWords_->setText(name.isEmpty() ? tr("Three servers on this machine, on ports 2181, 2182 and 2183")
+                                      : tr("Reopen your last lab, “%1”").arg(name));
     lab_->setAccessibleDescription(labWords_->text());
 }
 

@@ -1,4 +1,4 @@
-// The manual: which pages it has, and where words are found in them.
+// Tests the manual's list of pages and its search.
 #include "ui/window/models/manual.h"
 
 #include <gtest/gtest.h>
@@ -63,7 +63,7 @@ TEST_F(SmallManual, TakesThePagesThatAreTranslatedFirst) {
     EXPECT_TRUE(manual.pages()[2].text.startsWith(QStringLiteral("# Logs")));
 }
 
-TEST(ManualTest, EveryPageStandsInTheIndex) {
+TEST(ManualTest, EveryPageIsInTheIndex) {
     const Manual manual(kPages);
     const QStringList files = QDir(kPages).entryList({QStringLiteral("*.md")});
     ASSERT_FALSE(files.isEmpty());
@@ -74,7 +74,7 @@ TEST(ManualTest, EveryPageStandsInTheIndex) {
     }
 }
 
-TEST(ManualTest, HeadingsAreCalledAsOnGitHub) {
+TEST(ManualTest, AnchorsMatchGitHub) {
     EXPECT_EQ(anchorOf(QStringLiteral("In the console")), QStringLiteral("in-the-console"));
     EXPECT_EQ(anchorOf(QStringLiteral("2.1 Handshake: `ConnectRequest`, v1")),
               QStringLiteral("21-handshake-connectrequest-v1"));

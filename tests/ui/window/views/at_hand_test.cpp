@@ -1,4 +1,4 @@
-// What makes the window easy for who is new to it: each thing is found where it is looked for.
+// Tests that new users find features where they expect them.
 #include "tests/ui/support/fake_window.h"
 
 #include "ui/common/models/theme.h"
@@ -36,7 +36,7 @@ class AtHand : public FakeWindow {
     }
 };
 
-TEST_F(AtHand, WhatWasSavedIsSaidQuietlyWithItsUndo) {
+TEST_F(AtHand, SavingShowsAMessageWithUndo) {
     make("/a", "one");
     ASSERT_TRUE(wait([this] { return model().indexOf("/a").isValid(); }));
     ASSERT_TRUE(go("/a"));
@@ -54,7 +54,7 @@ TEST_F(AtHand, WhatWasSavedIsSaidQuietlyWithItsUndo) {
     EXPECT_TRUE(wait([this] { return bytesOf("/a") == "one"; }));
 }
 
-TEST_F(AtHand, OneKeyPutsAllPanelsAwayAndBringsThemBack) {
+TEST_F(AtHand, OneShortcutCollapsesAndExpandsAllPanels) {
     const int all = panels();
     ASSERT_GT(all, 1);
     const auto press = [this] {
@@ -66,7 +66,7 @@ TEST_F(AtHand, OneKeyPutsAllPanelsAwayAndBringsThemBack) {
     EXPECT_EQ(panels(), all);
 }
 
-TEST_F(AtHand, TheMenuIsAsLongAsOneReads) {
+TEST_F(AtHand, TheMenuIsShort) {
     constexpr int kRead = 16;
     const auto buttons = console->window().findChildren<QToolButton*>();
     const auto button = std::ranges::find_if(buttons, [](const QToolButton* each) {
@@ -97,7 +97,7 @@ TEST_F(AtHand, AnOpenConnectionIsSavedFromItsTab) {
     EXPECT_GE(console->saved().rowOf(QStringLiteral("mine")), 0);
 }
 
-TEST_F(AtHand, ACommandThatIsNotThereIsAnsweredWithWhatIs) {
+TEST_F(AtHand, ThePaletteShowsAHintIfNothingMatches) {
     CommandPalette* palette = nullptr;
     console->window().activateWindow();
     QTest::keyClick(&console->window(), Qt::Key_K, Qt::ControlModifier);
@@ -125,7 +125,7 @@ TEST_F(AtHand, TabGoesThroughEachChoiceOfANewLab) {
     EXPECT_EQ(passed.value(0), QStringLiteral("kept")) << "as one reads";
 }
 
-TEST_F(AtHand, EncodedNamesAreShownAsTheyAreMeant) {
+TEST_F(AtHand, EncodedNamesAreShownDecoded) {
     make("/dubbo%3A%2F%2F10.0.0.1%3A20880");
     ASSERT_TRUE(wait([this] { return model().indexOf("/dubbo%3A%2F%2F10.0.0.1%3A20880").isValid(); }));
     EXPECT_EQ(model().indexOf("/dubbo%3A%2F%2F10.0.0.1%3A20880").data().toString(),
@@ -137,7 +137,7 @@ TEST_F(AtHand, ADoubleClickOnACardOpensItsServersPage) {
     EXPECT_TRUE(wait([this] { return console->window().findChild<ServerPage*>() != nullptr; }));
 }
 
-TEST_F(AtHand, AChartsFiguresAreWholeInASmallWindow) {
+TEST_F(AtHand, ChartLabelsFitInASmallWindow) {
     console->window().fitInto({1024, 700});
     auto* chart = console->window().findChild<Dock*>(QStringLiteral("zxids"))->findChild<QGraphicsView*>();
     ASSERT_TRUE(wait([&] { return chart->isVisible(); }));

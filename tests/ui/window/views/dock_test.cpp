@@ -1,5 +1,4 @@
-// The panels beneath the window, by themselves: their heights need more room than the window of the other
-// tests has.
+// Tests the bottom panels without a main window, because the shared test window is too small for them.
 
 #include "tests/ui/support/patience.h"
 #include "ui/window/views/dock.h"
@@ -22,7 +21,7 @@ struct Panels {
     Dock* dock() const { return area.findChild<Dock*>(); }
     int height() const { return dock()->height(); }
 
-    QLabel* panel = new QLabel; // the area's
+    QLabel* panel = new QLabel; // Owned by the area.
     DockArea area{new QLabel};
 };
 
@@ -33,7 +32,7 @@ TEST(DockTest, PanelsAreAsHighAsTheyWereLeft) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return left.height() == 500; }, test::kPatienceMs));
 
     Panels found;
-    found.area.resize(900, 300); // the window is smaller while it is being made
+    found.area.resize(900, 300); // The window is smaller during construction.
     found.area.restore(left.area.save());
     found.area.layout()->activate();
     found.show();

@@ -30,7 +30,7 @@ class Help : public FakeWindow {
     static std::string file(HelpWindow& help) {
         return help.view().page() == nullptr ? "" : help.view().page()->file.toStdString();
     }
-    // With the mouse, where the link is painted.
+    // Clicks the link with the mouse, at the position where it is drawn.
     static void click(ManualView& view, const QString& link) {
         for (QTextBlock block = view.document()->begin(); block.isValid(); block = block.next())
             for (auto part = block.begin(); !part.atEnd(); ++part) {
@@ -39,7 +39,7 @@ class Help : public FakeWindow {
                 at.setPosition(part.fragment().position() + 1);
                 view.setTextCursor(at);
                 view.ensureCursorVisible();
-                QTest::qWait(0); // painted
+                QTest::qWait(0); // Let the view repaint.
                 QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, view.cursorRect(at).center());
                 return;
             }
@@ -89,7 +89,7 @@ TEST_F(Help, SearchFindsThePageAndThePlace) {
     EXPECT_EQ(help.view().textCursor().selectedText(), QStringLiteral("vivarium.ini"));
     help.line().setText(QStringLiteral("xylophone"));
     EXPECT_EQ(help.list().count(), 1);
-    QTest::keyClick(&help.line(), Qt::Key_Return); // there is nothing to go to
+    QTest::keyClick(&help.line(), Qt::Key_Return); // There is no match to go to.
     EXPECT_EQ(file(help), found.first().toStdString());
 }
 
@@ -115,7 +115,7 @@ TEST_F(Help, EveryPageIsShownAndFollowsTheTheme) {
     Q_EMIT console->window().themeAsked(lightTheme().name);
 }
 
-// However many cells its tables have: with a layout for each cell, the window would stand still for seconds.
+// One layout pass per table cell would freeze the window for seconds.
 TEST_F(Help, ALongPageIsLaidOutAsAWhole) {
     HelpWindow& help = open();
     int layouts = 0;

@@ -1,4 +1,4 @@
-// The language changes while the window is open, and what is open stays as it is.
+// Tests that changing the language keeps everything that is open in the window.
 #include "tests/ui/support/fake_window.h"
 
 #include "ui/classroom/views/theatre.h"
@@ -91,7 +91,7 @@ TEST_F(LanguageTest, LeavesTheClassroomAsItIs) {
     EXPECT_TRUE(staged->playback().follows());
 }
 
-// A question that is open is answered first.
+// The language changes only after the user has answered an open prompt.
 TEST_F(LanguageTest, WaitsForAnOpenQuestion) {
     console->window().askToConnect();
     auto* question = console->window().findChild<QDialog*>();
@@ -104,7 +104,7 @@ TEST_F(LanguageTest, WaitsForAnOpenQuestion) {
     EXPECT_TRUE(wait([&] { return &console->window() != before; }));
 }
 
-TEST(Languages, TheFirstThatIsSpokenHereOfThoseThatSomebodyReads) {
+TEST(Languages, TheFirstSupportedPreferenceIsChosen) {
     const auto first = [](const char* read) {
         return Language::firstOf(QString::fromLatin1(read).split(QLatin1Char(' '))).toStdString();
     };

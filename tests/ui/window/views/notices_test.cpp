@@ -1,4 +1,4 @@
-// What went wrong is said until it is cured, and no longer; and of a connection only in its own tab.
+// An error notice stays only until the problem is fixed. A connection's notices appear only in its own tab.
 #include "tests/ui/support/fake_window.h"
 
 #include "ui/common/views/notice_bar.h"
@@ -26,14 +26,14 @@ class Notices : public FakeWindow {
     }
 };
 
-TEST_F(Notices, APathThatIsNotThereIsForgottenOnceAnotherIsOpen) {
+TEST_F(Notices, AMissingPathNoticeClearsWhenAnotherPathOpens) {
     make("/shop");
     startLab();
     ASSERT_TRUE(go("/shop"));
     for (const char* wrong : {"/shop/nobody", "/shop//"}) {
         tree().goExactly(wrong);
         ASSERT_TRUE(says("/shop/"));
-        tree().go(QStringLiteral("/shop")); // where one has been all the time
+        tree().go(QStringLiteral("/shop")); // This znode was already open.
         EXPECT_TRUE(saysNothing()) << notice().toStdString();
     }
     tree().goExactly("/nobody");
@@ -42,7 +42,7 @@ TEST_F(Notices, APathThatIsNotThereIsForgottenOnceAnotherIsOpen) {
     EXPECT_TRUE(saysNothing()) << notice().toStdString();
 }
 
-TEST_F(Notices, WhatIsWrongInOneConnectionStandsInItsOwnTab) {
+TEST_F(Notices, AConnectionsNoticeAppearsOnlyInItsTab) {
     startLab();
     Session* const first = console->session();
     tree().goExactly("/one");
@@ -62,7 +62,7 @@ TEST_F(Notices, WhatIsWrongInOneConnectionStandsInItsOwnTab) {
     EXPECT_TRUE(notice().contains(QStringLiteral("/two"))) << "another connection's is not cured by that";
 }
 
-TEST_F(Notices, AnActThatFailedIsForgottenOnceOneSucceeds) {
+TEST_F(Notices, AFailureNoticeClearsAfterASuccess) {
     make("/a", "old");
     startLab();
     ASSERT_TRUE(go("/a") && shows("old"));
@@ -74,7 +74,7 @@ TEST_F(Notices, AnActThatFailedIsForgottenOnceOneSucceeds) {
     EXPECT_TRUE(saysNothing()) << notice().toStdString();
 }
 
-TEST_F(Notices, UnsavedEditsAreAskedAboutWhileThereAreAny) {
+TEST_F(Notices, TheUnsavedEditsPromptClearsWithTheLastEdit) {
     make("/a", "old");
     startLab();
     ASSERT_TRUE(go("/a") && shows("old"));
@@ -90,7 +90,7 @@ TEST_F(Notices, UnsavedEditsAreAskedAboutWhileThereAreAny) {
     EXPECT_TRUE(saysNothing()) << notice().toStdString();
 }
 
-TEST_F(Notices, ALabThatCouldNotBeOpenedIsForgottenOnceItIs) {
+TEST_F(Notices, ALabNoticeClearsWhenTheLabOpens) {
     stage.refuse = "Port 2182 is taken by another program. Stop it, or start the lab on 2281.";
     console->startLab();
     ASSERT_TRUE(says("2281"));
@@ -99,7 +99,7 @@ TEST_F(Notices, ALabThatCouldNotBeOpenedIsForgottenOnceItIs) {
     EXPECT_TRUE(saysNothing()) << notice().toStdString();
 }
 
-TEST_F(Notices, AServerThatCouldNotStartIsForgottenOnceItDoes) {
+TEST_F(Notices, AServerNoticeClearsWhenTheServerStarts) {
     startLab();
     const auto ensemble = stage.last.lock();
     const auto act = [this](Verb verb, zk::Sid sid) {

@@ -1,4 +1,4 @@
-// What has less room than it needs is cut with a sign, and told whole.
+// Text that does not fit is elided, and shown in full in a tooltip.
 #include "tests/ui/support/patience.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/table.h"
@@ -17,7 +17,7 @@ namespace {
 
 const QString kLong = QStringLiteral("/providers/com.example.shop.OrderService/configurators/of-this-one");
 
-// What the pointer is told that rests there.
+// Returns the tooltip that appears at this position.
 QString toldAt(QWidget& widget, const QPoint& place) {
     QToolTip::hideText();
     EXPECT_TRUE(QTest::qWaitFor([] { return !QToolTip::isVisible(); }, kPatienceMs));
@@ -26,7 +26,7 @@ QString toldAt(QWidget& widget, const QPoint& place) {
     return QToolTip::isVisible() ? QToolTip::text() : QString();
 }
 
-TEST(Texts, ALabelThatIsCutTellsTheWhole) {
+TEST(Texts, AnElidedLabelHasAFullTooltip) {
     CutLabel label(kLong);
     EXPECT_LT(label.minimumSizeHint().width(), 60) << "it widens no window";
     label.resize(120, label.sizeHint().height());
@@ -36,7 +36,7 @@ TEST(Texts, ALabelThatIsCutTellsTheWhole) {
     EXPECT_EQ(toldAt(label, {5, 5}), QString());
 }
 
-TEST(Texts, ACellThatIsCutTellsTheWhole) {
+TEST(Texts, AnElidedCellHasAFullTooltip) {
     QStandardItemModel rows;
     rows.appendRow({new QStandardItem(kLong), new QStandardItem(QStringLiteral("short"))});
     Table table(QStringLiteral("Rows"), {0});
