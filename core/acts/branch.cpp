@@ -12,7 +12,7 @@ using jute::ErrorCode;
 
 namespace {
 
-// The path itself or the one above it that is among these; null: none is.
+// Returns the entry of `paths` that is the path itself or its ancestor, or null if there is none.
 template <class Paths>
 auto among(const Paths& paths, std::string path) {
     auto at = paths.find(path);
@@ -21,7 +21,7 @@ auto among(const Paths& paths, std::string path) {
     return at;
 }
 
-// "/a/b/c" of "/a" is "/x/b/c" of "/x".
+// Replaces the prefix `place` with `to`. For example, "/a/b/c" moved from "/a" to "/x" is "/x/b/c".
 std::string underOther(const std::string& path, const std::string& place, const std::string& to) {
     const std::string below = place == "/" ? path : path.substr(place.size());
     if (below.empty() || below == "/") return to;
@@ -38,16 +38,15 @@ Subtree::Act reading(std::shared_ptr<BranchRead> read) {
             if (tree::isReserved(one.path)) return ++read->reserved, done({});
             if (one.session != 0) return ++read->ephemerals, done({});
             if (one.isProtected)
-                return done(refusal(
-                    ErrorCode::NoAuth,
-                    Core::tr(
-                        "its ACL does not let this connection list its children. Show another identity.")));
+                return done(
+                    refusal(ErrorCode::NoAuth, Core::tr("its ACL does not allow this connection to list its "
+                                                        "children. Authenticate as another user.")));
             readImage(client, one.path, [read, done](Result<Image> image) {
                 if (!image) return done(image.error());
                 if (hidesAcl(*image))
                     return done(refusal(ErrorCode::NoAuth,
-                                        Core::tr("the server hides a part of its ACL from this connection. "
-                                                 "Show an identity that may administer it.")));
+                                        Core::tr("the server hides part of its ACL from this connection. "
+                                                 "Authenticate as a user with the admin permission.")));
                 read->znodes.push_back(std::move(*image));
                 done({});
             });

@@ -1,8 +1,8 @@
-// Branch: some znodes with everything below them, as they were read: values, ACLs and kinds. It hangs on no
-// server any more: it can be written elsewhere (branch_acts.h) or into a file.
+// A Branch is an in-memory copy of one or more subtrees, with their values, ACLs and types. It is independent
+// of any server, and can be written to another path (branch_acts.h) or to a file.
 //
-// Ephemerals are left out, since they are their sessions'; so is what belongs to the servers (/zookeeper),
-// and what may not be read, with all below it.
+// It omits ephemeral znodes, ZooKeeper's own znodes (/zookeeper), and unreadable znodes with their
+// descendants.
 #pragma once
 
 #include "acts/subtree.h"
@@ -12,32 +12,32 @@ namespace zk::acts {
 struct Branch {
     std::vector<std::string> roots;
     Images znodes;               // parents before children
-    std::size_t ephemerals = 0;  // left out
-    std::vector<Failure> unread; // left out, the first of them
-    std::size_t leftOut = 0;     // all but the ephemerals
+    std::size_t ephemerals = 0;  // The number of ephemeral znodes that were skipped.
+    std::vector<Failure> unread; // The first znodes that could not be read.
+    std::size_t leftOut = 0;     // The number of skipped znodes, excluding ephemeral ones.
 };
 
-// Reading one: the act on a Subtree of the roots, and what came of it once that has finished.
+// Collects the znodes while reading() runs on a Subtree of the roots. branchOf() then builds the Branch.
 struct BranchRead {
     Images znodes;
-    std::size_t ephemerals = 0, reserved = 0; // met and not taken
+    std::size_t ephemerals = 0, reserved = 0; // The numbers of skipped znodes.
 };
 Subtree::Act reading(std::shared_ptr<BranchRead> read);
 Branch branchOf(std::vector<std::string> roots, BranchRead read, const Subtree::Report& report);
 
-// The same znodes with each root at its target, roots and targets in the same order.
+// Returns the znodes with each root moved to its target. `targets` has the order of the roots.
 Images placedAt(const Branch& branch, const std::vector<std::string>& targets);
-// Where the roots stand below a parent, by their names. A copy that would stand where its root does gets
-// "-copy" behind its name, or a number more where that exists.
+// Returns the path of each root as a child of `parent`. If a copy would have the path of its source, "-copy"
+// is appended to its name, followed by a number if that name exists too.
 std::vector<std::string> targetsBelow(const std::string& parent, const std::vector<std::string>& roots,
                                       bool sameTree,
                                       const std::function<bool(const std::string& path)>& exists);
-// The path that all of them lie at or below, of one path that itself; and the same below another one.
+// Returns the deepest path that all paths are at or below. For a single path, that is the path itself.
 std::string commonPlace(const std::vector<std::string>& paths);
 std::vector<std::string> movedFrom(const std::string& place, const std::vector<std::string>& paths,
                                    const std::string& to);
-// Adds the ancestors of the targets that are not known to exist, as znodes that are made only where there are
-// none. How many: the first ones of the images.
+// Inserts the targets' ancestors that are not known to exist at the front of `images`, and returns their
+// number. They are created only if they are missing.
 std::size_t addAncestors(Images& images, const std::vector<std::string>& targets,
                          const std::function<bool(const std::string& path)>& exists);
 

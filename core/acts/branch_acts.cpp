@@ -16,20 +16,20 @@ using Obstacle = Subtree::Obstacle;
 
 namespace {
 
-// The znode as it stands there, if it still is the one with this stat.
+// Reads the znode, provided that it has not changed since it had the stat `left`.
 void readAsLeft(Client& client, const std::string& path, const Stat& left, Callback<Image> done) {
-    client.sync(path, [](const auto&) {}); // the server that answers may lag behind the leader
+    client.sync(path, [](const auto&) {}); // The server that responds may lag behind the leader.
     readImage(client, path, [left, done = std::move(done)](Result<Image> now) {
         if (now && !isUnchanged(now->stat, left)) return done(changedSince());
         done(std::move(now));
     });
 }
 
-// Value and ACL, each only where it differs: the value first, since the new ACL may keep us out.
+// Writes the value and the ACL, each only if it differs. The value is first, as the new ACL may deny access.
 struct Replacing : std::enable_shared_from_this<Replacing> {
     Client& client;
     const Image wanted;
-    Image before; // with the stat of what has been written
+    Image before; // The previous state, with the stat after the write.
     const std::shared_ptr<Kept> kept;
     const Callback<void> done;
 
@@ -46,7 +46,7 @@ struct Replacing : std::enable_shared_from_this<Replacing> {
                                self->before.stat = *stat;
                                return self->giveAcl(true);
                            }
-                           ++self->before.stat.version; // what it is if it was written after all
+                           ++self->before.stat.version; // The version that it has if the write succeeded.
                            self->end(stat.error(), isInDoubt(stat.error()));
                        });
     }
@@ -91,8 +91,8 @@ void replace(Client& client, const Image& wanted, const Stat& left, bool retried
         if (hidesAcl(*now))
             return done(
                 refusal(ErrorCode::NoAuth,
-                        Core::tr("the server hides a part of its ACL from this connection, so that it could "
-                                 "not be given back. Show an identity that may administer it.")));
+                        Core::tr("the server hides part of its ACL from this connection, so the change could "
+                                 "not be undone later. Authenticate as a user with the admin permission.")));
         std::make_shared<Replacing>(client, wanted, std::move(*now), kept, done)->begin();
     });
 }
@@ -102,7 +102,7 @@ void make(Client& client, const Image& wanted, bool retried, const std::shared_p
     createKept(client, wanted, retried, kept, [done](const Result<void>& made) {
         if (!made && is(made.error(), ErrorCode::NodeExists))
             return done(refusal(ErrorCode::NodeExists,
-                                Core::tr("somebody has made it meanwhile, and it stays as it is.")));
+                                Core::tr("another client created it in the meantime, so it was skipped.")));
         done(made);
     });
 }
@@ -130,7 +130,7 @@ Subtree::Known asPlanned(std::shared_ptr<const Images> images, std::size_t ances
     const Image* const first = images->data();
     return {std::move(images), {}, [first, ancestors](const Image& wanted, const Image& there) {
                 if (static_cast<std::size_t>(&wanted - first) < ancestors) return Obstacle::Same;
-                // Another connection may lead to the same servers: no two znodes have all of these in common.
+                // The source may be on the same servers. Different znodes never match in all these fields.
                 const Stat &read = wanted.stat, &now = there.stat;
                 if (read.czxid.value != 0 && read.czxid == now.czxid && read.ctime == now.ctime &&
                     read.mzxid == now.mzxid && read.mtime == now.mtime)

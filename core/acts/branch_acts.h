@@ -1,29 +1,29 @@
-// Writing a branch to a server: the plan, which compares what is to be written with what stands there; the
-// act, which writes over nothing but what the plan has met, in that version; undoing it; and for a move, the
-// deletion of what has been copied.
+// Operations that write a Branch to a server: the plan compares it with the existing znodes, and the write
+// overwrites only the versions that the plan found. Also undoes such a write, and deletes the source of a
+// move.
 #pragma once
 
 #include "acts/bulk_acts.h"
 
 namespace zk::acts {
 
-// `ancestors`: so many of the first images are wanted only where there is nothing.
+// Returns the plan for writing the images. The first `ancestors` images are created only if they are missing.
 Subtree::Known asPlanned(std::shared_ptr<const Images> images, std::size_t ancestors = 0);
 
-// How the writing gets on, beside what undoing it takes. Written on the client's thread.
+// The option and the result of a write. The client's thread updates it.
 struct BranchWriting {
-    bool overwrites = false;        // also what differs; otherwise that stays as it is
-    std::vector<std::size_t> whole; // which of the images stand there now as they were wanted
+    bool overwrites = false;        // If false, existing znodes that differ are skipped.
+    std::vector<std::size_t> whole; // The indices of the images that the server now matches.
 };
 Subtree::Act writing(std::shared_ptr<const Images> images, std::shared_ptr<BranchWriting> how,
                      std::shared_ptr<Kept> kept);
 
-// Brings each back to what `images` says it was, where nobody has changed it since: what was absent is
-// deleted. `kept` is what undoing that takes.
+// Restores each znode to its image, unless it has changed since the write. A znode with an absent image is
+// deleted. `kept` receives what is needed to undo the restoration.
 Subtree::Act unwriting(std::shared_ptr<const Images> images, std::shared_ptr<Kept> kept);
 Subtree::Known asWritten(std::shared_ptr<const Images> images);
 
-// Deletes what was read with these stats, unless something has changed in it or come below it since.
+// Deletes the znodes that still have the stats of their images and have gained no children.
 Subtree::Act takingAway(std::shared_ptr<const Images> images, std::shared_ptr<Kept> kept);
 
 } // namespace zk::acts

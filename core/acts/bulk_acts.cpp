@@ -30,9 +30,9 @@ void deleteKept(Client& client, const Found& one, const std::shared_ptr<Kept>& k
         if (!read) return done(unlessGone(read));
         const std::size_t size = read->size();
         if (kept->atMost - kept->bytes < size)
-            return done(
-                refusal(ErrorCode::SystemError, Core::tr("there is no room left to keep what it was. Delete "
-                                                         "it by itself, or without keeping it.")));
+            return done(refusal(ErrorCode::SystemError,
+                                Core::tr("there is not enough undo memory to keep a copy of it. Delete it "
+                                         "separately, or without keeping a copy.")));
         kept->bytes += size;
         const auto image = std::make_shared<Image>(std::move(*read));
         kept->announce({image->path, image->bytes, image->acl, image->stat, true});
@@ -58,7 +58,7 @@ void giveAcl(Client& client, const std::string& path, const std::vector<Acl>& ac
         Image before{path, {}, read->acl, read->stat};
         if (kept && kept->atMost - kept->bytes < before.size())
             return done(refusal(ErrorCode::SystemError,
-                                Core::tr("there is no room left to keep the ACL that it had.")));
+                                Core::tr("there is not enough undo memory to keep its previous ACL.")));
         if (kept) kept->bytes += before.size();
         if (kept) kept->announce(before);
         client.setAcl(path, acl, read->stat.aversion, [kept, done, before](const Result<Stat>& stat) mutable {
@@ -117,18 +117,18 @@ void createKept(Client& client, const Image& wanted, bool mayExist, const std::s
 void readBefore(Client& client, const Found& one, Callback<Image> done) {
     readImage(client, one.path, [one, done = std::move(done)](Result<Image> read) {
         if (!read && is(read.error(), ErrorCode::NoAuth))
-            return done(
-                refusal(ErrorCode::NoAuth,
-                        Core::tr("its ACL does not let this connection read it, so that it could not be put "
-                                 "back. Show another identity, or delete it without keeping it.")));
+            return done(refusal(
+                ErrorCode::NoAuth,
+                Core::tr("this connection is not allowed to read it, so the deletion could not be undone "
+                         "later. Authenticate as another user, or delete it without keeping a copy.")));
         if (!read) return done(read.error());
         if (one.version >= 0 && (read->stat.version != one.version || read->stat.czxid != one.czxid))
             return done(Error{client::toErrorCode(ErrorCode::BadVersion), {}});
         if (hidesAcl(*read))
             return done(refusal(ErrorCode::NoAuth,
-                                Core::tr("the server hides a part of its ACL from this connection, so that "
-                                         "it could not be put back as it was. Show an identity that may "
-                                         "administer it, or delete it without keeping it.")));
+                                Core::tr("the server hides part of its ACL from this connection, so the "
+                                         "deletion could not be undone later. Authenticate as a user with "
+                                         "the admin permission, or delete it without keeping a copy.")));
         done(std::move(*read));
     });
 }
@@ -160,11 +160,12 @@ Subtree::Act givingAcl(std::vector<Acl> acl, std::shared_ptr<Kept> kept) {
 // Why a znode was not put back.
 static Error whyNotBack(const Error& error) {
     if (is(error, ErrorCode::NodeExists))
-        return refusal(ErrorCode::NodeExists, Core::tr("it exists again, and stays as it is."));
+        return refusal(ErrorCode::NodeExists, Core::tr("it has already been recreated, so it was skipped."));
     if (is(error, ErrorCode::NoAuth))
         return refusal(
             ErrorCode::NoAuth,
-            Core::tr("the ACL of its parent does not allow it. Change that one, then undo this again."));
+            Core::tr(
+                "the ACL of its parent does not allow this. Change the parent's ACL, then retry the undo."));
     return error;
 }
 
@@ -174,10 +175,9 @@ Subtree::Act puttingBack(std::shared_ptr<const Images> images, std::int64_t sess
             [=](Client& client, const Found& one, std::size_t at, const Callback<void>& done) {
                 const Image& image = (*images)[at];
                 if (isOfAnother(image, session))
-                    return done(refusal(
-                        ErrorCode::SystemError,
-                        Core::tr(
-                            "it was an ephemeral of another session, and only that one can make it again.")));
+                    return done(refusal(ErrorCode::SystemError,
+                                        Core::tr("it was an ephemeral znode of another session, and only "
+                                                 "that session can recreate it.")));
                 createKept(client, image, one.losses > 0, kept, [done](const Result<void>& made) {
                     made ? done({}) : done(whyNotBack(made.error()));
                 });

@@ -12,33 +12,33 @@ using jute::ErrorCode;
 
 namespace {
 
-// Lists under way in the first pass. Each may bring any number of names.
+// The number of list requests in flight in the first pass. Each response may have any number of names.
 constexpr std::size_t kListsAtOnce = 50;
-// About so many names wait to be deleted, those of lists under way included; a single list may be longer.
+// A soft limit on the names that are queued for deletion or expected from lists in flight.
 constexpr std::size_t kNamesAhead = 100'000;
 
-// A znode whose children go first.
+// A znode whose children must be deleted first.
 struct Parent {
     std::string path;
-    std::shared_ptr<Parent> above; // null above the branch
-    std::size_t left = 0;          // children that are still there
+    std::shared_ptr<Parent> above; // Null for the parent of the subtree's root.
+    std::size_t left = 0;          // The number of children that still exist.
 };
 
 struct Deletion : std::enable_shared_from_this<Deletion> {
     struct Next {
         std::shared_ptr<Parent> above;
         std::string path;
-        bool emptied = false; // its children are gone
+        bool emptied = false; // True once its children have been deleted.
     };
 
     Client& client;
     Window window;
     const Stopped stopped;
     client::Callback<std::size_t> done;
-    std::vector<Next> next;                        // the last one first
-    std::vector<std::shared_ptr<Parent>> unlisted; // likewise
+    std::vector<Next> next;                        // A stack.
+    std::vector<std::shared_ptr<Parent>> unlisted; // A stack.
     std::size_t listing = 0, deleted = 0;
-    std::size_t expected = kNamesAhead; // names of a list: at first the worst, then towards those that came
+    std::size_t expected = kNamesAhead; // The estimated names per list. It starts at the worst case.
     bool givenUp = false;
     std::optional<Error> error;
 
@@ -49,7 +49,7 @@ struct Deletion : std::enable_shared_from_this<Deletion> {
         const bool idle = window.fill([this] {
             if (error || givenUp || (next.empty() && unlisted.empty())) return false;
             const bool lists = mayList();
-            if (!lists && next.empty()) return false; // the lists that are under way come first
+            if (!lists && next.empty()) return false; // Wait for the lists in flight.
             if ((givenUp = isStopped(stopped))) return false;
             lists ? list() : remove();
             return true;
@@ -57,7 +57,9 @@ struct Deletion : std::enable_shared_from_this<Deletion> {
         if (!idle || !done) return;
         const auto callback = std::exchange(done, {});
         if (error) return callback(*error);
-        givenUp ? callback(stoppedError(Core::tr("%1 znodes had been deleted", deleted))) : callback(deleted);
+        if (!givenUp) return callback(deleted);
+        callback(stoppedError(deleted == 1 ? Core::tr("1 znode was deleted")
+                                           : Core::tr("%1 znodes were deleted", deleted)));
     }
     bool mayList() const {
         if (unlisted.empty()) return false;
@@ -85,7 +87,7 @@ struct Deletion : std::enable_shared_from_this<Deletion> {
         if (parent->path == "/") std::erase(names, tree::nameOf("/zookeeper"));
         std::ranges::sort(names);
         expected = std::max(expected / 2, names.size());
-        parent->left = names.size() + 1; // the list itself, too
+        parent->left = names.size() + 1; // The list itself counts as one.
         for (const std::string& name : names)
             next.push_back({parent, tree::join(parent->path, name)});
         gone(parent);
@@ -108,7 +110,7 @@ struct Deletion : std::enable_shared_from_this<Deletion> {
                           self->go();
                       });
     }
-    // One of its children is.
+    // Records that one child of `parent` has been deleted.
     void gone(const std::shared_ptr<Parent>& parent) {
         if (parent && --parent->left == 0 && parent->path != "/")
             next.push_back({parent->above, parent->path, true});
@@ -118,7 +120,7 @@ struct Deletion : std::enable_shared_from_this<Deletion> {
     }
 };
 
-// Is everything there to be listed? Nothing is kept of it.
+// Checks that every znode of the subtree can be listed, without keeping the names.
 void checkLists(Client& client, const std::string& path, std::size_t window, const Stopped& stopped,
                 client::Callback<void> done) {
     const auto error = std::make_shared<std::optional<Error>>();
@@ -134,7 +136,7 @@ void checkLists(Client& client, const std::string& path, std::size_t window, con
           .over =
               [=](bool whole) {
                   if (*error) return done(**error);
-                  whole ? done({}) : done(stoppedError(Core::tr("nothing had been deleted")));
+                  whole ? done({}) : done(stoppedError(Core::tr("nothing was deleted")));
               }});
 }
 

@@ -1,17 +1,16 @@
-// deleteBranch(): a znode and everything below it.
+// Deletes a subtree without holding all of its paths in memory.
 //
-// Twice through the branch, and nothing of it is kept in between, so that its size costs no memory. First
-// everything is listed: where that is not allowed, nothing is deleted. Then each znode is deleted at once; of
-// one that has children the server says so, and it is listed, and deleted once they are gone.
+// The first pass lists every znode; if a list is denied, nothing is deleted. The second pass tries to delete
+// each znode. If the server reports that it has children, they are listed and deleted first.
 #pragma once
 
 #include "acts/walk.h"
 
 namespace zk::acts {
 
-// Of "/" only what is below, and never /zookeeper. Gives the number of znodes that were deleted. Stops at the
-// first refusal, which a missing `path` is, too; what disappears meanwhile is none. `window`: requests under
-// way, above 0.
+// Calls back with the number of deleted znodes. For "/", deletes the descendants except /zookeeper. Stops at
+// the first error. A missing `path` is an error, but a descendant that disappears is not. `window` is the
+// maximum number of requests in flight, and must be positive.
 void deleteBranch(client::Client& client, const std::string& path, std::size_t window, const Stopped& stopped,
                   client::Callback<std::size_t> done);
 

@@ -1,11 +1,11 @@
-// What an act could not do to a znode, and why.
+// Describes an operation that failed on one znode.
 #pragma once
 
 #include "client/client.h"
 
 namespace zk::acts {
 
-// What was about to be done to a path.
+// The operation that was attempted.
 enum class Deed { Read, List, Create, Write, Delete, ReadAcl };
 
 struct Failure {
@@ -14,7 +14,7 @@ struct Failure {
     Error error;
 };
 
-// An error that says in a sentence of its own why something is not done.
+// Returns an error with a ZooKeeper code and a custom message.
 inline Error refusal(jute::ErrorCode code, Sentence why) {
     return {client::toErrorCode(code), std::move(why)};
 }

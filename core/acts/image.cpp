@@ -15,7 +15,7 @@ void sortParentsFirst(Images& images) {
 }
 
 void readImage(client::Client& client, const std::string& path, client::Callback<Image> done) {
-    // Both are asked for in one go, and answered in this order.
+    // Both requests are sent together, and the responses arrive in this order.
     const auto value = std::make_shared<Result<client::Data>>(client::Data());
     client.getData(path, nullptr, [value](Result<client::Data> read) { *value = std::move(read); });
     client.getAcl(path, [path, value, done = std::move(done)](const Result<client::AclAndStat>& acl) {

@@ -10,7 +10,7 @@ using jute::ErrorCode;
 using jute::Stat;
 
 void checkSame(Client& client, const std::string& path, Zxid czxid, Callback<void> done) {
-    client.sync(path, [](const auto&) {}); // the server that answers may lag behind the leader
+    client.sync(path, [](const auto&) {}); // The server that responds may lag behind the leader.
     client.exists(path, nullptr, [czxid, done = std::move(done)](const Result<std::optional<Stat>>& now) {
         if (!now) return done(now.error());
         if (*now && (*now)->czxid == czxid) return done({});
@@ -19,7 +19,8 @@ void checkSame(Client& client, const std::string& path, Zxid czxid, Callback<voi
 }
 
 Error changedSince() {
-    return refusal(ErrorCode::BadVersion, Core::tr("it was changed or made anew since, and stays as it is."));
+    return refusal(ErrorCode::BadVersion,
+                   Core::tr("it was modified or recreated in the meantime, so it was skipped."));
 }
 
 void setValueOf(Client& client, const std::string& path, Buffer bytes, const Stat& read,

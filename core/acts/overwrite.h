@@ -1,33 +1,33 @@
-// Writing over what was read, and over nothing else. Versions begin at 0 again where a znode is deleted and
-// made anew, and a server compares nothing else: so its czxid is asked for right before each write, which
-// then carries the version.
+// Conditional writes that replace only the state that was read. Servers compare only versions, and the
+// version of a recreated znode restarts at 0. Each write therefore checks the czxid first, and then sends the
+// version.
 #pragma once
 
 #include "client/client.h"
 
 namespace zk::acts {
 
-// Whether the znode still is the one with this czxid. Error BadVersion: it is another one; NoNode: there is
-// none.
+// Checks that the znode still has this czxid. Fails with BadVersion if it was recreated, and with NoNode if
+// it does not exist.
 void checkSame(client::Client& client, const std::string& path, Zxid czxid, client::Callback<void> done);
 
-// The same znode, with the same value.
+// Returns true if both stats belong to the same znode and the same version of its value.
 inline bool isSameValue(const jute::Stat& one, const jute::Stat& other) {
     return one.czxid == other.czxid && one.version == other.version;
 }
-// And with the same ACL.
+// Like isSameValue(), but also compares the version of the ACL.
 inline bool isUnchanged(const jute::Stat& one, const jute::Stat& other) {
     return isSameValue(one, other) && one.aversion == other.aversion;
 }
-// The error of what is not written over: BadVersion.
+// Returns the BadVersion error for a znode that was modified or recreated.
 Error changedSince();
-// Of a write that failed so, nobody knows whether it was done.
+// Returns true if a write that failed with this error may have been applied anyway.
 inline bool isInDoubt(const Error& error) {
     return client::is(error, jute::ErrorCode::ConnectionLoss);
 }
 
-// Over the value, or the ACL, of the znode that was read with this stat. Where somebody has changed it since,
-// or made the znode anew, nothing is written: BadVersion.
+// These replace the value or the ACL of the znode that was read with this stat. They fail with BadVersion if
+// it has been modified or recreated since.
 void setValueOf(client::Client& client, const std::string& path, Buffer bytes, const jute::Stat& read,
                 client::Callback<jute::Stat> done);
 void setAclOf(client::Client& client, const std::string& path, std::vector<jute::Acl> acl,

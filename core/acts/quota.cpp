@@ -22,7 +22,7 @@ using tree::quotaStatsPath;
 
 namespace {
 
-// A multi's answer: the error that stopped it.
+// Reduces the result of a multi to the error that aborted it, if any.
 Result<void> asOne(const Result<std::vector<client::OpOutcome>>& outcomes) {
     if (!outcomes) return outcomes.error();
     for (const client::OpOutcome& each : *outcomes)
@@ -31,7 +31,7 @@ Result<void> asOne(const Result<std::vector<client::OpOutcome>>& outcomes) {
     return {};
 }
 
-// A quota that was read and is gone has changed, too.
+// Reports a quota that was deleted after it was read as changed.
 Result<void> asChange(const Result<void>& result) {
     if (!result && is(result.error(), ErrorCode::NoNode))
         return Error{client::toErrorCode(ErrorCode::BadVersion), {}};
@@ -50,7 +50,7 @@ void findQuotaBelow(Client& client, const std::string& path, const Callback<std:
     });
 }
 
-// The path above or below whose quota contradicts one here; empty: there is none.
+// Finds an ancestor or descendant that has a quota. The result is empty if there is none.
 void findOtherQuota(Client& client, const std::string& path, const Callback<std::string>& done) {
     std::vector<std::string> above;
     for (std::string_view up = tree::parentOf(path); up != "/"; up = tree::parentOf(up))
@@ -84,11 +84,11 @@ void makeQuota(Client& client, const std::string& path, const QuotaLimits& limit
         });
 }
 
-// Takes the empty znodes away that led to a quota: of /zookeeper/quota/a/b first b, then a.
+// Deletes the empty znodes on the path to a quota. For /zookeeper/quota/a/b, these are b and then a.
 void prune(Client& client, const std::string& znode, const Callback<void>& done) {
     if (znode == tree::kQuotaRoot) return done({});
     client.remove(znode, -1, [&client, znode, done](const Result<void>& gone) {
-        if (!gone) return done({}); // it leads to others, too
+        if (!gone) return done({}); // Other quotas still use it.
         prune(client, std::string(tree::parentOf(znode)), done);
     });
 }
@@ -108,14 +108,14 @@ QuotaLimits parseQuota(std::string_view text) {
 }
 
 Sentence quotaFault(std::string_view path) {
-    if (path == "/") return Core::tr("a quota of / has no effect: set one for each of its children");
+    if (path == "/") return Core::tr("a quota on / has no effect; set one on each of its children instead");
     if (tree::isReserved(path)) return Core::tr("cannot set a quota under the path: %1", tree::kQuotaRoot);
     return {};
 }
 
 void readQuota(Client& client, const std::string& path, Callback<Quota> done) {
     const auto quota = std::make_shared<Quota>();
-    // Both are asked for in one go, and answered in this order.
+    // Both requests are sent together, and the responses arrive in this order.
     const auto limits = std::make_shared<Result<void>>();
     client.getData(quotaLimitsPath(path), nullptr, [quota, limits](const Result<client::Data>& read) {
         if (!read) return void(*limits = read.error());

@@ -1,4 +1,4 @@
-// Quotas: what may stand below a znode and what does, as the servers keep them under /zookeeper/quota.
+// Reads and writes the quota limits and usage of a subtree, which servers store under /zookeeper/quota.
 #pragma once
 
 #include "client/client.h"
@@ -7,42 +7,42 @@
 
 namespace zk::acts {
 
-// -1: no limit. The soft ones only make the servers warn; the hard ones are kept where the servers enforce
-// them.
+// -1 means no limit. Exceeding a soft limit only logs a warning. Hard limits apply if the servers enforce
+// quotas.
 struct QuotaLimits {
     std::int64_t count = -1, bytes = -1, hardCount = -1, hardBytes = -1;
     bool operator==(const QuotaLimits&) const = default;
 };
-// "count=5,bytes=-1=;byteHardLimit=-1;countHardLimit=-1", as the other tools write it.
+// Returns the limits in ZooKeeper's format: "count=5,bytes=-1=;byteHardLimit=-1;countHardLimit=-1".
 std::string toText(const QuotaLimits& limits);
-// What is missing is -1, and so is everything where a server could not read the text.
+// Missing limits are -1. If a server would reject the text, all limits are -1.
 QuotaLimits parseQuota(std::string_view text);
 
 struct Quota {
     bool set = false;
     QuotaLimits limits;
-    jute::Stat stat;                     // of the limits' znode
-    std::int64_t count = -1, bytes = -1; // what there is now
-    std::string limitsText;              // as the znode holds it
-    std::optional<std::string> usedText; // likewise; null: nobody counts
+    jute::Stat stat;                     // The stat of the znode that stores the limits.
+    std::int64_t count = -1, bytes = -1; // The current usage.
+    std::string limitsText;              // The limits as stored.
+    std::optional<std::string> usedText; // The usage as stored, or null if it is not tracked.
 
     std::optional<QuotaLimits> limitsIfSet() const { return set ? std::optional(limits) : std::nullopt; }
 };
 
-// Why no quota can stand on this path; empty: one can.
+// Returns the reason why this path cannot have a quota, or an empty message if it can.
 Sentence quotaFault(std::string_view path);
 
 void readQuota(client::Client& client, const std::string& path, client::Callback<Quota> done);
 
-// `known`: as it was read; where it has changed since, BadVersion. NoNode: there is no znode at `path`.
-// Only one quota counts between the root and a znode. So where another stands above or below, nothing is
-// written, and the answer is its path; otherwise it is empty.
+// Sets a quota. Fails with BadVersion if it has changed since `known` was read, and with NoNode if `path`
+// does not exist. Quotas cannot be nested: if an ancestor or descendant has one, nothing is written and the
+// result is its path. Otherwise the result is empty.
 void writeQuota(client::Client& client, const std::string& path, const QuotaLimits& limits,
                 const Quota& known, client::Callback<std::string> done);
-// Likewise, but looks at nothing else than the quota itself: for lifting a limit.
+// Like writeQuota(), but checks only the quota itself. It is used to lift a limit.
 void changeQuota(client::Client& client, const std::string& path, const QuotaLimits& limits,
                  const Quota& known, client::Callback<void> done);
-// With the empty znodes that led to it.
+// Removes the quota, and the znodes under /zookeeper/quota that become empty.
 void removeQuota(client::Client& client, const std::string& path, const Quota& known,
                  client::Callback<void> done);
 

@@ -8,12 +8,12 @@ using client::Client;
 using client::is;
 using jute::ErrorCode;
 
-static constexpr std::size_t kReadsUnderWay = 64;
+static constexpr std::size_t kReadsInFlight = 64;
 
 void Search::start(Client& client) {
     const auto self = shared_from_this();
     walk(client, {query_.root},
-         {.window = query_.values ? kReadsUnderWay / 2 : kReadsUnderWay,
+         {.window = query_.values ? kReadsInFlight / 2 : kReadsInFlight,
           .stopped = [self] { return self->isOver(); },
           .reached = [self, &client](const std::string& path) { self->reached(client, path); },
           .listed = [self](const std::string& path,
@@ -25,7 +25,7 @@ void Search::start(Client& client) {
               }});
 }
 
-// Asked while there is more to look at.
+// Called only while there are more znodes to search.
 bool Search::isOver() {
     if (report_.stage != Stage::Looking || report_.budget != Budget::Enough || isStopped(stopped_))
         return true;
@@ -35,7 +35,7 @@ bool Search::isOver() {
     return report_.budget != Budget::Enough;
 }
 
-// The value is asked for before the children, so it is answered before the walk is over.
+// The value is requested before the children, so its response arrives before the walk ends.
 void Search::reached(Client& client, const std::string& path) {
     ++report_.znodes;
     if (query_.names && path != query_.root && look_(tree::nameOf(path))) hit({path, true, {}});
@@ -50,7 +50,7 @@ void Search::reached(Client& client, const std::string& path) {
 
 void Search::listed(const std::string& path, Result<client::Children>& children) {
     if (!children) return refused(Deed::List, path, children.error());
-    // One more than may be looked at says that there is more; others need not be remembered.
+    // One name beyond the limit shows that the search is incomplete. The rest can be dropped.
     std::vector<std::string>& names = children->names;
     names.resize(std::min(names.size(), query_.mostZnodes + 1 - std::min(known_, query_.mostZnodes + 1)));
     known_ += names.size();
@@ -61,7 +61,7 @@ void Search::refused(Deed deed, const std::string& path, const Error& error) {
         report_.unread += deed == Deed::List || !query_.values ? 1 : 0;
         return;
     }
-    if (is(error, ErrorCode::NoNode) && path != query_.root) return; // gone in the meantime
+    if (is(error, ErrorCode::NoNode) && path != query_.root) return; // Deleted in the meantime.
     if (report_.stage != Stage::Looking) return;
     report_.problem = Failure{deed, path, error};
     report_.stage = Stage::Failed;

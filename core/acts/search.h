@@ -1,7 +1,7 @@
-// Search: looks for znodes by name, value or both, below one znode. It reads level by level with many
-// requests under way, finds as it goes, stops at a word, and never goes beyond its budget.
+// Searches a subtree by name, value or both. The search reads level by level with many requests in flight,
+// and reports matches as it finds them. It can be cancelled, and never exceeds its limits.
 //
-// All of it on the client's thread.
+// Use it on the client's thread only.
 #pragma once
 
 #include "acts/failure.h"
@@ -14,31 +14,31 @@ class Search : public std::enable_shared_from_this<Search> {
     struct Query {
         std::string root = "/";
         bool names = true, values = false;
-        std::size_t mostZnodes = 100'000;                // looked at
-        std::int64_t mostBytes = std::int64_t{64} << 20; // of values read
+        std::size_t mostZnodes = 100'000;                // The limit on znodes to search.
+        std::int64_t mostBytes = std::int64_t{64} << 20; // The limit on bytes of values to read.
         std::size_t mostHits = 10'000;
     };
-    // What there is to show of a text in which it is found; null: it is not.
+    // Returns the excerpt to display if the text matches, and nothing otherwise.
     using Look = std::function<std::optional<std::string>(std::string_view text)>;
     struct Hit {
         std::string path;
         bool inName = false;
-        std::string excerpt; // of the value, around what was found; empty: it was the name
+        std::string excerpt; // The part of the value around the match. Empty if the name matched.
     };
     enum class Stage { Looking, Finished, Cancelled, Failed };
-    // Why it did not see everything, where it did not.
+    // The limit that ended the search, if any.
     enum class Budget { Enough, Znodes, Bytes, Hits };
-    // How far it has got. A copy may go to other threads.
+    // The progress of the search. A copy may be passed to other threads.
     struct Report {
         Stage stage = Stage::Looking;
         Budget budget = Budget::Enough;
         std::size_t znodes = 0, hits = 0;
-        std::size_t unread = 0;         // whose ACL kept us out
-        std::int64_t bytes = 0;         // of values read
-        std::optional<Failure> problem; // after Failed
+        std::size_t unread = 0;         // The number of znodes whose ACL denied access.
+        std::int64_t bytes = 0;         // The total size of the values read.
+        std::optional<Failure> problem; // Set in the stage Failed.
     };
 
-    // Of a value only so much is looked at.
+    // Only this many bytes of each value are searched.
     static constexpr std::size_t kOfAValue = 1 << 20;
 
     Search(Query query, Look look, Stopped stopped)
@@ -46,7 +46,7 @@ class Search : public std::enable_shared_from_this<Search> {
     void start(client::Client& client);
 
     const Report& report() const { return report_; }
-    // Those that have not been taken yet.
+    // Returns the matches that were found since the last call.
     std::vector<Hit> takeHits() { return std::exchange(fresh_, {}); }
 
   private:
@@ -62,7 +62,7 @@ class Search : public std::enable_shared_from_this<Search> {
     const Stopped stopped_;
     Report report_;
     std::vector<Hit> fresh_;
-    std::size_t known_ = 1; // znodes that have been looked at or will be
+    std::size_t known_ = 1; // The number of znodes searched or queued.
 };
 
 } // namespace zk::acts

@@ -29,7 +29,7 @@ void Subtree::count(Client& client, const std::vector<std::string>& roots, std::
     report_.survey.znodes = roots.size();
     const auto self = shared_from_this();
     walk(client, roots,
-         {.window = kUnderWay,
+         {.window = kMaxInFlight,
           .stopped = [self] { return self->report_.stage != Stage::Counting || self->isOver(); },
           .listed = [self, atMost, seen = std::move(seen)](
                         const std::string& path,
@@ -59,7 +59,7 @@ void Subtree::listed(const std::string& path, Result<client::Children>& children
         }
     } else if (is(children.error(), ErrorCode::NoAuth))
         one.isProtected = true;
-    // Gone in the meantime: nothing to do there, unless it was all there was.
+    // A znode that was deleted in the meantime is skipped, unless it was the only one.
     else if (!is(children.error(), ErrorCode::NoNode) || report_.survey.znodes == 1)
         return fail(Deed::List, path, children.error());
     took(one);
@@ -119,7 +119,7 @@ void Subtree::compareAt(Client& client, std::size_t at) {
         one.czxid = {};
         one.session = 0;
         if (there) {
-            const std::int32_t bytes = one.bytes; // that are to be written
+            const std::int32_t bytes = one.bytes; // The size of the value to be written.
             describe(one, there->stat);
             one.bytes = bytes;
             one.obstacle = self->known_.compare((*self->known_.images)[at], *there);
@@ -205,7 +205,7 @@ void Subtree::attempt(Client& client, std::size_t turn) {
 
 bool Subtree::queueRetry(std::size_t turn, const Error& error) {
     const bool lost = is(error, ErrorCode::ConnectionLoss);
-    // Nothing waits in the client for a new connection: it could not be stopped there.
+    // Requests are held here until the client reconnects, because the client could not cancel them.
     if (lost) report_.waiting = true;
     // A request that was sent on the new connection has overtaken the one that it depends on.
     const bool overtook = !retries_.empty() && retries_.begin()->first < turn &&

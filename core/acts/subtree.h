@@ -1,9 +1,9 @@
-// Subtree: what a bulk act is about: some znodes and everything below them, or znodes that are known by what
-// they were. Counted first, then worked through with many requests under way, and stopped at a word. What
-// fails does not stop the rest; it is reported. After a lost connection, the requests that were in
+// A Subtree runs a bulk operation, either on some roots and their descendants or on a list of images. It
+// counts the znodes first, and then processes them with many requests in flight. It can be cancelled. A
+// failure is reported, and does not stop the other znodes. After a lost connection, the requests that were in
 // flight are repeated, in order, once the session has reconnected.
 //
-// All of it on the client's thread.
+// Use it on the client's thread only.
 #pragma once
 
 #include "acts/failure.h"
@@ -18,92 +18,92 @@ namespace zk::acts {
 class Subtree : public std::enable_shared_from_this<Subtree> {
   public:
     enum class Stage { Counting, Counted, Working, Finished, Cancelled, Failed, TooMany };
-    // Why a znode will not become again what it was, or what stands already where one is to be written.
+    // Why a znode cannot be restored, or how the existing znode relates to the one to be written.
     enum class Obstacle : std::uint8_t {
         None,
         ThereAgain,
         Changed,
         Gone,
         OfAnotherSession,
-        Itself, // what is to be written was read from this very znode
+        Itself, // The destination is the same znode as the source.
         Same,
         OtherValue,
         OtherAcl,
         OtherValueAndAcl,
         Unreadable,
     };
-    // It can be written over, by who has seen that it differs.
+    // Returns true if the existing znode differs, so that the user may choose to overwrite it.
     static constexpr bool differs(Obstacle obstacle) {
         return obstacle >= Obstacle::OtherValue && obstacle <= Obstacle::OtherValueAndAcl;
     }
 
-    // A znode as the count has met it.
+    // The state of a znode when it was counted.
     struct Found {
         std::string path;
-        std::int32_t version = -1; // -1: not known
+        std::int32_t version = -1; // -1 if it is unknown.
         std::int32_t aversion = -1;
         std::int32_t bytes = 0;
-        Zxid czxid{};             // which znode of this path it is
-        std::int64_t session = 0; // whose ephemeral it is; 0: it is none
-        bool isProtected = false; // its children may not be listed: whether there are any is not known
+        Zxid czxid{};             // Distinguishes znodes that had the same path.
+        std::int64_t session = 0; // The owner of an ephemeral znode, or 0.
+        bool isProtected = false; // True if its ACL denies listing its children.
         Obstacle obstacle = Obstacle::None;
         // How often the connection was lost while this znode was being worked on. If it is above 0, an
         // earlier attempt may have succeeded.
         std::uint8_t losses = 0;
     };
-    // What the count says: the first ones in full, of all of them how many.
+    // The result of the count: totals, and the details of the first znodes.
     struct Survey {
         std::size_t znodes = 0, ephemerals = 0, protectedOnes = 0, obstacles = 0;
-        std::size_t ofOtherSessions = 0; // of the ephemerals
-        std::size_t differing = 0;       // of the obstacles
-        std::int64_t bytes = 0;          // of the values
+        std::size_t ofOtherSessions = 0; // The ephemeral znodes that belong to other sessions.
+        std::size_t differing = 0;       // The obstacles for which differs() is true.
+        std::int64_t bytes = 0;          // The total size of the values.
         std::int64_t pathBytes = 0;
         std::vector<Found> first; // at most kFirst, parents before children
         std::vector<Found> firstDiffering;
         std::vector<Found> firstUnobstructed; // The first ones without an obstacle.
     };
-    // How far it has got. A copy may go to other threads.
+    // The progress of the operation. A copy may be passed to other threads.
     struct Report {
         Stage stage = Stage::Counting;
         Survey survey;
-        std::size_t done = 0;           // the act succeeded, or there was nothing left to do
-        std::size_t failed = 0;         // with an error of their own
-        std::size_t kept = 0;           // untouched because something below them stayed
-        bool waiting = false;           // for a connection
-        std::vector<Failure> failures;  // the first of them
-        std::optional<Failure> problem; // after Failed: why the count was not possible
+        std::size_t done = 0;           // Znodes that succeeded or needed no change.
+        std::size_t failed = 0;         // Znodes whose own request failed.
+        std::size_t kept = 0;           // Znodes that were skipped because a descendant failed.
+        bool waiting = false;           // True while the client is reconnecting.
+        std::vector<Failure> failures;  // The first failures.
+        std::optional<Failure> problem; // In the stage Failed, why the count failed.
     };
-    // What is done to each of them; `at`: its place in the order of the count.
+    // The operation to run on each znode. `at` is the znode's index in the order of the count.
     struct Act {
-        Deed deed = Deed::Delete; // for the sentence of a failure
+        Deed deed = Deed::Delete; // Selects the message of a failure.
         bool childrenFirst = false;
         std::function<void(client::Client&, const Found&, std::size_t at, client::Callback<void>)> run;
     };
-    // Znodes that are known by what they were or are to be, and what their paths say now.
+    // The images to restore or write, and how to compare them with the current znodes.
     struct Known {
         std::shared_ptr<const Images> images;
         std::function<Obstacle(const Image& was, const std::optional<jute::Stat>& now)> judge;
-        // Where a stat does not say enough, instead of it: what exists is read whole. The count keeps the
-        // versions that it has met.
+        // Set this if comparing stats is not enough. Existing znodes are then read in full, and the count
+        // records their versions.
         std::function<Obstacle(const Image& wanted, const Image& there)> compare = {};
     };
-    // Told of each znode that has been listed.
+    // Called for each znode that has been listed.
     using Seen = std::function<void(const std::string& path, const jute::Stat& stat)>;
 
     static constexpr std::size_t kFirst = 200, kFailuresKept = 1000, kFoundAtMost = 4'000'000;
-    static constexpr std::size_t kUnderWay = 128; // requests, of which each may carry a value
+    static constexpr std::size_t kMaxInFlight = 128; // Each request may carry a value.
 
     static constexpr int kRetries = 5; // For one znode, after lost connections.
 
-    // `session`: ours.
+    // `session` is the id of the client's own session.
     Subtree(std::int64_t session, Stopped stopped) : session_(session), stopped_(std::move(stopped)) {}
 
-    // Both begin to count; one of them is called, once. No root stands below another one.
+    // Starts counting. Call one of the two overloads, once. No root may be a descendant of another.
     void count(client::Client& client, const std::vector<std::string>& roots, std::size_t atMost, Seen seen);
     void count(client::Client& client, Known known);
-    // Precondition: Counted.
+    // Runs the operation. The stage must be Counted.
     void perform(client::Client& client, Act act);
-    // Has to be called once it is to stop: where it waits for a connection, nothing else would ask.
+    // Call this after cancelling. Otherwise an operation that waits for a connection would not notice.
     void stop(client::Client& client) { work(client); }
 
     const Report& report() const { return report_; }
@@ -132,20 +132,20 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     const Stopped stopped_;
     Report report_;
     std::vector<Found> found_; // parents before children
-    Window window_{kUnderWay};
+    Window window_{kMaxInFlight};
     bool sessionOver_ = false;
-    std::size_t next_ =
-        0; // counting what is known: the next to ask for; working: the next in the act's order
+    // The index of the next znode to request, while counting images or performing the operation.
+    std::size_t next_ = 0;
     std::map<std::size_t, Error> retries_; // By turn, with the error of the last attempt.
     std::size_t inFlight_ = 0;
     bool retrying_ = false;
     Known known_;
     Act act_;
-    std::unordered_set<std::string> above_; // ancestors of what has failed
+    std::unordered_set<std::string> above_; // The ancestors of failed znodes.
     client::Subscription connection_;
 };
 
-// Without those that lie below another one of them; sorted, each once.
+// Returns the paths sorted, without duplicates and without descendants of other paths in the list.
 std::vector<std::string> withoutThoseBelowOthers(std::vector<std::string> paths);
 
 } // namespace zk::acts

@@ -1,77 +1,77 @@
-// Walks: znodes by the thousand, with a limited number of requests under way. The requests of one session are
-// carried out and answered in their order.
+// Helpers that visit many znodes with a limited number of requests in flight. They rely on the requests of
+// one session being executed and answered in order.
 //
-// All of it on the client's thread. Where the client is destroyed, nothing is called any more.
+// Use them on the client's thread only. No callback runs after the client has been destroyed.
 #pragma once
 
 #include "client/client.h"
 
 namespace zk::acts {
 
-// Counts the requests under way. An answer may come within the call that asks for it: then the loop that runs
-// goes on, rather than one more on top of it.
+// Limits the requests in flight. If a response arrives within the call that sent the request, the running
+// loop continues instead of recursing.
 class Window {
   public:
     explicit Window(std::size_t most) : most_(most) {}
 
-    // Calls `ask` while there is room. It makes one request, or gives false where there is none to make.
-    // True: nothing is under way any more.
+    // Calls `ask` until the window is full. `ask` sends one request, or returns false if there is none to
+    // send. Returns true if no request is in flight.
     template <class Ask>
     bool fill(const Ask& ask) {
         if (std::exchange(filling_, true)) return false;
-        while (underWay_ < most_) {
-            ++underWay_;
+        while (inFlight_ < most_) {
+            ++inFlight_;
             if (ask()) continue;
-            --underWay_;
+            --inFlight_;
             break;
         }
         filling_ = false;
-        return underWay_ == 0;
+        return inFlight_ == 0;
     }
-    // To be called first when an answer comes.
-    void answered() { --underWay_; }
+    // Call this first when a response arrives.
+    void answered() { --inFlight_; }
 
   private:
     const std::size_t most_;
-    std::size_t underWay_ = 0;
+    std::size_t inFlight_ = 0;
     bool filling_ = false;
 };
 
-// Asked before each further request: true gives the rest up. Null: nobody will.
+// Called before each request. Returning true cancels the rest. If it is null, the work cannot be cancelled.
 using Stopped = std::function<bool()>;
 inline bool isStopped(const Stopped& stopped) {
     return stopped && stopped();
 }
-// operation_canceled, with a sentence that says how far it had got.
+// Returns an operation_canceled error whose message includes the progress so far.
 Error stoppedError(const Sentence& howFar);
 
-// A walk goes down from some znodes, level by level, and tells what it meets.
+// The options and callbacks of a traversal, which descends from some roots level by level.
 struct Walk {
-    std::size_t window; // above 0
-    // What was listed last is gone into first: fewer names wait than there are in a level.
+    std::size_t window; // The maximum number of requests in flight. Must be positive.
+    // Descends into the most recently listed znode first, which keeps fewer names in memory.
     bool deepFirst = false;
     Stopped stopped;
-    // Its children are asked for next.
+    // Called just before the znode's children are requested.
     std::function<void(const std::string& path)> reached = {};
-    // The answer. The walk goes on with the names that are left in it.
+    // Called with the response. The walk descends into the names that the callback leaves in it.
     std::function<void(const std::string& path, Result<client::Children>& children)> listed;
-    // Once, when nothing is under way any more. `whole`: everything was listed.
+    // Called once, after the last response. `whole` is true if every znode was listed.
     std::function<void(bool whole)> over;
     // How often a znode is listed again after a lost connection, before `listed` gets the error.
     int retries = 0;
 };
 void walk(client::Client& client, const std::vector<std::string>& roots, Walk told);
 
-// Requests that a command over a whole branch keeps under way.
+// The number of requests that a recursive command keeps in flight.
 inline constexpr std::size_t kWindow = 500;
 
-// `path` and everything below it, each parent before its children, children in order. What disappears
-// meanwhile is left out; a missing `path` itself is the error NoNode.
+// Lists `path` and its descendants, each parent before its sorted children. Znodes that disappear during the
+// walk are omitted. Fails with NoNode if `path` does not exist.
 void listBranch(client::Client& client, const std::string& path, const Stopped& stopped,
                 client::Callback<std::vector<std::string>> done);
 
-// Does something to each of these, in their order; the first error ends it. Gives false where it was stopped.
-// Precondition: window > 0.
+// forEach() runs an action on each path in order, and stops at the first error. Its result is false if it was
+// cancelled. `window` must be positive.
 using ActOnPath = std::function<void(const std::string& path, client::Callback<void> done)>;
 void forEach(std::vector<std::string> paths, std::size_t window, Stopped stopped, ActOnPath act,
              client::Callback<bool> done);

@@ -1,5 +1,5 @@
-// What kind of znode a stat is of, by its owner field: ephemeral, container, with a lifetime, or none of
-// them. Servers tell clients of ephemerals only; the other two show in what is read from files.
+// Derives a znode's type (ephemeral, container or TTL) from the owner field of its stat. Servers report only
+// ephemeral znodes to clients. The other two types occur in stats that were read from files.
 #pragma once
 
 #include "jute/client_records.h"

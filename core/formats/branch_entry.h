@@ -1,4 +1,4 @@
-// What the two forms of a branch's file have in common, for who reads them: see branch_file.h.
+// Declarations that the two parsers of the export format share. See branch_file.h.
 #pragma once
 
 #include "acts/znode_kind.h"
@@ -13,17 +13,17 @@ inline constexpr std::string_view kLinesBegin = "vivarium-branch ", kJsonVersion
 
 struct EntriesRead {
     acts::Images entries;
-    std::vector<int> lines; // in which each of them begins; of JSON none
-    Sentence problem;       // with its place
+    std::vector<int> lines; // The first line of each entry. Empty for JSON.
+    Sentence problem;       // The first error, with its position.
 };
 EntriesRead entriesOfLines(std::string_view text);
 EntriesRead entriesOfJson(std::string_view text);
 
-// "digest:alice:hash:cdrwa": an id may hold colons.
+// Parses an ACL entry such as "digest:alice:hash:cdrwa". The id may contain colons.
 std::optional<jute::Acl> aclFrom(std::string_view word);
-// False: no lifetime that a server takes.
+// Makes the image a TTL znode. Returns false if a server would reject this time to live.
 bool setTtl(acts::Image& image, std::int64_t ms);
-// Empty: this program reads it.
+// Returns an error message, or an empty one if this format version is supported.
 Sentence branchFileVersionProblem(std::int64_t version);
 
 } // namespace zk::formats

@@ -21,7 +21,7 @@
 namespace zk::formats {
 namespace {
 
-constexpr std::size_t kLettersALine = 76; // of base64
+constexpr std::size_t kBase64LineLength = 76;
 
 std::string aclWord(const jute::Acl& entry) {
     return entry.id.scheme + ":" + entry.id.id + ":" + shell::permsText(entry.perms);
@@ -43,8 +43,8 @@ void addValue(std::string& text, const std::string& value) {
     const bool plain = isLines(value);
     const std::string shown = plain ? value : base64(value);
     for (std::size_t at = 0; at <= shown.size();) {
-        const std::size_t end =
-            plain ? std::min(shown.find('\n', at), shown.size()) : std::min(at + kLettersALine, shown.size());
+        const std::size_t end = plain ? std::min(shown.find('\n', at), shown.size())
+                                      : std::min(at + kBase64LineLength, shown.size());
         text += plain ? (end == at ? "  |" : "  | ") : "  base64 ";
         text += shown.substr(at, end - at) + "\n";
         at = end + std::size_t(plain);
@@ -123,7 +123,7 @@ BranchFile readBranchFile(std::string_view text) {
         const std::string& path = read.entries[at].path;
         Sentence fault = tree::pathFault(path);
         if (!fault && !isUtf8(path)) fault = Core::tr("the path is not valid UTF-8. Save the file as UTF-8.");
-        if (!fault && tree::isReserved(path)) fault = Core::tr("this path is reserved for the servers.");
+        if (!fault && tree::isReserved(path)) fault = Core::tr("this path is reserved for ZooKeeper.");
         if (!fault && !paths.insert(path).second) fault = Core::tr("this path appears twice.");
         const auto withPlace = [&](const Sentence& what) {
             return json ? Core::tr("Znode %1, \"%2\": %3", at + 1, path, what)
@@ -133,7 +133,7 @@ BranchFile readBranchFile(std::string_view text) {
         if (const Sentence doubt = file.warning ? Sentence() : doubtAbout(path))
             file.warning = withPlace(doubt);
     }
-    if (!file.problem && read.entries.empty()) file.problem = Core::tr("There is no znode in this file.");
+    if (!file.problem && read.entries.empty()) file.problem = Core::tr("The file contains no znodes.");
     if (!file.problem.empty()) return file;
     for (const acts::Image& one : read.entries)
         if (one.path == "/" || !paths.contains(tree::parentOf(one.path)))

@@ -1,5 +1,5 @@
 // The export format of a subtree. Version 1 has two forms: text lines, which suit diff tools, and JSON. Both
-// can hold any bytes. The manual's page "Move and copy" has the grammar. The functions keep no state and may
+// can hold any bytes. The manual page moving.md has the grammar. The functions keep no state and may
 // be called on any thread.
 #pragma once
 

@@ -1,4 +1,4 @@
-// A branch's file as JSON.
+// Parses the JSON form of an exported subtree.
 #include "base/base64.h"
 #include "base/bytes.h"
 #include "base/characters.h"
@@ -67,7 +67,7 @@ Sentence readValue(const json::object& object, acts::Image& one) {
     return one.bytes ? Sentence() : Core::tr("the value is not valid Base64.");
 }
 
-// What is wrong with it; empty: nothing.
+// Returns an error message, or an empty one on success.
 Sentence readAcl(const json::value& in, acts::Image& one) {
     if (!in.is_array() || in.get_array().empty())
         return Core::tr("\"acl\" must be a list with at least one entry.");
@@ -94,7 +94,7 @@ Sentence readEntry(const json::value& in, acts::Image& one) {
     if (const json::value* container = object->if_contains("container")) {
         if (!container->is_bool()) return Core::tr("\"container\" must be true or false.");
         if (container->get_bool() && object->contains("ttl"))
-            return Core::tr("a znode can be a container or have one time to live, not both.");
+            return Core::tr("a znode cannot have more than one \"container\" or \"ttl\" setting.");
         if (container->get_bool()) one.stat.ephemeralOwner = tree::kContainerOwner;
     }
     if (const json::value* ttl = object->if_contains("ttl"))
@@ -142,7 +142,7 @@ EntriesRead entriesOfJson(std::string_view text) {
     }
     read.problem = branchFileVersionProblem(version->get_int64());
     if (const Sentence why = unknownKey(object, {kJsonVersion, "znodes"}); why && !read.problem)
-        read.problem = Core::tr("At the top level: %1", why);
+        read.problem = Core::tr("In the top-level object: %1", why);
     for (const json::value& each : znodes->get_array()) {
         if (!read.problem.empty()) break;
         const std::size_t number = read.entries.size() + 1;

@@ -1,4 +1,5 @@
-// A branch's file as lines: a znode's path begins a line, and what belongs to it follows, indented.
+// Parses the text form of an exported subtree. Each znode is a line with its path, followed by indented
+// lines.
 #include "base/base64.h"
 #include "base/characters.h"
 #include "formats/branch_entry.h"
@@ -12,8 +13,8 @@ namespace {
 struct LineReader {
     EntriesRead read;
     int line = 0;
-    std::string base64;  // of the last znode, so far
-    bool isOpen = false; // the last znode has no ACL line yet
+    std::string base64;  // The Base64 text of the current znode so far.
+    bool isOpen = false; // True while the current znode has no ACL line.
     bool begun = false;  // The line with the version has been read.
 
     static std::string_view trimmed(std::string_view text) {
@@ -32,7 +33,7 @@ struct LineReader {
 
     void take(std::string_view text) {
         ++line;
-        if (text.ends_with('\r')) text.remove_suffix(1); // no value has one: those stand there as base64
+        if (text.ends_with('\r')) text.remove_suffix(1); // Values with a CR are exported as Base64.
         const std::size_t first = text.find_first_not_of(" \t");
         if (first == std::string_view::npos || text[first] == '#') return;
         if (!std::exchange(begun, true)) return begin(trimmed(text));
@@ -66,9 +67,9 @@ struct LineReader {
         const std::string_view word = text.substr(0, space),
                                rest = text.substr(std::min(space + 1, text.size()));
         if ((word == "|" && !base64.empty()) || (word == "base64" && one.bytes))
-            fail(Core::tr("a znode has either | lines or base64 lines, not both."));
+            fail(Core::tr("a value can use either \"|\" lines or \"base64\" lines, but not both."));
         else if ((word == "container" || word == "ttl") && one.stat.ephemeralOwner != 0)
-            fail(Core::tr("a znode can be a container or have one time to live, not both."));
+            fail(Core::tr("a znode cannot have more than one \"container\" or \"ttl\" setting."));
         else if (word == "|")
             (one.bytes ? * one.bytes += '\n' : one.bytes.emplace()) += rest;
         else if (word == "base64")
@@ -89,11 +90,11 @@ struct LineReader {
         if (std::exchange(isOpen, false)) one.acl.clear();
         one.acl.push_back(*entry);
     }
-    // Of the last znode.
+    // Completes the current znode.
     void finish() {
         if (base64.empty()) return;
         const auto bytes = fromBase64(base64);
-        if (!bytes) return fail(Core::tr("the value above is not valid Base64."));
+        if (!bytes) return fail(Core::tr("the preceding value is not valid Base64."));
         read.entries.back().bytes = *bytes;
         base64.clear();
     }

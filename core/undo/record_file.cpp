@@ -46,10 +46,9 @@ Result<std::vector<std::string>> readRecords(const std::string& path, std::size_
     if (!header) return header.error();
     if (header->size() < offset || !header->starts_with(kFileMagic) ||
         loadBigEndian<std::int32_t>(header->data() + kFileMagic.size()) != kFileVersion)
-        return Error{
-            Errc::Malformed,
-            Core::tr("%1 is not an undo file of version %2. It may be from a newer version of Vivarium.",
-                     path, kFileVersion)};
+        return Error{Errc::Malformed, Core::tr("%1 is not an undo file of format version %2. It may have "
+                                               "been written by a newer version of Vivarium.",
+                                               path, kFileVersion)};
     constexpr std::size_t kFrameBytes = 8;
     std::vector<std::string> records;
     while (records.size() < most) {

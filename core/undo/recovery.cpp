@@ -78,7 +78,7 @@ void findWhatWasDone(client::Client& client, const Operation& operation, Operati
         });
     };
     client.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.
-    acts::forEach(std::move(paths), acts::Subtree::kUnderWay, {}, compare,
+    acts::forEach(std::move(paths), acts::Subtree::kMaxInFlight, {}, compare,
                   [state, operation, done = std::move(done)](const Result<bool>& finished) {
                       if (!finished) return done(finished.error());
                       done(changeOf(operation, std::move(state->done)));

@@ -1,5 +1,5 @@
-// The acts on znodes of core/acts, which the window calls by their own names. Each runs on the dialer's
-// thread; subtree.h, search.h, branch.h and requests.h bring what they say to the GUI thread.
+// Imports the operations of core/acts into the console's namespace. They run on the dialer's thread.
+// subtree.h, search.h, branch.h and requests.h deliver their results to the GUI thread.
 #pragma once
 
 #include "acts/branch_acts.h"

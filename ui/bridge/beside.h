@@ -1,8 +1,9 @@
-// workOn(): work on a value, at once where it is small and beside the GUI thread where it is large, so that
-// no value holds up the window.
+// workOn() processes a small value immediately and a large one in the background, so that the window never
+// blocks. Call it on the GUI thread only.
 //
-// `work` runs on any thread: it captures values, and what is shared is const. `then` gets the outcome on the
-// GUI thread, while the receiver lives; whether that still counts is for it to say. GUI thread only.
+// `work` may run on any thread, so it must capture by value or share only const data. `then` receives the
+// result on the GUI thread, unless the receiver has been destroyed. It must check that the result is still
+// current.
 #pragma once
 
 #include "ui/bridge/guarded.h"
@@ -11,7 +12,7 @@
 
 namespace viv {
 
-inline constexpr std::size_t kWorkedAtOnce = 256 * 1024; // bytes; takes some milliseconds
+inline constexpr std::size_t kWorkedAtOnce = 256 * 1024; // Bytes. This much takes a few milliseconds.
 
 template <class Work, class Then>
 void workOn(std::size_t bytes, QObject* receiver, Work work, Then then) {

@@ -9,12 +9,13 @@ namespace viv {
 QString leftOutText(const Branch& branch) {
     QStringList sentences;
     if (branch.ephemerals > 0)
-        sentences += BranchReader::tr("Left out, because they belong to their sessions: %1 ephemerals.")
-                         .arg(countText(branch.ephemerals));
+        sentences +=
+            BranchReader::tr("%Ln ephemeral znodes are skipped, because they belong to their sessions.",
+                             nullptr, int(branch.ephemerals));
     if (branch.leftOut > 0)
-        sentences += BranchReader::tr("Left out, because they could not be read: %1. %2")
-                         .arg(countText(branch.leftOut),
-                              branch.unread.empty() ? QString() : failureSentence(branch.unread.front()));
+        sentences += BranchReader::tr("%Ln znodes are skipped, because they could not be read. %1", nullptr,
+                                      int(branch.leftOut))
+                         .arg(branch.unread.empty() ? QString() : failureSentence(branch.unread.front()));
     return oneAfterTheOther(sentences);
 }
 
@@ -28,14 +29,14 @@ void BranchReader::look() {
     case Subtree::Stage::Counted:
         if (walk_->survey().bytes <= kBytesAtMost) return walk_->perform(reading(read_));
         return end(
-            tr("The values take more than %1 together: choose a smaller branch.")
+            tr("The values total more than %1. Choose a smaller subtree.")
                 .arg(QLocale().formattedDataSize(kBytesAtMost, 0, QLocale::DataSizeTraditionalFormat)));
     case Subtree::Stage::Finished: return end({});
-    case Subtree::Stage::Cancelled: return end(tr("Stopped; nothing was changed."));
+    case Subtree::Stage::Cancelled: return end(tr("The operation was stopped. Nothing was changed."));
     case Subtree::Stage::Failed: return end(walk_->problem());
     case Subtree::Stage::TooMany:
         return end(
-            tr("There are more than %1 znodes: choose a smaller branch.").arg(countText(kZnodesAtMost)));
+            tr("There are more than %1 znodes. Choose a smaller subtree.").arg(countText(kZnodesAtMost)));
     default: Q_EMIT progressed();
     }
 }
@@ -46,8 +47,9 @@ void BranchReader::end(const QString& problem) {
         problem.isEmpty() ? branchOf(walk_->roots(), std::move(*read_), walk_->report()) : Branch();
     QString why = problem;
     if (why.isEmpty() && branch.znodes.empty())
-        why = branch.unread.empty() ? tr("There is nothing to copy: ephemerals belong to their sessions.")
-                                    : failureSentence(branch.unread.front());
+        why = branch.unread.empty()
+                  ? tr("There is nothing to copy, because ephemeral znodes cannot be copied.")
+                  : failureSentence(branch.unread.front());
     Q_EMIT finished(branch, why);
 }
 

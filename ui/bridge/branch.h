@@ -1,4 +1,4 @@
-// BranchReader: reads a branch (acts/branch.h) on the dialer's thread and hands it to the GUI thread.
+// BranchReader reads subtrees (acts/branch.h) on the dialer's thread and delivers them to the GUI thread.
 #pragma once
 
 #include "acts/branch.h"
@@ -6,7 +6,7 @@
 
 namespace viv {
 
-// What is not among its znodes, and why; empty: all are.
+// Describes which znodes were skipped, and why. Returns an empty string if none were.
 QString leftOutText(const Branch& branch);
 
 class BranchReader : public QObject {
@@ -14,9 +14,9 @@ class BranchReader : public QObject {
 
   public:
     static constexpr std::size_t kZnodesAtMost = 500'000;
-    static constexpr std::int64_t kBytesAtMost = 256 * 1024 * 1024; // of the values
+    static constexpr std::int64_t kBytesAtMost = 256 * 1024 * 1024; // The total size of the values.
 
-    // Begins at once.
+    // Starts reading immediately.
     BranchReader(Session& session, std::vector<std::string> roots, QObject* parent = nullptr);
 
     std::size_t read() const { return walk_->done(); }
@@ -24,7 +24,7 @@ class BranchReader : public QObject {
 
   Q_SIGNALS:
     void progressed();
-    // Once: it is whole, or there is a problem and nothing of it.
+    // Emitted once. If `problem` is not empty, the branch is empty.
     void finished(const viv::Branch& branch, const QString& problem);
 
   private:
@@ -33,7 +33,7 @@ class BranchReader : public QObject {
 
     Subtree* walk_;
     std::shared_ptr<BranchRead> read_ =
-        std::make_shared<BranchRead>(); // the dialer's thread's, until it rests
+        std::make_shared<BranchRead>(); // Owned by the dialer's thread until the read ends.
     bool ended_ = false;
 };
 

@@ -1,4 +1,4 @@
-// Branches' files on the disk: read and written on threads of the pool, since they may be large.
+// Export files may be large, so they are read and written in the thread pool.
 #include "ui/bridge/branch_disk.h"
 
 #include "ui/bridge/guarded.h"

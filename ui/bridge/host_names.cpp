@@ -45,10 +45,10 @@ void HostNames::lookUp(const QStringList& hosts, std::function<void()> then) {
             QStringList addresses;
             for (const QHostAddress& address : found.addresses())
                 addresses += address.toString();
-            if (!addresses.isEmpty()) learn(host, addresses); // otherwise it is asked for again the next time
+            if (!addresses.isEmpty()) learn(host, addresses); // A failed lookup is repeated next time.
             if (--open->left == 0) open->end();
         });
-    QTimer::singleShot(kPatienceMs, this, [open] { open->end(); });
+    QTimer::singleShot(kTimeoutMs, this, [open] { open->end(); });
 }
 
 } // namespace viv

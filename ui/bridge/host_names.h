@@ -1,6 +1,5 @@
-// HostNames: which addresses the names of hosts lead to, so that one server is known by whatever it is
-// called. Looked up when a connection is about to be opened, and kept until the program ends. GUI thread
-// only.
+// HostNames resolves host names, so that a server is recognised under any of its names. A name is resolved
+// before a connection is opened, and the result is cached until the program ends. GUI thread only.
 #pragma once
 
 #include <QMap>
@@ -12,7 +11,7 @@
 
 namespace viv {
 
-// Does it name the machine that it is said on?
+// Returns true if the host name or address refers to the local machine.
 inline bool isLoopback(const std::string& host) {
     return host == "localhost" || host == "::1" || host.starts_with("127.");
 }
@@ -21,18 +20,18 @@ class HostNames : public QObject {
     Q_OBJECT
 
   public:
-    static constexpr int kPatienceMs = 2000; // a connection does not wait longer for a name server
+    static constexpr int kTimeoutMs = 2000; // The longest time that a connection waits for DNS.
 
     using QObject::QObject;
 
-    // `then` comes once all have been looked up, or have taken too long; at once where they are known.
+    // Calls `then` when all lookups have finished or timed out, or immediately if all hosts are cached.
     void lookUp(const QStringList& hosts, std::function<void()> then);
     void learn(const QString& host, const QStringList& addresses);
-    // "localhost" for the machine's own; none where it was not looked up, or is unknown.
+    // Returns the cached addresses, with "localhost" for this machine's own. Empty for an unresolved host.
     QStringList addressesOf(const QString& host) const { return known_.value(host.toLower()); }
 
   private:
-    QMap<QString, QStringList> known_; // names in small letters
+    QMap<QString, QStringList> known_; // The keys are in lower case.
 };
 
 } // namespace viv

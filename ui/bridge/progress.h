@@ -1,5 +1,4 @@
-// follow(): brings how far work on the dialer's thread has got to the GUI thread, thirty times a second at
-// most.
+// follow() delivers the progress of work on the dialer's thread to the GUI thread, at most 30 times a second.
 #pragma once
 
 #include <QPointer>
@@ -9,8 +8,8 @@
 
 namespace viv {
 
-// `report` runs on the dialer's thread, and `take`, while the receiver lives, on the GUI thread: true where
-// there is more to come. What the session was asked to do before counts in the report.
+// `report` runs on the dialer's thread, after all earlier requests to the session. `take` runs on the GUI
+// thread, unless the receiver has been destroyed, and returns true to ask for another report.
 template <class Report, class Take>
 void follow(Session& session, QObject* receiver, Report report, Take take) {
     constexpr int kEveryMs = 33;

@@ -40,12 +40,10 @@ static zk::Result<void> writtenBeside(const std::string& path, const zk::Result<
     if (other->empty()) return {};
     const QString sentence =
         zk::tree::isAtOrBelow(path, *other)
-            ? QCoreApplication::translate("Quota",
-                                          "%1 above it has a quota already, and only one of them can "
-                                          "count. Remove that one first.")
-            : QCoreApplication::translate("Quota",
-                                          "%1 below it has a quota already, and only one of them can "
-                                          "count. Remove that one first.");
+            ? QCoreApplication::translate("Quota", "The ancestor %1 already has a quota, and quotas cannot "
+                                                   "be nested. Remove that quota first.")
+            : QCoreApplication::translate("Quota", "The descendant %1 already has a quota, and quotas cannot "
+                                                   "be nested. Remove that quota first.");
     return refusal(zk::jute::ErrorCode::BadArguments,
                    zk::Sentence::data(sentence.arg(fromUtf8(*other)).toStdString()));
 }

@@ -30,12 +30,12 @@ std::optional<std::string> excerptOf(std::string_view bytes, const QRegularExpre
 } // namespace
 
 QString Search::faultOf(const Query& query) {
-    const auto say = [](const char* text) { return QCoreApplication::translate("Search", text); };
-    if (query.text.isEmpty()) return say("Type what to look for.");
-    if (!query.names && !query.values) return say("Choose whether to look in names, in values or in both.");
+    if (query.text.isEmpty()) return QCoreApplication::translate("Search", "Enter the text to search for.");
+    if (!query.names && !query.values)
+        return QCoreApplication::translate("Search", "Select Names, Values or both.");
     const QRegularExpression expression = expressionOf(query);
     if (expression.isValid()) return {};
-    return say("This is not a regular expression: %1, at letter %2.")
+    return QCoreApplication::translate("Search", "Invalid regular expression at character %2: %1.")
         .arg(expression.errorString())
         .arg(expression.patternErrorOffset() + 1);
 }

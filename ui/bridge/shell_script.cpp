@@ -26,11 +26,11 @@ QString scriptOf(const All& all, const Line& line) {
     }
     QString script = fromUtf8(text);
     if (left > 0)
-        script +=
-            QCoreApplication::translate(
-                "Script", "(not in this script, because they were ephemeral or no line can hold them: %1)")
-                .arg(left) +
-            QLatin1Char('\n');
+        script += QCoreApplication::translate("Script",
+                                              "(%Ln znodes are omitted from this script: they are ephemeral, "
+                                              "too large, or cannot be written as a command)",
+                                              nullptr, int(left)) +
+                  QLatin1Char('\n');
     return script;
 }
 

@@ -22,12 +22,12 @@ QString problemOf(const QKeychain::Job& job) {
     switch (job.error()) {
     case QKeychain::NoError:
     case QKeychain::EntryNotFound: return {};
-    case QKeychain::AccessDeniedByUser: return QObject::tr("the keychain was not unlocked");
+    case QKeychain::AccessDeniedByUser: return QObject::tr("access to the keychain was denied");
     case QKeychain::NoBackendAvailable:
     case QKeychain::NotImplemented: return QObject::tr("this system has no keychain service");
     default: break;
     }
-    return QObject::tr("no keychain service answers here (%1)").arg(job.errorString());
+    return QObject::tr("the keychain service is not available (%1)").arg(job.errorString());
 }
 
 // The first of what comes counts: the answer, or that the time is over.
@@ -44,7 +44,7 @@ std::function<void(const Value&)> once(QObject* receiver, int patienceMs, Value 
 }
 
 QString tooLate() {
-    return QObject::tr("the keychain does not answer");
+    return QObject::tr("the keychain is not responding");
 }
 
 } // namespace

@@ -31,31 +31,31 @@ QString whatHappened(Deed deed, const QString& path) {
 QString whyAndWhatToDo(zk::jute::ErrorCode code) {
     using enum zk::jute::ErrorCode;
     switch (code) {
-    case NoNode:
-        return FailureText::tr(
-            "the znode, or its parent, does not exist. Refresh the tree to see what is there.");
-    case NodeExists: return FailureText::tr("a znode of this name exists already. Choose another name.");
+    case NoNode: return FailureText::tr("the znode or its parent does not exist. Refresh the tree.");
+    case NodeExists: return FailureText::tr("a znode with this name already exists. Choose another name.");
     case NotEmpty: return FailureText::tr("it has children. Delete them first.");
     case NoAuth:
-        return FailureText::tr("its ACL does not allow it. Connect with an identity that the ACL names.");
-    case BadVersion: return FailureText::tr("somebody has changed it since it was read. Read it again.");
+        return FailureText::tr("the ACL does not allow this. Authenticate as a user who has the permission.");
+    case BadVersion:
+        return FailureText::tr("another client changed it after it was read. Reload it and try again.");
     case NoChildrenForEphemerals:
         return FailureText::tr("an ephemeral znode cannot have children. Choose another parent.");
     case ConnectionLoss:
-        return FailureText::tr(
-            "the connection was lost, and it is not known whether the server did it. Look again once "
-            "connected.");
+        return FailureText::tr("the connection was lost, so the request may or may not have succeeded. Check "
+                               "the znode after reconnecting.");
     case SessionExpired:
-        return FailureText::tr("the session has expired. It is being opened anew; try again.");
-    case InvalidAcl: return FailureText::tr("the ACL is not valid. Check its schemes and ids.");
+        return FailureText::tr("the session has expired. A new session is being opened; try again.");
+    case InvalidAcl: return FailureText::tr("the ACL is invalid. Check the scheme and id of each entry.");
     case NotReadOnly:
         return FailureText::tr(
-            "this connection is read-only. Connect without the read-only switch to write.");
+            "this connection is read-only. To write, reconnect with the read-only option turned off.");
     case Unimplemented:
-        return FailureText::tr("the server does not offer this operation. Use a newer server.");
+        return FailureText::tr("the server does not support this operation. Use a newer server version.");
     case QuotaExceeded:
-        return FailureText::tr("a quota on the path is used up. Raise it, or delete something.");
-    case BadArguments: return FailureText::tr("the server does not accept the path or the mode. Check them.");
+        return FailureText::tr(
+            "the quota for this path would be exceeded. Raise the quota, or delete some znodes.");
+    case BadArguments:
+        return FailureText::tr("the server rejected the path or the create mode as invalid. Check both.");
     default: return {};
     }
 }
@@ -116,9 +116,8 @@ QString failureSentence(Deed deed, const std::string& path, const zk::Error& err
         0xfffff - 1024; // jute.maxbuffer, without what a request has beside the value
     if (bytes <= kUsuallyTaken || zk::client::toErrorCode(error) != zk::jute::ErrorCode::ConnectionLoss)
         return failureSentence(deed, path, error);
-    return FailureText::tr(
-               "%1: with %2 it is larger than what servers usually take in one request, 1 MB. Write less, or "
-               "raise jute.maxbuffer on every server.")
+    return FailureText::tr("%1: its size, %2, exceeds ZooKeeper's default request limit of 1 MB. Use a "
+                           "smaller value, or raise jute.maxbuffer on every server.")
         .arg(whatHappened(deed, fromUtf8(path)),
              QLocale().formattedDataSize(qint64(bytes), 1, QLocale::DataSizeTraditionalFormat));
 }

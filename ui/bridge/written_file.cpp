@@ -14,7 +14,7 @@ QString writeFile(const QString& file, QByteArrayView bytes) {
     if (into.open(QIODevice::WriteOnly) && into.write(bytes.data(), bytes.size()) == bytes.size() &&
         into.commit())
         return {};
-    return QCoreApplication::translate("WrittenFile", "%1 could not be written: %2. Choose another place.")
+    return QCoreApplication::translate("WrittenFile", "%1 could not be written: %2. Choose another location.")
         .arg(file, into.errorString());
 }
 
@@ -23,7 +23,7 @@ QString writePrivateFile(const QString& file, QByteArrayView bytes) {
     const auto written = zk::storage::replaceFilePrivately(
         *disk, QDir::fromNativeSeparators(file).toStdString(), {bytes.data(), std::size_t(bytes.size())});
     if (written) return {};
-    return QCoreApplication::translate("WrittenFile", "%1 could not be written: %2. Choose another place.")
+    return QCoreApplication::translate("WrittenFile", "%1 could not be written: %2. Choose another location.")
         .arg(file, fromCore(written.error().sentence()));
 }
 

@@ -1,4 +1,4 @@
-// A file that is written whole or not at all: until then what was there stays.
+// Writes files atomically: an existing file is replaced only when the new one is complete.
 #pragma once
 
 #include <QByteArrayView>
@@ -6,7 +6,7 @@
 
 namespace viv {
 
-// Empty: it is written; otherwise a sentence. Any thread.
+// Returns an error message, or an empty string on success. May be called on any thread.
 QString writeFile(const QString& file, QByteArrayView bytes);
 // Like writeFile(), but only this user can read the file, even if it replaces one that others could read.
 QString writePrivateFile(const QString& file, QByteArrayView bytes);

@@ -9,13 +9,13 @@
 namespace zk::acts {
 namespace {
 
-// /top with as many children, each with as many of its own: numbers instead of znodes. Answers once it is
-// told to, as a server far away.
+// A fake client that generates the children and grandchildren of /top instead of storing them. It responds
+// only on request, like a distant server.
 class LargeClient : public FakeClient {
   public:
     static constexpr std::size_t kParents = 300, kChildren = 2000;
 
-    std::size_t named = 0, used = 0, most = 0, listings = 0; // names: told, and listed or deleted since
+    std::size_t named = 0, used = 0, most = 0, listings = 0; // Names returned, and names processed since.
 
     void remove(std::string path, std::int32_t, client::Callback<void> done) override {
         waiting_.emplace_back([this, path, done = std::move(done)] {

@@ -21,7 +21,7 @@ class Quotas : public testing::Test {
         readQuota(client, path, [&](Result<Quota> answer) { quota = std::move(answer); });
         return quota.value();
     }
-    // The other quota that stands in the way, or the error's name.
+    // Returns the path of the conflicting quota, or the name of the error.
     std::string write(const std::string& path, const QuotaLimits& limits, const Quota& known) {
         std::string said = "no answer";
         writeQuota(client, path, limits, known, [&](const Result<std::string>& other) {
@@ -74,7 +74,7 @@ TEST_F(Quotas, ItsZnodesGoTogetherOrNotAtAll) {
 
 TEST_F(Quotas, OnlyAQuotaStandsInTheWayOfAnother) {
     client.znodes["/zookeeper/quota/a"] = {};
-    client.znodes["/zookeeper/quota/a/b"] = {}; // what other tools leave of a quota that is gone
+    client.znodes["/zookeeper/quota/a/b"] = {}; // Other tools leave this after deleting a quota.
     EXPECT_EQ(write("/a", {5, -1, -1, -1}, {}), "");
     EXPECT_EQ(write("/a/b/c", {5, -1, -1, -1}, {}), "/a");
     EXPECT_EQ(write("/none", {5, -1, -1, -1}, {}), "NoNode");

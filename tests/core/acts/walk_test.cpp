@@ -9,7 +9,7 @@
 namespace zk::acts {
 namespace {
 
-// Answers once it is told to, so that it can be seen how much is under way.
+// Responds only on request, so that tests can count the requests in flight.
 class LateClient : public FakeClient {
   public:
     std::deque<std::function<void()>> waiting;

@@ -20,7 +20,7 @@ TEST(BranchFile, BothFormsHoldAnyBytesAclAndKind) {
     }
 }
 
-// As a version control system or an editor may leave it.
+// Version control systems and editors make such changes to a file.
 TEST(BranchFile, LinesSurviveOtherEndings) {
     const Images all = everyKind();
     std::string text;

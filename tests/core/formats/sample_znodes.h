@@ -25,10 +25,10 @@ inline Images everyKind() {
     all[1].acl = {{31, {"digest", "alice:hash="}}, {1, {"x509", "CN=a,O=b: c"}}};
     all[2].stat.ephemeralOwner = tree::kContainerOwner;
     all[3].stat.ephemeralOwner = std::int64_t(0xff) << 56 | 60000;
-    std::mt19937 chance(7); // NOLINT: the same bytes every time
+    std::mt19937 generator(7); // NOLINT: the same bytes every time
     std::string bytes(5000, '\0');
     for (char& each : bytes)
-        each = static_cast<char>(chance());
+        each = static_cast<char>(generator());
     all.push_back({"/app/bytes", bytes, kOpen, {}});
     sortParentsFirst(all);
     return all;

@@ -1,4 +1,4 @@
-// Branches on a ZooKeeper in memory: read, planned, written, undone and taken away.
+// Tests reading, planning, writing, undoing and deleting subtrees on a fake ZooKeeper.
 #include "tests/ui/bridge/app_znodes.h"
 #include "ui/bridge/branch.h"
 
@@ -39,7 +39,7 @@ class Branches : public AppZnodes {
         EXPECT_TRUE(QTest::qWaitFor([&] { return over; }, kPatienceMs));
         return branch;
     }
-    // Counted, and if it is wanted done.
+    // Counts the subtree, and optionally runs the operation.
     std::unique_ptr<Subtree> start(Subtree::Known known) {
         auto walk = std::make_unique<Subtree>(session, std::vector<std::string>{"/copy"}, std::move(known));
         EXPECT_TRUE(QTest::qWaitFor([&] { return walk->stage() == Stage::Counted; }, kPatienceMs));
@@ -181,7 +181,7 @@ TEST_F(Branches, OnlyWhatIsUnchangedIsTakenAway) {
     EXPECT_EQ(bytesOf("/app/b"), "changed");
 }
 
-// Another connection may lead to the same servers: moving there must not delete the one that there is.
+// Two connections may lead to the same servers. A move between them must not delete the only copy.
 TEST_F(Branches, AZnodeIsNoCopyOfItself) {
     const auto images = std::make_shared<const Images>(read({"/app"}).znodes);
     const auto walk = start(asPlanned(images));

@@ -174,30 +174,32 @@ QString pathsText(const std::vector<std::string>& paths) {
                : Journal::tr("%1 and %2 more").arg(listed(first), countText(paths.size() - kListed));
 }
 
-QString Journal::kindText(const Entry& entry) const {
+QString Journal::changeText(const Entry& entry) const {
+    const QString path = rootsText(entry.roots);
     switch (entry.kind) {
-    case Kind::Set: return tr("value of");
-    case Kind::Create: return tr("creation of");
-    case Kind::Acl: return entry.count == 1 ? tr("ACL of") : tr("ACLs of and below");
-    case Kind::Delete: return tr("deletion of");
-    case Kind::PutBack: return tr("return of");
-    case Kind::Quota: return tr("quota of");
-    case Kind::Write: return tr("writing of");
+    case Kind::Set: return tr("value change of %1").arg(path);
+    case Kind::Create: return tr("creation of %1").arg(path);
+    case Kind::Acl:
+        return (entry.count > 1 ? tr("recursive ACL change of %1") : tr("ACL change of %1")).arg(path);
+    case Kind::Delete: return tr("deletion of %1").arg(path);
+    case Kind::PutBack: return tr("restoration of %1").arg(path);
+    case Kind::Quota: return tr("quota change of %1").arg(path);
+    case Kind::Write: return tr("write to %1").arg(path);
     }
     return {};
 }
 
 QString Journal::whatText(const Entry& entry) const {
-    const QString count = countText(entry.count);
+    const int count = int(entry.count);
     switch (entry.kind) {
     case Kind::Set: return tr("value set, now version %1").arg(entry.left.version);
     case Kind::Create: return tr("created");
-    case Kind::Acl: return entry.count == 1 ? tr("ACL set") : tr("ACL set: %1 znodes").arg(count);
+    case Kind::Acl: return entry.count == 1 ? tr("ACL set") : tr("ACL set on %Ln znodes", nullptr, count);
     case Kind::Delete:
         if (!entry.movedTo.empty()) return tr("moved to %1").arg(fromUtf8(entry.movedTo));
-        return entry.count == 1 ? tr("deleted") : tr("deleted: %1 znodes").arg(count);
-    case Kind::PutBack: return tr("put back: %1 znodes").arg(count);
-    case Kind::Write: return entry.count == 1 ? tr("written") : tr("written: %1 znodes").arg(count);
+        return entry.count == 1 ? tr("deleted") : tr("%Ln znodes deleted", nullptr, count);
+    case Kind::PutBack: return tr("%Ln znodes restored", nullptr, count);
+    case Kind::Write: return entry.count == 1 ? tr("written") : tr("%Ln znodes written", nullptr, count);
     case Kind::Quota:
         return !entry.quotaAfter   ? tr("quota removed")
                : entry.quotaBefore ? tr("quota changed")
@@ -211,13 +213,13 @@ QString Journal::beforeText(const Entry& entry) const {
     constexpr std::size_t kShown = 60; // bytes
     if (entry.kind == Kind::Quota)
         return entry.quotaBefore ? fromUtf8(toText(*entry.quotaBefore)) : tr("none");
-    if (entry.kind == Kind::Create || entry.kind == Kind::PutBack) return tr("was not there");
-    if (!entry.before) return tr("not kept");
+    if (entry.kind == Kind::Create || entry.kind == Kind::PutBack) return tr("did not exist");
+    if (!entry.before) return tr("no copy kept");
     if (entry.kind == Kind::Write && std::all_of(entry.before->begin(), entry.before->end(),
                                                  [](const Image& image) { return image.isAbsent(); }))
-        return tr("was not there");
+        return tr("did not exist");
     if (entry.count > 1)
-        return tr("%1 znodes, %2").arg(countText(entry.before->size()), sizeText(qint64(entry.bytes)));
+        return tr("%Ln znodes, %1", nullptr, int(entry.before->size())).arg(sizeText(qint64(entry.bytes)));
     const Image& image = entry.before->front();
     if (entry.kind == Kind::Acl) return aclText(image.acl);
     if (!image.bytes) return tr("null");
@@ -249,8 +251,8 @@ QVariant Journal::data(const QModelIndex& index, int role) const {
         switch (entry.stage) {
         case Stage::UnderWay: return tr("being undone");
         case Stage::Undone: return tr("undone");
-        case Stage::InPart: return tr("undone in part");
-        case Stage::Done: return entry.reverts ? tr("undid another") : QString();
+        case Stage::InPart: return tr("partly undone");
+        case Stage::Done: return entry.reverts ? tr("undo of an earlier change") : QString();
         }
         return {};
     }
@@ -259,11 +261,11 @@ QVariant Journal::data(const QModelIndex& index, int role) const {
 QVariant Journal::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
     switch (section) {
-    case When: return tr("When");
-    case What: return tr("What was done");
+    case When: return tr("Time");
+    case What: return tr("Change");
     case Path: return tr("Path");
-    case Before: return tr("Before");
-    default: return tr("Undone");
+    case Before: return tr("Previous state");
+    default: return tr("Status");
     }
 }
 

@@ -167,7 +167,7 @@ class Journal : public QAbstractTableModel {
     void unwrote(Entry& undone, Images changed);
     // What an undone change had replaced is there again, under another version or as another znode.
     void carryOver(const Moves& values, const Moves& acls);
-    QString kindText(const Entry& entry) const;
+    QString changeText(const Entry& entry) const;
     QString whatText(const Entry& entry) const;
     QString beforeText(const Entry& entry) const;
 

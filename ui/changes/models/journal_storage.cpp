@@ -112,10 +112,10 @@ void Journal::examineInterruption() {
         if (done) return addInterruption(std::move(*done));
         if (isInDoubt(done.error())) return examineInterruption();
         if (zk::client::is(done.error(), zk::jute::ErrorCode::SessionExpired)) return;
-        Q_EMIT refused(
-            oneAfterTheOther({interruptionText(operation, session_.describe(rootsText(operation.roots))),
-                              tr("Its progress could not be checked. Connect again to retry. Cause: %1")
-                                  .arg(fromCore(done.error().sentence()))}));
+        Q_EMIT refused(oneAfterTheOther(
+            {interruptionText(operation, session_.describe(rootsText(operation.roots))),
+             tr("The progress of the operation could not be checked. Reconnect to try again. Cause: %1")
+                 .arg(fromCore(done.error().sentence()))}));
     });
     session_.use([operation, contents = interruptedContents_, examined](zk::client::Client& client) {
         zk::undo::findWhatWasDone(client, operation, *contents, examined);

@@ -11,14 +11,13 @@ using zk::jute::ErrorCode;
 using zk::jute::Stat;
 
 static QString changedSince(const std::string& path) {
-    return Journal::tr(
-               "%1 is not as this change left it: it was changed or made anew since. It stays as it is; "
-               "look at it, and change it by hand.")
+    return Journal::tr("%1 was modified or recreated after this change, so it was not touched. Check the "
+                       "znode and edit it manually.")
         .arg(fromUtf8(path));
 }
 
 static QString goneAlready(const std::string& path) {
-    return Journal::tr("%1 has gone already.").arg(fromUtf8(path));
+    return Journal::tr("%1 has already been deleted.").arg(fromUtf8(path));
 }
 
 int Journal::newest() const {
@@ -31,12 +30,12 @@ int Journal::newest() const {
 QString Journal::whyNot(int row) const {
     if (row < 0 || row >= int(entries_.size())) return tr("There is no change to undo.");
     const Entry& entry = entries_[std::size_t(row)];
-    if (entry.stage == Stage::Undone) return tr("This change has been undone already.");
-    if (session_.readOnly()) return tr("This connection is read-only: nothing can be undone on it.");
+    if (entry.stage == Stage::Undone) return tr("This change has already been undone.");
+    if (session_.readOnly()) return tr("Changes cannot be undone on a read-only connection.");
     const bool wantsImages = entry.kind == Kind::Set || entry.kind == Kind::Acl ||
                              entry.kind == Kind::Delete || entry.kind == Kind::Write;
     if (wantsImages && !entry.before)
-        return tr("What %1 was before has not been kept.").arg(rootsText(entry.roots));
+        return tr("No copy of the previous state of %1 was kept.").arg(rootsText(entry.roots));
     if (std::any_of(entries_.begin(), entries_.end(),
                     [](const Entry& each) { return each.stage == Stage::UnderWay; }))
         return tr("Another change is being undone. Try again in a moment.");
@@ -82,11 +81,11 @@ void Journal::finish(int id, const QString& problem) {
     if (entry == nullptr) return;
     if (entry->stage == Stage::UnderWay) entry->stage = problem.isEmpty() ? Stage::Undone : Stage::Done;
     show(*entry);
-    if (!problem.isEmpty()) return Q_EMIT refused(tr("Not undone. %1").arg(problem));
+    if (!problem.isEmpty()) return Q_EMIT refused(tr("The change was not undone. %1").arg(problem));
     store(*entry);
     if (interruption_ && interruption_->change == id) resolveInterruption(interruption_->operation.atMs);
-    const QString what = tr("%1 %2").arg(kindText(*entry), rootsText(entry->roots));
-    Q_EMIT undone(entry->stage == Stage::InPart ? tr("Undone in part: %1.").arg(what)
+    const QString what = changeText(*entry);
+    Q_EMIT undone(entry->stage == Stage::InPart ? tr("Partly undone: %1.").arg(what)
                                                 : tr("Undone: %1.").arg(what),
                   entry->roots);
 }
@@ -161,7 +160,8 @@ void Journal::undoQuota(const Entry& entry) {
             if (!now) return finish(id, failureSentence(Deed::Read, path, now.error()));
             if (now->set != after.has_value() || (after && now->limits != *after))
                 return finish(
-                    id, tr("The quota of %1 was changed since. It stays as it is.").arg(fromUtf8(path)));
+                    id, tr("The quota of %1 has been changed again in the meantime, so it was not restored.")
+                            .arg(fromUtf8(path)));
             const auto answered = [this, id, path, before, after](const zk::Result<void>& result) {
                 if (!result) return finish(id, failureSentence(Deed::Write, path, result.error()));
                 const Entry* undone = find(id);

@@ -41,18 +41,19 @@ PendingChanges& PendingChanges::of(Session& session) {
 }
 
 QString PendingChanges::add(Op op, Image before) {
-    if (session_.readOnly()) return tr("This connection is read-only: nothing is kept to be written on it.");
-    if (underWay_) return tr("The pending changes are being written. Try again in a moment.");
+    if (session_.readOnly()) return tr("Pending changes cannot be added on a read-only connection.");
+    if (underWay_) return tr("The pending changes are being committed. Try again in a moment.");
     const int same = std::holds_alternative<SetDataOp>(op) ? rowOf(pathOf(op)) : -1;
     std::size_t bytes = sizeOf(op);
     for (const Pending& each : all_)
         bytes += sizeOf(each.op);
     if (same >= 0) bytes -= sizeOf(all_[std::size_t(same)].op);
     if (same < 0 && all_.size() >= kAtMost)
-        return tr("There are %1 pending changes already. Write or discard them first.").arg(kAtMost);
+        return tr("The limit of %1 pending changes has been reached. Commit or discard them first.")
+            .arg(kAtMost);
     if (bytes > kBytesAtMost)
-        return tr("All pending values together would be larger than a server takes at once. Write or discard "
-                  "them first.");
+        return tr("The pending changes would exceed the server's request size limit. Commit or discard them "
+                  "first.");
     if (same >= 0) {
         all_[std::size_t(same)] = {std::move(op), std::move(before), {}}; // it stands on what was read last
         Q_EMIT dataChanged(index(same, 0), index(same, ColumnCount - 1));
@@ -193,7 +194,7 @@ QVariant PendingChanges::data(const QModelIndex& index, int role) const {
     const auto* set = std::get_if<SetDataOp>(&pending.op);
     const auto* create = std::get_if<CreateOp>(&pending.op);
     switch (index.column()) {
-    case What: return set ? tr("set the value") : create ? tr("create") : tr("delete");
+    case What: return set ? tr("set value") : create ? tr("create") : tr("delete");
     case Path: return fromUtf8(pathOf(pending.op));
     case Detail:
         if (set)

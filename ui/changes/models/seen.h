@@ -1,6 +1,6 @@
-// Seen: which version of each value and ACL somebody has had before their eyes on one session. What has not
-// been seen is not written over without a word. Bounded: of the oldest it is forgotten that they were seen.
-// GUI thread only.
+// Seen records which version of each value and ACL the user has seen in one session, so that an unseen
+// version is never overwritten without a warning. Its size is limited; the oldest records are dropped. GUI
+// thread only.
 #pragma once
 
 #include "ui/bridge/session.h"
@@ -19,7 +19,7 @@ class Seen : public QObject {
     enum class Part { Value, Acl };
 
     explicit Seen(Session& session);
-    // The session's own; it is made when it is first asked for.
+    // Returns the session's instance, which is created on first use.
     static Seen& of(Session& session);
 
     void saw(Part part, const std::string& path, const zk::jute::Stat& stat);
@@ -28,7 +28,7 @@ class Seen : public QObject {
         std::string path;
         zk::jute::Stat stat;
     };
-    // Whether this is what was seen last, of the same znode.
+    // Returns true if `now` is the version that the user saw last, and the znode has not been recreated.
     bool has(Part part, const std::string& path, const zk::jute::Stat& now) const;
 
   private:

@@ -11,14 +11,13 @@ namespace {
 BulkAct actFor(Session& session, const std::string& path, const std::vector<zk::jute::Acl>& acl) {
     BulkAct act;
     act.heading = fromUtf8(path);
-    act.title = AclBelowDialog::tr("The same ACL for %1 and all below it?").arg(act.heading);
+    act.title = AclBelowDialog::tr("Apply this ACL to %1 and all its descendants?").arg(act.heading);
     act.button = "applyBelow";
-    act.buttonText = [](const QString& count, bool one) {
-        return one ? AclBelowDialog::tr("&Set the ACL of 1 znode")
-                   : AclBelowDialog::tr("&Set the ACL of %1 znodes").arg(count);
+    act.buttonText = [](int count) {
+        return AclBelowDialog::tr("&Set the ACL of %Ln znodes", nullptr, count);
     };
     act.remark = [acl](const Subtree::Survey&) {
-        return AclBelowDialog::tr("New ACL of each: %1.").arg(aclText(acl));
+        return AclBelowDialog::tr("New ACL: %1.").arg(aclText(acl));
     };
     act.script = [acl](const std::vector<std::string>& roots) { return aclScript(roots, acl); };
     act.memory = [](const Subtree::Survey& survey) {

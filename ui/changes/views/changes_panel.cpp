@@ -81,7 +81,7 @@ QWidget* ChangesPanel::makeJournal() {
     auto* place = new QWidget(this);
     auto* title = new QLabel(tr("HISTORY"), place);
     makeCaption(*title);
-    journal_ = makeTable(tr("Changes made here"), 2, *journalRows_, place);
+    journal_ = makeTable(tr("Change history"), 2, *journalRows_, place);
     journal_->header()->setResizeContentsPrecision(50); // Rows, in addition to the visible ones.
     connect(journalRows_, &QAbstractItemModel::rowsInserted, this, &ChangesPanel::fitJournalColumns);
     connect(journalRows_, &QAbstractItemModel::dataChanged, this, &ChangesPanel::fitJournalColumns);
@@ -150,12 +150,12 @@ void ChangesPanel::enable() {
     remove_->setEnabled(chosen && !busy);
     clear_->setEnabled(pending > 0 && !busy);
     commit_->setEnabled(pending > 0 && !busy);
-    commit_->setText(pending == 0 ? tr("C&ommit") : tr("C&ommit all %1").arg(pending));
+    commit_->setText(pending == 0 ? tr("C&ommit") : tr("C&ommit (%1)").arg(pending));
     const int made = session_ ? journal_->currentIndex().row() : -1;
     const QString why = made < 0 ? QString() : Journal::of(*session_).whyNot(made);
     undo_->setEnabled(made >= 0 && why.isEmpty());
-    undo_->setToolTip(
-        why.isEmpty() ? tr("Restore what was there before, unless somebody has changed it since") : why);
+    undo_->setToolTip(why.isEmpty() ? tr("Restore the previous state, unless the znode has changed again")
+                                    : why);
     lookBack_->setEnabled(made >= 0 && Journal::of(*session_).imageOf(made) != nullptr);
     journal_->setEmptyText(
         session_ && !Journal::of(*session_).key().empty()
@@ -164,8 +164,8 @@ void ChangesPanel::enable() {
             : tr("Your changes on this connection appear here, and can be undone until you close it."));
     pending_->setEmptyText(
         session_ && session_->readOnly()
-            ? tr("This connection is read-only, so there are no changes to collect.")
-            : tr("Changes that you add to the pending ones appear here, to be committed together."));
+            ? tr("This connection is read-only, so it cannot have pending changes.")
+            : tr("Pending changes appear here, and are committed together in one transaction."));
 }
 
 void ChangesPanel::commit() {
@@ -185,7 +185,7 @@ void ChangesPanel::lookBack() {
     const int row = journal_->currentIndex().row();
     const Image* image = journal.imageOf(row);
     if (image == nullptr) return;
-    const QString title = tr("%1 before this change, and now").arg(fromUtf8(image->path));
+    const QString title = tr("%1: previous and current value").arg(fromUtf8(image->path));
     if (journal.kindOf(row) == Journal::Kind::Acl)
         return session_->acl(image->path, this,
                              [this, title, before = aclLines(image->acl)](const auto& now) {
@@ -207,7 +207,7 @@ void ChangesPanel::look() {
     auto& pending = PendingChanges::of(*session_);
     const int row = pending_->currentIndex().row();
     const auto [before, after] = pending.values(row);
-    showChange(tr("Pending change of %1").arg(fromUtf8(pending.pathAt(row))), comparableText(before),
+    showChange(tr("Pending change to %1").arg(fromUtf8(pending.pathAt(row))), comparableText(before),
                comparableText(after));
 }
 

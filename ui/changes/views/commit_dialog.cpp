@@ -47,24 +47,20 @@ BulkAct actFor(const PendingChanges& pending, bool careful) {
         act.heading = pathsText(others);
         act.title = CommitDialog::tr("Commit the pending changes?");
         act.dangerous = false;
-        act.buttonText = [](const QString& count, bool one) {
-            return one ? CommitDialog::tr("C&ommit 1 change")
-                       : CommitDialog::tr("C&ommit %1 changes").arg(count);
-        };
+        act.buttonText = [](int count) { return CommitDialog::tr("C&ommit %Ln changes", nullptr, count); };
         return act;
     }
     act.heading = going.size() == 1 ? fromUtf8(going.front().path)
-                                    : CommitDialog::tr("%1 znodes").arg(countText(going.size()));
-    act.title = CommitDialog::tr("Commit, and delete %1?").arg(act.heading);
+                                    : CommitDialog::tr("%Ln znodes", nullptr, int(going.size()));
+    act.title = CommitDialog::tr("Commit the changes and delete %1?").arg(act.heading);
     act.careful = careful;
-    act.buttonText = [](const QString& count, bool one) {
-        return one ? CommitDialog::tr("C&ommit, and delete 1 znode")
-                   : CommitDialog::tr("C&ommit, and delete %1 znodes").arg(count);
+    act.buttonText = [](int count) {
+        return CommitDialog::tr("C&ommit and delete %Ln znodes", nullptr, count);
     };
     act.remark = [others](const Subtree::Survey&) {
         return others.empty()
                    ? QString()
-                   : CommitDialog::tr("Also written in the same transaction: %1.").arg(pathsText(others));
+                   : CommitDialog::tr("The same transaction also writes: %1.").arg(pathsText(others));
     };
     return act;
 }

@@ -24,19 +24,16 @@ void enter(Journal& journal, const Subtree& subtree, const std::shared_ptr<Kept>
 BulkAct actFor(Session& session, const std::vector<std::string>& paths, DeleteDialog::Asks asks, int undoes) {
     BulkAct act;
     act.heading = paths.size() == 1 ? fromUtf8(paths.front())
-                                    : DeleteDialog::tr("%1 marked znodes").arg(countText(paths.size()));
+                                    : DeleteDialog::tr("%Ln marked znodes", nullptr, int(paths.size()));
     act.title = DeleteDialog::tr("Delete %1?").arg(act.heading);
     act.careful = asks == DeleteDialog::Asks::ForTheName;
     act.button = "delete";
-    act.buttonText = [](const QString& count, bool one) {
-        return one ? DeleteDialog::tr("&Delete 1 znode") : DeleteDialog::tr("&Delete %1 znodes").arg(count);
-    };
+    act.buttonText = [](int count) { return DeleteDialog::tr("&Delete %Ln znodes", nullptr, count); };
     act.remark = [](const Subtree::Survey& survey) {
         return survey.ofOtherSessions == 0
                    ? QString()
-                   : DeleteDialog::tr(
-                         "Ephemerals of other sessions, which only those sessions can create again: %1.")
-                         .arg(countText(survey.ofOtherSessions));
+                   : DeleteDialog::tr("%Ln ephemeral znodes belong to other sessions and cannot be restored.",
+                                      nullptr, int(survey.ofOtherSessions));
     };
     act.script = deletionScript;
     act.memory = [](const Subtree::Survey& survey) {

@@ -20,6 +20,8 @@
 #include <QStandardItemModel>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace viv {
 namespace {
 
@@ -31,25 +33,31 @@ QString specialOf(const Subtree::Found& one) {
     if (one.isProtected) words += PreviewDialog::tr("protected: children unknown");
     switch (one.obstacle) {
     case Subtree::Obstacle::None: break;
-    case Subtree::Obstacle::ThereAgain: words += PreviewDialog::tr("exists again: stays"); break;
-    case Subtree::Obstacle::Changed: words += PreviewDialog::tr("changed since: stays"); break;
-    case Subtree::Obstacle::Gone: words += PreviewDialog::tr("gone"); break;
-    case Subtree::Obstacle::OfAnotherSession: words += PreviewDialog::tr("ephemeral: cannot return"); break;
-    case Subtree::Obstacle::Itself: words += PreviewDialog::tr("is the very same znode: stays"); break;
-    case Subtree::Obstacle::Same: words += PreviewDialog::tr("there already"); break;
-    case Subtree::Obstacle::OtherValue: words += PreviewDialog::tr("exists with another value"); break;
-    case Subtree::Obstacle::OtherAcl: words += PreviewDialog::tr("exists with another ACL"); break;
-    case Subtree::Obstacle::OtherValueAndAcl:
-        words += PreviewDialog::tr("exists with another value and ACL");
+    case Subtree::Obstacle::ThereAgain: words += PreviewDialog::tr("already recreated: skipped"); break;
+    case Subtree::Obstacle::Changed: words += PreviewDialog::tr("changed again: skipped"); break;
+    case Subtree::Obstacle::Gone: words += PreviewDialog::tr("no longer exists"); break;
+    case Subtree::Obstacle::OfAnotherSession:
+        words += PreviewDialog::tr("ephemeral: cannot be restored");
         break;
-    case Subtree::Obstacle::Unreadable: words += PreviewDialog::tr("exists, may not be read: stays"); break;
+    case Subtree::Obstacle::Itself: words += PreviewDialog::tr("is the source znode: skipped"); break;
+    case Subtree::Obstacle::Same: words += PreviewDialog::tr("already up to date"); break;
+    case Subtree::Obstacle::OtherValue: words += PreviewDialog::tr("exists with a different value"); break;
+    case Subtree::Obstacle::OtherAcl: words += PreviewDialog::tr("exists with a different ACL"); break;
+    case Subtree::Obstacle::OtherValueAndAcl:
+        words += PreviewDialog::tr("exists with a different value and ACL");
+        break;
+    case Subtree::Obstacle::Unreadable:
+        words += PreviewDialog::tr("exists, but is not readable: skipped");
+        break;
     }
     return listed(words);
 }
 
-// The client's own messages start with the path, which has its own column.
+// The path has its own column. An error that has the path as an argument is replaced by the text of its code.
 QString reasonWithoutPath(const Failure& failure) {
-    const bool namesPath = failure.error.message().find(failure.path) != std::string::npos;
+    const bool namesPath = std::ranges::any_of(failure.error.detail.values(), [&](const zk::Sentence& value) {
+        return value.isData() && value.text() == failure.path;
+    });
     return fromCore(namesPath ? zk::Error{failure.error.code, {}}.sentence() : failure.error.sentence());
 }
 
@@ -59,7 +67,7 @@ PreviewDialog::PreviewDialog(Session& session, std::vector<std::string> roots, S
                              BulkAct act, QWidget* parent)
     : QDialog(parent), act_(std::move(act)), session_(&session), known_(std::move(known)),
       what_(new QLabel(session.describe(act_.heading), this)), detail_(new QLabel(this)),
-      list_(new Table(tr("The first znodes"), {Path}, this)), rows_(new QStandardItemModel(this)),
+      list_(new Table(tr("Affected znodes"), {Path}, this)), rows_(new QStandardItemModel(this)),
       keep_(new QCheckBox(this)), overwrite_(new QCheckBox(this)), name_(new QLineEdit(this)),
       progress_(new MovingBar(this)), copy_(new QPushButton(this)),
       compare_(new QPushButton(tr("Com&pare\u2026"), this)), perform_(new QPushButton(this)),
@@ -91,7 +99,7 @@ PreviewDialog::PreviewDialog(Session& session, std::vector<std::string> roots, S
     name_->hide();
     if (act_.careful && !several()) {
         const std::string& root = subtree_->roots().front();
-        askFor({fromUtf8(root.substr(root.rfind('/') + 1))}, tr("Type %1 to go on"));
+        askFor({fromUtf8(root.substr(root.rfind('/') + 1))}, tr("Type \"%1\" to confirm"));
     }
     connect(name_, &QLineEdit::textChanged, this, &PreviewDialog::refresh);
     progress_->setTextVisible(false);
@@ -116,7 +124,7 @@ void PreviewDialog::count(std::vector<std::string> paths) {
     if (act_.showsAcls) columns += tr("ACL to apply");
     rows_->clear();
     rows_->setHorizontalHeaderLabels(columns);
-    list_->setAccessibleName(tr("The first znodes"));
+    list_->setAccessibleName(tr("Affected znodes"));
     list_->header()->resizeSection(Path, act_.showsAcls ? 270 : 310);
     list_->header()->resizeSection(Size, 80);
     if (act_.showsAcls) list_->header()->resizeSection(Special, 200);
@@ -157,7 +165,7 @@ void PreviewDialog::addOption(QWidget* option) {
 QHBoxLayout* PreviewDialog::makeButtons() {
     retry_->setObjectName(QStringLiteral("retry"));
     retry_->setAutoDefault(false);
-    retry_->setToolTip(tr("Show a new plan for the znodes that remain"));
+    retry_->setToolTip(tr("Preview the operation again for the remaining znodes"));
     connect(retry_, &QPushButton::clicked, this, &PreviewDialog::retry);
     copy_->setIcon(icon(QStringLiteral("copy")));
     copy_->setAutoDefault(false);
@@ -170,7 +178,7 @@ QHBoxLayout* PreviewDialog::makeButtons() {
     cancel_->setDefault(true);
     compare_->setAutoDefault(false);
     compare_->setObjectName(QStringLiteral("compare"));
-    compare_->setToolTip(tr("How the chosen one differs from what is to be written"));
+    compare_->setToolTip(tr("Compare the selected znode with the version to be written"));
     compare_->hide();
     connect(compare_, &QPushButton::clicked, this, [this] {
         act_.compare(list_->currentIndex().siblingAtColumn(Path).data().toString().toStdString());
@@ -218,11 +226,11 @@ void PreviewDialog::refresh() {
     for (QWidget* option : std::as_const(options_))
         option->setEnabled(stage <= Subtree::Stage::Counted);
     perform_->setVisible(stage <= Subtree::Stage::Counted);
-    perform_->setText(act_.buttonText(countText(subtree_->found()), subtree_->found() == 1));
+    perform_->setText(act_.buttonText(int(subtree_->found())));
     switch (stage) {
     case Subtree::Stage::Counting:
         progress_->setRange(0, 0);
-        detail_->setText(tr("Counting what lies below: %1 so far.").arg(countText(subtree_->found())));
+        detail_->setText(tr("Counting znodes: %1 so far.").arg(countText(subtree_->found())));
         break;
     case Subtree::Stage::Counted: showSurvey(); break;
     case Subtree::Stage::Working: showProgress(); break;
@@ -246,32 +254,32 @@ void PreviewDialog::showSurvey() {
     progress_->hide();
     const Subtree::Survey survey = subtree_->survey();
     const std::size_t count = touched(survey);
-    perform_->setText(act_.buttonText(countText(count), count == 1));
+    perform_->setText(act_.buttonText(int(count)));
     if (act_.writing && count == 0 && !act_.dangerous) perform_->setEnabled(false); // all of it stands there
     if (act_.careful && several()) // a name would say nothing of the others
-        askFor({countText(count), QString::number(count)},
-               act_.writing ? tr("Type %1 to go on") : tr("Type %1 to delete that many znodes"));
+        askFor({countText(count), QString::number(count)}, tr("Type the number of znodes, %1, to confirm"));
     QStringList sentences;
     const std::size_t below = survey.znodes - std::min(survey.znodes, roots().size());
     if (known_.images)
         sentences += tr("Znodes: %1.").arg(countText(survey.znodes));
     else if (roots().size() == 1)
         sentences +=
-            below == 0 ? tr("It has no children.") : tr("%1 znodes lie below it.").arg(countText(below));
+            below == 0 ? tr("It has no children.") : tr("It has %Ln descendants.", nullptr, int(below));
     else
-        sentences += tr("%1 znodes and %2 below them.").arg(countText(roots().size()), countText(below));
-    sentences += tr("Together %1.").arg(sizeText(survey.bytes));
-    if (survey.ephemerals > 0) sentences += tr("Ephemeral: %1.").arg(countText(survey.ephemerals));
+        sentences +=
+            tr("Selected znodes: %1. Descendants: %2.").arg(countText(roots().size()), countText(below));
+    sentences += tr("Total size: %1.").arg(sizeText(survey.bytes));
+    if (survey.ephemerals > 0) sentences += tr("Ephemeral znodes: %1.").arg(countText(survey.ephemerals));
     if (survey.protectedOnes > 0)
-        sentences += tr("Protected, so that what lies below them is not known: %1.")
-                         .arg(countText(survey.protectedOnes));
+        sentences += tr("%Ln znodes are protected, so their children could not be counted.", nullptr,
+                        int(survey.protectedOnes));
     const std::vector<Subtree::Found> rows = rowsOf(survey);
     if (survey.znodes > rows.size())
-        sentences += tr("The list shows the first %1.").arg(countText(rows.size()));
+        sentences += tr("Only %Ln znodes are listed.", nullptr, int(rows.size()));
     if (act_.writing)
         sentences += offerToOverwrite(survey);
     else if (survey.obstacles > 0)
-        sentences += tr("Cannot be fully restored: %1.").arg(countText(survey.obstacles));
+        sentences += tr("%Ln znodes cannot be fully restored.", nullptr, int(survey.obstacles));
     if (act_.remark) sentences += act_.remark(survey);
     if (act_.memory) sentences += offerToKeep(survey);
     sentences += status_;
@@ -317,13 +325,11 @@ void PreviewDialog::showRows(const std::vector<Subtree::Found>& rows) {
 
 // What differs there is a question; what is the same needs no answer.
 QString PreviewDialog::offerToOverwrite(const Subtree::Survey& survey) {
-    overwrite_->setText(survey.differing == 1
-                            ? tr("Over&write 1 changed znode")
-                            : tr("Over&write %1 changed znodes").arg(countText(survey.differing)));
+    overwrite_->setText(tr("Over&write %Ln changed znodes", nullptr, int(survey.differing)));
     overwrite_->setVisible(survey.differing > 0);
     compare_->setVisible(survey.differing > 0 && act_.compare != nullptr);
     const std::size_t same = survey.obstacles - survey.differing;
-    return same == 0 ? QString() : tr("There already: %1.").arg(countText(same));
+    return same == 0 ? QString() : tr("%Ln znodes already exist and are skipped.", nullptr, int(same));
 }
 
 // Offers to keep what was there, or says why it cannot be.
@@ -332,11 +338,11 @@ QString PreviewDialog::offerToKeep(const Subtree::Survey& survey) {
     const QString size = sizeText(qint64(takes));
     if (takes > act_.budget) {
         keep_->setChecked(false);
-        return tr("Too large to be undone: keeping it takes %1 of memory, and there are %2. Copy first what "
-                  "you may need.")
+        return tr("This operation is too large to undo: it needs %1 of undo memory, and the limit is %2. "
+                  "Back up any data that you need first.")
             .arg(size, sizeText(qint64(act_.budget)));
     }
-    keep_->setText(tr("&Keep what was there, to undo this later: %1 of memory").arg(size));
+    keep_->setText(tr("&Keep a copy for undo (uses %1 of memory)").arg(size));
     keep_->show();
     return keep_->isChecked() ? QString() : tr("This cannot be undone.");
 }
@@ -373,24 +379,26 @@ void PreviewDialog::showReport() {
         list_->hide();
         return detail_->setText(stage == Subtree::Stage::Failed
                                     ? subtree_->problem()
-                                    : tr("There are more than %1 znodes: choose a smaller branch.")
+                                    : tr("There are more than %1 znodes. Choose a smaller subtree.")
                                           .arg(countText(Subtree::kFoundAtMost)));
     }
     QStringList sentences;
-    if (subtree_->stage() == Subtree::Stage::Cancelled) sentences += tr("Stopped; the rest is as it was.");
+    if (subtree_->stage() == Subtree::Stage::Cancelled)
+        sentences += tr("The operation was stopped. The remaining znodes were not changed.");
     sentences += tr("%1 of %2 done.").arg(countText(subtree_->done()), countText(subtree_->found()));
     if (subtree_->failed() > 0) sentences += tr("Failed: %1.").arg(countText(subtree_->failed()));
     if (subtree_->kept() > 0)
-        sentences += tr("Kept, because something below them stayed: %1.").arg(countText(subtree_->kept()));
+        sentences +=
+            tr("%Ln znodes were skipped, because their descendants failed.", nullptr, int(subtree_->kept()));
     detail_->setText(oneAfterTheOther(sentences));
     rows_->clear();
-    rows_->setHorizontalHeaderLabels({tr("What failed"), tr("Why")});
+    rows_->setHorizontalHeaderLabels({tr("Path"), tr("Reason")});
     for (const Failure& failure : subtree_->failures()) {
         auto* reason = new QStandardItem(reasonWithoutPath(failure));
         reason->setToolTip(failureSentence(failure));
         rows_->appendRow({new QStandardItem(fromUtf8(failure.path)), reason});
     }
-    list_->setAccessibleName(tr("What failed"));
+    list_->setAccessibleName(tr("Failed znodes"));
     list_->header()->resizeSection(Path, 200);
     list_->setCurrentIndex(rows_->index(0, 0));
     copy_->setText(tr("&Copy the report"));
@@ -402,8 +410,8 @@ void PreviewDialog::showReport() {
 void PreviewDialog::showRemainder() {
     const auto found = guarded(subtree_, [this, counted = subtree_](const zk::Result<Remainder>& remainder) {
         if (!remainder || counted != subtree_) return;
-        detail_->setText(oneAfterTheOther(
-            {detail_->text(), tr("Znodes that remain: %1.").arg(countText(remainder->znodes))}));
+        detail_->setText(
+            oneAfterTheOther({detail_->text(), tr("%Ln znodes remain.", nullptr, int(remainder->znodes))}));
     });
     session_->use([paths = roots(), found](zk::client::Client& client) {
         findRemainder(client, paths, std::make_shared<const Images>(), found);

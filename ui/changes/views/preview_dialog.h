@@ -27,7 +27,7 @@ struct BulkAct {
     const char* button;    // its object name
     bool careful = false;  // the one znode's name has to be typed first, or of several how many go
     bool dangerous = true; // false: it puts back what was there
-    std::function<QString(const QString& count, bool one)> buttonText;
+    std::function<QString(int count)> buttonText;
     std::function<QString(const Subtree::Survey& survey)> remark; // null: there is none
     std::function<QString(const std::vector<std::string>& roots)> script;
     // What keeping the former state takes, of how much there is; null: it is no question here.

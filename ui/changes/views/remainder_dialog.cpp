@@ -32,9 +32,8 @@ RemainderDialog::RemainderDialog(const QString& source, const zk::acts::Remainde
     detail->setObjectName(QStringLiteral("detail"));
     detail->setWordWrap(true);
     detail->setText(oneAfterTheOther(
-        {tr("Znodes that remain at %1: %2. Not copied: %3. Modified after they were copied: %4. Copied, but "
-            "not "
-            "deleted: %5.")
+        {tr("Znodes remaining at %1: %2. Not copied: %3. Modified after copying: %4. Copied but not deleted: "
+            "%5.")
              .arg(source, countText(remainder.znodes), countText(remainder.onlyAtSource.size()),
                   countText(remainder.modified.size()), countText(remainder.znodes - differing)),
          problem, tr("To transfer the rest, repeat the move. Ephemeral znodes cannot be moved.")}));

@@ -73,8 +73,8 @@ void askToUndo(Session& session, int id, QWidget* parent) {
     const auto show = [&session, id, parent, path = before.path](const auto& read, const std::string& now,
                                                                  const std::string& restored) {
         if (read) return openUndoConfirmation(session, id, now, restored, parent);
-        Q_EMIT Journal::of(session).refused(
-            Journal::tr("Not undone. %1").arg(failureSentence(Deed::Read, path, read.error())));
+        Q_EMIT Journal::of(session).refused(Journal::tr("The change was not undone. %1")
+                                                .arg(failureSentence(Deed::Read, path, read.error())));
     };
     const QPointer<Session> open(&session);
     if (change->kind == Journal::Kind::Acl)

@@ -24,19 +24,16 @@ BulkAct actForWritten(Session& session, int id, const Journal::Bulk& change, boo
     BulkAct act;
     const std::shared_ptr<const Images> before = change.before;
     act.heading = rootsText(change.roots);
-    act.title = UndoDialog::tr("Undo what was written at %1?").arg(act.heading);
+    act.title = UndoDialog::tr("Undo the changes to %1?").arg(act.heading);
     act.button = "undo";
     act.dangerous =
         std::any_of(before->begin(), before->end(), [](const Image& was) { return was.isAbsent(); });
     act.careful = careful && act.dangerous;
     act.showsAcls = !std::ranges::all_of(*before, &Image::isAbsent);
-    act.buttonText = [](const QString& count, bool one) {
-        return one ? UndoDialog::tr("&Undo it for 1 znode")
-                   : UndoDialog::tr("&Undo it for %1 znodes").arg(count);
-    };
+    act.buttonText = [](int count) { return UndoDialog::tr("&Undo for %Ln znodes", nullptr, count); };
     act.remark = [](const Subtree::Survey&) {
-        return UndoDialog::tr("Znodes that were created are deleted; those that were overwritten get back "
-                              "their former value and ACL.");
+        return UndoDialog::tr(
+            "Created znodes will be deleted. Overwritten znodes will get their previous value and ACL back.");
     };
     act.script = [before](const std::vector<std::string>&) { return unwritingScript(*before); };
     act.act = [before](const std::shared_ptr<Kept>& kept) { return unwriting(before, kept); };
@@ -53,21 +50,20 @@ BulkAct actFor(Session& session, int id, const Journal::Bulk& change, bool caref
     const std::shared_ptr<const Images> before = change.before;
     const std::int64_t ours = session.status().session;
     act.heading = rootsText(change.roots);
-    act.title = ofAcls ? UndoDialog::tr("Give %1 the former ACLs?").arg(act.heading)
-                       : UndoDialog::tr("Put %1 back?").arg(act.heading);
+    act.title = ofAcls ? UndoDialog::tr("Restore the previous ACLs of %1?").arg(act.heading)
+                       : UndoDialog::tr("Restore %1?").arg(act.heading);
     act.button = "undo";
     act.dangerous = false;
     act.showsAcls = true;
-    act.buttonText = [ofAcls](const QString& count, bool one) {
-        if (ofAcls)
-            return one ? UndoDialog::tr("&Give back 1 ACL") : UndoDialog::tr("&Give back %1 ACLs").arg(count);
-        return one ? UndoDialog::tr("&Put back 1 znode") : UndoDialog::tr("&Put back %1 znodes").arg(count);
+    act.buttonText = [ofAcls](int count) {
+        return ofAcls ? UndoDialog::tr("Re&store %Ln ACLs", nullptr, count)
+                      : UndoDialog::tr("Re&store %Ln znodes", nullptr, count);
     };
     if (!ofAcls)
         act.remark = [](const Subtree::Survey&) {
-            return UndoDialog::tr("They are created again: versions, times and the numbers of sequential "
-                                  "names start anew. Containers and znodes with a time to live come back as "
-                                  "persistent ones, because servers do not tell which they are.");
+            return UndoDialog::tr("The znodes will be recreated, so their versions, timestamps and sequence "
+                                  "counters are reset. Container and TTL znodes become persistent, because "
+                                  "servers do not report these types to clients.");
         };
     act.script = [before, ofAcls](const std::vector<std::string>&) {
         return ofAcls ? aclReturnScript(*before) : puttingBackScript(*before);

@@ -15,8 +15,8 @@
 namespace viv {
 
 struct WriteDialog::Work {
-    Images read;                          // as it was
-    std::shared_ptr<const Images> wanted; // where it is to stand, with its ancestors there
+    Images read;                          // The znodes at their source paths.
+    std::shared_ptr<const Images> wanted; // The znodes at the destination, with their ancestors.
     std::size_t ancestors = 0;
     std::shared_ptr<BranchWriting> writing = std::make_shared<BranchWriting>();
     QWidget* dialog = nullptr;
@@ -33,15 +33,13 @@ struct WriteDialog::Work {
 
 namespace {
 
-QString buttonFor(WriteDialog::Why why, const QString& count, bool one) {
+QString buttonFor(WriteDialog::Why why, int count) {
     switch (why) {
-    case WriteDialog::Why::Copy:
-        return one ? WriteDialog::tr("C&opy 1 znode") : WriteDialog::tr("C&opy %1 znodes").arg(count);
+    case WriteDialog::Why::Copy: return WriteDialog::tr("C&opy %Ln znodes", nullptr, count);
     case WriteDialog::Why::Move:
-        if (count == countText(0)) return WriteDialog::tr("Finish the m&ove"); // Only the deletion remains.
-        return one ? WriteDialog::tr("M&ove 1 znode") : WriteDialog::tr("M&ove %1 znodes").arg(count);
-    default:
-        return one ? WriteDialog::tr("Imp&ort 1 znode") : WriteDialog::tr("Imp&ort %1 znodes").arg(count);
+        if (count == 0) return WriteDialog::tr("Finish the m&ove"); // Only the deletion remains.
+        return WriteDialog::tr("M&ove %Ln znodes", nullptr, count);
+    default: return WriteDialog::tr("Imp&ort %Ln znodes", nullptr, count);
     }
 }
 
@@ -56,25 +54,23 @@ QString titleFor(WriteDialog::Why why, const QString& target) {
 QString notesFor(const WriteDialog::Plan& plan) {
     QStringList notes;
     if (!plan.changed.empty())
-        notes += WriteDialog::tr(
-                     "The source changed, so nothing was written and this plan was updated. Changed: %1.")
+        notes += WriteDialog::tr("The source has changed, so nothing was written and this preview was "
+                                 "updated. Changed znodes: %1.")
                      .arg(pathsText(plan.changed));
     notes += plan.warning;
     notes += leftOutText(plan.branch);
     const Protection protection = protectionOf(plan.branch.znodes);
     if (protection.restricted > 0)
-        notes += WriteDialog::tr("The ACLs of the source are applied. Znodes with a restricted ACL: %1.")
-                     .arg(countText(protection.restricted));
+        notes += WriteDialog::tr("The ACLs are copied from the source, and %Ln znodes have a restricted ACL.",
+                                 nullptr, int(protection.restricted));
     if (protection.unreadable > 0)
-        notes += WriteDialog::tr(
-            "Without an identity that these ACLs name, you may be unable to read the znodes or "
-            "to undo this.");
+        notes += WriteDialog::tr("Unless you authenticate as a user listed in these ACLs, you may be unable "
+                                 "to read the znodes or undo this operation.");
     if (plan.why == WriteDialog::Why::Move)
-        notes +=
-            plan.branch.ephemerals + plan.branch.leftOut == 0
-                ? WriteDialog::tr("The source is deleted after it has been copied.")
-                : WriteDialog::tr("The znodes that are left out remain at the source, and so do their "
-                                  "ancestors. The rest of the source is deleted after it has been copied.");
+        notes += plan.branch.ephemerals + plan.branch.leftOut == 0
+                     ? WriteDialog::tr("The source is deleted after it has been copied.")
+                     : WriteDialog::tr("Skipped znodes and their ancestors remain at the source. The rest of "
+                                       "the source is deleted after it has been copied.");
     return oneAfterTheOther(notes);
 }
 
@@ -85,13 +81,12 @@ Operation operationFor(const WriteDialog::Plan& plan) {
             plan.targets};
 }
 
-// Its values, or where those are the same its ACLs.
+// Shows the difference between the values, or between the ACLs if the values are equal.
 void showDifference(QWidget* parent, const Image& wanted, const Image& there) {
     const bool ofValues = wanted.bytes != there.bytes;
-    auto* dialog = new DiffDialog(
-        WriteDialog::tr("%1 as it is there, and as it is to be written").arg(fromUtf8(wanted.path)),
-        ofValues ? there.bytes.value_or("") : aclLines(there.acl),
-        ofValues ? wanted.bytes.value_or("") : aclLines(wanted.acl), {}, parent);
+    auto* dialog = new DiffDialog(WriteDialog::tr("%1: existing and new version").arg(fromUtf8(wanted.path)),
+                                  ofValues ? there.bytes.value_or("") : aclLines(there.acl),
+                                  ofValues ? wanted.bytes.value_or("") : aclLines(wanted.acl), {}, parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->open();
 }
@@ -119,7 +114,7 @@ BulkAct WriteDialog::actFor(Session& session, const Plan& plan, const std::share
     act.button = "write";
     act.careful = plan.careful;
     act.dangerous = plan.why == Why::Move;
-    act.buttonText = [why = plan.why](const QString& count, bool one) { return buttonFor(why, count, one); };
+    act.buttonText = [why = plan.why](int count) { return buttonFor(why, count); };
     act.remark = [text = notesFor(plan)](const Subtree::Survey&) { return text; };
     act.script = [work](const std::vector<std::string>&) { return puttingBackScript(*work->wanted); };
     act.writing = work->writing;

@@ -1,5 +1,5 @@
-// WriteDialog: the plan of writing a branch to a server, for a copy, a move or an import: what is made, what
-// stands there already and how it differs. Then it writes that, and the journal has what undoing it takes.
+// WriteDialog previews a copy, move or import: which znodes will be created, and how the existing ones
+// differ. After confirmation it writes them, and records the change in the journal for undo.
 #pragma once
 
 #include "ui/bridge/branch.h"
@@ -12,13 +12,13 @@ class WriteDialog : public PreviewDialog {
 
   public:
     enum class Why { Copy, Move, Import };
-    // What is written where; of a move the rest is up to who has asked, once it is over: see whole().
+    // What to write, and where. For a move, the caller deletes the source afterwards; see whole().
     struct Plan {
         Why why;
         Branch branch;
-        std::vector<std::string> targets;                         // of its roots
-        bool careful = false;                                     // the name has to be typed first
-        std::function<bool(const std::string& path)> exists = {}; // as far as is known, there
+        std::vector<std::string> targets;                         // One for each root.
+        bool careful = false;                                     // The user must type the name to confirm.
+        std::function<bool(const std::string& path)> exists = {}; // True if it is known to exist.
         QString source = {};         // For a copy or a move, the connection and the path that were read.
         bool sameConnection = false; // True if the source is on the connection that is written.
         QString warning = {};
@@ -31,7 +31,7 @@ class WriteDialog : public PreviewDialog {
     };
     WriteDialog(Session& session, const Plan& plan, QWidget* parent = nullptr);
 
-    // Those of the branch that stand at their targets now, as they were read.
+    // Returns the source images of the znodes that now exist unchanged at the destination.
     Images whole() const;
 
   Q_SIGNALS:

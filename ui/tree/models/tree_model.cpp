@@ -218,15 +218,16 @@ QVariant TreeModel::detail(const TreeNode& node, int column) const {
 QString TreeModel::toolTip(const TreeNode& node) const {
     QStringList lines{fromUtf8(node.path())};
     if (node.marked) lines += tr("marked");
-    if (node.pinned) lines += tr("pinned: watched");
+    if (node.pinned) lines += tr("pinned for live updates");
     if (node.ephemeral) lines += tr("ephemeral: deleted when its session ends");
-    if (node.container) lines += tr("container: deleted after its last child");
-    if (node.ttl) lines += tr("TTL: deleted when it has not changed for some time");
+    if (node.container) lines += tr("container: deleted after its last child is deleted");
+    if (node.ttl)
+        lines += tr("TTL: deleted if it has no children and is not modified within its time to live");
     if (looksSequential(node.name)) lines += tr("sequential: its name ends in ten digits");
-    if (node.quota) lines += tr("it has a quota");
+    if (node.quota) lines += tr("has a quota");
     if (node.isProtected)
-        lines += tr("protected: its ACL does not let this connection in. Click the padlock, or press "
-                    "Enter, to authenticate");
+        lines += tr("protected: its ACL denies access to this connection. To authenticate, click the padlock "
+                    "or press Enter");
     return lines.join(QLatin1Char('\n'));
 }
 

@@ -405,7 +405,7 @@ void TreeModel::continueReveal() {
             // It may have been created just now: one look at the server before saying no.
             if (revealRead_.insert(node->path()).second) return load(node);
             const QString sentence =
-                tr("There is no %1: %2 has no child named “%3”. Check the spelling, or create it.")
+                tr("%1 does not exist: %2 has no child named “%3”. Check the spelling, or create the znode.")
                     .arg(fromUtf8(revealing_), fromUtf8(node->path()), fromUtf8(name));
             revealing_.clear();
             Q_EMIT unreachable(sentence);

@@ -1,5 +1,5 @@
-// Orders by what only the server knows: each child of a level is asked for its stat, once; those that come
-// later are asked for when they come. Until the answers are there, the level stands by name.
+// The sort orders that need each child's stat. A stat is requested once, when the child first appears. The
+// level is sorted by name until the responses have arrived.
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/tree/models/tree_model.h"
@@ -8,7 +8,7 @@ namespace viv {
 
 namespace {
 
-constexpr std::size_t kRankedAtMost = 20'000; // children of one level
+constexpr std::size_t kRankedAtMost = 20'000; // The limit on the children of one znode.
 
 std::int64_t rankOf(TreeOrder order, const zk::jute::Stat& stat) {
     return order == TreeOrder::Modified ? std::int64_t(stat.mzxid.value)
@@ -23,9 +23,9 @@ void TreeModel::askRanks(TreeNode* node) {
     const std::string path = node->path();
     if (level.all->size() > kRankedAtMost) {
         if (ranking_.insert(path).second)
-            Q_EMIT unordered(
-                tr("%1 is still ordered by name: it has more than %2 children, too many for this order.")
-                    .arg(fromUtf8(path), countText(kRankedAtMost)));
+            Q_EMIT unordered(tr("The children of %1 are sorted by name, because the selected sort order "
+                                "supports at most %2 children.")
+                                 .arg(fromUtf8(path), countText(kRankedAtMost)));
         return;
     }
     if (ranking_.contains(path)) return;
@@ -66,7 +66,7 @@ void TreeModel::takeRanks(const std::string& path, std::uint32_t ticket, TreeOrd
     take(node, std::nullopt);
 }
 
-// Another znode may come to stand in the memory of one that has gone.
+// A new node may reuse the address of a deleted one.
 void TreeModel::forgetRanks(TreeLevel& level, const TreeRows& gone) {
     if (!level.ranks || gone.empty()) return;
     auto ranks = std::make_shared<TreeRanks>(*level.ranks);

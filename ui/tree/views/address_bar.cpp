@@ -44,7 +44,7 @@ AddressBar::AddressBar(QWidget* parent)
     makeQuiet(*chroot_);
     line_->setFont(fixedFont());
     line_->setPlaceholderText(tr("Path (Ctrl+L)"));
-    line_->setAccessibleName(tr("Path of the open znode"));
+    line_->setAccessibleName(tr("Path of the current znode"));
     line_->setObjectName(QStringLiteral("address"));
     auto* completer = new QCompleter(offered_, this);
     completer->setCaseSensitivity(Qt::CaseSensitive);
@@ -70,7 +70,7 @@ AddressBar::AddressBar(QWidget* parent)
         for (const std::string& path : bookmarks())
             marks_->addAction(withoutKeys(fromUtf8(path)), this, [this, path] { open(path); });
         if (marks_->isEmpty())
-            marks_->addAction(tr("No bookmarks yet: set one with Ctrl+D"))->setEnabled(false);
+            marks_->addAction(tr("No bookmarks yet. Press Ctrl+D to add one."))->setEnabled(false);
     });
     refresh();
 }
@@ -105,7 +105,7 @@ void AddressBar::refresh() {
     line_->setEnabled(any);
     const QString chroot = any ? fromUtf8(tree_->session()->options().connect.chroot) : QString();
     chroot_->setText(chroot);
-    chroot_->setToolTip(tr("The chroot of this connection: the path begins below it"));
+    chroot_->setToolTip(tr("The chroot of this connection. Paths are relative to it."));
     chroot_->setVisible(!chroot.isEmpty());
     back_->setEnabled(any && tree_->canStep(-1));
     forward_->setEnabled(any && tree_->canStep(1));

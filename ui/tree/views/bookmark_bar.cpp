@@ -32,7 +32,7 @@ void BookmarkBar::refresh() {
     paths_ = address_.bookmarks();
     for (QToolButton* each : buttons_) {
         each->hide();
-        each->deleteLater(); // perhaps it is what calls
+        each->deleteLater(); // This call may come from the button's own signal.
     }
     buttons_.clear();
     for (const std::string& path : paths_) {

@@ -1,5 +1,5 @@
-// BookmarkBar: the bookmarks of the connection in front, as buttons below its path, while there are any.
-// Those that have no room are in the menu at the end.
+// BookmarkBar shows the bookmarks of the current connection as buttons below the path. Those that do not fit
+// are in a menu at the end. The bar is hidden if there are no bookmarks.
 #pragma once
 
 #include <QWidget>
@@ -30,7 +30,7 @@ class BookmarkBar : public QWidget {
 
     AddressBar& address_;
     std::vector<std::string> paths_;
-    std::vector<QToolButton*> buttons_; // one for each
+    std::vector<QToolButton*> buttons_; // One for each bookmark.
     QToolButton* more_;
 };
 

@@ -110,7 +110,7 @@ void Browser::setSession(Session* session) {
     connect(&pending, &PendingChanges::rowsRemoved, this, &Browser::unsavedChanged);
     connect(&pending, &PendingChanges::committed, this, [this](int count) {
         page_->reload();
-        Q_EMIT done(tr("Pending changes committed: %1.").arg(count), false);
+        Q_EMIT done(tr("Committed %Ln changes.", nullptr, int(count)), false);
     });
 }
 
@@ -148,11 +148,11 @@ void Browser::lookForChroot() {
         const auto& connect = session_->options().connect;
         const QString chroot = fromUtf8(connect.chroot);
         say(chroot.contains(QLatin1Char(','))
-                ? tr("The chroot %1 does not exist on this ensemble. Give the chroot once, after the last "
-                     "host: a:2181,b:2181/chroot")
+                ? tr("The chroot %1 does not exist on this ensemble. Specify the chroot only once, after the "
+                     "last host: a:2181,b:2181/chroot")
                       .arg(chroot)
-                : tr("The chroot %1 does not exist on this ensemble, so there is nothing to show. Connect "
-                     "without it to see the whole tree, and to create it there.")
+                : tr("The chroot %1 does not exist on this ensemble. Connect without the chroot to see the "
+                     "whole tree or to create that znode.")
                       .arg(chroot));
     });
 }

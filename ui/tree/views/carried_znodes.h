@@ -1,5 +1,5 @@
-// What the clipboard and a drag carry: the paths as text, for whoever takes text, and for the trees of this
-// program which of them the znodes are of.
+// The MIME data of copied or dragged znodes. It has the paths as plain text for other programs, and
+// identifies the source tree for this program.
 #pragma once
 
 #include <QString>
@@ -13,12 +13,12 @@ class QMimeData;
 namespace viv {
 
 struct CarriedZnodes {
-    QString tree; // its key
+    QString tree; // The key of the source tree.
     std::vector<std::string> paths;
-    bool moves = false; // they were cut
+    bool moves = false; // True if the znodes were cut.
 };
 QMimeData* toMime(const CarriedZnodes& znodes, const QString& text);
-// Nothing, where it carries something else.
+// Returns nothing if the MIME data contains no znodes.
 std::optional<CarriedZnodes> znodesOf(const QMimeData* mime);
 
 } // namespace viv

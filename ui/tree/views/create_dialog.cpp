@@ -35,7 +35,7 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     : QDialog(parent), session_(&session), parentPath_(std::move(parentPath)), name_(new QLineEdit(this)),
       modes_(new QButtonGroup(this)), ttl_(new QSpinBox(this)), acl_(new QComboBox(this)),
       value_(new QPlainTextEdit(this)), preview_(new QLabel(this)), problem_(new QLabel(this)) {
-    setWindowTitle(tr("Create a znode below %1").arg(fromUtf8(parentPath_)));
+    setWindowTitle(tr("Create a znode under %1").arg(fromUtf8(parentPath_)));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(640);
     name_->setFont(fixedFont());
@@ -60,7 +60,7 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     ttl_->setSuffix(tr(" ms"));
     ttl_->setButtonSymbols(QAbstractSpinBox::NoButtons);
     ttl_->setObjectName(QStringLiteral("ttl"));
-    ttl_->setToolTip(tr("It is deleted when it has had no children and no change for this long"));
+    ttl_->setToolTip(tr("The znode is deleted if it has no children and is not modified for this long"));
     acl_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     acl_->addItem(tr("Same as the parent"));
     for (const AclPreset& preset : aclPresets())
@@ -93,7 +93,7 @@ QWidget* CreateDialog::makeButtons() {
     keep_ = buttons->addButton(tr("Add to pending &changes"), QDialogButtonBox::ActionRole);
     keep_->setObjectName(QStringLiteral("keepCreation"));
     keep_->setAutoDefault(false);
-    keep_->setToolTip(tr("Collect it with other changes, and commit them together"));
+    keep_->setToolTip(tr("Create the znode later, in one transaction with the other pending changes"));
     create_ = buttons->addButton(tr("Create"), QDialogButtonBox::AcceptRole);
     create_->setObjectName(QStringLiteral("create"));
     create_->setDefault(true);
@@ -114,11 +114,11 @@ QGridLayout* CreateDialog::makeModes() {
     const std::tuple<CreateMode, QString, int, int> modes[] = {
         {CreateMode::Persistent, tr("&Persistent"), 0, 0},
         {CreateMode::PersistentSequential, tr("Persistent &sequential"), 0, 1},
-        {CreateMode::Ephemeral, tr("&Ephemeral: ends with this session"), 1, 0},
+        {CreateMode::Ephemeral, tr("&Ephemeral: deleted with this session"), 1, 0},
         {CreateMode::EphemeralSequential, tr("Ephemeral se&quential"), 1, 1},
-        {CreateMode::Ttl, tr("With a &time to live"), 2, 0},
-        {CreateMode::TtlSequential, tr("&With a time to live, sequential"), 2, 1},
-        {CreateMode::Container, tr("C&ontainer: deleted after its last child"), 3, 0}};
+        {CreateMode::Ttl, tr("Persistent with &TTL"), 2, 0},
+        {CreateMode::TtlSequential, tr("Sequential &with TTL"), 2, 1},
+        {CreateMode::Container, tr("C&ontainer: deleted when it becomes empty"), 3, 0}};
     for (const auto& [mode, text, row, column] : modes) {
         auto* choice = new QRadioButton(text, this);
         modes_->addButton(choice, int(mode));
@@ -206,7 +206,8 @@ void CreateDialog::judge() {
     QString fault;
     if (!name.isEmpty() || sequential)
         fault = fromCore(zk::tree::pathFault(sequential ? path() + "1" : path()));
-    QString preview = fromUtf8(path()) + (sequential ? tr("0000000000 (the server counts)") : QString());
+    QString preview =
+        fromUtf8(path()) + (sequential ? tr("0000000000 (number assigned by the server)") : QString());
     const bool below = name.contains(QLatin1Char('/'));
     if (below && fault.isEmpty())
         preview += tr("\nMissing parents are created as persistent znodes with this ACL.");
@@ -231,8 +232,8 @@ void CreateDialog::create(const zk::client::CreateOp& op) {
         if (!session_) return reject(); // its tab has been closed
         if (!result && ttl_->isEnabled() &&
             zk::client::toErrorCode(result.error()) == zk::jute::ErrorCode::Unimplemented)
-            return refuse(tr("%1 was not created: these servers do not allow znodes with a time to live. "
-                             "Start them with extendedTypesEnabled=true, or choose another mode.")
+            return refuse(tr("%1 was not created: TTL znodes are disabled on these servers. Start the "
+                             "servers with extendedTypesEnabled=true, or choose another mode.")
                               .arg(fromUtf8(path)));
         if (!result) return refuse(failureSentence(Deed::Create, path, result.error()));
         Journal& journal = Journal::of(*session_);

@@ -69,7 +69,7 @@ NodeTree::NodeTree(QWidget* parent)
     connectChoosing();
     connectMoves();
     widenForLongNames(*this, *view_);
-    setEmptyText(tr("Znodes appear here. Connect to a ZooKeeper, or start a lab."));
+    setEmptyText(tr("Znodes appear here. Connect to a ZooKeeper server, or start a lab."));
     setSession(nullptr);
 }
 
@@ -137,10 +137,10 @@ QWidget* NodeTree::makeHead() {
         row->addWidget(made);
         return made;
     };
-    button(QStringLiteral("filter"), tr("Filter the names of this branch (Ctrl+J)"), &NodeTree::filter);
+    button(QStringLiteral("filter"), tr("Filter children by name (Ctrl+J)"), &NodeTree::filter);
     create_ = button(QStringLiteral("add"), tr("Create a znode here (Ctrl+N)"), &NodeTree::create);
     remove_ = button(QStringLiteral("trash"), tr("Delete this znode (Del)"), &NodeTree::remove);
-    refresh_ = button(QStringLiteral("refresh"), tr("Read this branch again (F5)"), &NodeTree::refresh);
+    refresh_ = button(QStringLiteral("refresh"), tr("Refresh this subtree (F5)"), &NodeTree::refresh);
     return head;
 }
 
@@ -195,12 +195,12 @@ void NodeTree::onStatus() {
         stack_->setCurrentWidget(view_);
         view_->setFocus();
     } else if (status.state == SessionState::AuthFailed)
-        setEmptyText(tr("The server has refused the identity. Connect again with another user or password."));
+        setEmptyText(tr("Authentication failed. Reconnect with a different user or password."));
     else if (!session_->absence().sentence.isEmpty())
         setEmptyText(session_->absence().sentence);
     else if (!status.lastError.empty())
-        setEmptyText(tr("No server answers yet. %1\n\nCheck the hosts and ports, and that a server is "
-                        "running there. Vivarium keeps trying.")
+        setEmptyText(tr("No server has responded yet. %1\n\nCheck the hosts and ports, and make sure that a "
+                        "server is running. The console keeps trying to connect.")
                          .arg(fromCore(status.lastError)));
 }
 
@@ -275,7 +275,7 @@ std::string NodeTree::belowChroot(const std::string& path) const {
 
 void NodeTree::goExactly(const std::string& path) {
     if (const zk::Sentence fault = zk::tree::pathFault(path); !fault.empty())
-        return Q_EMIT missing(tr("“%1” is not a path: %2").arg(fromUtf8(path), fromCore(fault)));
+        return Q_EMIT missing(tr("“%1” is not a valid path: %2").arg(fromUtf8(path), fromCore(fault)));
     Q_EMIT sought();
     model_->reveal(path);
 }
@@ -343,11 +343,11 @@ bool NodeTree::eventFilter(QObject* watched, QEvent* event) {
 // Large branches, and those that an ACL protects.
 
 void NodeTree::onAnnounced(const std::string& path, int names, qint64 bytes) {
-    const QString sentence = tr("%1 has %2 children: about %3 would be fetched.")
-                                 .arg(fromUtf8(path), QLocale().toString(names), sizeText(bytes));
+    const QString sentence = tr("%1 has %Ln children. Listing them downloads about %2.", nullptr, names)
+                                 .arg(fromUtf8(path), sizeText(bytes));
     bar_->ask(
-        path, sentence, tr("&Load %1 names").arg(QLocale().toString(names)),
-        [this, path] { model_->loadAnnounced(path); }, tr("Not now"),
+        path, sentence, tr("&Load %Ln names", nullptr, names), [this, path] { model_->loadAnnounced(path); },
+        tr("Not now"),
         [this, path] {
             model_->cancelLoad(path);
             view_->collapse(model_->indexOf(path));
@@ -366,15 +366,15 @@ void NodeTree::onDenied(const std::string& path) {
     view_->collapse(model_->indexOf(path));
     connect(
         session_, &Session::identified, bar_, [this, path] { bar_->end(path); }, Qt::SingleShotConnection);
-    bar_->ask(
-        path,
-        tr("%1 is protected: its ACL does not let this connection list its children.").arg(fromUtf8(path)),
-        tr("&Authenticate\u2026"),
-        [this, path] {
-            view_->setCurrentIndex(model_->indexOf(path));
-            authenticate();
-        },
-        tr("Not now"), {});
+    bar_->ask(path,
+              tr("%1 is protected: its ACL does not allow this connection to list its children.")
+                  .arg(fromUtf8(path)),
+              tr("&Authenticate\u2026"),
+              [this, path] {
+                  view_->setCurrentIndex(model_->indexOf(path));
+                  authenticate();
+              },
+              tr("Not now"), {});
 }
 
 } // namespace viv

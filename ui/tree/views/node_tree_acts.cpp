@@ -115,8 +115,7 @@ void NodeTree::remove() {
 void NodeTree::removeMarked() {
     if (!session_ || session_->readOnly()) return;
     if (model_->marked() == 0)
-        return Q_EMIT missing(
-            tr("Nothing is marked. Mark znodes with the space bar first, or with Ctrl and a click."));
+        return Q_EMIT missing(tr("No znodes are marked. Mark some first with Space or Ctrl+click."));
     remove();
 }
 
@@ -218,12 +217,12 @@ void NodeTree::contextMenuEvent(QContextMenuEvent* event) {
             ->setEnabled(can);
     };
     add("add", tr("Create a znode here\u2026"), &NodeTree::create, create_->isEnabled());
-    add("trash", one ? tr("Delete\u2026") : tr("Delete the %1 marked\u2026").arg(countText(model_->marked())),
+    add("trash", one ? tr("Delete\u2026") : tr("Delete %Ln marked znodes…", nullptr, int(model_->marked())),
         &NodeTree::remove, remove_->isEnabled());
     menu.addSeparator();
     add("copy", tr("Copy"), &NodeTree::copy, true);
     add(nullptr, tr("Cut"), &NodeTree::cut, goes);
-    add(nullptr, tr("Paste below\u2026"), &NodeTree::paste, writable);
+    add(nullptr, tr("Paste as child…"), &NodeTree::paste, writable);
     add(nullptr, tr("Duplicate\u2026"), &NodeTree::duplicate, writable && mayGo(currentPath()));
     add(nullptr, tr("Rename or move\u2026"), &NodeTree::rename, writable && mayGo(currentPath()));
     menu.addSeparator();

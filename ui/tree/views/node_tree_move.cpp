@@ -1,5 +1,5 @@
-// Copying, moving, exporting and importing branches. Each is read first, then a plan is shown, then it is
-// written; of a move, what stands whole at its new place is taken away from the old one at last.
+// Copying, moving, exporting and importing subtrees. The source is read, a preview is shown, and the
+// destination is written. A move then deletes the source znodes that were copied successfully.
 #include "acts/protection.h"
 #include "tree/path.h"
 #include "ui/bridge/branch_disk.h"
@@ -25,16 +25,15 @@ namespace viv {
 namespace {
 
 QString fileKinds() {
-    return NodeTree::tr("Text, easy to compare (*.txt);;JSON (*.json)");
+    return NodeTree::tr("Diff-friendly text (*.txt);;JSON (*.json)");
 }
 
 // Returns an empty string if everybody may read all of the exported data on the server too.
 QString exportWarning(const Images& znodes) {
     const Protection protection = protectionOf(znodes);
     if (protection.unreadable + protection.withDigests == 0) return {};
-    return NodeTree::tr(
-               "The file contains protected data, and only you can read it. Values that are not public: %1. "
-               "ACLs with password digests: %2.")
+    return NodeTree::tr("The file contains protected data, so it is readable only by you. Values with "
+                        "restricted read access: %1. ACLs with password digests: %2.")
         .arg(countText(protection.unreadable), countText(protection.withDigests));
 }
 
@@ -43,8 +42,8 @@ void askWhereToImport(NodeTree& tree, const QString& name, const zk::formats::Br
     if (!tree.mayWrite()) return;
     const std::string place = commonPlace(file.branch.roots);
     auto* dialog =
-        new PlaceDialog({NodeTree::tr("Import %1 znodes").arg(countText(file.branch.znodes.size())),
-                         NodeTree::tr("&Show the plan"),
+        new PlaceDialog({NodeTree::tr("Import %Ln znodes", nullptr, int(file.branch.znodes.size())),
+                         NodeTree::tr("&Show preview"),
                          place,
                          {}},
                         &tree);
@@ -56,7 +55,10 @@ void askWhereToImport(NodeTree& tree, const QString& name, const zk::formats::Br
                                                         const WriteDialog::Plan::Read& done) {
             openBranch(name, receiver, [roots, done](const zk::formats::BranchFile& now) {
                 if (now.problem || now.branch.roots == roots) return done(now.branch, fromCore(now.problem));
-                done({}, NodeTree::tr("The file now contains other subtrees. Import it again."));
+                done(
+                    {},
+                    NodeTree::tr(
+                        "The file has changed and now contains different subtrees. Start the import again."));
             });
         };
         if (tree.mayWrite()) showPlan(tree, std::move(plan), nullptr);
@@ -74,13 +76,13 @@ void NodeTree::connectMoves() {
         drag->setMimeData(carried(false));
         drag->exec(Qt::CopyAction | Qt::MoveAction, Qt::MoveAction);
     });
-    // Within a tree things move, to another one they are copied; Ctrl and Shift say otherwise.
+    // Dragging moves within a tree and copies to another one. Ctrl and Shift override this.
     connect(view_, &TreeView::dropped, this, [this](const QModelIndex& row, const QDropEvent& event) {
         auto znodes = znodesOf(event.mimeData());
         if (!znodes) return;
         znodes->moves = event.modifiers().testFlag(Qt::ShiftModifier) ||
                         (znodes->tree == key_ && !event.modifiers().testFlag(Qt::ControlModifier));
-        // The drag waits in a loop of its own until the drop has been taken.
+        // The drag runs a nested event loop until this handler returns, so the work is queued.
         QMetaObject::invokeMethod(
             this, [this, znodes = *znodes, parent = model_->pathOf(row)] { bring(znodes, parent); },
             Qt::QueuedConnection);
@@ -108,7 +110,8 @@ void NodeTree::paste() {
     if (!mayWrite()) return;
     const auto znodes = znodesOf(QGuiApplication::clipboard()->mimeData());
     if (!znodes)
-        return Q_EMIT missing(tr("There are no znodes on the clipboard. Copy some first: Ctrl+C in a tree."));
+        return Q_EMIT missing(
+            tr("There are no znodes on the clipboard. Select a znode and press Ctrl+C first."));
     bring(*znodes, currentPath());
 }
 
@@ -121,12 +124,12 @@ NodeTree* NodeTree::treeOf(const CarriedZnodes& znodes) const {
 void NodeTree::bring(const CarriedZnodes& znodes, const std::string& parent) {
     NodeTree* from = treeOf(znodes);
     if (from == nullptr)
-        return Q_EMIT missing(
-            tr("The connection that these znodes are of is closed. Open it, and copy them again."));
+        return Q_EMIT missing(tr(
+            "The connection that these znodes were copied from is closed. Reconnect and copy them again."));
     std::vector<std::string> roots = znodes.paths;
     const bool moves = znodes.moves && !from->session_->readOnly();
     if (moves) std::erase_if(roots, [&](const std::string& root) { return !from->mayGo(root); });
-    if (moves && from == this) // they are there already
+    if (moves && from == this) // The source is the destination.
         std::erase_if(roots, [&](const std::string& root) { return zk::tree::parentOf(root) == parent; });
     if (roots.empty()) return;
     bringTo(*from, roots,
@@ -140,11 +143,13 @@ void NodeTree::duplicate() {
     if (!mayWrite() || !mayGo(path)) return;
     const std::string parent(zk::tree::parentOf(path));
     const auto exists = [this](const std::string& other) { return model_->indexOf(other).isValid(); };
-    auto* dialog = new PlaceDialog(
-        {tr("Copy %1").arg(fromUtf8(path)), tr("&Show the plan"),
-         targetsBelow(parent, {path}, true, exists).front(),
-         [path](const std::string& to) { return to == path ? tr("It is there already.") : QString(); }},
-        this);
+    auto* dialog = new PlaceDialog({tr("Copy %1").arg(fromUtf8(path)), tr("&Show preview"),
+                                    targetsBelow(parent, {path}, true, exists).front(),
+                                    [path](const std::string& to) {
+                                        return to == path ? tr("The destination must differ from the source.")
+                                                          : QString();
+                                    }},
+                                   this);
     connect(dialog, &PlaceDialog::placed, this,
             [this, path](const std::string& to) { bringTo(*this, {path}, {to}, false); });
     dialog->open();
@@ -153,29 +158,31 @@ void NodeTree::duplicate() {
 void NodeTree::rename() {
     const std::string path = currentPath();
     if (!mayWrite() || !mayGo(path)) return;
-    auto* dialog = new PlaceDialog({tr("Rename or move %1").arg(fromUtf8(path)), tr("&Show the plan"), path,
-                                    [path](const std::string& to) {
-                                        if (to == path)
-                                            return tr("This is where it is now. Type another name or path.");
-                                        return zk::tree::isAtOrBelow(to, path)
-                                                   ? tr("A znode cannot be moved below itself.")
-                                                   : QString();
-                                    }},
-                                   this);
+    auto* dialog =
+        new PlaceDialog({tr("Rename or move %1").arg(fromUtf8(path)), tr("&Show preview"), path,
+                         [path](const std::string& to) {
+                             if (to == path)
+                                 return tr("This is the current path. Enter a different name or path.");
+                             return zk::tree::isAtOrBelow(to, path)
+                                        ? tr("A znode cannot be moved into its own subtree.")
+                                        : QString();
+                         }},
+                        this);
     connect(dialog, &PlaceDialog::placed, this,
             [this, path](const std::string& to) { bringTo(*this, {path}, {to}, true); });
     dialog->open();
 }
 
-// From the reading to the end.
+// Reading the source and running the operation.
 
 void NodeTree::bringTo(NodeTree& from, const std::vector<std::string>& roots,
                        const std::vector<std::string>& targets, bool moves) {
     for (std::size_t at = 0; moves && &from == this && at < roots.size(); ++at)
         if (zk::tree::isAtOrBelow(targets[at], roots[at]))
-            return Q_EMIT said(tr("%1 was not moved: a znode cannot be moved below itself. Copy it instead.")
-                                   .arg(fromUtf8(roots[at])));
-    std::map<std::string, std::string> places; // the branch has its own order, and each root once
+            return Q_EMIT said(
+                tr("%1 was not moved: a znode cannot be moved into its own subtree. Copy it instead.")
+                    .arg(fromUtf8(roots[at])));
+    std::map<std::string, std::string> places; // The branch sorts its roots and removes duplicates.
     for (std::size_t at = 0; at < roots.size(); ++at)
         places[roots[at]] = targets[at];
     from.read(roots, this, [this, places, moves, source = QPointer<NodeTree>(&from)](const Branch& branch) {
@@ -188,7 +195,8 @@ void NodeTree::read(const std::vector<std::string>& roots, QObject* receiver,
     const std::string about = roots.front();
     auto* reader = new BranchReader(*session_, roots, session_);
     connect(reader, &BranchReader::progressed, this, [this, reader, about] {
-        bar_->tell(about, tr("Reading %1: %2 znodes so far.").arg(fromUtf8(about), countText(reader->read())),
+        bar_->tell(about,
+                   tr("Reading %1: %Ln znodes so far.", nullptr, int(reader->read())).arg(fromUtf8(about)),
                    [reader = QPointer<BranchReader>(reader)] {
                        if (reader) reader->cancel();
                    });
@@ -237,7 +245,7 @@ void NodeTree::exportTo(const QString& file) {
         const QString warning = exportWarning(branch.znodes);
         const QString left = oneAfterTheOther({leftOutText(branch), warning});
         const QString sentence =
-            tr("Exported to %1: %2 znodes. %3").arg(file, countText(branch.znodes.size()), left);
+            tr("Exported %Ln znodes to %1. %2", nullptr, int(branch.znodes.size())).arg(file, left);
         saveBranch(
             file, branch.znodes, this,
             [this, sentence, whole = branch.leftOut == 0 && warning.isEmpty()](const QString& problem) {
@@ -249,8 +257,8 @@ void NodeTree::exportTo(const QString& file) {
 
 void NodeTree::askToImport() {
     if (!mayWrite()) return;
-    auto* dialog = new QFileDialog(this, tr("Import a branch"), {},
-                                   tr("Exported branches (*.txt *.json);;All files (*)"));
+    auto* dialog = new QFileDialog(this, tr("Import a subtree"), {},
+                                   tr("Exported subtrees (*.txt *.json);;All files (*)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, &NodeTree::importFrom);

@@ -52,10 +52,10 @@ PlaceDialog::PlaceDialog(Question question, QWidget* parent)
 void PlaceDialog::judge() {
     const std::string path = line_->text().toStdString();
     QString fault = fromCore(zk::tree::pathFault(path));
-    if (fault.isEmpty() && zk::tree::isReserved(path)) fault = tr("Znodes there belong to the servers.");
+    if (fault.isEmpty() && zk::tree::isReserved(path)) fault = tr("This path is reserved for ZooKeeper.");
     if (fault.isEmpty() && question_.fault) fault = question_.fault(path);
     problem_->setText(fault);
-    problem_->setVisible(!fault.isEmpty() && line_->isModified()); // what was put there is nobody's fault
+    problem_->setVisible(!fault.isEmpty() && line_->isModified()); // No error for the initial text.
     go_->setEnabled(fault.isEmpty());
 }
 

@@ -1,5 +1,5 @@
-// PlaceDialog: asks where a znode or branch is to stand: its path, of which the name is chosen, so that one
-// can type another at once.
+// PlaceDialog asks for the destination path of a subtree. The last component is selected, so that typing
+// replaces the name.
 #pragma once
 
 #include <QDialog>
@@ -20,7 +20,7 @@ class PlaceDialog : public QDialog {
     struct Question {
         QString title, button;
         std::string path;
-        // Why it may not stand there; empty: it may. Null: anywhere.
+        // Returns why a path is not allowed, or an empty string. If it is null, every path is allowed.
         std::function<QString(const std::string& path)> fault;
     };
     explicit PlaceDialog(Question question, QWidget* parent = nullptr);

@@ -28,20 +28,20 @@ constexpr int kPathRole = Qt::UserRole; // as bytes
 
 SearchPanel::SearchPanel(QWidget* parent)
     : QWidget(parent), moving_(new MovingBar(this)), state_(new QLabel(this)),
-      list_(new Table(tr("What was found"), {0, 1}, this)), rows_(new QStandardItemModel(0, 2, this)) {
+      list_(new Table(tr("Search results"), {0, 1}, this)), rows_(new QStandardItemModel(0, 2, this)) {
     setObjectName(QStringLiteral("search"));
     moving_->setRange(0, 0);
     moving_->setTextVisible(false);
     moving_->setFixedWidth(120);
-    moving_->setAccessibleName(tr("Under way"));
+    moving_->setAccessibleName(tr("Search progress"));
     moving_->hide();
     makeQuiet(*state_);
     state_->setWordWrap(true);
     state_->setObjectName(QStringLiteral("state"));
-    rows_->setHorizontalHeaderLabels({tr("Znode"), tr("Where")});
+    rows_->setHorizontalHeaderLabels({tr("Znode"), tr("Match")});
     list_->setObjectName(QStringLiteral("results"));
     list_->setModel(rows_);
-    list_->setEmptyText(tr("Results appear here. Enter opens one in the tree."));
+    list_->setEmptyText(tr("Results appear here. Press Enter to open the selected result in the tree."));
     list_->header()->resizeSection(0, 420);
     connect(list_, &QTreeView::activated, this, &SearchPanel::open);
     connect(list_, &QTreeView::clicked, this, &SearchPanel::open);
@@ -63,7 +63,7 @@ QWidget* SearchPanel::makeQuestion() {
     };
     text_ = field("text", tr("Search for"));
     text_->setClearButtonEnabled(true);
-    root_ = field("root", tr("Below this znode"));
+    root_ = field("root", tr("Search under this path"));
     root_->setFont(fixedFont());
     const auto choice = [box](const char* name, const QString& text, bool on) {
         auto* made = new QCheckBox(text, box);
@@ -86,8 +86,8 @@ QWidget* SearchPanel::makeQuestion() {
         made->setToolTip(says);
         return made;
     };
-    znodes_ = number(tr("How many znodes to search at most"), 10'000'000, 100'000, tr(" znodes"));
-    megabytes_ = number(tr("How many megabytes of values to read at most"), 100'000, 64, tr(" MB"));
+    znodes_ = number(tr("Maximum number of znodes to search"), 10'000'000, 100'000, tr(" znodes"));
+    megabytes_ = number(tr("Maximum total size of the values to read, in megabytes"), 100'000, 64, tr(" MB"));
     go_ = new QPushButton(tr("&Search"), box);
     go_->setObjectName(QStringLiteral("go"));
     go_->setIcon(icon(QStringLiteral("search")));
@@ -144,7 +144,7 @@ void SearchPanel::startOrStop() {
     query.mostBytes = std::int64_t(megabytes_->value()) << 20;
     if (!session_) return state_->setText(tr("There is no connection to search. Connect, or start a lab."));
     if (const zk::Sentence fault = zk::tree::pathFault(query.root); !fault.empty())
-        return state_->setText(tr("“%1” is not a path: %2").arg(root_->text(), fromCore(fault)));
+        return state_->setText(tr("“%1” is not a valid path: %2").arg(root_->text(), fromCore(fault)));
     if (const QString fault = Search::faultOf(query); !fault.isEmpty()) return state_->setText(fault);
     rows_->removeRows(0, rows_->rowCount());
     list_->setEmptyText({});
@@ -158,7 +158,7 @@ void SearchPanel::startOrStop() {
         if (search_->stage() == Search::Stage::Finished && rows_->rowCount() == 0)
             list_->setEmptyText(query_.values
                                     ? tr("No matches.")
-                                    : tr("No znode name matches. Select Values to search the values too."));
+                                    : tr("No znode name matches. Select “Values” to search the values too."));
         std::exchange(search_, nullptr)->deleteLater();
         go_->setText(tr("&Search"));
         moving_->hide();
@@ -182,7 +182,7 @@ void SearchPanel::add(const std::vector<Search::Hit>& hits) {
 void SearchPanel::tell() {
     if (search_ == nullptr) return;
     QStringList words{tr("%1 found").arg(countText(std::size_t(rows_->rowCount()))),
-                      tr("%1 znodes searched").arg(countText(search_->znodes()))};
+                      tr("%Ln znodes searched", nullptr, int(search_->znodes()))};
     if (search_->bytes() > 0) words += tr("%1 of values read").arg(sizeText(search_->bytes()));
     if (search_->unread() > 0) words += tr("%1 protected").arg(countText(search_->unread()));
     switch (search_->stage()) {
@@ -193,14 +193,12 @@ void SearchPanel::tell() {
         switch (search_->budget()) {
         case Search::Budget::Enough: words += tr("complete"); break;
         case Search::Budget::Znodes:
-            words += tr("stopped at the limit of znodes: raise the limit to find the rest");
+            words += tr("stopped at the znode limit; raise the limit to search further");
             break;
         case Search::Budget::Bytes:
-            words += tr("stopped at the limit of values: raise the limit to find the rest");
+            words += tr("stopped at the size limit; raise the limit to search further");
             break;
-        case Search::Budget::Hits:
-            words += tr("too many to show them all: search for something more specific");
-            break;
+        case Search::Budget::Hits: words += tr("too many results to show; narrow the search"); break;
         }
     }
     state_->setText(words.join(QStringLiteral(" \u00b7 ")));

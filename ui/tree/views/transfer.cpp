@@ -36,7 +36,8 @@ QString unexplainedFailure(const Subtree& subtree) {
         if (!zk::client::is(failure.error, zk::jute::ErrorCode::NotEmpty) &&
             !zk::client::is(failure.error, zk::jute::ErrorCode::BadVersion))
             return failureSentence(failure);
-    return subtree.stage() == Subtree::Stage::Cancelled ? NodeTree::tr("It was stopped.") : QString();
+    return subtree.stage() == Subtree::Stage::Cancelled ? NodeTree::tr("The operation was stopped.")
+                                                        : QString();
 }
 
 // The progress and the report appear in `front`, because the tab of the source may be hidden.
@@ -46,7 +47,7 @@ void deleteSource(NodeTree& source, NodeTree& front, const Operation& operation,
     const std::string about = operation.roots.front();
     QObject::connect(job, &SourceDeletion::progressed, bar, [job, bar, about] {
         bar->tell(about,
-                  NodeTree::tr("Deleting what was moved: %1 of %2.")
+                  NodeTree::tr("Deleting the source znodes: %1 of %2.")
                       .arg(countText(job->subtree().done()), countText(job->subtree().found())),
                   [subtree = QPointer<Subtree>(&job->subtree())] {
                       if (subtree) subtree->cancel();
@@ -60,10 +61,9 @@ void deleteSource(NodeTree& source, NodeTree& front, const Operation& operation,
         job, &SourceDeletion::finished, &front,
         [job, &front, where](const Remainder& remainder, const QString& problem) {
             if (!problem.isEmpty())
-                Q_EMIT front.said(
-                    NodeTree::tr(
-                        "Znodes may remain at %1, which could not be listed after the move. Cause: %2")
-                        .arg(where, problem));
+                Q_EMIT front.said(NodeTree::tr("The source %1 could not be listed after the move, so some "
+                                               "znodes may remain there. Cause: %2")
+                                      .arg(where, problem));
             else if (remainder.znodes > 0)
                 (new RemainderDialog(where, remainder, unexplainedFailure(job->subtree()), &front))->show();
         });
@@ -99,7 +99,7 @@ void writeLoggedPlan(NodeTree& tree, const Journal::Interruption& found,
             plan.branch.znodes.push_back(image);
     if (operation.kind == Operation::Kind::Move)
         plan.warning = NodeTree::tr(
-            "The source is on another connection and is not deleted. To delete it, repeat the move.");
+            "The source is on another connection and will not be deleted. To delete it, repeat the move.");
     showPlan(tree, std::move(plan), nullptr, worked);
 }
 
@@ -111,9 +111,10 @@ void confirmSourceDeletion(NodeTree& tree, const Journal::Interruption& found,
     act.title = NodeTree::tr("Delete the source of the move?");
     act.button = "delete";
     act.careful = tree.isCareful();
-    act.buttonText = [](const QString&, bool) { return NodeTree::tr("&Delete the source"); };
+    act.buttonText = [](int) { return NodeTree::tr("&Delete the source"); };
     act.remark = [](const Subtree::Survey&) {
-        return NodeTree::tr("The copy is on another connection and is not checked again.");
+        return NodeTree::tr("The destination is on another connection, so the console does not verify that "
+                            "the copy still exists.");
     };
     act.script = [plan = found.plan](const std::vector<std::string>&) {
         std::vector<zk::client::Op> ops;
@@ -196,8 +197,8 @@ void finishInterrupted(NodeTree& tree) {
     } else if (operation.sameConnection && operation.others.size() == operation.roots.size()) {
         repeatMove(tree, operation, resolve);
     } else if (found.plan->empty()) {
-        Q_EMIT tree.said(
-            NodeTree::tr("The plan of this operation was not saved. Start the operation again."));
+        Q_EMIT tree.said(NodeTree::tr(
+            "This operation cannot be resumed, because its data was not saved. Start it again."));
     } else if (operation.kind == Operation::Kind::SetAcl) {
         auto* dialog =
             new AclBelowDialog(*tree.session(), operation.roots.front(), found.plan->front().acl, &tree);

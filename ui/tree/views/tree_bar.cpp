@@ -13,11 +13,11 @@ TreeBar::TreeBar(QWidget* parent)
     : QFrame(parent), text_(new QLabel(this)), moving_(new MovingBar(this)), yes_(new QPushButton(this)),
       no_(new QPushButton(this)) {
     setObjectName(QStringLiteral("notice"));
-    setAccessibleName(tr("About a branch"));
+    setAccessibleName(tr("Subtree status"));
     text_->setWordWrap(true);
     moving_->setRange(0, 0);
     moving_->setTextVisible(false);
-    moving_->setAccessibleName(tr("Under way"));
+    moving_->setAccessibleName(tr("Search progress"));
     yes_->setObjectName(QStringLiteral("yes"));
     no_->setObjectName(QStringLiteral("no"));
     connect(yes_, &QPushButton::clicked, this, [this] { answer(onYes_); });

@@ -44,8 +44,8 @@ void addMoves(QMenu* menu, QWidget* window, const Tree& tree) {
     const std::tuple<const char*, QString, TreeSlot, bool> acts[] = {
         {"copy", QObject::tr("&Copy znodes") + QObject::tr("\tCtrl+C"), &NodeTree::copy, false},
         {nullptr, QObject::tr("Cu&t znodes") + QObject::tr("\tCtrl+X"), &NodeTree::cut, true},
-        {nullptr, QObject::tr("&Paste znodes below this one\u2026") + QObject::tr("\tCtrl+V"),
-         &NodeTree::paste, true},
+        {nullptr, QObject::tr("&Paste znodes as children…") + QObject::tr("\tCtrl+V"), &NodeTree::paste,
+         true},
         {nullptr, QObject::tr("&Rename or move the znode\u2026") + QObject::tr("\tF2"), &NodeTree::rename,
          true},
         {nullptr, QObject::tr("&Duplicate the znode\u2026"), &NodeTree::duplicate, true},
@@ -61,17 +61,17 @@ void addMoves(QMenu* menu, QWidget* window, const Tree& tree) {
 
 void addLook(QMenu* menu, QWidget* window, const Tree& tree) {
     addChoices<TreeModel::Live>(
-        menu->addMenu(QObject::tr("&Live")), window,
-        {{QObject::tr("&Nothing"), TreeModel::Live::Off},
-         {QObject::tr("Znodes in &sight"), TreeModel::Live::Visible},
+        menu->addMenu(QObject::tr("&Live updates")), window,
+        {{QObject::tr("&No znodes"), TreeModel::Live::Off},
+         {QObject::tr("Vi&sible znodes"), TreeModel::Live::Visible},
          {QObject::tr("&Pinned znodes"), TreeModel::Live::Pinned}},
         [tree] { return tree().model().live(); }, [tree](TreeModel::Live live) { tree().setLive(live); });
     addChoices<TreeOrder>(
-        menu->addMenu(QObject::tr("&Order")), window,
+        menu->addMenu(QObject::tr("S&ort")), window,
         {{QObject::tr("By &name"), TreeOrder::Name},
-         {QObject::tr("By name, &backwards"), TreeOrder::NameBackwards},
+         {QObject::tr("By name, &descending"), TreeOrder::NameBackwards},
          {QObject::tr("By se&quence number"), TreeOrder::Sequence},
-         {QObject::tr("By &time of change, newest first"), TreeOrder::Modified},
+         {QObject::tr("By modification &time, newest first"), TreeOrder::Modified},
          {QObject::tr("By si&ze, largest first"), TreeOrder::Size},
          {QObject::tr("By number of &children"), TreeOrder::Children}},
         [tree] { return tree().model().order(); }, [tree](TreeOrder order) { tree().setOrder(order); });
@@ -112,12 +112,12 @@ QMenu* makeTreeMenu(QWidget* window, AddressBar* address, Tree tree) {
     menu->addSeparator();
     addMoves(menu->addMenu(QObject::tr("Copy, mo&ve, export")), window, tree);
     menu->addSeparator();
-    act("filter", QObject::tr("Filter the &names of the branch"), QKeySequence(QObject::tr("Ctrl+J")),
+    act("filter", QObject::tr("Filter children by &name"), QKeySequence(QObject::tr("Ctrl+J")),
         &NodeTree::filter);
     // The keys of these two are the tree's: elsewhere they are meant for a text.
     act("marked", QObject::tr("&Mark or unmark the znode") + QObject::tr("\tSpace"), {},
         &NodeTree::toggleMark);
-    act(nullptr, QObject::tr("Mark &all of the branch"), QKeySequence(QObject::tr("Ctrl+Shift+A")),
+    act(nullptr, QObject::tr("Mark &all children"), QKeySequence(QObject::tr("Ctrl+Shift+A")),
         &NodeTree::markChildren);
     add(menu, window, nullptr, QObject::tr("&Unmark all"), QKeySequence(QObject::tr("Ctrl+Shift+U")),
         [tree] { tree().model().clearMarks(); });

@@ -1,4 +1,4 @@
-// How znodes are chosen and dragged in the tree, by mouse and keys.
+// Selecting and dragging znodes in the tree, with the mouse and the keyboard.
 #include "ui/tree/models/tree_model.h"
 #include "ui/tree/views/tree_view.h"
 
@@ -10,7 +10,7 @@
 
 namespace viv {
 
-// Several are chosen by marks, which outlast a filter and another order; Qt's selection is the current row.
+// Multiple selection uses marks, which survive filtering and sorting. Qt's selection is only the current row.
 QItemSelectionModel::SelectionFlags TreeView::selectionCommand(const QModelIndex& index,
                                                                const QEvent* event) const {
     if (!index.isValid()) return QTreeView::selectionCommand(index, event);
@@ -84,7 +84,7 @@ void TreeView::dragEnterEvent(QDragEnterEvent* event) {
 }
 
 void TreeView::dragMoveEvent(QDragMoveEvent* event) {
-    QTreeView::dragMoveEvent(event); // scrolls at the edges, and opens what is waited on
+    QTreeView::dragMoveEvent(event); // Scrolls at the edges, and expands the row under the pointer.
     const QModelIndex row = indexAt(event->position().toPoint());
     aim(row);
     row.isValid() && takes_&& takes_(*event) ? event->acceptProposedAction() : event->ignore();

@@ -59,7 +59,8 @@ class Reader {
 
     JavaOutline run() {
         try {
-            if (!isJavaStream(bytes_)) throw Stop{JavaText::tr("These are not serialized Java objects.")};
+            if (!isJavaStream(bytes_))
+                throw Stop{JavaText::tr("The value is not a Java serialization stream.")};
             at_ = kMagic.size();
             while (at_ < bytes_.size())
                 content(0, {});
@@ -73,14 +74,14 @@ class Reader {
     struct Deeper { // counts how far the stream is nested
         explicit Deeper(Reader& reader) : depth(reader.nested_) {
             if (++depth > kOutlineDepth)
-                throw Stop{QCoreApplication::translate("Java", "It is nested too deeply.")};
+                throw Stop{QCoreApplication::translate("Java", "The value is nested too deeply.")};
         }
         ~Deeper() { --depth; }
         int& depth;
     };
 
     std::string_view take(std::size_t count) {
-        if (bytes_.size() - at_ < count) throw Stop{JavaText::tr("It ends too early.")};
+        if (bytes_.size() - at_ < count) throw Stop{JavaText::tr("The data ends unexpectedly.")};
         at_ += count;
         return bytes_.substr(at_ - count, count);
     }
@@ -92,7 +93,8 @@ class Reader {
     QString utf() { return fromUtf8(take(number<std::uint16_t>())); }
 
     void say(int depth, const QString& text) {
-        if (outline_.lines.size() >= kOutlineLines) throw Stop{JavaText::tr("The rest is left out.")};
+        if (outline_.lines.size() >= kOutlineLines)
+            throw Stop{JavaText::tr("The outline has reached its line limit.")};
         outline_.lines.push_back({depth, text});
     }
     static QString labelled(const QString& label, const QString& text) {
@@ -108,7 +110,7 @@ class Reader {
     const Handle& referred() {
         const std::int64_t index = std::int64_t(number<std::int32_t>()) - kFirstHandle;
         if (index < 0 || index >= std::int64_t(handles_.size()))
-            throw Stop{JavaText::tr("It refers to an object that is not in it.")};
+            throw Stop{JavaText::tr("The stream refers to an object that it does not contain.")};
         return handles_[std::size_t(index)];
     }
 
@@ -131,7 +133,7 @@ class Reader {
         case String: return string(utf(), depth, label);
         case LongString: {
             const auto length = number<std::uint64_t>();
-            if (length > bytes_.size()) throw Stop{JavaText::tr("It ends too early.")};
+            if (length > bytes_.size()) throw Stop{JavaText::tr("The data ends unexpectedly.")};
             return string(fromUtf8(take(std::size_t(length))), depth, label);
         }
         case Object: return object(depth, label);
@@ -140,12 +142,14 @@ class Reader {
         case BlockData: return block(byte(), depth, label);
         case BlockDataLong: {
             const auto length = number<std::int32_t>();
-            if (length < 0) throw Stop{JavaText::tr("A length is negative.")};
+            if (length < 0) throw Stop{JavaText::tr("The stream contains a negative length.")};
             return block(std::size_t(length), depth, label);
         }
         case Reset: handles_.clear(); return;
-        case Exception: throw Stop{JavaText::tr("Writing it has failed: the stream ends with an exception.")};
-        default: throw Stop{JavaText::tr("Unknown type mark at byte %1.").arg(at_ - 1)};
+        case Exception:
+            throw Stop{
+                JavaText::tr("The stream ends with an exception that was thrown during serialization.")};
+        default: throw Stop{JavaText::tr("Unknown type code at byte %1.").arg(at_ - 1)};
         }
     }
 
@@ -158,7 +162,7 @@ class Reader {
     }
     void block(std::size_t length, int depth, const QString& label) {
         take(length);
-        say(depth, labelled(label, JavaText::tr("%1 bytes of its own").arg(length)));
+        say(depth, labelled(label, JavaText::tr("%Ln bytes of custom data", nullptr, int(length))));
     }
     void enumerator(int depth, const QString& label) {
         const DescriptionPtr of = description();
@@ -173,12 +177,13 @@ class Reader {
         if (tag == Null) return nullptr;
         if (tag == Reference) {
             const Handle& handle = referred();
-            if (!handle.description) throw Stop{JavaText::tr("It refers to something that is not a class.")};
+            if (!handle.description)
+                throw Stop{JavaText::tr("The stream contains an invalid class reference.")};
             return handle.description;
         }
         auto made = std::make_shared<Description>();
         if (tag == ProxyClassDesc) {
-            made->name = JavaText::tr("a proxy");
+            made->name = JavaText::tr("proxy class");
             made->flags = Serializable;
             remember(made->name, made);
             const auto count = number<std::int32_t>();
@@ -196,7 +201,7 @@ class Reader {
                 made->fields.push_back(std::move(field));
             }
         } else
-            throw Stop{JavaText::tr("A class is missing at byte %1.").arg(at_ - 1)};
+            throw Stop{JavaText::tr("Expected a class descriptor at byte %1.").arg(at_ - 1)};
         quietly([this] { annotation(0); });
         made->super = description();
         return made;
@@ -215,20 +220,21 @@ class Reader {
 
     void object(int depth, const QString& label) {
         const DescriptionPtr of = description();
-        if (!of) throw Stop{JavaText::tr("An object has no class.")};
+        if (!of) throw Stop{JavaText::tr("An object has no class descriptor.")};
         remember(of->name);
         say(depth, labelled(label, of->name));
         std::vector<DescriptionPtr> chain; // its own class last
         for (DescriptionPtr each = of; each; each = each->super) {
             chain.insert(chain.begin(), each);
             if (chain.size() > std::size_t(kOutlineDepth))
-                throw Stop{JavaText::tr("It is nested too deeply.")};
+                throw Stop{JavaText::tr("The value is nested too deeply.")};
         }
         for (const DescriptionPtr& each : chain) {
             if (each->flags & Externalizable) {
                 if (!(each->flags & BlockDataFlag))
                     throw Stop{
-                        JavaText::tr("%1 uses a format of its own, which only it can read.").arg(each->name)};
+                        JavaText::tr("%1 uses a custom serialization format that only this class can read.")
+                            .arg(each->name)};
                 annotation(depth + 1);
                 continue;
             }
@@ -239,12 +245,12 @@ class Reader {
     }
     void array(int depth, const QString& label) {
         const DescriptionPtr of = description();
-        if (!of || of->name.size() < 2) throw Stop{JavaText::tr("An array has no class.")};
+        if (!of || of->name.size() < 2) throw Stop{JavaText::tr("An array has no class descriptor.")};
         remember(of->name);
         const auto count = number<std::int32_t>();
-        if (count < 0) throw Stop{JavaText::tr("A length is negative.")};
+        if (count < 0) throw Stop{JavaText::tr("The stream contains a negative length.")};
         const char type = of->name.at(1).toLatin1();
-        say(depth, labelled(label, JavaText::tr("%1 with %2 elements").arg(of->name).arg(count)));
+        say(depth, labelled(label, JavaText::tr("%1 with %Ln elements", nullptr, count).arg(of->name)));
         for (std::int32_t i = 0; i < count; ++i) {
             const QString index = QString::number(i);
             if (i < kShownElements)
@@ -273,7 +279,7 @@ class Reader {
             return say(depth, labelled(label, byte() ? QStringLiteral("true") : QStringLiteral("false")));
         case '[':
         case 'L': return content(depth, label);
-        default: throw Stop{JavaText::tr("There is no type “%1”.").arg(QLatin1Char(type))};
+        default: throw Stop{JavaText::tr("Unknown field type “%1”.").arg(QLatin1Char(type))};
         }
     }
 

@@ -20,7 +20,7 @@ class Walker {
         skipSpace();
         if (value()) {
             skipSpace();
-            if (at_ < text_.size()) fail(JsonText::tr("There is more text after the end of the value."));
+            if (at_ < text_.size()) fail(JsonText::tr("Unexpected text after the end of the value."));
         }
         return {std::move(out_), faultAt_, what_};
     }
@@ -88,7 +88,8 @@ class Walker {
         if (c == '"') return string();
         if (c == '-' || (c >= '0' && c <= '9')) return number();
         if (c != '{' && c != '[') return word();
-        if (closers_.size() >= std::size_t(kDeepest)) return fail(JsonText::tr("It is nested too deeply."));
+        if (closers_.size() >= std::size_t(kDeepest))
+            return fail(JsonText::tr("The value is nested too deeply."));
         ++at_;
         out_ += c;
         skipSpace();
@@ -119,11 +120,11 @@ class Walker {
         const std::size_t start = at_++;
         while (!atEnd() && here() != '"') {
             if (static_cast<unsigned char>(here()) < 0x20)
-                return fail(JsonText::tr("A control character or a line end within a string."));
+                return fail(JsonText::tr("A string contains an unescaped control character or line break."));
             if (here() == '\\') {
                 ++at_;
                 if (std::string_view("\"\\/bfnrtu").find(here()) == std::string_view::npos || atEnd())
-                    return fail(JsonText::tr("Unknown escape."));
+                    return fail(JsonText::tr("Unknown escape sequence."));
                 if (here() == 'u')
                     for (int i = 0; i < 4; ++i) {
                         ++at_;
@@ -135,7 +136,7 @@ class Walker {
             }
             ++at_;
         }
-        if (atEnd()) return fail(JsonText::tr("The string does not end."));
+        if (atEnd()) return fail(JsonText::tr("Unterminated string."));
         ++at_;
         out_ += text_.substr(start, at_ - start);
         return true;
@@ -152,7 +153,8 @@ class Walker {
         if (here() == '-') ++at_;
         if (here() == '0') {
             ++at_;
-            if (here() >= '0' && here() <= '9') return fail(JsonText::tr("A number does not begin with 0."));
+            if (here() >= '0' && here() <= '9')
+                return fail(JsonText::tr("A number cannot have leading zeros."));
         } else if (!digits())
             return false;
         if (here() == '.' && (++at_, !digits())) return false;

@@ -29,7 +29,7 @@ Fault placed(std::string_view text, std::size_t at, const QString& what) {
 std::optional<Fault> faultOfYaml(std::string_view text) {
     yaml_parser_t parser;
     if (yaml_parser_initialize(&parser) == 0)
-        return Fault{1, 1, SyntaxText::tr("The YAML reader cannot be started.")};
+        return Fault{1, 1, SyntaxText::tr("The YAML parser could not be initialised.")};
     yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
     yaml_parser_set_input_string(&parser, reinterpret_cast<const unsigned char*>(text.data()), text.size());
     std::optional<Fault> fault;
@@ -39,7 +39,7 @@ std::optional<Fault> faultOfYaml(std::string_view text) {
         if (yaml_parser_parse(&parser, &event) == 0) {
             const auto& mark = parser.problem_mark;
             fault = Fault{int(mark.line) + 1, int(mark.column) + 1,
-                          parser.problem ? fromUtf8(parser.problem) : SyntaxText::tr("This is not YAML.")};
+                          parser.problem ? fromUtf8(parser.problem) : SyntaxText::tr("Invalid YAML.")};
             break;
         }
         ended = event.type == YAML_STREAM_END_EVENT;
@@ -47,7 +47,7 @@ std::optional<Fault> faultOfYaml(std::string_view text) {
         depth -= event.type == YAML_MAPPING_END_EVENT || event.type == YAML_SEQUENCE_END_EVENT;
         if (depth > kDeepest)
             fault = Fault{int(event.start_mark.line) + 1, int(event.start_mark.column) + 1,
-                          SyntaxText::tr("It is nested too deeply.")};
+                          SyntaxText::tr("The value is nested too deeply.")};
         yaml_event_delete(&event);
     }
     yaml_parser_delete(&parser);

@@ -106,11 +106,11 @@ BytesOrWhy encoded(std::string_view text, const std::string& mark, const std::st
     if (encoding == kUtf8) {
         // Nothing to convert; but is it UTF-8?
         if (wide(text).toStdString() == text) return {mark + std::string(text), {}};
-        return {{}, EncodingText::tr("The text is not UTF-8.")};
+        return {{}, EncodingText::tr("The text is not valid UTF-8.")};
     }
     QStringEncoder encoder(encoding.c_str(), QStringConverter::Flag::Stateless);
     if (!encoder.isValid())
-        return {{}, EncodingText::tr("This build does not know the encoding %1.").arg(fromUtf8(encoding))};
+        return {{}, EncodingText::tr("This build does not support the encoding %1.").arg(fromUtf8(encoding))};
     const QString wanted = wide(text);
     const QByteArray bytes = encoder(wanted);
     QStringDecoder decoder(encoding.c_str(), kStateless);
@@ -122,9 +122,11 @@ BytesOrWhy encoded(std::string_view text, const std::string& mark, const std::st
     const char32_t letter = wanted[at].isHighSurrogate() && at + 1 < wanted.size()
                                 ? QChar::surrogateToUcs4(wanted[at], wanted[at + 1])
                                 : wanted[at].unicode();
-    return {{},
-            EncodingText::tr("%1 has no “%2” (line %3). Take it out, or choose another encoding.")
-                .arg(fromUtf8(encoding), QString::fromUcs4(&letter, 1), QString::number(line))};
+    return {
+        {},
+        EncodingText::tr(
+            "The character “%2” on line %3 cannot be encoded in %1. Remove it, or choose another encoding.")
+            .arg(fromUtf8(encoding), QString::fromUcs4(&letter, 1), QString::number(line))};
 }
 
 } // namespace viv

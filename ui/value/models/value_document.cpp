@@ -71,7 +71,7 @@ ValueDocument::ValueDocument(zk::Buffer raw, Reading reading)
     const std::string_view stored = raw_ ? std::string_view(*raw_) : std::string_view();
     auto content = unpacked(stored, reading_.packing);
     if (!content) {
-        unpackProblem_ = ValueText::tr("It cannot be read as %1: %2")
+        unpackProblem_ = ValueText::tr("The value cannot be read as %1: %2")
                              .arg(fromCore(nameOf(reading_.packing)), fromCore(content.error().sentence()));
         textProblem_ = unpackProblem_;
         isDecompressed_ = false;
@@ -84,14 +84,14 @@ ValueDocument::ValueDocument(zk::Buffer raw, Reading reading)
     if (text_.exact)
         layOut();
     else
-        textProblem_ = ValueText::tr("These bytes cannot be shown as %1 without a loss. Choose another "
-                                     "encoding, or edit them in hex.")
+        textProblem_ = ValueText::tr("These bytes cannot be shown as %1 without losing data. Choose another "
+                                     "encoding, or edit them in the hex view.")
                            .arg(fromUtf8(reading_.encoding));
     if (const std::size_t trailer = unknownTrailerBytes(stored, reading_.packing); trailer > 0)
         textProblem_ = unpackProblem_ =
             ValueText::tr(
-                "Read-only: the %1 stream is followed by unknown data (%2 B), which saving would lose or "
-                "invalidate. To edit the stored bytes, choose Read as, Compression, not compressed.")
+                "This value is read-only, because saving would lose or invalidate the unknown data (%2 B) "
+                "after the %1 stream. To edit the raw bytes, choose Read as > Compression > not compressed.")
                 .arg(fromCore(nameOf(reading_.packing)), countText(trailer));
     words_ = wordsOf(reading_, content_);
     isImage_ = viv::isImage(content_);

@@ -117,7 +117,7 @@ std::optional<Fault> faultOfXml(std::string_view text) {
         reader.readNext();
         if (reader.isStartElement() && ++depth > kDeepest)
             return Fault{int(reader.lineNumber()), int(reader.columnNumber()) + 1,
-                         QCoreApplication::translate("Xml", "It is nested too deeply.")};
+                         QCoreApplication::translate("Xml", "The value is nested too deeply.")};
         if (reader.isEndElement()) --depth;
     }
     if (!reader.hasError()) return {};

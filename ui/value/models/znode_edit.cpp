@@ -18,14 +18,14 @@ static std::size_t sizeOf(const zk::Buffer& bytes) {
     return bytes ? bytes->size() : 0;
 }
 
-// What to write where this is typed in the document's place.
+// Returns the bytes to write if the document's text is replaced with `typed`.
 static BytesOrWhy bytesOf(const ValueDocument& document, const ZnodeEdit::Text& typed) {
     if (!typed) return {document.raw().value_or(""), {}};
     if (document.reading().face == Face::Hex) return {document.ofContent(*typed).value_or(""), {}};
     return document.ofText(*typed);
 }
 
-// The first fault, where there was none before.
+// Returns the first syntax error of `typed`, unless the document already had one.
 static std::optional<Fault> newFaultOf(const ValueDocument& document, const ZnodeEdit::Text& typed) {
     const Reading& reading = document.reading();
     if (!typed || reading.face != Face::Text || document.text().empty()) return {};
@@ -51,7 +51,7 @@ std::size_t ZnodeEdit::size() const {
 
 void ZnodeEdit::reload() {
     lost_ = false;
-    readAcl(); // answers come in order: where the value stands, its ACL does, too
+    readAcl(); // Responses arrive in order, so the ACL is known when the value arrives.
     session_.data(path_, true, this, [this](zk::Result<zk::client::Data> result) {
         if (result) return take(std::move(*result));
         if (std::exchange(comparing_, false)) stopMerging();
@@ -75,7 +75,7 @@ void ZnodeEdit::take(zk::client::Data read) {
     const zk::jute::Stat now = read.stat;
     const bool comparing = std::exchange(comparing_, false);
     if (modified() && !isSameValue(now, base_.stat)) {
-        // Never under the fingers of somebody who types: saving will show both.
+        // Never replace text that the user is editing. Saving will show both versions.
         outdated_ = true;
         if (comparing) lookAt(read);
     } else {
@@ -91,7 +91,7 @@ void ZnodeEdit::take(zk::client::Data read) {
 }
 
 void ZnodeEdit::decodeBase() {
-    constexpr std::size_t kUnpacked = 256; // times its size, perhaps, is what a packed value holds
+    constexpr std::size_t kUnpacked = 256; // The assumed compression ratio.
     const std::size_t size = sizeOf(base_.bytes);
     decode(size == 0 || size > kWorkedAtOnce || isPlainText(*base_.bytes) ? size : size * kUnpacked,
            [bytes = base_.bytes, path = path_,
@@ -170,7 +170,7 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
         BytesOrWhy bytes;
         std::optional<Fault> fault;
     };
-    const bool accepted = faults == Faults::AreTaken || (typed_ && accepted_ && *typed_ == *accepted_);
+    const bool accepted = faults == Faults::Accept || (typed_ && accepted_ && *typed_ == *accepted_);
     workOn(
         size(), receiver,
         [document = document_, typed = typed_, accepted]() -> Checked {
@@ -180,7 +180,7 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
         },
         [edit = QPointer(this), count = count_, document = document_, typed = typed_,
          then = std::move(then)](Checked checked) {
-            if (!edit || !edit->stands(count)) return;
+            if (!edit || !edit->isCurrent(count)) return;
             if (checked.bytes)
                 return then(std::make_shared<const Prepared>(
                     Prepared{std::move(checked.bytes.bytes), document, typed, count}));
@@ -191,8 +191,8 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
         });
 }
 
-// What was made for another edit, or to be written over another value, is not written.
-bool ZnodeEdit::stands(const Count& count) {
+// Returns false if a result was prepared for another edit or another base value. It must not be written then.
+bool ZnodeEdit::isCurrent(const Count& count) {
     if (count.edits != count_.edits) return false;
     if (count.bases == count_.bases) return true;
     Q_EMIT refused(
@@ -205,7 +205,7 @@ void ZnodeEdit::save() {
 }
 
 void ZnodeEdit::write(const Ready& ready) {
-    if (!stands(ready->count)) return;
+    if (!isCurrent(ready->count)) return;
     if (writing_) {
         next_ = ready;
         return;
@@ -214,7 +214,7 @@ void ZnodeEdit::write(const Ready& ready) {
     Q_EMIT changed();
     setValueOf(session_, path_, ready->bytes, base_.stat, this,
                [this](const zk::Result<zk::jute::Stat>& result) { answered(result); });
-    // Meanwhile: what is shown will count as read.
+    // While the write is in flight, decode the written value, which becomes the new base.
     workOn(
         ready->bytes->size(), this,
         [ready]() -> Document {
@@ -240,7 +240,7 @@ void ZnodeEdit::answered(const zk::Result<zk::jute::Stat>& result) {
         Q_EMIT changed();
         if (isMerging()) return compare();
         if (conflict && wasMerging)
-            Q_EMIT refused(tr("%1 was not saved: another client changed it during each of %2 attempts.")
+            Q_EMIT refused(tr("%1 was not saved after %2 attempts, because another client keeps changing it.")
                                .arg(fromUtf8(path_), QString::number(kMergeAttempts)));
         if (conflict) return Q_EMIT overtaken();
         if (noticed) reload();
@@ -258,12 +258,12 @@ void ZnodeEdit::answered(const zk::Result<zk::jute::Stat>& result) {
     else if (modified())
         isOfBase_ = document_->raw() == base_.bytes;
     else
-        decodeBase(); // it was discarded meanwhile: what the server has is shown
+        decodeBase(); // The edit was discarded in the meantime, so show the server's value.
     if (next_) write(std::exchange(next_, nullptr));
     settle();
 }
 
-// What was written is what was read now: what was typed since is an edit of that.
+// Makes the written value the new base. Anything typed since the save becomes an edit of it.
 void ZnodeEdit::settle() {
     if (!written_ || !written_->document) return;
     const auto done = std::exchange(written_, nullptr);
@@ -271,7 +271,7 @@ void ZnodeEdit::settle() {
     const Text now = shown();
     const bool more = typed_ != done->ready->typed;
     bool isAnother = false;
-    // In one line or not: so it will be written again, whatever was typed since.
+    // Keep the stored layout (one line or several) for the next save, whatever has been typed since.
     if (count_.documents == done->ready->count.documents &&
         (!more || document->isLaidOut() == document_->isLaidOut())) {
         document_ = document;
@@ -286,7 +286,8 @@ void ZnodeEdit::settle() {
     if (!modified() && outdated_) reload();
 }
 
-// Our own write has taken the watch with it. The value is read only where somebody else was quick.
+// Sets the watch again after our own write has fired it. Reads the value only if another client has changed
+// it.
 void ZnodeEdit::leaveWatch() {
     session_.watch(path_, this, [this](const zk::Result<std::optional<zk::jute::Stat>>& now) {
         lost_ = lost_ || !now;
@@ -325,7 +326,7 @@ void ZnodeEdit::lookAt(const zk::client::Data& theirs) {
         });
 }
 
-void ZnodeEdit::standOn(const zk::client::Data& theirs) {
+void ZnodeEdit::rebase(const zk::client::Data& theirs) {
     ++count_.bases;
     base_ = theirs;
     outdated_ = false;
@@ -335,7 +336,7 @@ void ZnodeEdit::standOn(const zk::client::Data& theirs) {
 }
 
 void ZnodeEdit::giveWayTo(const zk::client::Data& theirs) {
-    standOn(theirs);
+    rebase(theirs);
     giveUp();
     decodeBase();
 }

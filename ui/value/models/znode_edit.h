@@ -1,12 +1,12 @@
-// ZnodeEdit: the edit of one znode's value: what was read, what is typed, what is being written, and what
-// somebody else has made of it meanwhile. Widgets show it and tell it what is typed.
+// ZnodeEdit is the model for editing one znode's value. It tracks the value that was read, the typed text,
+// the write in flight, and changes by other clients. Widgets display it and pass it the typed text.
 //
-// What is always true: a value is written over base() and nothing else, and base() is what somebody has had
-// before their eyes. Where something else stands there by now, nothing is written, and overtaken() is told.
-// Only mergeAndSave() advances base() to versions that the user has not seen, and it keeps their changes.
+// Invariant: a write replaces only base(), and base() is a version that the user has seen. If the server has
+// another version, nothing is written and overtaken() is emitted. Only mergeAndSave() advances base() to
+// versions that the user has not seen, and it keeps their changes.
 //
-// Small values are decoded, checked and encoded at once, large ones beside the GUI thread; an outcome counts
-// only while what it was made of still stands. GUI thread only.
+// Small values are decoded, checked and encoded immediately, and large ones in the background. A result is
+// dropped if its input has changed in the meantime. GUI thread only.
 #pragma once
 
 #include "ui/bridge/beside.h"
@@ -25,55 +25,52 @@ class ZnodeEdit : public QObject {
     using Text = std::shared_ptr<const std::string>;
     using Document = std::shared_ptr<const ValueDocument>;
 
-    // `choices`: how somebody chose to look at such values; may be null.
+    // `choices` holds the user's "Read as" settings, and may be null.
     ZnodeEdit(Session& session, std::string path, ViewChoices* choices, QObject* parent = nullptr);
 
     const std::string& path() const { return path_; }
-    // What was read, and what the edit stands on.
+    // Returns the version that the edit is based on.
     const zk::client::Data& base() const { return base_; }
-    // How the value is shown; empty until it has been decoded for the first time.
+    // Returns the decoded value. It is empty until the first decoding has finished.
     const ValueDocument& document() const { return *document_; }
     const Reading& reading() const { return document_->reading(); }
-    // What stands in the editor: the text, or the bytes where they are shown in hex. And whether that was
-    // typed.
+    // Returns the editor's contents: the text, or the bytes in the hex view.
     Text shown() const;
     bool isTyped() const { return typed_ != nullptr; }
 
     bool modified() const { return typed_ != nullptr || !isOfBase_; }
-    bool outdated() const {
-        return outdated_;
-    } // somebody else has changed the value, and this stands on the old one
-    bool underWay() const { return underWay_; } // the value is being decoded; nothing can be typed meanwhile
+    // Returns true if another client has changed the value since base() was read.
+    bool outdated() const { return outdated_; }
+    bool underWay() const { return underWay_; } // True while decoding, when typing is not possible.
     bool isWriting() const { return writing_ != nullptr; }
-    bool lost() const { return lost_; } // the connection went before the answer came
-    bool isText() const;                // it can be compared line by line
+    bool lost() const { return lost_; } // True if the connection was lost before the response.
+    bool isText() const;                // True if the value can be compared line by line.
 
-    // Asks for the ACL and the value, which is watched from then on: aclRead(), then came() or unreadable().
-    // An edit that has begun keeps what it stands on.
+    // Reads the ACL and the value, and watches the value. Emits aclRead(), and then came() or unreadable().
+    // An edit in progress keeps its base.
     void reload();
     void readAcl();
     struct AclRead {
         zk::Result<zk::client::AclAndStat> acl;
     };
-    // The watch has fired. After a write of our own nothing is read again.
+    // Handles a watch event. The value is not read again after our own write.
     void noticeChange();
 
-    // All that stands in the editor now.
+    // Records the editor's complete contents.
     void type(std::string now);
-    // Reads what stands there otherwise, and remembers that for such paths; null: forgets it, and reads it as
-    // it looks. notReadSo() tells where that cannot be.
+    // Decodes the contents with other settings, and remembers them for similar paths. An empty argument
+    // returns to automatic detection. Emits notReadSo() if the settings do not fit the value.
     void readAs(const std::optional<Reading>& wanted);
-    void replace(zk::Buffer bytes); // as an edit
-    void discard();                 // back to what the server has
+    void replace(zk::Buffer bytes); // Replaces the contents as an unsaved edit.
+    void discard();                 // Returns to the server's value.
 
-    // What has been replaced by something else so far, each counted: by it one sees whether an outcome still
-    // stands.
+    // Generation counters, which show whether a background result is still current.
     struct Count {
-        int edits = 0;     // discarded
-        int documents = 0; // read anew, and put into the editor
-        int bases = 0;     // written by somebody else
+        int edits = 0;     // Incremented when the edit is discarded.
+        int documents = 0; // Incremented when the editor gets a new document.
+        int bases = 0;     // Incremented when another client's value becomes the base.
     };
-    // Bytes that can be written, and what they were made of. Shared, since they may be many.
+    // The encoded bytes and their source. They are shared, because they may be large.
     struct Prepared {
         zk::Buffer bytes;
         Document document;
@@ -81,24 +78,24 @@ class ZnodeEdit : public QObject {
         Count count;
     };
     using Ready = std::shared_ptr<const Prepared>;
-    // `then` gets what stands there now, unless the edit is discarded meanwhile. Where it cannot be encoded,
-    // refused() tells. What was whole JSON, XML or the like and is not any more is not to be written by the
-    // way: faulty() tells, and the same text once more is what somebody wants.
-    enum class Faults { AreTold, AreTaken };
-    void prepare(QObject* receiver, std::function<void(const Ready&)> then, Faults faults = Faults::AreTold);
-    // One after the other. saved(), overtaken() or refused() follows.
+    // prepare() encodes the contents and passes them to `then`, unless the edit is discarded first. It emits
+    // refused() if encoding fails. With Faults::Report, an edit that introduces a syntax error emits faulty()
+    // instead; a second call with the same text accepts the error.
+    enum class Faults { Report, Accept };
+    void prepare(QObject* receiver, std::function<void(const Ready&)> then, Faults faults = Faults::Report);
+    // Writes run one at a time. Each emits saved(), overtaken() or refused().
     void write(const Ready& ready);
     void save();
 
     struct Conflict {
         zk::client::Data theirs;
-        bool isText = false;                       // the three can be brought together
+        bool isText = false;                       // True if the three versions can be merged.
         std::string baseText, mineText, theirText; // JSON that can be merged by key has its stored layout.
     };
-    // Reads what has come in between: conflicted() follows.
+    // Reads the server's current version, and emits conflicted().
     void compare();
-    // It has been looked at: the edit stands on it from now on, or gives way to it.
-    void standOn(const zk::client::Data& theirs);
+    // Once the user has seen `theirs`, these make it the base, and either keep or drop the edit.
+    void rebase(const zk::client::Data& theirs);
     void giveWayTo(const zk::client::Data& theirs);
     // Replaces the edit with the merged text. It is based on `theirs`, and has its compression header, byte
     // order mark and layout.
@@ -113,9 +110,9 @@ class ZnodeEdit : public QObject {
     // discarding stop the attempts too.
     void stopMerging();
 
-    // Makes any bytes text, as this value is read, for comparing. On any thread.
+    // Returns a function that decodes bytes like this value, for comparisons. It may be called on any thread.
     std::function<std::string(const zk::Buffer&)> wording() const;
-    // `then(work(text))`, unless another text stands there by then.
+    // Calls `then(work(text))`, unless the text changes before the work has finished.
     template <class Work, class Then>
     void study(QObject* receiver, Work work, Then then) {
         const Text now = shown();
@@ -128,32 +125,32 @@ class ZnodeEdit : public QObject {
 
   Q_SIGNALS:
     void aclRead(const viv::ZnodeEdit::AclRead& read);
-    void came(const zk::jute::Stat& now); // that of base(), unless the edit is outdated
+    void came(const zk::jute::Stat& now); // `now` is the stat of base(), unless the edit is outdated.
     void unreadable(const zk::Error& error);
-    void documentChanged(); // another text, or other bytes, are to be shown
+    void documentChanged(); // The editor must display new contents.
     void changed();         // modified(), outdated(), underWay(), isWriting(), isMerging() or base()
     void notReadSo(const QString& why);
     void faulty(const viv::Fault& fault);
     void refused(const QString& sentence);
-    void overtaken(); // nothing was written: the value is not base() any more
+    void overtaken(); // Nothing was written, because the server no longer has base().
     void conflicted(const viv::ZnodeEdit::Conflict& conflict);
     void saved();
 
   private:
     struct Decoded {
-        Document document; // null: it cannot be read so
+        Document document; // Null if the value cannot be decoded with these settings.
         QString why;
     };
     struct Writing {
         Ready ready;
-        Document document; // what was written, as it is read from now on; null until it is decoded
+        Document document; // The written value. Null until it has been decoded.
     };
     void take(zk::client::Data read);
     void decodeBase();
     void decode(std::size_t bytes, std::function<Decoded()> work);
     void setDocument(Document document);
     void giveUp();
-    bool stands(const Count& count);
+    bool isCurrent(const Count& count);
     void answered(const zk::Result<zk::jute::Stat>& result);
     void settle();
     void leaveWatch();
@@ -168,16 +165,16 @@ class ZnodeEdit : public QObject {
     const std::string path_;
     ViewChoices* const choices_;
     zk::client::Data base_;
-    Document document_ = std::make_shared<ValueDocument>(); // of base_, or of an edit that was read anew
-    Text typed_;                                            // in its place; null: nothing is
-    Text accepted_;                                         // has a fault that somebody was told of
+    Document document_ = std::make_shared<ValueDocument>(); // From base_, or from a re-decoded edit.
+    Text typed_;                                            // Null if nothing has been typed.
+    Text accepted_;                                         // Its syntax error has been reported.
     bool isRead_ = false, isOfBase_ = true, outdated_ = false, underWay_ = false, lost_ = false;
     bool comparing_ = false, noticed_ = false;
-    int decoding_ = 0;   // the newest one
+    int decoding_ = 0;   // The number of the latest decoding job.
     int mergesLeft_ = 0; // The attempts of mergeAndSave(), including the one in progress.
     Count count_;
-    std::shared_ptr<Writing> writing_, written_; // written_: until what is shown counts as read
-    Ready next_;                                 // what was saved while another write was under way
+    std::shared_ptr<Writing> writing_, written_; // written_ is set until settle() has run.
+    Ready next_;                                 // A save that waits for the write in flight.
 };
 
 } // namespace viv

@@ -67,7 +67,7 @@ void ZnodeEdit::applyMerge(const zk::client::Data& theirs,
             if (!merged.error.isEmpty())
                 Q_EMIT refused(tr("%1 was not saved. %2").arg(fromUtf8(path_), merged.error));
             if (!merged.document) return abandonMerge();
-            standOn(theirs);
+            rebase(theirs);
             setDocument(merged.document);
             if (!isMerging()) return;
             if (modified() && !merged.fault)

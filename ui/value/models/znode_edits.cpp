@@ -14,7 +14,7 @@ ZnodeEdits::ZnodeEdits(Session& session) : QObject(&session), session_(session) 
         if (open_ != nullptr && open_->path() == path) open_->noticeChange();
     });
     connect(&session, &Session::renewed, this, reload);
-    connect(&session, &Session::identified, this, reload); // what was refused may be allowed now
+    connect(&session, &Session::identified, this, reload); // A denied read may be allowed now.
     connect(&session, &Session::statusChanged, this, [this, reload] {
         if (open_ != nullptr && open_->lost() && session_.connected()) reload();
     });
@@ -42,7 +42,7 @@ ZnodeEdit& ZnodeEdits::add(const std::string& path) {
     all_[path] = edit;
     connect(edit, &ZnodeEdit::refused, this, &ZnodeEdits::refused);
     connect(edit, &ZnodeEdit::overtaken, this, [this, edit] {
-        // Nobody is there to look at both: the next save will show them.
+        // The edit is not displayed, so the conflict dialog waits for the next save.
         if (edit != open_)
             Q_EMIT refused(
                 failureSentence(Deed::Write, edit->path(),
@@ -54,7 +54,7 @@ ZnodeEdit& ZnodeEdits::add(const std::string& path) {
 
 void ZnodeEdits::dropIfDone(ZnodeEdit* edit) {
     if (edit == open_ || edit->modified() || edit->isWriting()) return;
-    if (all_.erase(edit->path()) > 0) edit->deleteLater(); // perhaps it is what calls
+    if (all_.erase(edit->path()) > 0) edit->deleteLater(); // This call may come from its own signal.
 }
 
 int ZnodeEdits::unsaved() const {

@@ -1,6 +1,6 @@
-// ZnodeEdits: the edits on one session: that of the znode which is open, and those that were left with
-// something unsaved, each as it was left. The open one follows its znode: it is read again when that changes,
-// and after the connection was away. ACLs that were changed and not applied wait here, too. GUI thread only.
+// ZnodeEdits owns the edits of one session: the edit of the open znode, and those with unsaved changes. The
+// open znode is read again when it changes and after a reconnection. Unapplied ACL edits are kept here too.
+// GUI thread only.
 #pragma once
 
 #include "ui/value/models/znode_edit.h"
@@ -11,7 +11,7 @@ namespace viv {
 
 struct AclDraft {
     std::vector<zk::jute::Acl> acl;
-    zk::client::AclAndStat read; // what it stands on
+    zk::client::AclAndStat read; // The version that the draft is based on.
 };
 
 class ZnodeEdits : public QObject {
@@ -19,21 +19,20 @@ class ZnodeEdits : public QObject {
 
   public:
     explicit ZnodeEdits(Session& session);
-    // The session's own; it is made when it is first asked for.
+    // Returns the session's instance, which is created on first use.
     static ZnodeEdits& of(Session& session);
 
-    // How somebody chose to look at values; for edits that begin from now on.
+    // Sets the "Read as" settings for edits that are created later.
     void setChoices(ViewChoices* choices) { choices_ = choices; }
-    // Opens the znode and reads it. The edit lives until another one is opened, or longer where it is
-    // unsaved.
+    // Opens and reads the znode. The edit is deleted when another znode is opened, unless it is unsaved.
     ZnodeEdit& open(const std::string& path);
     void close();
     int unsaved() const;
-    // By path.
+    // Returns the unapplied ACL edits, by path.
     std::map<std::string, AclDraft>& aclDrafts() { return aclDrafts_; }
 
   Q_SIGNALS:
-    void refused(const QString& sentence); // a write, of any of them
+    void refused(const QString& sentence); // A write of any of the edits has failed.
 
   private:
     ZnodeEdit& add(const std::string& path);

@@ -123,7 +123,7 @@ ComparedSides compared(ConflictDialog::Sides sides) {
 ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute::Stat& read,
                                const zk::jute::Stat& theirs, QWidget* parent)
     : QDialog(parent), column_(makeDialogColumn(*this)), buttons_(new QHBoxLayout), isAcl_(sides.isAcl) {
-    setWindowTitle(tr("%1 was changed by somebody else").arg(path));
+    setWindowTitle(tr("%1 was changed by another client").arg(path));
     setAttribute(Qt::WA_DeleteOnClose);
     resize(QSize(900, 620).boundedTo(screen()->availableSize() - QSize(20, 40)));
     const auto versionOf = [&sides](const zk::jute::Stat& stat) {
@@ -132,15 +132,15 @@ ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute:
     const QString mine = versionOf(read), version = versionOf(theirs);
     const bool anew = theirs.czxid != read.czxid;
     auto* what = new QLabel(
-        anew ? tr("%1 was deleted and created again since you read it. Its versions begin at 0 again. "
-                  "Nothing has been written yet.")
+        anew ? tr("%1 was deleted and recreated after you read it, so its version has restarted at 0. Your "
+                  "changes have not been saved.")
                    .arg(path)
         : sides.isAcl
-            ? tr("You read version %1 of the ACL of %2. Since then it has become version %3. Nothing has "
-                 "been written yet.")
+            ? tr("You edited version %1 of the ACL of %2, but the server now has version %3. Your changes "
+                 "have not been saved.")
                   .arg(mine, path, version)
-            : tr("You read version %1 of %2. Since then it has become version %3, at %4. Nothing has been "
-                 "written yet.")
+            : tr("You edited version %1 of %2, but the server now has version %3, written at %4. Your "
+                 "changes have not been saved.")
                   .arg(mine, path, version,
                        QDateTime::fromMSecsSinceEpoch(theirs.mtime).toString(QStringLiteral("HH:mm:ss"))),
         this);
@@ -149,7 +149,7 @@ ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute:
     what->setObjectName(QStringLiteral("what"));
     column_->addWidget(what);
     column_->addWidget(makeSides(anew ? tr("Version %1 of the deleted znode").arg(mine)
-                                      : tr("Version %1, where both started").arg(mine),
+                                      : tr("Original, version %1").arg(mine),
                                  version),
                        1);
     buttons_->setSpacing(8);
@@ -157,8 +157,8 @@ ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute:
     buttons_->addStretch(1);
     overwrite_ =
         makeButton(tr("&Overwrite version %1").arg(version), Choice::Overwrite, QStringLiteral("overwrite"));
-    keep_ = makeButton(tr("&Keep editing mine"), {}, QStringLiteral("keep"));
-    keep_->setToolTip(tr("Nothing is written, and saving asks again"));
+    keep_ = makeButton(tr("&Keep editing"), {}, QStringLiteral("keep"));
+    keep_->setToolTip(tr("Close without saving. This dialog opens again when you save."));
     column_->addLayout(buttons_);
     // It may come while somebody types: what is typed on chooses nothing.
     theirs_->setFocus();
@@ -198,8 +198,8 @@ void ConflictDialog::display(ComparedSides found) {
         // This is not the default button: the dialog can open while the user is typing, and Enter must not
         // write.
         save_ = makeButton(tr("Merge and &save"), Choice::SaveMerged, QStringLiteral("mergeAndSave"));
-        save_->setToolTip(
-            tr("Save the merged value. If it changes again without a conflict, merge and retry."));
+        save_->setToolTip(tr("Save the merged value. If the znode changes again, merge and retry "
+                             "automatically unless there is a conflict."));
     }
     column_->insertWidget(column_->count() - 1, makeMerge(), 1);
     showMerge(found.merged);
@@ -237,10 +237,11 @@ QWidget* ConflictDialog::makeMerge() {
     auto* place = new QWidget(this);
     auto* label = new QLabel(place);
     makeCaption(*label);
-    label->setText(merge_->conflicts() == 0 ? tr("Merged, without a conflict")
-                   : merge_->isByKey() ? tr("Merged; choose a value for each key that both sides changed")
-                                       : tr("Merged; choose where both changed the same lines"));
-    result_ = new CodeEditor(tr("The merged text"), place);
+    label->setText(merge_->conflicts() == 0 ? tr("Merged without conflicts")
+                   : merge_->isByKey()
+                       ? tr("Merged; choose a value for each key that both sides changed")
+                       : tr("Merged; choose a version for the lines that both sides changed"));
+    result_ = new CodeEditor(tr("Merged text"), place);
     result_->setReadOnly(true);
     if (merge_->isByKey()) result_->setSyntax(Syntax::Json);
     auto* scroll = new QScrollArea(place);
@@ -274,11 +275,11 @@ QWidget* ConflictDialog::makeChoices(QWidget* parent) {
         side->addItem(tr("Mine"), int(Side::Mine));
         side->addItem(tr("Theirs"), int(Side::Theirs));
         if (!merge_->isByKey()) side->addItem(tr("Mine, then theirs"), int(Side::MineThenTheirs));
-        side->addItem(tr("As it was"), int(Side::Base));
+        side->addItem(tr("Original"), int(Side::Base));
         const QString key = merge_->isByKey() ? fromUtf8(merge_->keyOf(i)) : QString();
         side->setToolTip(key);
         side->setAccessibleName(
-            tr("What to take for conflict %1").arg(key.isEmpty() ? QString::number(i + 1) : key));
+            tr("Resolution of conflict %1").arg(key.isEmpty() ? QString::number(i + 1) : key));
         connect(side, &QComboBox::currentIndexChanged, this, [this, side, i](int index) {
             decided_[i] = index > 0;
             if (index > 0) merge_->choose(i, static_cast<Side>(side->currentData().toInt()));
@@ -300,7 +301,7 @@ void ConflictDialog::showMerge(const std::string& text) {
     const auto open = std::count(decided_.begin(), decided_.end(), false);
     take_->setEnabled(open == 0);
     if (save_ != nullptr) save_->setEnabled(open == 0);
-    take_->setToolTip(open == 0 ? QString() : tr("Conflicts left: %1").arg(open));
+    take_->setToolTip(open == 0 ? QString() : tr("Unresolved conflicts: %1").arg(open));
 }
 
 void ConflictDialog::choose(Choice choice) {

@@ -105,8 +105,8 @@ DiffDialog::DiffDialog(const QString& title, const std::string& before, const st
 }
 
 void DiffDialog::display(const Differences& found) {
-    what_->setText(found.places == 0 ? tr("Nothing would change.")
-                                     : tr("Places that change: %1.").arg(found.places));
+    what_->setText(found.places == 0 ? tr("There are no differences.")
+                                     : tr("%Ln differences found.", nullptr, int(found.places)));
     lines_->setText(found.text);
     for (const auto& [line, mark] : found.marks)
         lines_->markLine(line, mark);

@@ -44,7 +44,7 @@ FindBar::FindBar(CodeEditor& editor, QWidget* parent)
     connect(words_, &QLineEdit::textChanged, this, &FindBar::look);
     connect(exact_, &QCheckBox::toggled, this, &FindBar::look);
     connect(&editor_, &CodeEditor::foundMore, this, &FindBar::tell);
-    connect(&editor_, &CodeEditor::textChanged, this, [this] { way_.reset(); }); // who types stays there
+    connect(&editor_, &CodeEditor::textChanged, this, [this] { way_.reset(); }); // Do not jump while editing.
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(4);
@@ -71,7 +71,7 @@ void FindBar::close() {
     editor_.setFocus();
 }
 
-// From where the text stands: who goes on typing a word stays at it.
+// Searches from the current position, so that typing more characters keeps the current match.
 void FindBar::look() {
     go(CodeEditor::Way::Here);
 }

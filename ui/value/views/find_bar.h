@@ -1,5 +1,5 @@
-// FindBar: searches the text of an editor while one types: marks all that is found, tells how many there are,
-// and goes from one to the next. Enter and Shift+Enter, or F3 and Shift+F3, go on; Escape puts it away.
+// FindBar searches an editor's text as the user types, and highlights and counts the matches. Enter or F3
+// moves to the next match, or with Shift to the previous one. Escape closes the bar.
 #pragma once
 
 #include "ui/value/views/code_editor.h"
@@ -18,7 +18,7 @@ class FindBar : public QWidget {
   public:
     explicit FindBar(CodeEditor& editor, QWidget* parent = nullptr);
 
-    // What is marked in the text is what is looked for.
+    // Shows the bar, with the editor's selection as the search text.
     void open();
     void close();
     void step(bool forward);
@@ -32,7 +32,7 @@ class FindBar : public QWidget {
     void tell();
 
     CodeEditor& editor_;
-    std::optional<CodeEditor::Way> way_; // to go as soon as something is found there
+    std::optional<CodeEditor::Way> way_; // The move to make as soon as there is a match.
     int place_ = 0;
     QLineEdit* words_;
     QCheckBox* exact_;

@@ -44,7 +44,7 @@ void HexView::setLetters(const QFont& font) {
 QString HexView::place() const {
     const QString where = tr("Byte %1 of %2").arg(buffer_.cursor()).arg(buffer_.size());
     if (readOnly_) return where;
-    return buffer_.inserts() ? tr("%1, inserting").arg(where) : tr("%1, overwriting").arg(where);
+    return buffer_.inserts() ? tr("%1, insert mode").arg(where) : tr("%1, overwrite mode").arg(where);
 }
 
 void HexView::measure() {

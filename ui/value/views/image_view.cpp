@@ -10,7 +10,7 @@ namespace viv {
 
 ImageView::ImageView(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("image"));
-    setAccessibleName(tr("Value as a picture"));
+    setAccessibleName(tr("Value as an image"));
     setMinimumSize(80, 80);
 }
 
@@ -23,8 +23,7 @@ bool ImageView::show(std::string_view bytes) {
         reader.setScaledSize(size.scaled(kWidestSide, kWidestSide, Qt::KeepAspectRatio));
     const QString format = QString::fromLatin1(reader.format()).toUpper();
     image_ = reader.read();
-    problem_ =
-        image_.isNull() ? tr("This picture cannot be shown: %1.").arg(reader.errorString()) : QString();
+    problem_ = image_.isNull() ? tr("This image cannot be shown: %1.").arg(reader.errorString()) : QString();
     words_ = image_.isNull() ? QString() : tr("%1, %2 × %3").arg(format).arg(size.width()).arg(size.height());
     setAccessibleDescription(words_ + problem_);
     update();

@@ -33,7 +33,7 @@ QString javaText(std::string_view bytes) {
     for (const OutlineLine& line : outline.lines)
         text += QString(line.depth * 2, QLatin1Char(' ')) + line.text + QLatin1Char('\n');
     if (!outline.problem.isEmpty())
-        text += ValueEditor::tr("\nThe rest cannot be read. %1").arg(outline.problem);
+        text += ValueEditor::tr("\nThe rest of the value cannot be shown. %1").arg(outline.problem);
     return text;
 }
 
@@ -53,8 +53,7 @@ ValueEditor::ValueEditor(QWidget* parent)
     : QWidget(parent), text_(new CodeEditor(tr("Value as text"), this)), hex_(new HexView(this)),
       image_(new ImageView(this)), java_(new QPlainTextEdit(this)), stack_(new QStackedWidget(this)),
       faces_(new QButtonGroup(this)), reading_(new QToolButton(this)), format_(new QToolButton(this)),
-      showWhole_(new QPushButton(tr("Show &all of it"), this)), note_(new QLabel(this)),
-      bar_(new QWidget(this)),
+      showWhole_(new QPushButton(tr("Show &all"), this)), note_(new QLabel(this)), bar_(new QWidget(this)),
       shownAtOnce_(std::size_t(Settings::ruleOf(Choice::LargeValue).usual.toInt()) * 1024) {
     text_->setObjectName(QStringLiteral("value"));
     java_->setFont(fixedFont());
@@ -143,8 +142,7 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
     });
     connect(&edit, &ZnodeEdit::faulty, this, [this](const Fault& fault) {
         pause_.stop(); // The pending check would replace this message.
-        showFault(fault, tr("Not saved: this was valid %1, and your edit makes it invalid. %2 Save again to "
-                            "write it anyway.")
+        showFault(fault, tr("Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.")
                              .arg(nameOf(reading().syntax), sentenceOf(fault)));
     });
     showDocument();
@@ -189,11 +187,12 @@ QString ValueEditor::textLock() const {
     if (underWay()) return tr("Reading %1\u2026").arg(sizeText(base() ? qint64(base()->size()) : 0));
     if (!document().textLockedBecause().isEmpty()) return document().textLockedBecause();
     if (unbroken())
-        return tr("%1, with a line too long to be shown whole: here is the beginning. Edit it in hex, or in "
-                  "a file.")
+        return tr("This value (%1) has a line that is too long to display, so only the beginning is shown. "
+                  "Edit it in the hex view or in a file.")
             .arg(sizeText(size));
     if (large() && !whole_)
-        return tr("%1: the beginning is shown. Show all of it to edit it.").arg(sizeText(size));
+        return tr("Only the beginning of this value (%1) is shown. To edit it, click “Show all”.")
+            .arg(sizeText(size));
     return {};
 }
 
@@ -202,7 +201,7 @@ QString ValueEditor::lockedBecause() const {
     case Face::Text: return textLock();
     case Face::Hex: return lock_.isEmpty() ? document().bytesLockedBecause() : lock_;
     case Face::Image: return image_->problem().isEmpty() ? image_->words() : image_->problem();
-    case Face::Java: return tr("An outline: it cannot be edited.");
+    case Face::Java: return tr("The outline of Java objects is read-only.");
     }
     return {};
 }

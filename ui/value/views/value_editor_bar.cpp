@@ -1,4 +1,4 @@
-// What stands above a value: how it is shown, how its bytes are read, and what can be done with its text.
+// The toolbar of the value editor: the view modes, the "Read as" menu and the "Format" menu.
 #include "ui/value/views/value_editor.h"
 
 #include "ui/bridge/text.h"
@@ -31,7 +31,7 @@ QWidget* ValueEditor::makeViewModes() {
     const std::tuple<Face, QString, QString> faces[] = {
         {Face::Text, tr("Text"), tr("Show the value as text (Alt+1)")},
         {Face::Hex, tr("Hex"), tr("Show the value's bytes in hex (Alt+2)")},
-        {Face::Image, tr("Image"), tr("Show the value as a picture (Alt+3)")},
+        {Face::Image, tr("Image"), tr("Show the value as an image (Alt+3)")},
         {Face::Java, tr("Java"), tr("Show the Java objects in the value (Alt+4)")}};
     for (const auto& [face, name, tip] : faces) {
         auto* button = new QToolButton(frame);
@@ -54,8 +54,8 @@ void ValueEditor::makeBar() {
     reading_->setObjectName(QStringLiteral("reading"));
     reading_->setText(tr("Read as") +
                       arrow); // setText() clears the shortcut, so the label must not change later.
-    reading_->setToolTip(tr("How the bytes are read: syntax, encoding, compression (Alt+R)"));
-    reading_->setAccessibleName(tr("How the bytes are read"));
+    reading_->setToolTip(tr("Choose the syntax, encoding and compression of the value (Alt+R)"));
+    reading_->setAccessibleName(tr("Syntax, encoding and compression"));
     reading_->setPopupMode(QToolButton::InstantPopup);
     reading_->setShortcut(QKeySequence(Qt::ALT | Qt::Key_R));
     auto* menu = new QMenu(reading_);
@@ -63,8 +63,8 @@ void ValueEditor::makeBar() {
     connect(menu, &QMenu::aboutToShow, this, &ValueEditor::fillReadingMenu);
     format_->setObjectName(QStringLiteral("format"));
     format_->setText(tr("Format") + arrow);
-    format_->setToolTip(tr("Format the text, or check it (Alt+F)"));
-    format_->setAccessibleName(tr("Format the text, or check it"));
+    format_->setToolTip(tr("Format the text or check its syntax (Alt+F)"));
+    format_->setAccessibleName(tr("Format the text or check its syntax"));
     format_->setPopupMode(QToolButton::InstantPopup);
     format_->setShortcut(QKeySequence(Qt::ALT | Qt::Key_F));
     auto* layouts = new QMenu(format_);
@@ -75,7 +75,7 @@ void ValueEditor::makeBar() {
     layouts->addAction(tr("C&heck for errors"), this, &ValueEditor::check)
         ->setObjectName(QStringLiteral("check"));
     layouts->addSeparator();
-    auto* asStored = layouts->addAction(tr("Show it as it is &stored"));
+    auto* asStored = layouts->addAction(tr("Show as &stored"));
     asStored->setObjectName(QStringLiteral("asStored"));
     asStored->setCheckable(true);
     connect(asStored, &QAction::triggered, this, [this](bool on) {
@@ -116,7 +116,7 @@ void ValueEditor::fillReadingMenu() {
         for (const Syntax each :
              {Syntax::Plain, Syntax::Json, Syntax::Xml, Syntax::Yaml, Syntax::Properties}) {
             Reading other = now;
-            other.face = Face::Text; // who chooses it wants to read it
+            other.face = Face::Text; // Choosing a syntax implies the text view.
             other.syntax = each;
             choice(nameOf(each), each == now.syntax, other);
         }
@@ -140,8 +140,8 @@ void ValueEditor::fillReadingMenu() {
     menu->addSeparator();
     const QString pattern = withoutKeys(fromUtf8(patternOf(edit_->path())));
     const bool remembered = choices_->choiceFor(edit_->path()).has_value();
-    auto* what = menu->addAction(remembered ? tr("&Forget the choice for %1").arg(pattern)
-                                            : tr("A choice is remembered for %1").arg(pattern),
+    auto* what = menu->addAction(remembered ? tr("&Forget the settings for %1").arg(pattern)
+                                            : tr("Your choice will be remembered for %1").arg(pattern),
                                  edit_.data(), [this] { edit_->readAs({}); });
     what->setEnabled(remembered);
 }
@@ -195,7 +195,8 @@ void ValueEditor::layOut(Layout layout) {
             const auto& [laid, longest] = outcome;
             if (!laid) return check();
             if (longest <= kLongestLine) return text_->replaceText(*laid);
-            said_ = tr("Left as it is: it would have a line of %1, too long to be shown.")
+            said_ = tr("The text was not reformatted, because it would have a line of %1, which is too long "
+                       "to display.")
                         .arg(sizeText(qint64(longest)));
             saidIsProblem_ = true;
             refresh();

@@ -95,30 +95,33 @@ QString permissionWords(std::int32_t permissions) {
     QStringList words;
     for (const Permission& permission : kPermissions)
         if (permissions & permission.bit) words += AclModel::tr(permission.word);
-    return words.isEmpty() ? AclModel::tr("nothing") : words.join(QStringLiteral(", "));
+    return words.isEmpty() ? AclModel::tr("none") : words.join(QStringLiteral(", "));
 }
 
 std::vector<AclPreset> aclPresets() {
     using namespace zk::jute;
-    return {{AclModel::tr("Everyone may do everything"), openAcl()},
-            {AclModel::tr("Everyone may read, nobody may change"), {{kPermRead, {"world", "anyone"}}}},
-            {AclModel::tr("Only this connection's identities may do everything"), {{kPermAll, {"auth", ""}}}},
-            {AclModel::tr("Everyone may read, this connection's identities may do everything"),
+    return {{AclModel::tr("Full access for everyone"), openAcl()},
+            {AclModel::tr("Read-only for everyone"), {{kPermRead, {"world", "anyone"}}}},
+            {AclModel::tr("Full access for this connection's identities only"), {{kPermAll, {"auth", ""}}}},
+            {AclModel::tr("Full access for this connection's identities, read-only for others"),
              {{kPermRead, {"world", "anyone"}}, {kPermAll, {"auth", ""}}}}};
 }
 
 QString aclFault(const zk::jute::Acl& entry) {
     const std::string& id = entry.id.id;
     if (entry.id.scheme.empty()) return AclModel::tr("Enter a scheme: world, auth, digest, ip or x509.");
-    if (entry.id.scheme == "world" && id != "anyone") return AclModel::tr("The id of world is “anyone”.");
+    if (entry.id.scheme == "world" && id != "anyone")
+        return AclModel::tr("For the world scheme, the id must be “anyone”.");
     const auto colons = std::count(id.begin(), id.end(), ':');
     if (entry.id.scheme == "digest" && (colons != 1 || id.front() == ':' || id.back() == ':'))
-        return AclModel::tr(
-            "The id of digest is “user:hash”. “Make a digest” creates it from a user and a password.");
+        return AclModel::tr("For the digest scheme, the id must have the form “user:hash”. Click “Generate "
+                            "digest” to create it from a user name and password.");
     if (entry.id.scheme == "ip" && id.find_first_not_of("0123456789abcdefABCDEF.:/") != std::string::npos)
-        return AclModel::tr("The id of ip is an address or a network, as in “10.0.0.0/8”.");
+        return AclModel::tr(
+            "For the ip scheme, the id must be an address or a network, such as “10.0.0.0/8”.");
     if (entry.id.scheme == "ip" && id.empty())
-        return AclModel::tr("The id of ip is an address or a network, as in “10.0.0.0/8”.");
+        return AclModel::tr(
+            "For the ip scheme, the id must be an address or a network, such as “10.0.0.0/8”.");
     return {};
 }
 
@@ -169,7 +172,7 @@ QVariant AclModel::headerData(int section, Qt::Orientation orientation, int role
     case Scheme: return tr("Scheme");
     case Id: return tr("Id");
     case Letters: return tr("Permissions");
-    default: return tr("In words");
+    default: return tr("Description");
     }
 }
 

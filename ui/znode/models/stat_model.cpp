@@ -16,11 +16,11 @@ QString sizeText(qint64 bytes) {
 
 QString ageText(qint64 milliseconds) {
     const qint64 seconds = milliseconds / 1000;
-    if (seconds < 2) return StatModel::tr("a moment");
-    if (seconds < 120) return StatModel::tr("%1 seconds").arg(seconds);
-    if (seconds < 7200) return StatModel::tr("%1 minutes").arg(seconds / 60);
-    if (seconds < 172800) return StatModel::tr("%1 hours").arg(seconds / 3600);
-    return StatModel::tr("%1 days").arg(seconds / 86400);
+    if (seconds < 2) return StatModel::tr("just now");
+    if (seconds < 120) return StatModel::tr("%Ln seconds ago", nullptr, int(seconds));
+    if (seconds < 7200) return StatModel::tr("%Ln minutes ago", nullptr, int(seconds / 60));
+    if (seconds < 172800) return StatModel::tr("%Ln hours ago", nullptr, int(seconds / 3600));
+    return StatModel::tr("%Ln days ago", nullptr, int(seconds / 86400));
 }
 
 void StatModel::setStat(const Stat& stat, qint64 nowMs) {
@@ -28,46 +28,48 @@ void StatModel::setStat(const Stat& stat, qint64 nowMs) {
         return tr("epoch %1, counter %2").arg(id.epoch()).arg(id.counter());
     };
     const auto time = [nowMs](qint64 ms) {
-        if (ms == 0) return tr("never (made with the ensemble)");
-        return tr("%1, %2 ago")
-            .arg(QDateTime::fromMSecsSinceEpoch(ms).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")),
-                 ageText(nowMs - ms));
+        if (ms == 0) return tr("not set (built-in znode)");
+        return tr("%1, %2").arg(
+            QDateTime::fromMSecsSinceEpoch(ms).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")),
+            ageText(nowMs - ms));
     };
     const auto hex = [](std::int64_t value) { return fromUtf8(zk::hex(value)); };
     QString owner = tr("none: persistent");
     if (isContainer(stat))
         owner = tr("none: container");
     else if (isTtl(stat))
-        owner = tr("none: expires with its time to live");
+        owner = tr("none: TTL znode");
     else if (isEphemeral(stat))
         owner = tr("session %1").arg(hex(stat.ephemeralOwner));
     const auto count = [](qint64 number) { return QLocale().toString(number); };
 
     std::vector<Row> rows{
         {QStringLiteral("czxid"), zxid(stat.czxid), hex(stat.czxid.value),
-         tr("the transaction that created it")},
+         tr("the transaction that created the znode")},
         {QStringLiteral("mzxid"), zxid(stat.mzxid), hex(stat.mzxid.value),
-         tr("the last one that changed its value")},
+         tr("the last transaction that changed the value")},
         {QStringLiteral("pzxid"), zxid(stat.pzxid), hex(stat.pzxid.value),
-         tr("the last one that added or deleted a child")},
-        {QStringLiteral("ctime"), time(stat.ctime), QString::number(stat.ctime), tr("when it was created")},
+         tr("the last transaction that added or deleted a child")},
+        {QStringLiteral("ctime"), time(stat.ctime), QString::number(stat.ctime),
+         tr("when the znode was created")},
         {QStringLiteral("mtime"), time(stat.mtime), QString::number(stat.mtime),
-         tr("when its value last changed")},
+         tr("when the value last changed")},
         {QStringLiteral("version"),
-         tr("changes of the value: %1").arg(count(stat.version)),
+         tr("value changes: %1").arg(count(stat.version)),
          QString::number(stat.version),
          {}},
         {QStringLiteral("cversion"),
-         tr("changes of the children: %1").arg(count(stat.cversion)),
+         tr("child list changes: %1").arg(count(stat.cversion)),
          QString::number(stat.cversion),
          {}},
         {QStringLiteral("aversion"),
-         tr("changes of the ACL: %1").arg(count(stat.aversion)),
+         tr("ACL changes: %1").arg(count(stat.aversion)),
          QString::number(stat.aversion),
          {}},
-        {QStringLiteral("ephemeralOwner"), owner, hex(stat.ephemeralOwner), tr("the session it goes with")},
+        {QStringLiteral("ephemeralOwner"), owner, hex(stat.ephemeralOwner),
+         tr("the session that owns the znode, if it is ephemeral")},
         {QStringLiteral("dataLength"), sizeText(stat.dataLength), QString::number(stat.dataLength),
-         tr("bytes of the value")},
+         tr("the size of the value in bytes")},
         {QStringLiteral("numChildren"), count(stat.numChildren), QString::number(stat.numChildren), {}},
     };
     if (rows_.empty()) {
@@ -104,7 +106,7 @@ QVariant StatModel::data(const QModelIndex& index, int role) const {
 
 QVariant StatModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == Field ? tr("Field") : section == Readable ? tr("Readable") : tr("Raw");
+    return section == Field ? tr("Field") : section == Readable ? tr("Formatted") : tr("Raw");
 }
 
 } // namespace viv

@@ -109,7 +109,7 @@ QWidget* AclPage::makeForm() {
     });
     remove_ = button(tr("Remove"), "aclRemove",
                      [this] { take({}, [this] { model_->remove(table_->currentIndex().row()); }); });
-    generate_ = button(tr("Make a di&gest\u2026"), "aclDigest", [this] { generateDigest(); });
+    generate_ = button(tr("&Generate digest…"), "aclDigest", [this] { generateDigest(); });
     presets_ = new QToolButton(place);
     presets_->setText(tr("Presets") + QStringLiteral(" \u25be"));
     presets_->setAccessibleName(tr("Use a common ACL"));
@@ -141,7 +141,7 @@ QWidget* AclPage::makeButtons() {
         return made;
     };
     auto* row = new PageRow(PageRow::Last::AtRightEdge, place);
-    below_ = button(*row, tr("Apply to all &below too\u2026"), "aclBelow");
+    below_ = button(*row, tr("Apply to su&btree…"), "aclBelow");
     auto* right = new QWidget(place);
     auto* pair = new QHBoxLayout(right);
     pair->setContentsMargins(0, 0, 0, 0);
@@ -216,7 +216,7 @@ void AclPage::show(const std::string& path, const zk::Result<zk::client::AclAndS
     if (!outdated) read_ = now;
     problem_->setText(!read ? failureSentence(Deed::ReadAcl, path, read.error())
                       : outdated
-                          ? tr("Somebody else has changed this ACL meanwhile. “Apply” shows both versions.")
+                          ? tr("Another client has changed this ACL. Click “Apply” to compare both versions.")
                           : QString());
     problem_->setVisible(!problem_->text().isEmpty());
     if (read && !outdated) Seen::of(*session_).saw(Seen::Part::Acl, path, now.stat);
@@ -259,8 +259,8 @@ void AclPage::enable() {
     QStringList who;
     for (const zk::jute::Id& identity : identities)
         who += fromUtf8(identity.scheme + ":" + zk::tree::userName(identity));
-    mine_->setText(tr("With the ACL on the server, this connection (%1) may: %2.")
-                       .arg(who.isEmpty() ? tr("without an identity") : who.join(QStringLiteral(", ")),
+    mine_->setText(tr("Current permissions of this connection (%1): %2.")
+                       .arg(who.isEmpty() ? tr("not authenticated") : who.join(QStringLiteral(", ")),
                             permissionWords(permissionsOf(read_.acl, identities))));
 }
 
@@ -339,7 +339,7 @@ void AclPage::generateDigest() {
     auto* dialog = new QDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setObjectName(QStringLiteral("digest"));
-    dialog->setWindowTitle(tr("Make a digest"));
+    dialog->setWindowTitle(tr("Generate a digest"));
     auto* user = new QLineEdit(dialog);
     auto* password = new QLineEdit(dialog);
     auto* made = new QLineEdit(dialog);
@@ -355,7 +355,7 @@ void AclPage::generateDigest() {
     form->addRow(tr("&Id"), made);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, dialog);
     QPushButton* take = buttons->button(QDialogButtonBox::Ok);
-    take->setText(tr("Us&e it"));
+    take->setText(tr("Us&e this id"));
     const auto judge = [user, password, made, take] {
         const bool whole = !user->text().isEmpty() && !user->text().contains(QLatin1Char(':')) &&
                            !password->text().isEmpty();

@@ -60,7 +60,7 @@ NodePage::NodePage(QWidget* parent)
 void NodePage::makeSaving() {
     save_ = new QPushButton(icon(QStringLiteral("save")), tr("&Save"), this);
     save_->setObjectName(QStringLiteral("save"));
-    save_->setToolTip(tr("Save this value over the version that was read (Ctrl+S)"));
+    save_->setToolTip(tr("Save the value, unless another client has changed it (Ctrl+S)"));
     discard_ = new QPushButton(icon(QStringLiteral("undo")), tr("Dis&card"), this);
     discard_->setObjectName(QStringLiteral("discardEdits"));
     discard_->setToolTip(tr("Discard the edits and show the value on the server"));
@@ -82,15 +82,14 @@ void NodePage::makeSaving() {
     saveOtherwise_->setAccessibleName(tr("Other ways to save"));
     saveOtherwise_->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(saveOtherwise_);
-    menu->addAction(tr("&Look at the changes, then save\u2026"), this, &NodePage::reviewAndSave)
+    menu->addAction(tr("&Review changes and save…"), this, &NodePage::reviewAndSave)
         ->setObjectName(QStringLiteral("review"));
-    menu->addAction(tr("&Add it to the pending changes"), this, &NodePage::collect)
+    menu->addAction(tr("&Add to pending changes"), this, &NodePage::collect)
         ->setObjectName(QStringLiteral("collect"));
-    menu->addAction(tr("Add the &deletion of this znode to the pending changes"), this,
-                    &NodePage::collectDeletion)
+    menu->addAction(tr("Add this znode's &deletion to pending changes"), this, &NodePage::collectDeletion)
         ->setObjectName(QStringLiteral("collectDeletion"));
     menu->addSeparator();
-    menu->addAction(tr("Save to a &file\u2026"), this, &NodePage::saveToFile)
+    menu->addAction(tr("&Save to a file…"), this, &NodePage::saveToFile)
         ->setObjectName(QStringLiteral("toFile"));
     menu->addAction(tr("Load &from a file\u2026"), this, &NodePage::takeFromFile)
         ->setObjectName(QStringLiteral("fromFile"));
@@ -148,7 +147,7 @@ void NodePage::makeTabs() {
     tabs_->addTab(stats_, tr("Stat"));
     tabs_->addTab(acl_, tr("ACL"));
     tabs_->addTab(quota_, tr("Quota"));
-    tabs_->tabBar()->setAccessibleName(tr("Parts of the znode"));
+    tabs_->tabBar()->setAccessibleName(tr("Znode pages"));
     // A quota is read only where somebody looks at it.
     connect(tabs_, &QTabWidget::currentChanged, this, [this] {
         if (tabs_->currentWidget() == quota_) quota_->open(path());
@@ -172,7 +171,7 @@ void NodePage::setSession(Session* session) {
     acl_->setSession(session);
     quota_->setSession(session);
     lock_->setSession(session);
-    showNothing(tr("Choose a znode in the tree to see its value, stat and ACL."));
+    showNothing(tr("Select a znode in the tree to see its value, stat and ACL."));
     if (session == nullptr) return;
     ZnodeEdits& edits = ZnodeEdits::of(*session);
     edits.setChoices(choices_);
@@ -258,8 +257,8 @@ void NodePage::showWhyNot(const zk::Error& error) {
     const bool gone = code == ErrorCode::NoNode && (shownPath_ == path || edit_->modified());
     if (edit_->modified()) {
         display(edit_->base().stat);
-        return Q_EMIT said(gone ? tr("%1 was deleted by somebody else. What you typed is still here; create "
-                                     "the znode again to keep it.")
+        return Q_EMIT said(gone ? tr("%1 was deleted by another client. Your edits are still in the editor; "
+                                     "recreate the znode to save them.")
                                       .arg(fromUtf8(path))
                                 : why);
     }
@@ -279,8 +278,8 @@ QString NodePage::protectedSentence(const std::string& path) const {
     for (const auto& identity : session_->options().identities)
         users += fromUtf8(identity.auth).section(QLatin1Char(':'), 0, 0);
     return users.isEmpty()
-               ? tr("%1 is protected: its ACL lets only certain identities read it.").arg(fromUtf8(path))
-               : tr("%1 is protected: its ACL does not let %2 read it, or the password is wrong.")
+               ? tr("%1 is protected: its ACL allows only certain users to read it.").arg(fromUtf8(path))
+               : tr("%1 is protected: its ACL does not allow %2 to read it, or the password is wrong.")
                      .arg(fromUtf8(path), listed(users));
 }
 
@@ -301,8 +300,9 @@ void NodePage::refreshHead() {
     for (QAction* action : saveOtherwise_->menu()->actions())
         action->setEnabled(mayDo(action->objectName(), modified));
     discard_->setVisible(modified);
-    save_->setToolTip(lockedBecause.isEmpty() ? tr("Save this value over the version that was read (Ctrl+S)")
-                                              : lockedBecause);
+    save_->setToolTip(lockedBecause.isEmpty()
+                          ? tr("Save the value, unless another client has changed it (Ctrl+S)")
+                          : lockedBecause);
     const zk::jute::Stat& stat = edit_->base().stat;
     QStringList words{QStringLiteral("v%1").arg(stat.version)};
     if (merging) {

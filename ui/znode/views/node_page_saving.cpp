@@ -1,5 +1,5 @@
-// How a value is written: as it is, after a look, kept for later, over somebody else's, and from and into
-// files.
+// The ways to save a value: directly, after a review, as a pending change, after a conflict, and to or from a
+// file.
 #include "ui/znode/views/node_page.h"
 
 #include "ui/bridge/text.h"
@@ -19,7 +19,7 @@
 
 namespace viv {
 
-// Byte for byte, as it would be saved; names that are no names of files are not proposed.
+// Writes the exact bytes that Save would write. The znode's name is suggested if it is a valid file name.
 void NodePage::saveToFile() {
     if (!edit_) return;
     const auto choose = [this, path = path()](const zk::Buffer& bytes) {
@@ -31,11 +31,11 @@ void NodePage::saveToFile() {
     };
     if (!edit_->modified()) return choose(edit_->base().bytes);
     edit_->prepare(
-        this, [choose](const ZnodeEdit::Ready& ready) { choose(ready->bytes); }, ZnodeEdit::Faults::AreTaken);
+        this, [choose](const ZnodeEdit::Ready& ready) { choose(ready->bytes); }, ZnodeEdit::Faults::Accept);
 }
 
 void NodePage::writeFile(const QString& file, const std::string& bytes) {
-    QSaveFile out(file); // whole, or as it was
+    QSaveFile out(file); // Replaces the file atomically.
     if (out.open(QIODevice::WriteOnly) &&
         out.write(bytes.data(), qint64(bytes.size())) == qint64(bytes.size()) && out.commit())
         return Q_EMIT done(
@@ -49,15 +49,15 @@ void NodePage::takeFromFile() {
     if (!file.isEmpty()) readFile(file);
 }
 
-// As an edit: it is looked at, and written when somebody saves it.
+// Loads the file as an unsaved edit.
 void NodePage::readFile(const QString& file) {
-    constexpr qint64 kAtMost = 64 * 1024 * 1024; // no server takes more
+    constexpr qint64 kAtMost = 64 * 1024 * 1024; // More than any server accepts.
     QFile in(file);
     if (!in.open(QIODevice::ReadOnly) || in.size() > kAtMost)
         return Q_EMIT said(
             tr("%1 could not be read: %2")
                 .arg(QDir::toNativeSeparators(file),
-                     in.isOpen() ? tr("it is larger than any server takes") : in.errorString()));
+                     in.isOpen() ? tr("the file is too large for a znode value") : in.errorString()));
     if (edit_) edit_->replace(in.readAll().toStdString());
 }
 
@@ -78,15 +78,15 @@ void NodePage::save() {
 void NodePage::reviewAndSave() {
     if (!edit_) return;
     edit_->prepare(this, [this, edit = edit_](const ZnodeEdit::Ready& ready) {
-        if (edit != edit_) return; // nobody is there to look at it any more
-        showChanges(tr("Changes of %1, version %2").arg(fromUtf8(path())).arg(version()), edit->base().bytes,
+        if (edit != edit_) return; // Another znode has been opened.
+        showChanges(tr("Changes to %1, version %2").arg(fromUtf8(path())).arg(version()), edit->base().bytes,
                     ready->bytes, tr("&Save these changes"), [edit, ready] {
                         if (edit) edit->write(ready);
                     });
     });
 }
 
-// From one value to another, as text; `accepted` where somebody wants the other one.
+// Shows the difference between two values as text, and calls `accepted` if the user confirms.
 void NodePage::showChanges(const QString& title, const zk::Buffer& before, const zk::Buffer& after,
                            const QString& act, std::function<void()> accepted) {
     workOn((before ? before->size() : 0) + (after ? after->size() : 0), this,
@@ -111,9 +111,9 @@ void NodePage::collect() {
         const int row = pending.rowOf(path());
         const zk::Buffer first = row < 0 ? ready->bytes : pending.values(row).second;
         if (first == ready->bytes) return take();
-        // This edit began with the server's value, so it has nothing of the one that is pending.
-        showChanges(tr("Another value of %1 is pending: what this one changes").arg(fromUtf8(path())), first,
-                    ready->bytes, tr("&Keep this one instead"), take);
+        // This edit is based on the server's value, so it does not include the pending one.
+        showChanges(tr("Replace the pending value of %1?").arg(fromUtf8(path())), first, ready->bytes,
+                    tr("&Replace pending value"), take);
     });
 }
 
@@ -130,12 +130,12 @@ bool NodePage::keep(zk::client::Op op) {
         Q_EMIT said(why);
         return false;
     }
-    Q_EMIT done(tr("Added. Pending changes: %1. Commit or discard them below, under Changes.")
-                    .arg(pending.rowCount()));
+    Q_EMIT done(tr("%Ln changes are now pending. Commit or discard them in the Changes panel.", nullptr,
+                   pending.rowCount()));
     return true;
 }
 
-// Somebody else was quicker: all three are shown, and nothing is written without a choice.
+// Shows the three versions after a conflict. Nothing is written until the user chooses.
 void NodePage::compare(const ZnodeEdit::Conflict& conflict) {
     const auto& [theirs, isText, baseText, mineText, theirText] = conflict;
     auto* dialog = new ConflictDialog(fromUtf8(path()), {baseText, mineText, theirText, isText},
@@ -148,7 +148,7 @@ void NodePage::compare(const ZnodeEdit::Conflict& conflict) {
                 case ConflictDialog::Choice::Discard: return edit->giveWayTo(theirs);
                 case ConflictDialog::Choice::TakeMerged: return edit->takeMerged(theirs, dialog->merged());
                 case ConflictDialog::Choice::SaveMerged: return edit->mergeAndSave(theirs, dialog->merged());
-                case ConflictDialog::Choice::Overwrite: edit->standOn(theirs); return edit->save();
+                case ConflictDialog::Choice::Overwrite: edit->rebase(theirs); return edit->save();
                 }
             });
     dialog->open();

@@ -19,11 +19,11 @@ constexpr std::size_t kLookedAt = 500000; // znodes
 
 OwnedDialog::OwnedDialog(Session& session, std::int64_t owner, QWidget* parent)
     : QDialog(parent), owner_(owner), model_(new QStringListModel(this)), what_(new QLabel(this)),
-      list_(new Table(tr("Ephemerals of the session"), {0}, this)), stop_(new QPushButton(tr("&Stop"), this)),
-      open_(new QPushButton(tr("&Go to it"), this)) {
+      list_(new Table(tr("Ephemeral znodes of the session"), {0}, this)),
+      stop_(new QPushButton(tr("&Stop"), this)), open_(new QPushButton(tr("&Go to znode"), this)) {
     setObjectName(QStringLiteral("ownedDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Ephemerals of session %1").arg(fromUtf8(zk::hex(owner))));
+    setWindowTitle(tr("Ephemeral znodes of session %1").arg(fromUtf8(zk::hex(owner))));
     resize(480, 420);
     what_->setWordWrap(true);
     list_->setModel(model_);
@@ -52,13 +52,14 @@ OwnedDialog::OwnedDialog(Session& session, std::int64_t owner, QWidget* parent)
 
 void OwnedDialog::askServer(Session& session) {
     stop_->hide();
-    what_->setText(tr("This window's own session. Asking the server…"));
+    what_->setText(tr("This is the console's own session. Querying the server…"));
     session.use([back = guarded(this, [this, &session](const zk::Result<std::vector<std::string>>& paths) {
                      if (!paths) return search(session); // a server of before 3.6 does not know the question
                      for (const std::string& path : *paths)
                          found(path);
                      finished_ = true;
-                     what_->setText(tr("This window's own session. Ephemerals: %1.").arg(paths->size()));
+                     what_->setText(tr("This is the console's own session. It has %Ln ephemeral znodes.",
+                                       nullptr, int(paths->size())));
                  })](zk::client::Client& client) { client.getEphemerals("/", back); });
 }
 
@@ -86,23 +87,28 @@ void OwnedDialog::refresh() {
     stop_->setEnabled(!walk_->resting());
     switch (walk_->stage()) {
     case Subtree::Stage::Counting:
-        what_->setText(
-            tr("Servers do not list the ephemerals of other sessions, so all znodes are searched: %1 so far.")
-                .arg(looked));
+        what_->setText(tr("Servers cannot list the ephemeral znodes of another session, so the whole tree is "
+                          "being searched. Znodes searched: %1.")
+                           .arg(looked));
         break;
     case Subtree::Stage::TooMany:
-        what_->setText(tr("Stopped after %1 znodes, and there are more. These were found.").arg(looked));
+        what_->setText(
+            tr("The search stopped at the limit of %1 znodes. The list may be incomplete.").arg(looked));
         break;
-    case Subtree::Stage::Cancelled: what_->setText(tr("Stopped. These were found.")); break;
+    case Subtree::Stage::Cancelled:
+        what_->setText(tr("The search was stopped. The list may be incomplete."));
+        break;
     case Subtree::Stage::Failed:
-        what_->setText(tr("%1 These were found before.").arg(walk_->problem()));
+        what_->setText(tr("%1 The list may be incomplete.").arg(walk_->problem()));
         break;
     default: {
         const auto hidden = walk_->survey().protectedOnes;
-        what_->setText(hidden == 0 ? tr("All %1 znodes were searched.").arg(looked)
-                                   : tr("%1 znodes were searched; %2 could not be listed, and may hide more.")
-                                         .arg(looked)
-                                         .arg(hidden));
+        what_->setText(
+            hidden == 0
+                ? tr("The search is complete. Znodes searched: %1.").arg(looked)
+                : tr("Znodes searched: %1. Protected znodes whose children could not be searched: %2.")
+                      .arg(looked)
+                      .arg(hidden));
     }
     }
     finished_ = walk_->resting();

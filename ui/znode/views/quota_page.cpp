@@ -73,14 +73,14 @@ QGridLayout* QuotaPage::makeGrid() {
         made->setMinimumWidth(90);
         return made;
     };
-    softCount_ = spin(tr("Soft limit of znodes"), "softCount");
-    hardCount_ = spin(tr("Hard limit of znodes"), "hardCount");
-    softBytes_ = spin(tr("Soft limit of bytes"), "softBytes");
-    hardBytes_ = spin(tr("Hard limit of bytes"), "hardBytes");
+    softCount_ = spin(tr("Soft limit on the number of znodes"), "softCount");
+    hardCount_ = spin(tr("Hard limit on the number of znodes"), "hardCount");
+    softBytes_ = spin(tr("Soft limit on the number of bytes"), "softBytes");
+    hardBytes_ = spin(tr("Hard limit on the number of bytes"), "hardBytes");
     auto* grid = new QGridLayout;
     grid->setHorizontalSpacing(16);
     grid->setVerticalSpacing(8);
-    const QString heads[] = {QString(), tr("Now"), tr("Soft limit"), tr("Hard limit")};
+    const QString heads[] = {QString(), tr("Used"), tr("Soft limit"), tr("Hard limit")};
     for (int column = 1; column < 4; ++column) {
         auto* head = new QLabel(heads[column], this);
         makeCaption(*head);

@@ -24,7 +24,8 @@ StatPage::StatPage(QWidget* parent)
     table_->header()->resizeSection(1, 270);
     owned_->setObjectName(QStringLiteral("owned"));
     copyAll_->setObjectName(QStringLiteral("copyStat"));
-    copyAll_->setToolTip(tr("Copy every field, readable and raw. Ctrl+C in the table copies one."));
+    copyAll_->setToolTip(
+        tr("Copy all fields, formatted and raw. To copy one field, select it and press Ctrl+C."));
     connect(owned_, &QPushButton::clicked, this, &StatPage::showOwned);
     connect(copyAll_, &QPushButton::clicked, this, &StatPage::copyAll);
     auto* row = new PageRow(PageRow::Last::AtRightEdge);

@@ -53,17 +53,37 @@ class StoredHistory : public ShopWindow {
         restartDuringDeletion();
         ASSERT_TRUE(shows("interruption", "The move of Shop: /app was interrupted"));
     }
-    // Leaves what a process leaves that is killed after creating the first of two znodes.
-    void interruptImport() {
+    void interruptImport() { interruptWrite({.kind = Operation::Kind::Import, .roots = {"/in"}}); }
+    // Simulates a process that was killed after it had created the first of two znodes.
+    void interruptWrite(Operation operation) {
+        operation.atMs = QDateTime::currentMSecsSinceEpoch();
         const zk::undo::History history(console->history().path(), "127.0.0.1:2181");
-        const auto log = zk::undo::OperationLog::begin(
-            history,
-            {.kind = Operation::Kind::Import, .roots = {"/in"}, .atMs = QDateTime::currentMSecsSinceEpoch()});
+        const auto log = zk::undo::OperationLog::begin(history, operation);
         ASSERT_TRUE(log);
         ASSERT_TRUE((*log)->plan(
             {{"/in", "one", zk::jute::openAcl(), {}}, {"/in/two", "two", zk::jute::openAcl(), {}}}));
         ASSERT_TRUE((*log)->announce({"/in", {}, {}, {}}));
         make("/in", "one");
+    }
+    // Simulates a move of /app to another connection that was killed after it had deleted /app/a/x.
+    void interruptSourceDeletion() {
+        const zk::undo::History history(console->history().path(), "127.0.0.1:2181");
+        const auto log =
+            zk::undo::OperationLog::begin(history, {.kind = Operation::Kind::DeleteSource,
+                                                    .roots = {"/app"},
+                                                    .others = {"/elsewhere"},
+                                                    .atMs = QDateTime::currentMSecsSinceEpoch()});
+        ASSERT_TRUE(log);
+        zk::acts::Images copied;
+        dialer.inZooKeeper([&](FakeZooKeeper& keeper) {
+            for (const std::string path : {"/app", "/app/a", "/app/a/x", "/app/b"})
+                copied.push_back({path, "value of " + path, zk::jute::openAcl(), keeper.find(path)->stat});
+        });
+        ASSERT_TRUE((*log)->plan(copied));
+        zk::acts::Image deleted = copied[2];
+        deleted.deleted = true;
+        ASSERT_TRUE((*log)->announce(deleted));
+        dialer.inZooKeeper([&](FakeZooKeeper& keeper) { keeper.remove(deleted.path, -1); });
     }
     bool resolves() {
         return wait([this] { return !journal().interruption(); });
@@ -183,6 +203,41 @@ TEST_F(StoredHistory, AnInterruptedMoveIsFinished) {
     EXPECT_TRUE(wait([this] { return !exists("/app"); }));
     EXPECT_EQ(bytesOf("/new/a/x"), "value of /app/a/x");
     EXPECT_TRUE(resolves());
+}
+
+TEST_F(StoredHistory, FinishingAMoveFromAnotherConnectionCompletesOnlyTheCopy) {
+    interruptWrite({.kind = Operation::Kind::Move, .roots = {"/in"}, .others = {"/app"}});
+    connectTo(shop);
+    ASSERT_TRUE(shows("interruption", "The move to Shop: /in was interrupted"));
+    click("finishOperation");
+    EXPECT_TRUE(shows("detail", "The source is on another connection and will not be deleted."));
+    click("write");
+    EXPECT_TRUE(resolves());
+    EXPECT_EQ(bytesOf("/in/two"), "two");
+    EXPECT_TRUE(exists("/app/a/x")) << "this /app is not the source, although it has the same path";
+}
+
+TEST_F(StoredHistory, FinishingAMoveToAnotherConnectionDeletesTheSource) {
+    interruptSourceDeletion();
+    connectTo(shop);
+    ASSERT_TRUE(shows("interruption", "Znodes changed so far: 1."));
+    click("finishOperation");
+    EXPECT_TRUE(shows("detail", "The destination is on another connection"));
+    click("delete");
+    EXPECT_TRUE(wait([this] { return !exists("/app"); }));
+    EXPECT_TRUE(resolves());
+    EXPECT_FALSE(exists("/elsewhere"));
+}
+
+TEST_F(StoredHistory, FinishingAMoveToAnotherConnectionKeepsWhatWasModifiedSince) {
+    interruptSourceDeletion();
+    setByOther("/app/b", "newer");
+    connectTo(shop);
+    click("finishOperation");
+    click("delete");
+    EXPECT_TRUE(shows("detail", "Modified after copying: 1."));
+    EXPECT_FALSE(exists("/app/a"));
+    EXPECT_EQ(bytesOf("/app/b"), "newer");
 }
 
 TEST_F(StoredHistory, AnInterruptedMoveIsRolledBack) {

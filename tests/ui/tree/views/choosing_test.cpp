@@ -1,4 +1,4 @@
-// Finding and choosing znodes in a long branch: several at once, filters, orders, and below a chroot.
+// Tests marking, filtering and sorting the children of a large znode, and paths under a chroot.
 #include "tests/ui/support/tree_window.h"
 
 #include "ui/changes/views/delete_dialog.h"
@@ -55,7 +55,7 @@ TEST_F(Choosing, CtrlAndShiftChooseSeveralAndDelAsksAboutThem) {
     EXPECT_EQ(tree().chosen(), Paths{"/many/n6"}) << "a click chooses one alone";
 }
 
-// Arranged on the spot, and beside the window's thread.
+// Covers both small lists, which are sorted immediately, and large ones, which are sorted in the background.
 class Filtering : public Choosing, public testing::WithParamInterface<int> {};
 
 TEST_P(Filtering, ShowsTheFirstMatchAndHowManyAndKeepsWhatIsOpen) {

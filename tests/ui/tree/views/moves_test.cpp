@@ -1,4 +1,5 @@
-// Copying, moving, exporting and importing branches in the window on a real server, seen by a second client.
+// Tests copying, moving, exporting and importing subtrees against a real server. A second client checks the
+// result.
 #include "tests/ui/support/tree_window.h"
 
 #include "ui/changes/models/journal.h"
@@ -36,7 +37,7 @@ class Moves : public TreeWindow {
         tree().view().setFocus();
         QTest::keyClick(&tree().view(), keys[0].key(), keys[0].keyboardModifiers());
     }
-    // Through the plan, to its end.
+    // Confirms the preview, and waits for the operation to end.
     bool agree(bool overwrites = false) {
         auto* dialog = shown<WriteDialog>();
         const QPointer<WriteDialog> open = dialog;

@@ -1,4 +1,4 @@
-// The edit of a znode without a window: on a fake ZooKeeper, which somebody else writes to as well.
+// Tests ZnodeEdit without a window, on a fake ZooKeeper that another client also writes to.
 #include "ui/value/models/znode_edits.h"
 
 #include "tests/ui/support/busy_pool.h"
@@ -45,14 +45,14 @@ class Edits : public testing::Test {
         dialer.inZooKeeper([&](FakeZooKeeper& keeper) { both = {keeper.valuesRead, keeper.detailsAsked}; });
         return both;
     }
-    // Once the value and what it looks like are there.
+    // Returns once the value has been read and decoded.
     ZnodeEdit& open(const std::string& path) {
         ZnodeEdit& edit = edits.open(path);
         const QSignalSpy came(&edit, &ZnodeEdit::came);
         EXPECT_TRUE(wait([&] { return !came.isEmpty() && !edit.underWay(); })) << path;
         return edit;
     }
-    // All that is asked for by now has been answered, and worked on.
+    // Waits until all requests so far have been answered and their responses processed.
     void settle() {
         bool answered = false;
         session.stat("/", &session, [&](const auto&) { answered = true; });
@@ -192,11 +192,11 @@ TEST_F(Edits, WriteOverWhatWasReadAndNothingElse) {
     EXPECT_EQ(conflict.baseText, "one");
     EXPECT_EQ(conflict.mineText, "mine");
     EXPECT_TRUE(edit.outdated());
-    edit.save(); // nobody has chosen: it is the same as before
+    edit.save(); // The conflict is unresolved, so the result is the same.
     ASSERT_TRUE(wait([&] { return overtaken.size() == 2; }));
     EXPECT_EQ(bytesOf("/a"), "theirs");
 
-    edit.standOn(conflict.theirs);
+    edit.rebase(conflict.theirs);
     ASSERT_TRUE(save(edit));
     EXPECT_EQ(bytesOf("/a"), "mine");
     EXPECT_FALSE(edit.modified());
@@ -242,10 +242,10 @@ TEST_F(Edits, ReadNothingAgainAfterTheirOwnWrite) {
     edit.type("two");
     ASSERT_TRUE(save(edit));
     settle();
-    settle(); // what the first answers may have asked for
+    settle(); // The first responses may have caused more requests.
     EXPECT_EQ(readings(), before);
     EXPECT_EQ(edit.base().stat.version, 1);
-    // And yet they are told of what comes next.
+    // Later changes are still reported.
     setByOther("/a", "theirs");
     EXPECT_TRUE(wait([&] { return *edit.shown() == "theirs"; }));
 }
@@ -294,7 +294,7 @@ TEST_F(Edits, AreSavedWhileAnotherZnodeIsOpen) {
     EXPECT_EQ(bytesOf("/a"), large('x'));
 }
 
-// What would hold up the window is worked on elsewhere.
+// Large values are processed in the background.
 TEST_F(Edits, OfLargeValuesAreWorkedOnBesideTheGuiThread) {
     const auto worksOn = [](ZnodeEdit& edit) {
         QThread* worked = nullptr;
@@ -355,7 +355,7 @@ TEST_F(Edits, OutcomesForWhatIsNotThereAnyMoreDoNotCount) {
     EXPECT_EQ(seen, QStringLiteral("2"));
 }
 
-// Saved, undone at once, and changed by somebody else before the bytes were ready.
+// The edit is saved and discarded, and another client changes the value before the encoding has finished.
 TEST_F(Edits, WhatWasMadeForAnotherValueIsNotWritten) {
     make("/large", large('x'));
     ZnodeEdit& edit = open("/large");
