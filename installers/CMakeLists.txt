@@ -27,18 +27,19 @@ set(CPACK_PACKAGE_NAME vivarium)
 set(CPACK_PACKAGE_VENDOR "Vivarium")
 # Who makes packages for others puts a real address here: cpack -D CPACK_PACKAGE_CONTACT="Name <name@host>"
 set(CPACK_PACKAGE_CONTACT "Vivarium maintainers <maintainers@vivarium.example>")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "ZooKeeper console with the server inside")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "ZooKeeper console with a built-in server")
 set(CPACK_PACKAGE_DESCRIPTION
-"Starts real ZooKeeper servers and ensembles on this machine without a Java
-machine, browses and edits the znodes of any ensemble, and shows elections as
-they happen.
+"Vivarium browses and edits the znodes of any ZooKeeper ensemble, runs local
+servers and ensembles without Java, and shows leader elections as they happen.
 .
-The server speaks the protocols of Apache ZooKeeper 3.8 and 3.9 and reads
-their files, so that each works in an ensemble of the other's and on its data.
+The server is compatible with the protocols and data files of Apache ZooKeeper
+3.8 and 3.9. Vivarium and Apache servers can run in the same ensemble, and each
+can start from the other's data directory.
 .
-vivarium is the window. viv does the same on the command line: servers, local
-ensembles, a shell with zkCli's commands, a benchmark. The units viv@NAME run
-servers as services.")
+The package contains the graphical console, vivarium, and the command-line
+tool, viv. The tool runs servers and local ensembles, and includes a
+zkCli-compatible shell and a benchmark. The systemd template unit viv@NAME runs
+a server as a service.")
 set(CPACK_RESOURCE_FILE_LICENSE ${PROJECT_SOURCE_DIR}/LICENSES/GPL-3.0-or-later.txt)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS

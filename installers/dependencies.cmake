@@ -75,10 +75,10 @@ endif()
 if(missing_names)
   list(JOIN missing_fedora " " missing_fedora)
   list(JOIN missing_arch " " missing_arch)
-  message(FATAL_ERROR " Vivarium needs the following, which CMake did not find:${missing_names}\n"
+  message(FATAL_ERROR " CMake did not find these dependencies of Vivarium:${missing_names}\n"
     " Install what is missing, and then run the same command again.\n"
     "   Fedora:      sudo dnf install ${missing_fedora}\n"
     "   Arch Linux:  sudo pacman -S --needed ${missing_arch}\n"
     "   Debian, Ubuntu or Homebrew:  installers/setup\n"
-    " If it is installed in an unusual place, add that place to the environment variable CMAKE_PREFIX_PATH.")
+    " If a dependency is installed in a non-standard directory, add that directory to the environment variable CMAKE_PREFIX_PATH.")
 endif()

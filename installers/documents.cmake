@@ -1,4 +1,4 @@
-# Writes the documents as packages hold them to FOLDER: the folder resources is left out there, and the links follow.
+# Copies the documentation to FOLDER in the layout of the packages. That layout has no resources/ level, so links are adjusted.
 #   cmake -D SOURCE=... -D FOLDER=... -P documents.cmake
 file(REMOVE_RECURSE ${FOLDER})
 file(GLOB top_pages RELATIVE ${SOURCE} ${SOURCE}/*.md)

@@ -1,6 +1,6 @@
-# The library for C++ programs: its archive, its headers, and what find_package(Vivarium) reads.
+# Installs the C++ library: the static archive, the public headers, and the files for find_package(Vivarium).
 #   cmake --install BUILD --component library
-# The programs' packages leave it out. A project that adds this one installs nothing of it.
+# The program packages do not include the library. Nothing is installed when Vivarium is a subproject.
 if(NOT PROJECT_IS_TOP_LEVEL)
   return()
 endif()

@@ -16,8 +16,8 @@ using zk::client::SessionState;
 template <class T>
 using Callback = zk::client::Callback<T>;
 
-// "create /a: the znode exists already". The client's own errors begin with the path where they know it.
-Error explained(const std::string& call, const std::string& path, const zk::Error& error) {
+// Builds an error such as "create /a: CAUSE". The internal client's message may already start with the path.
+Error toPublicError(const std::string& call, const std::string& path, const zk::Error& error) {
     const auto code = static_cast<ErrorCode>(zk::client::toErrorCode(error));
     const std::string message = error.message();
     const bool named = path.empty() || message.rfind(path + ": ", 0) == 0;
@@ -68,7 +68,7 @@ std::string nameOf(const Operation& operation) {
     return kNames[operation.index()] + std::visit([](const auto& op) { return op.path; }, operation);
 }
 
-// Null for what tells of the watch itself.
+// Returns nullopt for events about the watch itself, such as its removal.
 std::optional<Event::Type> typeOf(zk::jute::EventType type) {
     switch (type) {
     case zk::jute::EventType::Created: return Event::Type::Created;
@@ -92,62 +92,64 @@ zk::client::Options toDial(const std::string& connectString, const ClientOptions
 } // namespace
 
 struct Client::Impl {
-    Impl(const std::string& connectString, const ClientOptions& options) : patience(options.patience) {
+    Impl(const std::string& connectString, const ClientOptions& options) : timeout(options.patience) {
         connection = dialer->dial(toDial(connectString, options), [this](const zk::client::Status& now) {
             const std::lock_guard lock(mutex);
             status = now;
             statusChanged.notify_all();
         });
         std::unique_lock lock(mutex);
-        statusChanged.wait_for(lock, patience, [this] { return status.state != SessionState::Connecting; });
+        statusChanged.wait_for(lock, timeout, [this] { return status.state != SessionState::Connecting; });
         if (status.state != SessionState::Connected)
-            throw Error(ErrorCode::OperationTimeout, "connect to " + connectString + ": " + silence());
+            throw Error(ErrorCode::OperationTimeout,
+                        "connect to " + connectString + ": " + describeTimeout());
     }
 
-    // A watcher that is running may still ask.
+    // Stops the watcher thread first, because a running watcher may still call the client.
     ~Impl() { watchers.finish(); }
 
-    // Why nobody answers. With the mutex.
-    std::string silence() const {
-        return "no answer within " + std::to_string(patience.count()) + " ms" +
+    // Describes a timeout and the last connection error. The caller must hold the mutex.
+    std::string describeTimeout() const {
+        return "no response within " + std::to_string(timeout.count()) + " ms" +
                (status.lastError.empty() ? "" : "; " + status.lastError.english());
     }
 
-    // Asks on the dialer's thread and waits here. `call` and `path` are for the error's sentence.
-    template <class T, class Question>
-    zk::Result<T> answerTo(const std::string& call, const std::string& path, Question question) {
-        struct Asked {
-            std::promise<zk::Result<T>> answer;
-            zk::client::RequestNumber number = 0; // the dialer's thread only
+    // Sends a request on the dialer's thread and waits for the result. `call` and `path` go into the error.
+    template <class T, class Request>
+    zk::Result<T> resultOf(const std::string& call, const std::string& path, Request request) {
+        struct Pending {
+            std::promise<zk::Result<T>> response;
+            zk::client::RequestNumber number = 0; // Used only on the dialer's thread.
         };
-        const auto asked = std::make_shared<Asked>();
-        auto answer = asked->answer.get_future();
-        connection->use([asked, question = std::move(question)](zk::client::Client& client) {
-            question(client, [asked](zk::Result<T> result) { asked->answer.set_value(std::move(result)); });
-            asked->number = client.lastRequest();
+        const auto pending = std::make_shared<Pending>();
+        auto response = pending->response.get_future();
+        connection->use([pending, request = std::move(request)](zk::client::Client& client) {
+            request(client,
+                    [pending](zk::Result<T> result) { pending->response.set_value(std::move(result)); });
+            pending->number = client.lastRequest();
         });
-        if (answer.wait_for(patience) == std::future_status::ready) return answer.get();
-        connection->use([asked](zk::client::Client& client) { (void)client.cancel(asked->number); });
+        if (response.wait_for(timeout) == std::future_status::ready) return response.get();
+        connection->use([pending](zk::client::Client& client) { (void)client.cancel(pending->number); });
         const std::lock_guard lock(mutex);
-        throw Error(ErrorCode::OperationTimeout, call + " " + path + ": " + silence());
+        throw Error(ErrorCode::OperationTimeout, call + " " + path + ": " + describeTimeout());
     }
 
-    // The answer, or its error thrown.
-    template <class T, class Question>
-    T ask(const std::string& call, const std::string& path, Question question) {
-        auto answer = answerTo<T>(call, path, std::move(question));
-        if (!answer) throw explained(call, path, answer.error());
-        if constexpr (!std::is_void_v<T>) return std::move(*answer);
+    // Returns the value of the response, or throws its error.
+    template <class T, class Request>
+    T ask(const std::string& call, const std::string& path, Request request) {
+        auto response = resultOf<T>(call, path, std::move(request));
+        if (!response) throw toPublicError(call, path, response.error());
+        if constexpr (!std::is_void_v<T>) return std::move(*response);
     }
 
-    // Likewise, asked again where the connection was lost meanwhile: reading twice does no harm.
-    template <class T, class Question>
-    T read(const std::string& call, const std::string& path, const Question& question) {
-        const auto until = std::chrono::steady_clock::now() + patience;
+    // Like ask(), but retries after a connection loss. That is safe because reads are idempotent.
+    template <class T, class Request>
+    T read(const std::string& call, const std::string& path, const Request& request) {
+        const auto until = std::chrono::steady_clock::now() + timeout;
         for (;;) {
-            auto answer = answerTo<T>(call, path, question);
-            if (answer) return std::move(*answer);
-            const Error error = explained(call, path, answer.error());
+            auto response = resultOf<T>(call, path, request);
+            if (response) return std::move(*response);
+            const Error error = toPublicError(call, path, response.error());
             if (error.code() != ErrorCode::ConnectionLoss || std::chrono::steady_clock::now() > until)
                 throw error;
         }
@@ -155,21 +157,21 @@ struct Client::Impl {
 
     void addWatch(const std::string& call, const std::string& path, zk::jute::AddWatchMode mode,
                   Watcher watcher) {
-        const auto told = std::make_shared<const Watcher>(std::move(watcher));
-        const auto pass = [this, told](const zk::client::WatchEvent& event) {
+        const auto shared = std::make_shared<const Watcher>(std::move(watcher));
+        const auto pass = [this, shared](const zk::client::WatchEvent& event) {
             const auto type = typeOf(event.type);
-            if (type) watchers.post([told, out = Event{*type, event.path}] { (*told)(out); });
+            if (type) watchers.post([shared, out = Event{*type, event.path}] { (*shared)(out); });
         };
         ask<void>(call, path, [=](zk::client::Client& client, Callback<void> done) {
             client.addWatch(path, mode, pass, std::move(done));
         });
     }
 
-    const std::chrono::milliseconds patience;
-    std::mutex mutex; // of the status
+    const std::chrono::milliseconds timeout;
+    std::mutex mutex; // Guards `status`.
     std::condition_variable statusChanged;
     zk::client::Status status;
-    // The dialer's thread posts to the watchers, so these are there for longer.
+    // Declared before the dialer so that it outlives it: the dialer's thread posts events to it.
     zk::net::LoopThread watchers;
     const std::unique_ptr<zk::ensemble::Dialer> dialer = zk::net::makeDialer();
     std::shared_ptr<zk::ensemble::Dialer::Connection> connection;
@@ -244,7 +246,7 @@ std::vector<std::string> Client::multi(const std::vector<Operation>& operations)
     std::vector<std::string> created;
     for (std::size_t index = 0; index < outcomes.size(); ++index) {
         const zk::jute::ErrorCode err = outcomes[index].err;
-        // Those beside the one that failed were only not carried out.
+        // The other operations of a failed transaction report Ok or RuntimeInconsistency.
         if (err != zk::jute::ErrorCode::Ok && err != zk::jute::ErrorCode::RuntimeInconsistency)
             throw Error(static_cast<ErrorCode>(err), "multi, operation " + std::to_string(index + 1) + ", " +
                                                          nameOf(operations[index]) + ": " +
@@ -273,10 +275,11 @@ void Client::unwatch(const std::string& path) {
         client.removeWatches(path, zk::jute::WatcherType::Any, false, std::move(done));
     });
     if (impl_->watchers.isCurrent()) return;
-    const auto told = std::make_shared<std::promise<void>>(); // what came before the watches went
-    auto isTold = told->get_future();
-    impl_->watchers.post([told] { told->set_value(); });
-    isTold.wait();
+    // Waits for the events that were queued before the watches were removed.
+    const auto drained = std::make_shared<std::promise<void>>();
+    auto isDrained = drained->get_future();
+    impl_->watchers.post([drained] { drained->set_value(); });
+    isDrained.wait();
 }
 
 } // namespace vivarium

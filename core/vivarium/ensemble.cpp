@@ -14,7 +14,7 @@ using zk::ensemble::ServerView;
 using zk::ensemble::Verb;
 using zk::trace::ServerState;
 
-// Another program may take a free port before we do; then others are looked for.
+// Another program can take a free port before the server binds it. Each attempt chooses new ports.
 constexpr int kTries = 5;
 
 const ServerView* leaderOf(const std::vector<ServerView>& servers) {
@@ -25,9 +25,9 @@ const ServerView* leaderOf(const std::vector<ServerView>& servers) {
     return nullptr;
 }
 
-// Do a quorum run, and all that run serve under the same leader? A server takes a moment to notice that
-// others are gone: it still says that it serves, with the epoch before.
-bool serve(const std::vector<ServerView>& servers) {
+// Returns true if a quorum is running and all running servers serve under the same leader. The epoch is
+// compared because a server that has not yet noticed a failure still reports that it is serving.
+bool allServing(const std::vector<ServerView>& servers) {
     const ServerView* const leader = leaderOf(servers);
     if (leader == nullptr) return false;
     std::size_t voters = 0, running = 0;
@@ -52,10 +52,12 @@ std::string stateOf(const std::vector<ServerView>& servers) {
 }
 
 void check(const EnsembleOptions& options) {
-    if (options.servers < 1 || options.observers < 0 || options.tickTime.count() < 1)
-        throw Error(ErrorCode::BadArguments,
-                    "An ensemble needs at least one server that votes, no less than 0 observers, and a tick "
-                    "time of at least 1 ms.");
+    if (options.servers < 1)
+        throw Error(ErrorCode::BadArguments, "An ensemble needs at least 1 voting server.");
+    if (options.observers < 0)
+        throw Error(ErrorCode::BadArguments, "EnsembleOptions::observers must not be negative.");
+    if (options.tickTime.count() < 1)
+        throw Error(ErrorCode::BadArguments, "EnsembleOptions::tickTime must be at least 1 ms.");
 }
 
 } // namespace
@@ -94,31 +96,32 @@ struct Ensemble::Impl : zk::ensemble::Observer {
         haveChanged.notify_all();
     }
 
-    void act(Verb verb, int server) {
+    void perform(Verb verb, int server) {
         const zk::Sentence problem =
             zk::local::askAndWait([&](const auto& done) { lab->act(verb, server, done); });
         if (problem.empty()) return;
-        throw Error(ErrorCode::SystemError, std::string(zk::ensemble::name(verb)) + " server " +
-                                                std::to_string(server) + ": " + problem.english());
+        const std::string action = verb == Verb::Crash ? "kill" : std::string(zk::ensemble::name(verb));
+        throw Error(ErrorCode::SystemError,
+                    "Could not " + action + " server " + std::to_string(server) + ": " + problem.english());
     }
 
-    void waitUntilServing(std::chrono::milliseconds patience) {
-        const auto until = std::chrono::steady_clock::now() + patience;
+    void waitUntilServing(std::chrono::milliseconds timeout) {
+        const auto until = std::chrono::steady_clock::now() + timeout;
         std::unique_lock lock(mutex);
         for (;;) {
             const std::uint64_t seen = changes;
             lock.unlock();
             const auto servers = lab->view().servers;
-            if (serve(servers)) return;
+            if (allServing(servers)) return;
             lock.lock();
             if (haveChanged.wait_until(lock, until, [&] { return changes != seen; })) continue;
-            throw Error(ErrorCode::OperationTimeout, "The ensemble does not serve after " +
-                                                         std::to_string(patience.count()) +
+            throw Error(ErrorCode::OperationTimeout, "The ensemble did not start serving clients within " +
+                                                         std::to_string(timeout.count()) +
                                                          " ms: " + stateOf(servers) + ".");
         }
     }
 
-    std::mutex mutex; // of `changes`
+    std::mutex mutex; // Guards `changes`.
     std::condition_variable haveChanged;
     std::uint64_t changes = 0;
     std::shared_ptr<zk::ensemble::Ensemble> lab;
@@ -165,22 +168,22 @@ int Ensemble::leader() const {
 }
 
 void Ensemble::kill(int server) {
-    impl_->act(Verb::Crash, server);
+    impl_->perform(Verb::Crash, server);
 }
 void Ensemble::stop(int server) {
-    impl_->act(Verb::Stop, server);
+    impl_->perform(Verb::Stop, server);
 }
 void Ensemble::start(int server) {
-    impl_->act(Verb::Start, server);
+    impl_->perform(Verb::Start, server);
 }
 void Ensemble::restart(int server) {
-    impl_->act(Verb::Restart, server);
+    impl_->perform(Verb::Restart, server);
 }
 void Ensemble::pause(int server) {
-    impl_->act(Verb::Pause, server);
+    impl_->perform(Verb::Pause, server);
 }
 void Ensemble::resume(int server) {
-    impl_->act(Verb::Resume, server);
+    impl_->perform(Verb::Resume, server);
 }
 
 void Ensemble::waitUntilServing(std::chrono::milliseconds patience) const {

@@ -1,5 +1,5 @@
-# What a Linux desktop and Debian want beside the programs: entries for menus and software centres, manual pages made from
-# the programs' own help, completion, the service, and the Debian package's own files.
+# Installs the Linux integration files: the desktop entry, AppStream metadata, man pages generated from --help, shell
+# completions, the systemd unit, and the Debian changelog.
 install(FILES io.vivarium.Vivarium.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
 install(FILES io.vivarium.Vivarium.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
 install(FILES ${PROJECT_SOURCE_DIR}/resources/vivarium.svg
@@ -7,7 +7,7 @@ install(FILES ${PROJECT_SOURCE_DIR}/resources/vivarium.svg
 install(FILES viv@.service DESTINATION lib/systemd/system)
 
 foreach(program IN LISTS programs)
-  target_link_options(${program} PRIVATE LINKER:-z,relro,-z,now) # what the loader fills in cannot be written over later
+  target_link_options(${program} PRIVATE LINKER:-z,relro,-z,now) # Full RELRO: relocations are read-only after loading.
   install(FILES completion/${program}.bash RENAME ${program}
           DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
   install(FILES completion/${program}.zsh RENAME _${program}
@@ -22,10 +22,10 @@ install(CODE "execute_process(COMMAND_ERROR_IS_FATAL ANY COMMAND
   \"${CMAKE_CURRENT_SOURCE_DIR}/manuals\" \"${manuals}\" ${program_files})")
 install(DIRECTORY ${manuals} DESTINATION ${CMAKE_INSTALL_MANDIR})
 
-# The Debian package's own: its changelog has the date that the metainfo gives the release.
+# The Debian changelog takes its date from the release entry in the metainfo file.
 file(STRINGS io.vivarium.Vivarium.metainfo.xml release REGEX "<release version=\"${PROJECT_VERSION}\"")
 if(NOT release MATCHES "date=\"([0-9-]+)\"")
-  message(FATAL_ERROR "installers/linux/io.vivarium.Vivarium.metainfo.xml has no release ${PROJECT_VERSION} with its date")
+  message(FATAL_ERROR "Add a dated <release> entry for version ${PROJECT_VERSION} to installers/linux/io.vivarium.Vivarium.metainfo.xml.")
 endif()
 install(CODE "execute_process(COMMAND_ERROR_IS_FATAL ANY
   COMMAND \"${CMAKE_CURRENT_SOURCE_DIR}/debian/changelog\" ${PROJECT_VERSION} ${CMAKE_MATCH_1} \"${CPACK_PACKAGE_CONTACT}\"

@@ -4,14 +4,14 @@
   <metadata_license>CC0-1.0</metadata_license>
   <project_license>GPL-3.0-or-later</project_license>
   <name>Vivarium</name>
-  <summary>ZooKeeper console with the server inside</summary>
+  <summary>ZooKeeper console with a built-in server</summary>
   <description>
-    <p>Browse and edit znodes on any ZooKeeper ensemble, run a real ensemble of your own without a Java machine, and watch its
-      elections happen.</p>
+    <p>Browse and edit znodes on any ZooKeeper ensemble, run a local ensemble without Java, and observe its leader
+      elections.</p>
     <ul>
-      <li>A local ensemble of real servers, up in a moment, on ports 2181 to 2183</li>
-      <li>A live tree of znodes; edits never overwrite somebody else's change unseen</li>
-      <li>Election states and zxid progress as they happen</li>
+      <li>Start a local three-server ensemble on ports 2181 to 2183</li>
+      <li>Browse a live znode tree, and get a warning before you overwrite another client's change</li>
+      <li>Follow each server's election state and zxid in real time</li>
     </ul>
   </description>
   <launchable type="desktop-id">io.vivarium.Vivarium.desktop</launchable>

@@ -1,7 +1,7 @@
-# Makes CPack's TGZ start on any Linux: puts into it the libraries, plugins and fonts that the programs need, with their
-# licences. Only glibc is the system's, so the archive starts where that is at least as new as where it was made.
+# Makes CPack's TGZ self-contained by bundling the libraries, plugins and fonts that the programs need, with their licences.
+# Only glibc comes from the system, so the archive runs on any Linux whose glibc is at least as new as the build machine's.
 #
-# CPack calls this once the programs are installed, before it packs them. What is carried is Debian's or Ubuntu's own.
+# CPack runs this script after installing the programs and before archiving them. The bundled files come from Debian or Ubuntu.
 if(NOT CPACK_GENERATOR STREQUAL "TGZ")
   return()
 endif()
@@ -11,22 +11,22 @@ set(notices ${root}/share/doc/vivarium/libraries)
 file(GLOB programs ${root}/bin/*)
 find_program(PATCHELF patchelf)
 if(NOT PATCHELF OR NOT EXISTS ${CPACK_SYSTEM_LIBRARIES}/libsecret-1.so.0 OR NOT EXISTS ${CPACK_SYSTEM_LIBRARIES}/libXcursor.so.1)
-  message(FATAL_ERROR "This archive takes patchelf, libsecret-1-0 and libxcursor1. Install them: installers/setup --tests")
+  message(FATAL_ERROR "Building the .tar.gz archive requires patchelf, libsecret-1-0 and libxcursor1. To install them, run installers/setup --tests.")
 endif()
 
-# Puts files of the system into a folder of the archive, under the names that they are asked for by.
+# Copies system files into a directory of the archive. Symlinks are resolved, but each copy keeps the link's name.
 function(carry folder)
   file(MAKE_DIRECTORY ${folder})
   foreach(file IN LISTS ARGN)
     cmake_path(GET file FILENAME name)
     file(REAL_PATH ${file} real)
     file(COPY_FILE ${real} ${folder}/${name})
-    string(REGEX REPLACE "^/usr" "" real ${real}) # dpkg knows some without it
+    string(REGEX REPLACE "^/usr" "" real ${real}) # dpkg records some paths without /usr.
     set_property(GLOBAL APPEND PROPERTY carried "*${real}")
   endforeach()
 endfunction()
 
-# Opened by their names alone: Qt's plugins, the library of the desktop's keychain, and that of the pointer's pictures.
+# These are loaded with dlopen, so the dependency scan misses them: Qt's plugins, the keychain library and the cursor library.
 set(libraries ${CPACK_SYSTEM_LIBRARIES}/libsecret-1.so.0 ${CPACK_SYSTEM_LIBRARIES}/libXcursor.so.1)
 set(opened ${libraries})
 foreach(plugin platforms/libqxcb platforms/libqoffscreen iconengines/libqsvgicon
@@ -44,9 +44,9 @@ foreach(font DejaVuSans DejaVuSans-Bold DejaVuSansMono DejaVuSansMono-Bold)
   carry(${carried}/fonts /usr/share/fonts/truetype/dejavu/${font}.ttf)
 endforeach()
 file(WRITE ${root}/bin/qt.conf "[Paths]\nPrefix = ../lib/vivarium\nPlugins = plugins\nTranslations = translations\n")
-# In this form, the older of two, the place holds for what the libraries and plugins need in their turn.
+# An RPATH, unlike a RUNPATH, also applies to the dependencies of the libraries and plugins.
 execute_process(COMMAND ${PATCHELF} --force-rpath --set-rpath "$ORIGIN/../lib/vivarium" ${programs} COMMAND_ERROR_IS_FATAL ANY)
-# But not for one that names a place of its own, as Debian 13's libproxy does.
+# A library's own search path would override it, so remove those. Debian 13's libproxy has one.
 file(GLOB_RECURSE loaded ${carried}/*.so*)
 foreach(library IN LISTS loaded)
   execute_process(COMMAND ${PATCHELF} --print-rpath ${library} OUTPUT_VARIABLE own OUTPUT_STRIP_TRAILING_WHITESPACE
@@ -68,6 +68,6 @@ endforeach()
 file(COPY /usr/share/common-licenses DESTINATION ${notices})
 execute_process(COMMAND dpkg-query --show "--showformat=\${Package} \${Version}: source \${source:Package} \${source:Version}\n" ${owners}
   OUTPUT_VARIABLE versions COMMAND_ERROR_IS_FATAL ANY)
-file(WRITE ${notices}/README "The files in lib/vivarium are those of these packages of Debian or Ubuntu, unchanged but for where they look
-for other libraries. Beside this stand their licences.
-Debian keeps every source at https://snapshot.debian.org, Ubuntu at https://launchpad.net/ubuntu.\n\n${versions}")
+file(WRITE ${notices}/README "The files in lib/vivarium come from the Debian or Ubuntu packages listed below. Only their library search paths
+were changed. Their licences are in this directory.
+The source packages are available at https://snapshot.debian.org (Debian) and https://launchpad.net/ubuntu (Ubuntu).\n\n${versions}")

@@ -1,5 +1,5 @@
-# Vivarium.app: the console with its icon, and in it viv and every library that either needs. CPack puts it into a .dmg.
-# The icon is resources/vivarium.svg: rsvg-convert made pictures of 16, 32, 128, 256 and 512 pixels, png2icns joined them.
+# Builds Vivarium.app, which contains the console, viv and all their libraries. CPack puts the bundle into a .dmg.
+# vivarium.icns was generated from resources/vivarium.svg with rsvg-convert (16, 32, 128, 256 and 512 pixels) and png2icns.
 set(icon ${CMAKE_CURRENT_SOURCE_DIR}/vivarium.icns)
 target_sources(vivarium PRIVATE ${icon})
 set_source_files_properties(${icon} TARGET_DIRECTORY vivarium PROPERTIES MACOSX_PACKAGE_LOCATION Resources)

@@ -1,4 +1,4 @@
-# What Windows wants beside the programs: an icon, a version and a manifest in each; their licences; the installer and the zip.
+# Windows packaging: adds an icon, version information and a manifest to each program, and configures the installer and the zip.
 set(icon ${CMAKE_CURRENT_BINARY_DIR}/vivarium.ico)
 foreach(size 16 24 32 48 256)
   set(image ${CMAKE_CURRENT_BINARY_DIR}/${size}.png)
@@ -9,7 +9,7 @@ endforeach()
 add_custom_command(OUTPUT ${icon} DEPENDS ${images} COMMAND icotool --create --output ${icon} ${images} VERBATIM)
 
 if(TARGET vivarium)
-  set_target_properties(vivarium PROPERTIES WIN32_EXECUTABLE ON) # no console window behind it
+  set_target_properties(vivarium PROPERTIES WIN32_EXECUTABLE ON) # Do not open a terminal window.
 endif()
 foreach(program IN LISTS programs)
   set(resources ${CMAKE_CURRENT_BINARY_DIR}/${program}.rc)
@@ -19,17 +19,17 @@ foreach(program IN LISTS programs)
   target_link_libraries(${program} PRIVATE ${program}_resources)
 endforeach()
 
-# What is linked into the programs, as Debian states it, and the licences that it names.
+# Debian's copyright files for the statically linked libraries, and the licence texts that they refer to.
 install(DIRECTORY ${VIV_WINDOWS_PREFIX}/licences/ /usr/share/common-licenses DESTINATION licences)
 install(FILES /usr/share/doc/mingw-w64-common/copyright DESTINATION licences RENAME mingw-w64)
 install(FILES /usr/share/doc/gcc-mingw-w64-base/copyright DESTINATION licences RENAME gcc)
 
 set(CPACK_GENERATOR "NSIS;ZIP")
-set(CPACK_MONOLITHIC_INSTALL ON) # or the installer would offer the library for C++
+set(CPACK_MONOLITHIC_INSTALL ON) # Otherwise the installer would offer the C++ library as a component.
 set(CPACK_SYSTEM_NAME win64)
 set(CPACK_PACKAGE_INSTALL_DIRECTORY Vivarium)
 if(TARGET vivarium)
-  set(CPACK_PACKAGE_EXECUTABLES vivarium Vivarium) # the start menu's
+  set(CPACK_PACKAGE_EXECUTABLES vivarium Vivarium) # The Start menu entry.
   set(CPACK_NSIS_EXECUTABLES_DIRECTORY .)
 endif()
 set(CPACK_NSIS_INSTALLED_ICON_NAME viv.exe)
@@ -37,7 +37,7 @@ set(CPACK_NSIS_MUI_ICON ${icon})
 set(CPACK_NSIS_MUI_UNIICON ${icon})
 set(CPACK_NSIS_INSTALL_ROOT "$PROGRAMFILES64")
 set(CPACK_VERBATIM_VARIABLES ON)
-set(CPACK_NSIS_EXECUTABLE_PRE_ARGUMENTS "XTarget\\ amd64-unicode") # 64 bits, as the programs; CPack puts - before it
+set(CPACK_NSIS_EXECUTABLE_PRE_ARGUMENTS "XTarget\\ amd64-unicode") # A 64-bit installer. CPack adds the leading "-".
 set(CPACK_NSIS_COMPRESSOR "/SOLID lzma")
 set(CPACK_NSIS_MANIFEST_DPI_AWARE ON)
 set(CPACK_NSIS_MODIFY_PATH ON)

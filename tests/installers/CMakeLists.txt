@@ -1,18 +1,18 @@
-# What CPack makes of this build. The Debian package: looked at, and installed, used and purged in a bare root. The archive for
-# any Linux: looked at, and moved to a bare root and used there.
+# Tests CPack's output. The Debian package is inspected, and then installed, used and purged in a minimal root. The portable
+# Linux archive is inspected, and then unpacked and used in a minimal root.
 if(NOT TARGET viv OR NOT TARGET vivarium OR VIV_SANITIZE OR VIV_COVERAGE)
   return()
 endif()
 find_program(DPKG_SHLIBDEPS dpkg-shlibdeps)
 if(NOT DPKG_SHLIBDEPS)
-  message(STATUS "No tests of the Debian package: they need Debian's dpkg-dev")
+  message(STATUS "Skipping the package tests: they require the Debian package dpkg-dev")
   return()
 endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 foreach(package DEB TGZ)
   add_test(NAME package.${package} COMMAND ${CMAKE_CPACK_COMMAND} --config ${CMAKE_BINARY_DIR}/CPackConfig.cmake -G ${package}
     -B ${CMAKE_CURRENT_BINARY_DIR}/${package})
-  # One at a time: both make the manual pages in the build's folder.
+  # Run one at a time, because both generate the man pages in the build directory.
   set_tests_properties(package.${package} PROPERTIES FIXTURES_SETUP ${package} RESOURCE_LOCK manuals)
 endforeach()
 function(test_package package name)

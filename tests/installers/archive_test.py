@@ -1,4 +1,4 @@
-"""What the archive for any Linux holds: archive_test.py FOLDER, where FOLDER has the .tar.gz that CPack made."""
+"""Checks the contents of the portable Linux archive: archive_test.py FOLDER, where FOLDER contains CPack's .tar.gz."""
 import os
 import pathlib
 import re
@@ -9,23 +9,23 @@ import tempfile
 import unittest
 
 FOLDER = pathlib.Path(sys.argv.pop())
-# Those of glibc, which every system has.
+# The libraries of glibc, which the archive takes from the system.
 GIVEN = re.compile(r"(ld-linux[\w-]*|lib(c|m|dl|rt|pthread|resolv))\.so\.\d")
 
 
 def unpack(folder):
-    """Where it then lies: a folder whose name has a blank and a letter beyond ASCII."""
-    archive = max(FOLDER.glob("*.tar.gz"), key=os.path.getmtime)  # those of older versions may lie there, too
+    """Unpacks the archive into a directory whose name has a space and a non-ASCII character, and returns that directory."""
+    archive = max(FOLDER.glob("*.tar.gz"), key=os.path.getmtime)  # Archives of older versions may be there too.
     with tarfile.open(archive) as packed:
         packed.extractall(folder)
     return next(pathlib.Path(folder).iterdir()).rename(pathlib.Path(folder, "any pläce"))
 
 
 def from_elsewhere(folder):
-    """The libraries that the programs, libraries and plugins of a folder need and do not find there."""
+    """Returns the libraries that the programs, libraries and plugins in `folder` would load from outside it."""
     found = set()
     libraries = folder / "lib/vivarium"
-    # A program finds them itself, and what is loaded into it finds them through it.
+    # The programs have an RPATH. The libraries inherit it at run time, which LD_LIBRARY_PATH imitates here.
     for files, place in (((folder / "bin").glob("viv*"), {}),
                          (libraries.rglob("*.so*"), {"LD_LIBRARY_PATH": str(libraries)})):
         listed = subprocess.run(["ldd", *files], env={**os.environ, **place}, stdout=subprocess.PIPE, text=True, check=True)

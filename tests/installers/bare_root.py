@@ -1,7 +1,7 @@
-"""A bare Debian or Ubuntu to try a package in, as somebody would who has just got it.
+"""Creates a minimal Debian or Ubuntu root file system in which to test a package as a new user would.
 
-It is made by mmdebstrap from this system's own package sources, lies in a temporary folder, and its network is loopback
-alone, so that the usual ports are free in it. Where none can be made here, the test ends with 77.
+mmdebstrap builds the root in a temporary directory from this system's package sources. The root has a private network with only
+loopback, so the default ports are free. If the root cannot be created, the test exits with 77 (skipped).
 """
 import contextlib
 import ctypes
@@ -20,7 +20,7 @@ import tempfile
 
 NEW_MOUNTS, NEW_NETWORK = 0x00020000, 0x40000000  # of unshare(2)
 SET_FLAGS, UP = 0x8914, 0x1  # SIOCSIFFLAGS and IFF_UP of netdevice(7)
-USER = 1000  # nobody's yet in a bare root
+USER = 1000  # This user ID is unused in a minimal root.
 
 
 def skip(reason):
@@ -29,7 +29,7 @@ def skip(reason):
 
 
 def run(*command, **more):
-    """What it prints. Ends the test where it fails."""
+    """Runs a command and returns its output. Fails the test if the command fails."""
     done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **more)
     assert done.returncode == 0, f"{command} ended with {done.returncode}:\n{done.stdout}"
     return done.stdout
@@ -44,22 +44,22 @@ def make_root(root, packages):
             *(f"--include={package}" for package in packages), release["VERSION_CODENAME"], root, *sources)
     except AssertionError as problem:
         if re.search("^E: apt-get update .*failed", str(problem), re.M):
-            skip(f"this system's package sources do not answer:\n{problem}")
+            skip(f"this system's package sources are unreachable:\n{problem}")
         raise
 
 
 def keep_apart():
-    """From here on this process and its children have mounts and a network of their own."""
+    """Moves this process and its future children into private mount and network namespaces."""
     if ctypes.CDLL(None, use_errno=True).unshare(NEW_MOUNTS | NEW_NETWORK) != 0:
-        skip(f"no network of its own can be made here: {os.strerror(ctypes.get_errno())}")
-    # Where / is no mount, as in a folder that chroot made a root, this fails; then the mounts are only taken off at the end.
+        skip(f"cannot create a network namespace: {os.strerror(ctypes.get_errno())}")
+    # This fails if / is not a mount point, as in a chroot. The mounts then stay visible until the test removes them.
     subprocess.run(["mount", "--make-rprivate", "/"], stderr=subprocess.DEVNULL)
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as any_socket:
         fcntl.ioctl(any_socket, SET_FLAGS, struct.pack("16sH14x", b"lo", UP))
 
 
 def use(root, prefix):
-    """A server, an ensemble and the window, each started from what lies under the prefix by an ordinary user."""
+    """Runs a server, an ensemble and the console from `prefix` as an unprivileged user."""
     home = root / "tmp/home"
     home.mkdir()
     os.chown(home, USER, USER)
@@ -74,16 +74,16 @@ def use(root, prefix):
     user("viv server stop zoo.cfg")
 
     user("viv ensemble up --detach")
-    user("viv shell create /member one")  # there once the ensemble has a leader
+    user("viv shell create /member one")  # Succeeds once the ensemble has a leader.
     states = json.loads(user("viv ensemble status --json"))["servers"]
     assert sorted(each["state"] for each in states) == ["FOLLOWING", "FOLLOWING", "LEADING"], states
     user("viv ensemble down")
 
     assert "--screenshot" in user("vivarium --help"), "the help needs no display"
     user("vivarium --ensemble 3 --screenshot first.png", QT_QPA_PLATFORM="offscreen")
-    # With letters it takes 60 KB, with a box for each of them 23, and blank still less.
+    # The screenshot is 60 KB with fonts, 23 KB with placeholder boxes instead of characters, and smaller still if empty.
     size = (home / "first.png").stat().st_size
-    assert size > 40000, f"the window's first picture has no letters: it takes {size} bytes"
+    assert size > 40000, f"the screenshot has only {size} bytes, so the fonts are probably missing"
 
 
 def end_what_runs_in(root):
@@ -91,18 +91,18 @@ def end_what_runs_in(root):
         try:
             if os.readlink(process / "root") == str(root):
                 os.kill(int(process.name), signal.SIGKILL)
-        except OSError:  # it has ended meanwhile
+        except OSError:  # The process has already exited.
             pass
 
 
 @contextlib.contextmanager
 def bare_root(packages=()):
-    """A root with these packages, what they depend on, and nothing else. From then on this process is apart from others."""
+    """Yields a root with only these packages and their dependencies. This process stays in private namespaces afterwards."""
     if os.geteuid() != 0:
-        skip("making a root takes root")
+        skip("creating a root file system requires root privileges")
     if not shutil.which("mmdebstrap"):
-        skip("making a root takes mmdebstrap, a package of Debian's")
-    # Not /tmp, which has no device files on newer systems.
+        skip("creating a root file system requires the Debian package mmdebstrap")
+    # Avoid /tmp, which does not allow device files on newer systems.
     with tempfile.TemporaryDirectory(dir=os.environ.get("TMPDIR", "/var/tmp")) as folder:
         root = pathlib.Path(folder) / "root"
         make_root(root, packages)

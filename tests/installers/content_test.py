@@ -1,4 +1,4 @@
-"""What the Debian package holds: content_test.py FOLDER, where FOLDER has the .deb that CPack made."""
+"""Checks the contents of the Debian package: content_test.py FOLDER, where FOLDER contains CPack's .deb."""
 import gzip
 import os
 import pathlib
@@ -9,7 +9,7 @@ import tempfile
 import unittest
 
 FOLDER = pathlib.Path(sys.argv.pop())
-PACKAGE = max(FOLDER.glob("*.deb"), key=os.path.getmtime)  # those of older versions may lie there, too
+PACKAGE = max(FOLDER.glob("*.deb"), key=os.path.getmtime)  # Packages of older versions may be there too.
 
 
 def run(*command):
@@ -31,7 +31,7 @@ class Content(unittest.TestCase):
 
     def test_lintian_has_nothing_to_say(self):
         answer = run("lintian", "--allow-root", PACKAGE)
-        # The next test asks appstreamcli itself.
+        # The next test validates the AppStream metadata with appstreamcli.
         found = re.findall("^[EW]: (?!.* appstream-metadata-validation-failed).*", answer.stdout, re.M)
         self.assertEqual((found, answer.returncode), ([], 0), answer.stdout)
 
@@ -40,7 +40,7 @@ class Content(unittest.TestCase):
         self.accepted("desktop-file-validate", share / "applications/io.vivarium.Vivarium.desktop")
         said = run("appstreamcli", "validate", "--no-net", share / "metainfo/io.vivarium.Vivarium.metainfo.xml").stdout
         self.assertIn("Validation", said)
-        self.assertEqual(re.findall("^[EW]: (?!.*url-homepage-missing).*", said, re.M), [])  # there is none
+        self.assertEqual(re.findall("^[EW]: (?!.*url-homepage-missing).*", said, re.M), [])  # The project has no home page.
         icon = re.search("^Icon=(.*)$", (share / "applications/io.vivarium.Vivarium.desktop").read_text(), re.M)[1]
         self.assertTrue((share / f"icons/hicolor/scalable/apps/{icon}.svg").is_file())
 

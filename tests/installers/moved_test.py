@@ -1,5 +1,5 @@
-"""Unpacks the archive for any Linux in a bare root and uses it as somebody would: moved_test.py FOLDER, where FOLDER has the
-.tar.gz that CPack made. Then the window is opened on this system, which has libraries of its own: none of them may be used.
+"""Unpacks and uses the portable Linux archive in a minimal root: moved_test.py FOLDER, where FOLDER contains CPack's .tar.gz.
+It then starts the console on the host system, and checks that none of the host's libraries except glibc is loaded.
 """
 import pathlib
 import re
@@ -10,7 +10,7 @@ from bare_root import bare_root, run, use
 
 
 def loaded(folder):
-    """The files that the loader brings into a window on a real display, opened by name or not."""
+    """Returns the libraries that the console loads on an X display, including those loaded with dlopen."""
     with tempfile.TemporaryDirectory() as home:
         said = pathlib.Path(home, "loader")
         run("xvfb-run", "-a", "env", "LD_DEBUG=libs", f"LD_DEBUG_OUTPUT={said}", f"HOME={home}", "QT_QPA_PLATFORM=xcb",
@@ -26,7 +26,7 @@ def main():
         files = loaded(folder)
         assert folder / "lib/vivarium/plugins/platforms/libqxcb.so" in files, sorted(files)
         foreign = [str(each) for each in files if folder not in each.parents and not GIVEN.fullmatch(each.name)]
-        assert not foreign, f"the window has opened libraries of this system: {foreign}"
+        assert not foreign, f"the console loaded libraries of the host system: {foreign}"
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
-# The library as other projects use it, from outside the checkout: its help page's program, brought in both ways that
-# the page shows. Known only where the programs are built for use: a sanitizer's build would have to be linked as such.
+# Builds and runs the manual's example program outside the checkout, with the installed library and with FetchContent.
+# Sanitizer and coverage builds skip these tests, because the example would need their link options.
 if(VIV_SANITIZE OR VIV_COVERAGE OR NOT TARGET libvivarium)
   return()
 endif()

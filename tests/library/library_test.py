@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""The program of resources/help/library.md as a project of its own, built and run outside the checkout.
+"""Builds and runs the program in resources/help/library.md as a separate project outside the checkout.
 
     library_test.py installed|fetched SOURCE BUILD
 
-installed: against what `cmake --install BUILD --component library` leaves; fetched: with FetchContent, from a git
-repository that holds the files of SOURCE as they are now. The program, the project's file and what is to be printed
-are the page's own text.
+"installed" uses the output of `cmake --install BUILD --component library`. "fetched" uses FetchContent with a temporary Git
+repository that holds the current files of SOURCE. The program, its CMakeLists.txt and the expected output all come from
+the page.
 """
 import os
 import pathlib
@@ -15,7 +15,7 @@ import sys
 import tempfile
 
 CMAKE = os.environ.get("CMAKE", "cmake")
-ADDRESS = "https://example.org/vivarium.git"  # the page's, in place of the reader's
+ADDRESS = "https://example.org/vivarium.git"  # The placeholder URL in the page.
 QUICK = ["-G", "Ninja", "-DCMAKE_BUILD_TYPE=None", "-DCMAKE_CXX_FLAGS=-O0", "-DCMAKE_UNITY_BUILD=ON",
          "-DCMAKE_UNITY_BUILD_BATCH_SIZE=12"]
 
@@ -29,13 +29,13 @@ def run(*command, **more):
 
 
 def blocks(page, language):
-    """The page's examples in a language; "" for those without one."""
+    """Returns the page's code blocks in a language. Pass "" for blocks without a language."""
     fences = re.findall(r"^```(\w*)\n(.*?)^```$", page, re.M | re.S)
     return [text for named, text in fences if named == language]
 
 
 def repository(source, at):
-    """A git repository with the files that git knows in `source`, and those that it would take, as they are now."""
+    """Creates a Git repository from the tracked and unignored files of `source`, and returns its URL."""
     listed = run("git", "-C", source, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
     there = "\0".join(name for name in listed if name and (source / name).is_file())
     run("git", "init", "-q", "-b", "main", at)
@@ -67,7 +67,7 @@ def main():
         run(CMAKE, "--build", project / "build", "--target", "example")
         told = run(project / "build" / "example")
         if told != printed:
-            sys.exit(f"The program is to print\n{printed}\nand printed\n{told}")
+            sys.exit(f"Expected output:\n{printed}\nActual output:\n{told}")
 
 
 if __name__ == "__main__":

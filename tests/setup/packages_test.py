@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
-"""The lists of packages bring what the build looks for.
+"""Checks that the package lists provide everything that the build looks for.
 
-With apt: configures as ./run does, and as ./test does, on a /usr from which everything is hidden that the lists do
-not bring, so that what a developer's machine has beside them cannot stand in for a forgotten name. The other lists are
-read.
+With apt, the test configures the build as ./run and ./test do, on a /usr that hides all packages outside the lists. Other
+packages on a developer's machine therefore cannot mask a missing entry. The Homebrew list is only compared with CMake's files.
 """
 import os
 import pathlib
@@ -16,7 +15,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LISTS = ROOT / "installers/packages"
-# What `git clone` needs, and every Debian has.
+# Packages that every Debian system has, or that `git clone` needs.
 GIVEN = ["git", "ca-certificates", "bash", "coreutils", "sed", "grep", "gcc"]
 # What CMake looks for, and its Homebrew formula. None means that macOS has it, or that the build does without it.
 FORMULAS = {
@@ -27,7 +26,7 @@ FORMULAS = {
 
 
 def installed():
-    """What dpkg has: the files' owners by name, and which package serves for each name that is depended on."""
+    """Returns each installed package's dependencies, the packages that provide each name, and the base system's packages."""
     form = "${db:Status-Abbrev}\t${Package}\t${Essential}\t${Priority}\t${Depends}, ${Pre-Depends}\t${Provides}\n"
     rows = subprocess.run(["dpkg-query", "-W", f"-f={form}"], capture_output=True, text=True, check=True).stdout
     needs, serves, given = {}, {}, set(GIVEN)
@@ -44,7 +43,7 @@ def installed():
 
 
 def brought(lists):
-    """The installed packages that the lists bring with all they depend on, and those that do not come with them."""
+    """Returns two sets of installed packages: those that the lists install, with dependencies, and all others."""
     needs, serves, given = installed()
     wanted = set(given)
     for name in lists:
@@ -63,8 +62,8 @@ FINDABLE = re.compile(r"/usr/(include|bin|lib/[^/]+/(cmake|pkgconfig)|share/(cma
 
 
 def apart(folder):
-    """The command before another that gives it mounts which nobody else sees; None where there is none. In a folder that
-    chroot made a root, mounts cannot be cut off: then it counts whether they are told to others."""
+    """Returns a command prefix that runs a command with private mounts, or None if that is impossible. A chroot cannot change
+    mount propagation, so each candidate is tested to see whether its mounts leak."""
     probe = os.path.join(folder, "probe")
     os.mkdir(probe)
     for way in (["unshare", "-m"], ["unshare", "-m", "--propagation", "unchanged"], ["unshare", "-rm"]):
@@ -77,7 +76,7 @@ def apart(folder):
 
 
 def files_of(packages):
-    """Their files that a build could find: headers, libraries, programs, what CMake and pkg-config read."""
+    """Returns the packages' files that a build could find: headers, libraries, programs, and CMake and pkg-config files."""
     if not packages:
         return set()
     listed = subprocess.run(["dpkg-query", "-L", *sorted(packages)], capture_output=True, text=True, check=True).stdout
@@ -97,20 +96,20 @@ class Packages(unittest.TestCase):
             alone = apart(folder)
             mount = f"mount -t overlay overlay -o lowerdir=/usr,upperdir={folder}/upper,workdir={folder}/work /usr"
             if alone is None or subprocess.run(alone + ["sh", "-c", mount], capture_output=True).returncode:
-                self.skipTest("this system lets nobody lay one folder over another, which hiding packages needs")
+                self.skipTest("hiding packages requires an overlay mount, which this system does not allow")
             hide = f"xargs -d '\\n' rm -f -d <{hidden} 2>/dev/null"
             script = f"{mount} && {{ {hide}; {command} -B {folder}/build; }}"
             done = subprocess.run(alone + ["sh", "-c", script], cwd=ROOT, capture_output=True, text=True,
                                   env={**os.environ, "PATH": "/usr/sbin:/usr/bin:/sbin:/bin"})
             self.assertEqual(0, done.returncode,
-                             f"{command}, with what {', '.join(lists)} bring alone:\n{done.stdout}{done.stderr}")
+                             f"{command}, with only the packages of {', '.join(lists)}:\n{done.stdout}{done.stderr}")
             return done.stdout
 
-    @unittest.skipUnless(shutil.which("dpkg-query"), "no system with apt")
+    @unittest.skipUnless(shutil.which("dpkg-query"), "requires apt")
     def test_run_configures_with_what_it_installs(self):
         self.configure("run", ["apt-build.txt"])
 
-    @unittest.skipUnless(shutil.which("dpkg-query"), "no system with apt")
+    @unittest.skipUnless(shutil.which("dpkg-query"), "requires apt")
     def test_tests_configure_whole_with_what_they_install(self):
         self.assertNotIn("No interop tests", self.configure("test", ["apt-build.txt", "apt-tests.txt"]))
 

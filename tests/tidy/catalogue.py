@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
-"""catalogue.py SOURCE_DIR COLLECT...: every text of the window stands in each catalogue of resources/translations, whole.
+"""catalogue.py SOURCE_DIR COLLECT...: checks that each catalogue in resources/translations translates every string of the console.
 
-The texts are collected anew from the sources, by the command COLLECT with a catalogue behind it. A translation keeps
-the places for data (%1), the key (&) by which a control is reached, keys and file patterns as they are, and a colon or …
-at the end. Texts that stand beside something keep their blanks at either end, too; sentences of core are joined by
-full-width signs.
+The strings are extracted from the sources again by running COLLECT with a copy of the catalogue as its last argument. A
+translation must keep the placeholders (%1), the mnemonic (&), keyboard shortcuts, file patterns, and a final colon or ellipsis.
+It must also keep leading and trailing spaces, except in core's messages, which are joined with full-width punctuation.
 """
 import pathlib
 import re
@@ -19,12 +18,12 @@ END = re.compile(r"(:|：|…)(?=(\(&\w\))?…?\s*$)|…$")
 
 
 def kept(text):
-    """What a translation has in common with its text."""
+    """Returns the properties that a translation must share with its source string."""
     signs = sorted(re.findall(r"%L?[1-9nd]|\*\.\w+|\*\)", text))
     key = [each.upper() for each in re.findall(r"&(\w|%1)", text)]
     ends = "".join("…" if "…" in end[0] else ":" for end in END.finditer(text))
     blanks = (text[: len(text) - len(text.lstrip())], text[len(text.rstrip()):])
-    return {"places or patterns": signs, "key": key, "end": ends, "blanks at its ends": blanks}
+    return {"placeholders or file patterns": signs, "mnemonic": key, "final punctuation": ends, "outer spaces": blanks}
 
 
 def faults(message, is_core):
@@ -33,12 +32,12 @@ def faults(message, is_core):
         yield "is not translated"
         return
     if KEYS.fullmatch(text) and translation.text != text:
-        yield f"is a key, and has become {translation.text!r}"
+        yield f"is a keyboard shortcut and must not be translated, but is {translation.text!r}"
         return
     before, after = kept(text), kept(translation.text)
     for what, value in before.items():
-        if value != after[what] and not (what == "end" and not value) and not (what == "blanks at its ends" and is_core):
-            yield f"has lost or changed its {what}: {translation.text!r}"
+        if value != after[what] and not (what == "final punctuation" and not value) and not (what == "outer spaces" and is_core):
+            yield f"has a translation that changes its {what}: {translation.text!r}"
 
 
 def main():
@@ -54,11 +53,11 @@ def main():
                     found += [f"{catalogue.name}, {context.findtext('name')}: {message.findtext('source')!r} {fault}"
                               for fault in faults(message, context.findtext("name") == "Core")]
     if count < 2000:
-        found.append(f"only {count} texts were found: this test reads them wrongly")
+        found.append(f"only {count} strings were found, so the extraction probably failed")
     if found:
-        found.append(f"{len(found)} faults. `cmake --build --preset release --target translations` brings the catalogue up to "
-                     "date with the sources; CONTRIBUTING.md says how to write a translation")
-    print("\n".join(found) or f"{count} texts are translated")
+        found.append(f"Problems found: {len(found)}. To update the catalogues from the sources, run `cmake --build --preset release "
+                     "--target translations`. See resources/translations/README.md for how to translate.")
+    print("\n".join(found) or f"All {count} strings are translated.")
     return 1 if found else 0
 
 

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""documents: finds links in the documents, and sections cited in comments, that lead nowhere, and what a translated page
-of the manual lacks or has beyond the English one.
+"""Finds broken links in the documentation, comments that cite missing sections, and translated manual pages whose structure
+differs from the English page.
 
     documents.py ROOT
 
-Prints one line per fault, "file:line: what is wrong", and exits with 1 if there is any. Pages of resources/help link to
-one another only: they are read in the program and in packages, too. In another language not all of them need be there.
+Prints one line per problem, "file:line: message", and exits with 1 if there are any. Manual pages may link only to other manual
+pages, because they are also read in the console and in packages. A translation does not have to include every page.
 """
 import pathlib
 import re
@@ -19,12 +19,12 @@ PROTOCOL = "resources/help/protocol.md"
 
 
 def without_code(text):
-    """The same lines, with those of code blocks blank."""
+    """Returns the text with the lines of code blocks emptied."""
     return re.sub(r"^```.*?^```", lambda match: re.sub(r"[^\n]", "", match.group(0)), text, flags=re.M | re.S)
 
 
 def anchors(text):
-    """What links behind # may call the headings, as GitHub forms it."""
+    """Returns the anchors that GitHub generates for the headings."""
     headings = HEADING.findall(without_code(text))
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
@@ -45,11 +45,11 @@ def broken_links(root, page):
             elif anchor and anchor not in anchors(target.read_text(encoding="utf-8")):
                 yield f"{where}: {name or 'this page'} has no heading #{anchor}"
             elif manual in page.parents and target.parent not in (page.parent, manual):
-                yield f"{where}: {link} is no page of the manual, which is read without the sources"
+                yield f"{where}: {link} is not a manual page, so the link would be broken in the console and in packages"
 
 
 def frame(text):
-    """What every language has alike: the levels of the headings, and the code in the first column of tables."""
+    """Returns what must be the same in every language: the heading levels, and the code in the first column of tables."""
     text = without_code(text)
     first = re.findall(r"^\|((?:`[^`]+`|[^|`])*)\|", text, re.M)
     return re.findall(r"^#+(?= )", text, re.M), re.findall(r"`[^`]+`", "|".join(first))
@@ -64,11 +64,11 @@ def unlike_its_original(root, page):
     text, original = (each.read_text(encoding="utf-8") for each in (page, english))
     (levels, codes), (wanted_levels, wanted) = frame(text), frame(original)
     if levels != wanted_levels:
-        yield f"{where}: its headings are not those of the English page"
+        yield f"{where}: the heading levels differ from the English page"
     yield from (f"{where}: the row {code} is missing" for code in wanted if code not in codes)
     yield from (f"{where}: the row {code} is not in the English page" for code in codes if code not in wanted)
     figures = FIGURE.findall("".join(re.findall(r"^\|.*", original, re.M)))
-    yield from (f"{where}: the figure {figure} is missing" for figure in figures if figure not in text)
+    yield from (f"{where}: the number {figure} from the English page is missing" for figure in figures if figure not in text)
 
 
 def broken_citations(root):
@@ -91,7 +91,7 @@ def check(root):
 
 def main():
     found = check(pathlib.Path(sys.argv[1]).resolve())
-    print("\n".join(found) if found else "every link leads somewhere")
+    print("\n".join(found) if found else "No problems found in the documentation.")
     return 1 if found else 0
 
 

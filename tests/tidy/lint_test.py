@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Shows that .ci/lint lets each linter find a planted fault, in every file that is not exempt.
+"""Checks that each linter in .ci/lint finds a deliberate mistake in any file that is not exempt.
 
     lint_test.py ROOT
 """
@@ -26,7 +26,7 @@ inline size_t NAME(std::string text) {
 
 class Lint(unittest.TestCase):
     def setUp(self):
-        """A small project with the linters' settings, a commit without history, and no fault."""
+        """Creates a small, clean project with the linters' settings and an empty Git repository."""
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.root = pathlib.Path(folder.name)

@@ -127,7 +127,7 @@ class Tree:
         if len(lines) > LINES_MAX:
             self.say(path, len(lines), f"the file has more than {LINES_MAX} lines")
         if file.suffix == ".h" and not (lines and lines[0].startswith("//")):
-            self.say(path, 1, "a header opens with a paragraph that says what it is")
+            self.say(path, 1, "a header must start with a comment that describes it")
         for number, line in enumerate(lines, 1):
             match = INCLUDE.match(line)
             if match:
@@ -137,11 +137,11 @@ class Tree:
         if place(path, MACHINES):
             for match in CLOCK.finditer(code):
                 self.say(path, code.count("\n", 0, match.start()) + 1,
-                         f"a machine uses a clock or chance of its own: {match.group(0).strip()}")
+                         f"a state machine must get the time and random numbers from its caller: {match.group(0).strip()}")
         if not path.startswith("tests/"):
             for line, length, body in functions(code):
                 if length > FUNCTION_LINES_MAX and not is_flat_switch(body):
-                    self.say(path, line, f"a function of {length} lines; {FUNCTION_LINES_MAX} is the most")
+                    self.say(path, line, f"the function has {length} lines; the limit is {FUNCTION_LINES_MAX}")
 
     def check_macos(self, path, text, code):
         for match in NOT_IN_LIBCXX.finditer(code):
@@ -150,21 +150,21 @@ class Tree:
         if "__APPLE__" not in code:  # a file that has it says what macOS does instead
             for match in [*LINUX_ONLY.finditer(code), *re.finditer(r'"/(proc|sys)/', text)]:
                 self.say(path, code.count("\n", 0, match.start()) + 1,
-                         f"macOS lacks this; only a file named _linux may use it: {match.group(0)}")
+                         f"macOS lacks {match.group(0)}; use it only in a file whose name ends in _linux")
 
     def check_include(self, path, line, name, own):
         if name in THREAD_HEADERS and not place(path, THREAD_PLACES):
-            self.say(path, line, f"threads stand only in the places that ARCHITECTURE.md names: <{name}>")
+            self.say(path, line, f"threads are allowed only in the modules listed in ARCHITECTURE.md: <{name}>")
         if name == "boost/asio.hpp" or name.startswith("boost/beast.hpp"):
-            self.say(path, line, "include the parts of Asio that are used, never all of it")
+            self.say(path, line, "include only the Asio headers that the file uses, not the whole library")
         if re.match(r"boost/(asio|beast|process)\b", name) and not place(path, ASIO_PLACES):
-            self.say(path, line, f"Asio stands only in net and launch: {name}")
+            self.say(path, line, f"Asio is allowed only in net, launch and the other ASIO_PLACES of tidy.py: {name}")
         if path.startswith("core/") and re.match(r"(Q[A-Z]|Qt[A-Z])", name):
-            self.say(path, line, f"no Qt in the core: {name}")
+            self.say(path, line, f"core/ must not use Qt: {name}")
         if path.startswith("ui/") and "QtConcurrent" in name and module_of(path) != "models":
             self.say(path, line, "only models may use QtConcurrent")
         if PLATFORM_HEADER.match(name) and not PLATFORM_FILE.search(path) and not path.startswith("tests/"):
-            self.say(path, line, f"a platform's header outside a file named for the platform: {name}")
+            self.say(path, line, f"a platform-specific header is allowed only in a file named for the platform, such as _posix.cpp: {name}")
         if own:
             self.check_edge(path, line, name)
 

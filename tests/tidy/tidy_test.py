@@ -49,7 +49,7 @@ class Planted(unittest.TestCase):
 
     def test_asio(self):
         self.assertFinds("core/tree/a.cpp", "#include <boost/asio/io_context.hpp>\n", "only in net")
-        self.assertFinds("core/net/a.cpp", "#include <boost/asio.hpp>\n", "never all of it")
+        self.assertFinds("core/net/a.cpp", "#include <boost/asio.hpp>\n", "not the whole library")
         self.assertClean("core/net/a.cpp", "#include <boost/asio/io_context.hpp>\n")
 
     def test_threads(self):
@@ -57,13 +57,13 @@ class Planted(unittest.TestCase):
         self.assertClean("core/net/a.cpp", "#include <thread>\n")
 
     def test_clocks_and_chance(self):
-        self.assertFinds("core/zab/a.cpp", "auto t = std::chrono::steady_clock::now();\n", "clock")
-        self.assertFinds("core/zab/a.cpp", "std::random_device device;\n", "clock or chance")
-        self.assertFinds("core/zab/a.cpp", "long t = time(nullptr);\n", "clock")
+        self.assertFinds("core/zab/a.cpp", "auto t = std::chrono::steady_clock::now();\n", "time and random numbers")
+        self.assertFinds("core/zab/a.cpp", "std::random_device device;\n", "time and random numbers")
+        self.assertFinds("core/zab/a.cpp", "long t = time(nullptr);\n", "time and random numbers")
         self.assertClean("core/zab/a.cpp", "// steady_clock in words\nlong a = self.time();\n")
 
     def test_qt_in_core(self):
-        self.assertFinds("core/tree/a.cpp", "#include <QString>\n", "no Qt")
+        self.assertFinds("core/tree/a.cpp", "#include <QString>\n", "must not use Qt")
 
     def test_platform_headers(self):
         self.assertFinds("core/storage/disk.cpp", "#include <unistd.h>\n", "platform")
@@ -81,7 +81,7 @@ class Planted(unittest.TestCase):
         self.assertClean("core/config/a.cpp", parse % "long")
 
     def test_opening_paragraph(self):
-        self.assertFinds("core/tree/a.h", "#pragma once\n", "paragraph")
+        self.assertFinds("core/tree/a.h", "#pragma once\n", "start with a comment")
 
     def test_long_file(self):
         self.assertFinds("core/tree/a.cpp", "int a;\n" * 801, "800 lines")
@@ -89,7 +89,7 @@ class Planted(unittest.TestCase):
 
     def test_long_function(self):
         body = "    call();\n"
-        self.assertFinds("core/tree/a.cpp", "void f() {\n" + body * 70 + "}\n", "function of 72 lines")
+        self.assertFinds("core/tree/a.cpp", "void f() {\n" + body * 70 + "}\n", "function has 72 lines")
         self.assertClean("core/tree/a.cpp", "void f() {\n" + body * 68 + "}\n")
         self.assertFinds("core/tree/a.cpp", "A::A(int b)\n    : b_(b) {\n" + body * 70 + "}\n", "function")
 
@@ -134,18 +134,18 @@ class PlantedInDocuments(unittest.TestCase):
                          ["README.md:1: resources/help/a.md has no heading #three"])
 
     def test_a_page_that_needs_the_sources(self):
-        self.assertIn("no page of the manual", self.findings(protocol="# P\n## Headers\n[top](../../README.md)\n")[0])
-        self.assertIn("no page of the manual", self.findings(de_b="[top](../../../README.md)\n")[0])
+        self.assertIn("not a manual page", self.findings(protocol="# P\n## Headers\n[top](../../README.md)\n")[0])
+        self.assertIn("not a manual page", self.findings(de_b="[top](../../../README.md)\n")[0])
 
     def test_a_translated_page_that_is_behind(self):
         self.assertEqual(self.findings(de_b="# B\n"), ["resources/help/de/b.md:1: the row `one` is missing"])
         self.assertEqual(self.findings(b="# B\n## New\n"),
-                         ["resources/help/de/b.md:1: its headings are not those of the English page",
+                         ["resources/help/de/b.md:1: the heading levels differ from the English page",
                           "resources/help/de/b.md:1: the row `one` is not in the English page"])
         self.assertEqual(self.findings(de_b="# B\n| `one` |\n# C\n"),
-                         ["resources/help/de/b.md:1: its headings are not those of the English page"])
+                         ["resources/help/de/b.md:1: the heading levels differ from the English page"])
         self.assertEqual(self.findings(b="# B\n| `one` | 75 ms |\n", de_b="# B\n| `one` | 336 ms |\n"),
-                         ["resources/help/de/b.md:1: the figure 75 is missing"])
+                         ["resources/help/de/b.md:1: the number 75 from the English page is missing"])
 
     def test_a_section_that_is_cited_and_not_there(self):
         self.assertEqual(len(self.findings(protocol="# P\n## Footers\n")), 2)

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""translations.py SOURCE_DIR LUPDATE: translators' tools collect every sentence of core.
+"""translations.py SOURCE_DIR LUPDATE: checks that lupdate extracts every translatable message in core.
 
-Core::tr() is found here by its own way of reading the sources, and each of its texts must be among those that lupdate
-collects in the context "Core", without a comment: that would be a value that stands there as a literal.
+This script finds the Core::tr() calls independently of lupdate. Each message must appear in lupdate's context "Core" without a
+disambiguation comment. Such a comment means that lupdate mistook a string literal argument for one.
 """
 import pathlib
 import re
@@ -17,7 +17,7 @@ ESCAPES = {"n": "\n", "t": "\t", '"': '"', "\\": "\\"}
 
 
 def texts(source):
-    """The texts of each Core::tr() in a C++ source, but for those in comments."""
+    """Yields the message of each Core::tr() call in a C++ source, ignoring comments."""
     code = re.sub(r'("(?:[^"\\]|\\.)*")|//[^\n]*', lambda found: found[1] or "", source)
     for call in CALL.finditer(code):
         text = "".join(LITERAL.findall(call[1]))
@@ -25,7 +25,7 @@ def texts(source):
 
 
 def collected(lupdate, folders):
-    """What lupdate finds in the context "Core": text and comment."""
+    """Returns the (message, comment) pairs that lupdate finds in the context "Core"."""
     with tempfile.TemporaryDirectory() as place:
         catalogue = pathlib.Path(place, "core.ts")
         subprocess.run([lupdate, "-silent", "-extensions", "cpp,h", *folders, "-ts", catalogue], check=True,
@@ -41,17 +41,17 @@ def main():
     folders = [root / "core", root / "app"]
     found = collected(lupdate, folders)
     known = {text for text, _ in found}
-    faults = [f"lupdate takes the value {comment!r} for a comment: {text!r}" for text, comment in found if comment]
+    faults = [f"lupdate mistakes the argument {comment!r} for a comment: {text!r}" for text, comment in found if comment]
     count = 0
     for folder in folders:
         for file in sorted(folder.rglob("*.cpp")) + sorted(folder.rglob("*.h")):
             for text in texts(file.read_text()):
                 count += 1
                 if text not in known:
-                    faults.append(f"{file.relative_to(root)}: lupdate does not collect {text!r}")
+                    faults.append(f"{file.relative_to(root)}: lupdate does not extract {text!r}")
     if count < 500:
-        faults.append(f"only {count} sentences of core were found: this test reads them wrongly")
-    print("\n".join(faults) or f"lupdate collects all {count} sentences of core")
+        faults.append(f"only {count} messages were found in core, so this script probably fails to parse the sources")
+    print("\n".join(faults) or f"lupdate extracts all {count} messages of core")
     return 1 if faults else 0
 
 

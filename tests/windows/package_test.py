@@ -1,4 +1,4 @@
-"""The installer and the zip: small, with all licences, and installed, started and removed without a trace."""
+"""Checks the size and licences of the Windows installer and zip, and that the programs install, start and uninstall cleanly."""
 import pathlib
 import unittest
 import zipfile
@@ -36,7 +36,7 @@ class Package(windows.Test):
         for program in PROGRAMS:
             head = windows.headers_of(program)
             needed = {line.split()[-1].lower() for line in head.splitlines() if "DLL Name:" in line}
-            needed = {name for name in needed if not name.startswith("api-ms-win-core-")}  # names of Windows' own, no files
+            needed = {name for name in needed if not name.startswith("api-ms-win-core-")}  # API sets are not files.
             self.assertTrue(needed)
             self.assertEqual(set(), {name for name in needed if not (SYSTEM / name).exists()}, program.name)
 
@@ -58,7 +58,7 @@ class Package(windows.Test):
         menu = DRIVE / "ProgramData/Microsoft/Windows/Start Menu/Programs/Vivarium"
         self.assertTrue(menu.is_dir())
         self.assertEqual(windows.VIVARIUM in PROGRAMS, (menu / "Vivarium.lnk").exists())
-        self.says(folder / "Uninstall.exe", "/S")  # a copy of it does the work
+        self.says(folder / "Uninstall.exe", "/S")  # Returns at once; a temporary copy of the uninstaller does the work.
         peers.wait_for("its folder and its menu to go", lambda: not folder.exists() and not menu.exists(), 60)
 
 

@@ -1,5 +1,5 @@
-"""viv on Windows as its users meet it: names with drive letters, backslashes, blanks and any letters; Ctrl-C; servers in the
-background and as services; the system's proxy and authorities."""
+"""Tests viv on Windows: paths with drive letters, backslashes, spaces and non-ASCII characters; Ctrl-C; background servers and
+services; and the system's proxy settings and certificate authorities."""
 import hashlib
 import json
 import os
@@ -21,7 +21,7 @@ from windows import VIV, name_of
 
 
 class Terminal:
-    """viv in a terminal of its own."""
+    """Runs viv in a pseudo-terminal."""
 
     def __init__(self, *arguments):
         self.process, self.end = pty.fork()
@@ -30,11 +30,11 @@ class Terminal:
         self.shown = b""
 
     def text(self):
-        """What it has shown; Wine moves the cursor about between the letters."""
+        """Returns the output so far, without the cursor movements that Wine inserts between characters."""
         return re.sub(rb"\x1b\[[?0-9;]*[a-zA-Z]", b"", self.shown).decode(errors="replace")
 
     def read(self, seconds):
-        """False once it has ended."""
+        """Reads pending output. Returns False if the program has exited."""
         if select.select([self.end], [], [], seconds)[0]:
             try:
                 self.shown += os.read(self.end, 65536)
@@ -54,15 +54,15 @@ class Terminal:
         os.write(self.end, f"{line}\r".encode())
 
     def press_ctrl_c(self):
-        """And its exit status, once it has ended."""
+        """Sends Ctrl-C, waits for the program to exit, and returns its exit status."""
         os.write(self.end, b"\x03")
-        while self.read(60):  # what it still says has to be read, or it would wait for that
+        while self.read(60):  # Drain the output, or the program would block on writing it.
             pass
         return os.waitstatus_to_exitcode(os.waitpid(self.process, 0)[1])
 
 
 def act_as_proxy(listener, port, asked):
-    """Speaks SOCKS 5 with one client, and leads it to a port of this machine whatever it asks for."""
+    """Acts as a SOCKS 5 proxy for one client, and forwards it to a local port regardless of the requested address."""
     with listener.accept()[0] as near, socket.create_connection(("127.0.0.1", port)) as far:
         near.recv(3)
         near.sendall(b"\5\0")

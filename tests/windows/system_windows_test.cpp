@@ -1,5 +1,5 @@
-// What the console uses of Windows: its Credential Manager and its ssh. Wine has no ssh, so a copy of this
-// program stands in for it: that asks for a password as ssh does, and says what ssh says.
+// Tests the console's use of the Windows Credential Manager and ssh. Wine has no ssh, so a copy of this
+// program acts as a fake: it requests a password and prints messages as ssh does.
 #include "launch/tunnel.h"
 #include "net/clock.h"
 #include "ui/bridge/system_keychain.h"
@@ -40,7 +40,7 @@ int actAsSsh() {
     return QCoreApplication::exec();
 }
 
-// The address of the tunnel's end, or why there is none.
+// Returns the local address of the tunnel, or the error message if it could not be opened.
 std::string tunnelWith(const std::string& password) {
     const QTemporaryDir folder(QDir::tempPath() + QStringLiteral("/Open SSH"));
     QFile::copy(QCoreApplication::applicationFilePath(), folder.filePath(QStringLiteral("ssh.exe")));

@@ -1,5 +1,5 @@
-"""The console on Windows, on a display of its own: its first picture, a value edited by keys, dark mode and scaling.
-The pictures stay in the build's folder."""
+"""Tests the console on Windows, on a virtual display: startup, editing a value with the keyboard, dark mode and scaling.
+The screenshots are kept in the build directory."""
 import subprocess
 import threading
 import unittest
@@ -21,7 +21,7 @@ def lightness(picture):
 
 class Window(windows.Test):
     def picture(self, name):
-        """It is taken when the window shows a leader of three servers and the tree."""
+        """Returns a screenshot, taken once the console shows the tree and three servers with a leader."""
         file = windows.BUILD / f"{name}.png"
         file.unlink(missing_ok=True)
         self.says(VIVARIUM, "--settings", name_of(self.folder / name), "--ensemble", "3", "--screenshot", name_of(file))
@@ -32,7 +32,7 @@ class Window(windows.Test):
         self.assertIn("(Windows CUI)", windows.headers_of(windows.VIV))
 
     def test_a_wrong_command_line_is_told_where_nothing_can_be_printed(self):
-        script = self.folder / "shortcut.vbs"  # which starts it as the desktop does
+        script = self.folder / "shortcut.vbs"  # Starts the program without a terminal, as a desktop shortcut does.
         script.write_text(f'WScript.Quit CreateObject("WScript.Shell").Run("""{name_of(VIVARIUM)}"" --theme pink", 1, True)')
         started = subprocess.Popen([windows.WINE, "wscript", name_of(script)])
         self.addCleanup(started.kill)
@@ -50,7 +50,7 @@ class Window(windows.Test):
         self.assertEqual(other.width, usual.width * 1.5)
 
     def opened_lab(self):
-        """The console's process, its window, and a client of its lab."""
+        """Starts the console with a lab. Returns its process, its window and a client of the lab."""
         console = subprocess.Popen([windows.WINE, VIVARIUM, "--settings", name_of(self.folder), "--ensemble", "3"])
         self.addCleanup(console.kill)
         window = xdotool("search", "--sync", "--onlyvisible", "--name", "Local lab").split()[0]
@@ -68,7 +68,7 @@ class Window(windows.Test):
         saved = threading.Event()
         zk.get("/greeting", watch=lambda _: saved.set())
 
-        def edited():  # keys go nowhere until the value has been read
+        def edited():  # Keystrokes are ignored until the value has loaded.
             xdotool("windowfocus", "--sync", window, "key", "ctrl+l")
             xdotool("type", "/greeting")
             xdotool("key", "Return")

@@ -1,4 +1,4 @@
-"""What the tests under Wine share: its programs, names and registry."""
+"""Shared helpers for the tests under Wine: running programs, converting paths and editing the registry."""
 import os
 import pathlib
 import subprocess
@@ -14,12 +14,12 @@ OF_USER = r"HKCU\Software\Microsoft\Windows\CurrentVersion"
 
 
 def name_of(path):
-    """Wine has Linux's files on drive Z."""
+    """Returns the Windows path of a Linux path. Wine maps the Linux root to drive Z."""
     return "Z:" + str(path).replace("/", "\\")
 
 
 def run(*command, **options):
-    """Its exit status, and all that it printed. Not through a pipe, which Wine's own processes would hold open."""
+    """Returns the exit status and the output. The output goes to a file, because Wine's own processes would keep a pipe open."""
     with tempfile.TemporaryFile() as printed:
         status = subprocess.run([WINE, *command], stdin=subprocess.DEVNULL, stdout=printed, stderr=printed, timeout=300,
                                 **options).returncode
@@ -37,11 +37,11 @@ def headers_of(program):
 
 
 class Test(unittest.TestCase):
-    """Each has a folder with blanks and Chinese letters in its name."""
+    """Each test gets a directory with spaces and Chinese characters in its name."""
 
     @classmethod
     def setUpClass(cls):
-        """Starts this Windows anew, on a display of its own. It would shut down after each program otherwise."""
+        """Restarts Wine on a virtual display, in persistent mode so that it does not shut down after each program."""
         display = subprocess.Popen(["Xvfb", "-displayfd", "1", "-noreset", "-screen", "0", "2600x1800x24"],
                                    stdout=subprocess.PIPE)
         cls.addClassCleanup(display.terminate)
@@ -62,7 +62,7 @@ class Test(unittest.TestCase):
         return printed
 
     def register(self, key, name, value):
-        """Until the test ends."""
+        """Sets a registry value until the test ends."""
         kind = {int: "REG_DWORD", str: "REG_SZ", bytes: "REG_BINARY"}[type(value)]
         self.says("reg", "add", key, "/f", "/v", name, "/t", kind, "/d", value.hex() if kind == "REG_BINARY" else str(value))
         self.addCleanup(run, "reg", "delete", key, "/f", "/v", name)

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Completion of viv in bash: viv itself says what may come next. Where it says nothing, files do.
+# Bash completion for viv. `viv complete` prints the candidates. If there are none, file names are completed.
 _viv() {
     local IFS=$'\n'
     mapfile -t COMPREPLY < <("$1" complete -- "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null | cut -f 1)

@@ -1,4 +1,4 @@
-# Completion of viv in fish: viv itself says what may come next. Where it says nothing, files do.
+# Fish completion for viv. `viv complete` prints the candidates. If there are none, file names are completed.
 function __viv_complete
     set -l words (commandline -opc) (commandline -ct)
     set -l found ($words[1] complete -- $words[2..] 2>/dev/null)

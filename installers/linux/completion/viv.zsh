@@ -1,5 +1,5 @@
 #compdef viv
-# Completion of viv in zsh: viv itself says what may come next. Where it says nothing, files do.
+# Zsh completion for viv. `viv complete` prints the candidates. If there are none, file names are completed.
 local -a found
 found=(${(f)"$("${words[1]}" complete -- "${(@)words[2,CURRENT]}" 2>/dev/null | sed 's/:/\\:/g; s/\t/:/')"})
 if (( $#found )); then

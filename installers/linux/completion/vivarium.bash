@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Completion of vivarium in bash, from what vivarium --help prints.
+# Bash completion for vivarium, based on the output of `vivarium --help`.
 _vivarium() {
     [[ $2 == -* ]] || return
     mapfile -t COMPREPLY < <(compgen -W "$("$1" --help 2>/dev/null | grep -oE '^  .{24}' | grep -oE -- '--[a-z-]+')" -- "$2")

@@ -1,3 +1,3 @@
 #compdef vivarium
-# Completion of vivarium in zsh, from what vivarium --help prints.
+# Zsh completion for vivarium, based on the output of `vivarium --help`.
 _gnu_generic

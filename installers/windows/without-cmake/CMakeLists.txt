@@ -1,11 +1,11 @@
-# Libraries whose sources bring no CMakeLists.txt of their own, or none that works without what Debian has removed: -DLIBRARY=NAME -DSOURCE=FOLDER.
+# Builds libraries whose Debian sources have no usable CMakeLists.txt. Pass -DLIBRARY=NAME -DSOURCE=FOLDER.
 cmake_minimum_required(VERSION 3.25)
 project(${LIBRARY} C CXX)
 set(CMAKE_CXX_STANDARD 17)
 include(CMakePackageConfigHelpers)
 
 if(LIBRARY STREQUAL "boost")
-  # Its headers are the same on every system; of its libraries only JSON is linked, which may be compiled from them.
+  # Boost's headers are platform-independent. Only Boost.JSON is linked, and it can be compiled from the headers.
   file(STRINGS ${SOURCE}/boost/version.hpp version REGEX "define BOOST_LIB_VERSION")
   string(REGEX REPLACE ".*\"([0-9]+)_([0-9]+)\".*" "\\1.\\2.0" version "${version}")
   file(CREATE_LINK ${SOURCE}/boost ${CMAKE_INSTALL_PREFIX}/include/boost SYMBOLIC)

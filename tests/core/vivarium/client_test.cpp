@@ -12,7 +12,7 @@ namespace {
 using namespace std::chrono_literals;
 constexpr auto kPatience = 60s;
 
-// The code and the sentence of what a call throws.
+// The code and message of the Error that a call throws.
 template <class Call>
 std::pair<ErrorCode, std::string> thrownBy(Call call) {
     try {
@@ -24,7 +24,7 @@ std::pair<ErrorCode, std::string> thrownBy(Call call) {
 }
 using Thrown = std::pair<ErrorCode, std::string>;
 
-// Gives a watcher's events to the test, in order.
+// Queues a watcher's events so that the test can read them in order.
 class Events {
   public:
     Watcher watcher() {
@@ -34,7 +34,7 @@ class Events {
             came_.notify_all();
         };
     }
-    // "2 /a": type and path of the next one.
+    // Returns the type and path of the next event, such as "created /a".
     std::string next() {
         std::unique_lock lock(mutex_);
         if (!came_.wait_for(lock, kPatience, [this] { return taken_ < events_.size(); })) return "none came";
@@ -100,7 +100,7 @@ TEST_F(ClientTest, EachModeMakesItsKindOfZnode) {
         other.create("/ephemeral", "", CreateMode::Ephemeral);
         EXPECT_NE(client.exists("/ephemeral")->ephemeralOwner, 0);
     }
-    EXPECT_FALSE(client.exists("/ephemeral")); // went with its session
+    EXPECT_FALSE(client.exists("/ephemeral")); // Deleted with its session.
     EXPECT_TRUE(client.exists("/container"));
 }
 
@@ -131,7 +131,7 @@ TEST_F(ClientTest, AWatchTellsOfEveryChangeUntilItIsRemoved) {
     client.watchTree("/", events.watcher());
     other.create("/app");
     other.create("/app/child");
-    EXPECT_EQ(events.next(), "created /app"); // once: the first watch is gone
+    EXPECT_EQ(events.next(), "created /app"); // Only once: the first watch was removed.
     EXPECT_EQ(events.next(), "created /app/child");
     client.unwatch("/");
 }
@@ -175,7 +175,7 @@ TEST_F(ClientTest, ItsSessionOutlivesARestartOfTheServer) {
     client.watch("/kept", events.watcher());
     zookeeper.restart(1);
     zookeeper.waitUntilServing();
-    for (;;) { // the first request may meet the connection's end
+    for (;;) { // The first request may fail with a connection loss.
         try {
             client.set("/kept", "after");
             break;
@@ -192,7 +192,7 @@ TEST_F(ClientTest, NobodyWhoAnswersIsAnErrorThatSaysWhy) {
     options.patience = 200ms;
     const auto [code, sentence] = thrownBy([&] { Client late(zookeeper.connectString(), options); });
     EXPECT_EQ(code, ErrorCode::OperationTimeout);
-    EXPECT_NE(sentence.find("connect to " + zookeeper.connectString() + ": no answer within 200 ms; "),
+    EXPECT_NE(sentence.find("connect to " + zookeeper.connectString() + ": no response within 200 ms; "),
               std::string::npos)
         << sentence;
     EXPECT_EQ(thrownBy([] { Client bad("127.0.0.1:port"); }).first, ErrorCode::BadArguments);
@@ -205,7 +205,7 @@ TEST_F(ClientTest, ACallThatNobodyAnswersEndsInTime) {
     zookeeper.pause(1);
     const auto [code, sentence] = thrownBy([&] { hurried.create("/late"); });
     EXPECT_EQ(code, ErrorCode::OperationTimeout);
-    EXPECT_EQ(sentence.rfind("create /late: no answer within 200 ms", 0), 0U) << sentence;
+    EXPECT_EQ(sentence.rfind("create /late: no response within 200 ms", 0), 0U) << sentence;
     zookeeper.resume(1);
 }
 

@@ -8,7 +8,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// What a call throws; a test fails where it throws nothing.
+// Returns the Error that a call throws. Fails the test if the call does not throw.
 template <class Call>
 Error errorOf(Call call) {
     try {

@@ -1,12 +1,12 @@
-// Client: a session with any ZooKeeper ensemble, in calls that wait for their answers.
+// A synchronous client for Apache ZooKeeper and Vivarium servers. Each Client holds one session.
 //
-// Every function may be called from any thread, by several at a time, and throws an Error where it fails. The
-// session is kept alive and reconnected on a thread of the client's own; watchers are called on another one,
-// so that they may call the client too.
+// All member functions are thread-safe. They block until the server responds, and throw Error on failure. A
+// background thread keeps the session alive and reconnects when necessary. Watchers run on a second
+// background thread, so a watcher can call the client.
 //
-// A write that was under way when a connection was lost fails with ConnectionLoss: whether it was carried
-// out, nobody knows. What only reads is asked again by itself. What is asked while there is no connection
-// waits.
+// If the connection is lost during a write, the call throws ConnectionLoss, and the write may or may not have
+// been applied. Reads are retried automatically. A call made while the client is disconnected waits for the
+// connection, up to ClientOptions::patience.
 #pragma once
 
 #include <vivarium/error.h>
@@ -22,34 +22,37 @@
 
 namespace vivarium {
 
-// What a server knows of a znode beside its data. Times are in milliseconds since 1970; a zxid is the number
-// of a transaction.
+// The metadata of a znode. Times are in milliseconds since the Unix epoch. A zxid is a transaction ID.
 struct Stat {
-    std::int64_t czxid = 0, mzxid = 0, pzxid = 0; // that created it, wrote it last, changed its children last
-    std::int64_t ctimeMs = 0, mtimeMs = 0;        // when it was created, when it was written last
-    std::int32_t version = 0;                     // how often its data was written since
-    std::int32_t cversion = 0, aversion = 0;      // how often its list of children, and its ACL, have changed
-    std::int64_t ephemeralOwner = 0;              // the session that it goes with; 0: none
-    std::int32_t dataLength = 0, numChildren = 0; // bytes; direct children
+    // The transactions that created the znode, last set its data, and last added or removed a child.
+    std::int64_t czxid = 0, mzxid = 0, pzxid = 0;
+    std::int64_t ctimeMs = 0, mtimeMs = 0;        // The creation time and the last modification time.
+    std::int32_t version = 0;                     // The number of changes to the data.
+    std::int32_t cversion = 0, aversion = 0;      // The number of changes to the child list and to the ACL.
+    std::int64_t ephemeralOwner = 0;              // The ID of the owning session, or 0 if not ephemeral.
+    std::int32_t dataLength = 0, numChildren = 0; // The data size in bytes and the number of children.
 };
 
+// The data and metadata of a znode, as returned by Client::get().
 struct Znode {
-    std::string data; // any bytes
+    std::string data; // May contain arbitrary bytes.
     Stat stat;
 };
 
 enum class CreateMode {
-    Persistent,
-    Ephemeral, // goes with the session
-    // With a number of ten digits behind the name, higher than any before it under the same parent.
+    Persistent, // The znode exists until a client deletes it.
+    Ephemeral,  // The server deletes the znode when the session ends.
+    // In the two sequential modes, the server appends a ten-digit sequence number to the name. The number is
+    // higher than any that was used before under the same parent.
     PersistentSequential,
     EphemeralSequential,
-    Container, // goes some time after its last child
+    Container, // The server deletes the znode some time after its last child is deleted.
 };
 
+// Pass this as the expected version to skip the version check.
 constexpr std::int32_t kAnyVersion = -1;
 
-// The operations of a multi.
+// The operations for Client::multi(). Create, Set and Remove work like the Client functions of the same name.
 struct Create {
     std::string path;
     std::string data = {};
@@ -64,12 +67,14 @@ struct Remove {
     std::string path;
     std::int32_t version = kAnyVersion;
 };
-struct Check { // that the znode is there and has this version
+// Makes the transaction fail unless the znode exists and has the given version.
+struct Check {
     std::string path;
     std::int32_t version = kAnyVersion;
 };
 using Operation = std::variant<Create, Set, Remove, Check>;
 
+// A change that is reported to a watcher. `path` is the znode that changed.
 struct Event {
     enum class Type { Created, Deleted, DataChanged, ChildrenChanged };
     Type type = Type::Created;
@@ -78,54 +83,58 @@ struct Event {
 using Watcher = std::function<void(const Event&)>;
 
 struct ClientOptions {
-    // How long the ensemble keeps the session, and its ephemeral znodes, when it hears nothing of this
-    // client. The server has bounds of its own.
+    // The requested session timeout. If the ensemble receives nothing from the client for this long, it
+    // expires the session and deletes its ephemeral znodes. The server adjusts the value to its own limits.
     std::chrono::milliseconds sessionTimeout{10000};
-    // How long each call, and the constructor, waits. Longer than that: OperationTimeout.
+    // The timeout for the constructor and for each call. When it elapses, the call throws OperationTimeout.
     std::chrono::milliseconds patience{10000};
-    // Calls fail with SessionExpired once no server was heard for 4/3 of the session's timeout, as with
-    // Apache's Java client. Else the client looks for a server, which may still know the session, for ever.
+    // If true, calls throw SessionExpired once no server has responded for 4/3 of the session timeout, as in
+    // Apache's Java client. If false, the client keeps trying to reconnect, because the session may be valid.
     bool expiresByItself = false;
 };
 
 class Client {
   public:
-    // Opens a session: "host:port,host:port", with a path behind it where all paths are to start there
-    // ("host:port/app"). Errors: BadArguments where this cannot be read; OperationTimeout, with the reason,
-    // where no server can be reached.
+    // Opens a session. `connectString` has the form "host:port,host:port", optionally followed by a chroot
+    // path ("host:port/app"). Throws BadArguments if the string is invalid, and OperationTimeout if no server
+    // can be reached. The error message includes the cause.
     explicit Client(const std::string& connectString, const ClientOptions& options = {});
-    // Closes the session: its ephemeral znodes go. Not to be called by a watcher.
+    // Closes the session, which deletes its ephemeral znodes. Do not destroy a Client from its own watcher.
     ~Client();
     Client(const Client&) = delete;
     Client& operator=(const Client&) = delete;
 
-    // Anybody may read and write the znode. Returns its path, which of a sequential one has the number.
-    // Errors: NodeExists; NoNode where there is no parent.
+    // Creates a znode with the open ACL (world:anyone:cdrwa). Returns its path, including the sequence number
+    // of a sequential znode. Throws NodeExists if the znode exists, and NoNode if its parent does not.
     std::string create(const std::string& path, const std::string& data = {},
                        CreateMode mode = CreateMode::Persistent);
-    // Errors: NoNode.
+    // Returns the data and metadata of a znode. Throws NoNode if the znode does not exist.
     Znode get(const std::string& path) const;
-    // Errors: NoNode; BadVersion where the znode has another version than this.
+    // Replaces the data of a znode and returns its new metadata. Throws NoNode if the znode does not exist,
+    // and BadVersion if its version differs from `version`.
     Stat set(const std::string& path, const std::string& data, std::int32_t version = kAnyVersion);
-    // Errors: NoNode, BadVersion, NotEmpty.
+    // Deletes a znode. Throws NoNode or BadVersion as set() does, and NotEmpty if the znode has children.
     void remove(const std::string& path, std::int32_t version = kAnyVersion);
-    // Null where there is no such znode.
+    // Returns the metadata of a znode, or std::nullopt if the znode does not exist.
     std::optional<Stat> exists(const std::string& path) const;
-    // The names of the direct children, sorted. Errors: NoNode.
+    // Returns the sorted names of a znode's children. Throws NoNode if the znode does not exist.
     std::vector<std::string> children(const std::string& path) const;
-    // Carries out all of them or none. Returns the paths of what was created, in order. The error names the
-    // operation that failed, and has its code.
+    // Applies the operations atomically, and returns the paths of the created znodes in order. If an
+    // operation fails, none is applied, and the Error names that operation and carries its code.
     std::vector<std::string> multi(const std::vector<Operation>& operations);
-    // Reads of this client that follow see everything that any client has written so far.
+    // Waits until the connected server has caught up with the leader. Later reads by this client see every
+    // write that any client completed before this call.
     void sync();
 
-    // Tells of each change of the znode and its list of children, from when this returns until unwatch() or
-    // the client's end, across reconnects. The znode need not exist. What a watcher throws ends the program.
+    // Sets a persistent watch: `watcher` is called when the znode is created or deleted, or when its data or
+    // child list changes. The znode does not have to exist. The watch survives reconnections, and lasts until
+    // unwatch() is called or the Client is destroyed. An exception thrown by a watcher terminates the
+    // program.
     void watch(const std::string& path, Watcher watcher);
-    // The same of the znode and everything below it, without ChildrenChanged.
+    // Like watch(), but for the znode and all its descendants. It does not report ChildrenChanged events.
     void watchTree(const std::string& path, Watcher watcher);
-    // Ends every watch that was set at this path. No watcher of it is running or called any more once this
-    // returns, unless a watcher calls it. Errors: NoWatcher where there is none.
+    // Removes all watches that were set on `path`, and waits for pending calls of their watchers to finish.
+    // When called from a watcher, it does not wait. Throws NoWatcher if there is no watch on `path`.
     void unwatch(const std::string& path);
 
   private:

@@ -1,8 +1,8 @@
-// Ensemble: ZooKeeper servers inside this process, for tests. They speak ZooKeeper's protocol on 127.0.0.1,
-// so that any client works with them, keep their data in memory and leave nothing behind.
+// A ZooKeeper ensemble that runs inside the calling process, for use in tests. The servers listen on
+// 127.0.0.1 and work with any ZooKeeper client. They keep their data in memory and write no files.
 //
-// Every function may be called from any thread, returns when its work is done, and throws an Error that says
-// what went wrong. Servers are numbered from 1.
+// All member functions are thread-safe. They block until the operation is complete, and throw Error on
+// failure. Servers are numbered from 1.
 #pragma once
 
 #include <vivarium/error.h>
@@ -15,51 +15,55 @@
 namespace vivarium {
 
 struct EnsembleOptions {
-    int servers = 1;   // that vote; an ensemble of three outlives the loss of one
-    int observers = 0; // that do not vote; they are numbered after the others
-    // ZooKeeper's unit of time. A session's timeout is what the client asks for, but at least 2 and at most
-    // 20 of these; a leader that is paused is given up after 5.
+    int servers = 1;   // The number of voting servers. An ensemble of three survives the loss of one.
+    int observers = 0; // The number of non-voting servers. They are numbered after the voting servers.
+    // ZooKeeper's basic unit of time. Session timeouts are limited to between 2 and 20 ticks. Followers
+    // abandon a paused leader after 5 ticks.
     std::chrono::milliseconds tickTime{500};
-    // Of the first server; the others have the ports after it. 0: free ones.
+    // The client port of server 1. The other servers use consecutive ports. If 0, free ports are chosen.
     std::uint16_t clientPort = 0;
-    // How long the constructor waits until they serve.
+    // The startup timeout: how long the constructor waits for the servers to start serving clients.
     std::chrono::milliseconds patience{30000};
 };
 
 class Ensemble {
   public:
-    // Starts the servers and waits until they serve.
+    // Starts the servers and waits until they serve clients. Throws BadArguments if the options are invalid,
+    // SystemError if a server cannot start (for example, its port is in use), and OperationTimeout on
+    // timeout.
     explicit Ensemble(int servers = 1);
     explicit Ensemble(const EnsembleOptions& options);
-    // Stops them. Clients lose their connections.
+    // Stops all servers and discards their data. Connected clients lose their connections.
     ~Ensemble();
     Ensemble(const Ensemble&) = delete;
     Ensemble& operator=(const Ensemble&) = delete;
 
-    // What a client connects to: "127.0.0.1:12001,127.0.0.1:12002,127.0.0.1:12003". Stays the same when
-    // servers end and start again.
+    // Returns the connect string for clients, such as "127.0.0.1:12001,127.0.0.1:12002,127.0.0.1:12003". It
+    // does not change when servers are stopped or restarted.
     std::string connectString() const;
-    // Of one server alone.
+    // Returns the address of one server. Throws BadArguments if the server does not exist.
     std::string connectString(int server) const;
-    // How many servers there are, running or not.
+    // Returns the number of servers, including observers and stopped servers.
     int size() const;
-    // The one that leads, or serves alone; 0 where there is none at this moment.
+    // Returns the number of the leader or standalone server, or 0 if there is currently no leader.
     int leader() const;
 
-    // Ends a server as kill -9 does. What the ensemble has acknowledged is kept.
+    // Terminates a server abruptly, like kill -9. Writes that the ensemble has acknowledged are not lost.
     void kill(int server);
-    // Ends it in an orderly way.
+    // Shuts a server down cleanly.
     void stop(int server);
-    // Starts one that was killed or stopped, with the data that it had. Errors: it runs already.
+    // Starts a killed or stopped server with its previous data. Throws SystemError if it is already running.
     void start(int server);
-    // Stops it where it runs, and starts it.
+    // Stops a server if it is running, and then starts it.
     void restart(int server);
-    // Freezes it: its connections stay open and nobody answers, as with a machine that hangs.
+    // Freezes a server, like a machine that hangs. Its connections stay open, but it does not respond.
     void pause(int server);
+    // Lets a paused server continue.
     void resume(int server);
 
-    // Waits until every server that runs, and is not paused, serves clients under one leader. Error
-    // OperationTimeout, with the state of each server, where `patience` is over first.
+    // Waits until a quorum is running and all running servers serve clients under the same leader. Paused
+    // servers do not count as running. If the timeout `patience` elapses first, throws OperationTimeout with
+    // the state of each server in the message.
     void waitUntilServing(std::chrono::milliseconds patience = std::chrono::seconds(30)) const;
 
   private:

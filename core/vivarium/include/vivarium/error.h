@@ -1,4 +1,4 @@
-// Error: what every function of this library throws.
+// The exception that the functions of this library throw, and its error codes.
 #pragma once
 
 #include <stdexcept>
@@ -6,27 +6,29 @@
 
 namespace vivarium {
 
-// ZooKeeper's own names and numbers. A server may answer with others; they come as their number.
+// The error codes, with the same names and values as in ZooKeeper. If a server returns a code that is not
+// listed here, Error::code() holds its numeric value.
 enum class ErrorCode : int {
-    SystemError = -1,      // also of what is not ZooKeeper's: no free port, a server that cannot start
-    ConnectionLoss = -4,   // whether the request was carried out is not known
-    Unimplemented = -6,    // the server does not offer this
-    OperationTimeout = -7, // nobody answered in time; whether the request was carried out is not known
-    BadArguments = -8,     // a path that is none, a connect string that cannot be read
-    NoNode = -101,
-    NoAuth = -102,
-    BadVersion = -103, // somebody has written since
-    NoChildrenForEphemerals = -108,
-    NodeExists = -110,
-    NotEmpty = -111,       // it has children
-    SessionExpired = -112, // the session is over, its ephemeral znodes are gone: make a new Client
-    AuthFailed = -115,
-    NotReadOnly = -119, // the server has lost its quorum and only reads
-    NoWatcher = -121,
-    QuotaExceeded = -125,
+    SystemError = -1,      // Includes local failures, such as a port in use or a server that cannot start.
+    ConnectionLoss = -4,   // The connection was lost. The request may or may not have been applied.
+    Unimplemented = -6,    // The server does not support the operation.
+    OperationTimeout = -7, // The call timed out. The request may or may not have been applied.
+    BadArguments = -8,     // An argument is invalid, such as a path or a connect string.
+    NoNode = -101,         // The znode or its parent does not exist.
+    NoAuth = -102,         // The ACL denies access.
+    BadVersion = -103,     // The znode's version differs from the expected version.
+    NoChildrenForEphemerals = -108, // An ephemeral znode cannot have children.
+    NodeExists = -110,              // The znode already exists.
+    NotEmpty = -111,                // The znode has children.
+    SessionExpired = -112, // The session has expired and its ephemeral znodes are gone. Create a new Client.
+    AuthFailed = -115,     // Authentication failed.
+    NotReadOnly = -119,    // The server has lost its quorum and accepts only reads.
+    NoWatcher = -121,      // There is no watch on the path.
+    QuotaExceeded = -125,  // The write would exceed a hard quota.
 };
 
-// what() is a sentence that says what was asked, of which znode, and why it failed.
+// what() describes the operation, its znode and the cause of the failure. The wording can change between
+// versions, so use code() to handle errors in a program.
 class Error : public std::runtime_error {
   public:
     Error(ErrorCode code, const std::string& sentence) : std::runtime_error(sentence), code_(code) {}
