@@ -31,12 +31,20 @@ class GatedFile : public storage::File {
         if (*shut_) return refused();
         return file_->write(offset, bytes);
     }
+    // With direct I/O, a slow disk delays the append, so its time counts as part of the next sync.
+    Result<void> append(std::uint64_t offset, std::string_view bytes, std::size_t zeros) override {
+        if (*shut_) return refused();
+        const Instant begun = net::now();
+        auto done = file_->append(offset, bytes, zeros);
+        appending_ += net::now() - begun;
+        return done;
+    }
     Result<void> sync() override {
         if (*shut_) return refused();
         if (log_.empty()) return file_->sync();
         const Instant begun = net::now();
         auto done = file_->sync();
-        remember(net::now() - begun);
+        remember(net::now() - begun + std::exchange(appending_, {}));
         return done;
     }
     Result<void> truncate(std::uint64_t size) override {
@@ -65,6 +73,7 @@ class GatedFile : public storage::File {
                                                  log_, ms));
     }
 
+    Duration appending_{};
     std::unique_ptr<storage::File> file_;
     std::shared_ptr<GatedDisk::Shared> shared_;
     std::atomic<bool>* const shut_;

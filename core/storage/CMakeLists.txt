@@ -1,6 +1,11 @@
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  set(of_system direct_io_linux.cpp)
+else()
+  set(of_system direct_io_other.cpp)
+endif()
 zk_module(storage
   SOURCES disk.cpp disk_posix.cpp disk_windows.cpp memory_disk.cpp txn_log.cpp snapshot_file.cpp epochs.cpp store.cpp
-          compression.cpp
+          compression.cpp ${of_system}
   DEPENDS jute)
 # Snapshots that Apache compressed with snappy; gzip is always there.
 if(TARGET Snappy::snappy)

@@ -64,6 +64,13 @@ Result<void> replaceFilePrivately(Disk& disk, const std::string& path, std::stri
     return replaceWith(disk, path, bytes, true);
 }
 
+Result<void> File::append(std::uint64_t offset, std::string_view bytes, std::size_t zeros) {
+    if (auto done = write(offset, bytes); !done) return done;
+    // If the disk is full, the write that really needs the space reports it.
+    if (zeros > 0) (void)write(offset + bytes.size(), std::string(zeros, '\0'));
+    return {};
+}
+
 Sentence describeFailure(DiskOperation operation, const std::string& path, const Sentence& cause) {
     switch (operation) {
     case DiskOperation::Open: return Core::tr("cannot open %1: %2", path, cause);

@@ -33,6 +33,10 @@ class File {
     virtual ~File() = default;
     // Writes all of `bytes` at `offset`, growing the file where needed.
     virtual Result<void> write(std::uint64_t offset, std::string_view bytes) = 0;
+    // Writes `bytes` at the end of a log that is about to be synced, and tries to write `zeros` zero bytes
+    // after them. It may bypass the system's cache. Preconditions: the file contains only zeros from `offset`
+    // on, and extends past `bytes` by at least `zeros` and at least 4096 bytes.
+    virtual Result<void> append(std::uint64_t offset, std::string_view bytes, std::size_t zeros);
     // Makes the file's bytes and size durable.
     virtual Result<void> sync() = 0;
     // Cuts the file off, or lengthens it by zeros: a hole, where the file system knows holes.

@@ -3,6 +3,7 @@
 // opener can be told who has it; the system drops the lock with the process.
 #if !defined(_WIN32)
 
+#include "storage/direct_io.h"
 #include "storage/disk.h"
 #include "storage/disk_error.h"
 #include "storage/full_sync_posix.h"
@@ -90,9 +91,15 @@ int syncDescriptor(int descriptor) {
 class PosixFile : public File {
   public:
     PosixFile(Descriptor descriptor, std::string path)
-        : descriptor_(std::move(descriptor)), path_(std::move(path)) {}
+        : descriptor_(std::move(descriptor)), path_(std::move(path)), direct_(descriptor_.get()) {}
+
+    Result<void> append(std::uint64_t offset, std::string_view bytes, std::size_t zeros) override {
+        if (direct_.append(offset, bytes, zeros)) return {};
+        return File::append(offset, bytes, zeros);
+    }
 
     Result<void> write(std::uint64_t offset, std::string_view bytes) override {
+        direct_.stop();
         while (!bytes.empty()) {
             const auto written = retrying([&] {
                 return ::pwrite(descriptor_.get(), bytes.data(), bytes.size(), static_cast<off_t>(offset));
@@ -122,6 +129,7 @@ class PosixFile : public File {
     }
 
     Result<std::string> read(std::uint64_t offset, std::size_t size) override {
+        direct_.stop();
         const auto whole = this->size();
         if (!whole) return whole.error();
         if (offset >= *whole) return std::string();
@@ -143,6 +151,7 @@ class PosixFile : public File {
   private:
     Descriptor descriptor_;
     std::string path_;
+    DirectAppender direct_;
 };
 
 std::string lockFile(const std::string& directory) {

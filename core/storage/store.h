@@ -28,7 +28,8 @@ struct StoreOptions {
     Compression compression = Compression::None; // of the snapshots that are written; every kind is read
     bool createDirectories = true;               // else dataDir and dataLogDir must be there
     // How far the log is filled with zeros ahead of the last record, at most. Syncing blocks that have been
-    // written before is faster, because the file system has no allocation to record. 0 turns this off.
+    // written before is faster, because the file system has no allocation to record. It also lets the
+    // log bypass the page cache (File::append()). 0 turns both off.
     std::uint64_t prefillBytes = 0;
     // No leader has ever filled it: the snapshot of an epoch's begin holds nothing that the logs do not.
     bool alone = false;

@@ -369,9 +369,12 @@ Result<void> LogWriter::sync() {
     if (starts)
         if (auto done = startFile(); !done) return done;
     if (auto done = reserve(end_ + pending_.size()); !done) return done;
-    if (auto done = file_->write(end_, pending_); !done) return done;
+    const bool prefills = forceSync_ && prefillLimit_ > 0 && preallocateBytes_ > 0;
+    if (auto done = prefills ? file_->append(end_, pending_, zerosAfter(end_ + pending_.size()))
+                             : file_->write(end_, pending_);
+        !done)
+        return done;
     if (forceSync_) {
-        fillAhead(end_ + pending_.size());
         if (auto done = file_->sync(); !done) return done;
         if (starts)
             if (auto done = disk_.syncDirectory(directory_); !done) return done;
@@ -396,14 +399,13 @@ Result<void> LogWriter::startFile() {
     return {};
 }
 
-// The amount grows with the log, so that a log with few records stays small. Large writes gain nothing, and
-// would be written twice.
-void LogWriter::fillAhead(std::uint64_t end) {
-    constexpr std::uint64_t kLeast = 32 * 1024;
-    if (end < filled_ || pending_.size() > prefillLimit_ / 4) return;
-    filled_ = std::min(end + std::min(std::max(end, kLeast), prefillLimit_), reserved_);
-    // If the disk is full, the write that really needs the space reports it.
-    if (filled_ > end) (void)file_->write(end, std::string(static_cast<std::size_t>(filled_ - end), '\0'));
+// Returns how many zeros to write after the records that end at `end`. The amount grows with the log, so that
+// a log with few records stays small. Large writes gain nothing, and would be written twice.
+std::size_t LogWriter::zerosAfter(std::uint64_t end) {
+    constexpr std::uint64_t kLeast = 32 * 1024, kBlock = 4096;
+    if (end < filled_ || pending_.size() > prefillLimit_ / 4) return 0;
+    filled_ = std::min(end + std::min(std::max(end, kLeast), prefillLimit_), reserved_) / kBlock * kBlock;
+    return static_cast<std::size_t>(std::max(filled_, end) - end);
 }
 
 // Apache's steps: a file is 16 bytes and whole steps long. What is not written yet takes no room on the disk.

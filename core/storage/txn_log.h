@@ -75,7 +75,7 @@ class LogWriter {
   private:
     Result<void> startFile();
     Result<void> reserve(std::uint64_t end);
-    void fillAhead(std::uint64_t end);
+    std::size_t zerosAfter(std::uint64_t end);
 
     Disk& disk_;
     std::string directory_;

@@ -1,5 +1,5 @@
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-  set(of_system disk_linux_test.cpp)
+  set(of_system disk_linux_test.cpp direct_io_linux_test.cpp)
 elseif(WIN32)
   set(of_system disk_windows_test.cpp)
   set_source_files_properties(${of_system} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
