@@ -19,7 +19,7 @@ Result<void> checkStoreOption(const std::string& option, const std::string& file
     const auto context = net::TlsContext::make(options, net::TlsContext::Side::Client);
     if (context) return {};
     // For an unreadable file, this error is clearer: it does not mention an ssl.* key that was never typed.
-    const auto bytes = readBytes(file, kKeyStoreLimit);
+    const auto bytes = readBytes(file, net::kKeyStoreLimit);
     const Sentence cause = bytes ? context.error().sentence() : bytes.error().sentence();
     return Error{Errc::Malformed, Core::tr("%1: %2", option, cause)};
 }

@@ -9,8 +9,8 @@ namespace viv {
 namespace {
 const QString kEnglish = QStringLiteral("en"), kChinese = QStringLiteral("zh_CN");
 
-// For translators: what comes here as words that tr() has not seen. QScintilla's menu has no Chinese of its
-// own; the disk's verbs are joined with what went wrong; the system's errors may be in another language.
+// For translators: texts that reach the window without passing through tr(). QScintilla's menu has no Chinese
+// of its own, and the system's error messages may be in another language.
 [[maybe_unused]] constexpr const char* kSaidElsewhere[] = {
     QT_TRANSLATE_NOOP("QsciScintilla", "&Undo"),
     QT_TRANSLATE_NOOP("QsciScintilla", "&Redo"),
@@ -19,23 +19,6 @@ const QString kEnglish = QStringLiteral("en"), kChinese = QStringLiteral("zh_CN"
     QT_TRANSLATE_NOOP("QsciScintilla", "&Paste"),
     QT_TRANSLATE_NOOP("QsciScintilla", "Delete"),
     QT_TRANSLATE_NOOP("QsciScintilla", "Select All"),
-    // "cannot open /data"
-    QT_TRANSLATE_NOOP("Core", "open"),
-    QT_TRANSLATE_NOOP("Core", "read"),
-    QT_TRANSLATE_NOOP("Core", "write"),
-    QT_TRANSLATE_NOOP("Core", "create"),
-    QT_TRANSLATE_NOOP("Core", "remove"),
-    QT_TRANSLATE_NOOP("Core", "rename"),
-    QT_TRANSLATE_NOOP("Core", "replace"),
-    QT_TRANSLATE_NOOP("Core", "list"),
-    QT_TRANSLATE_NOOP("Core", "sync"),
-    QT_TRANSLATE_NOOP("Core", "truncate"),
-    QT_TRANSLATE_NOOP("Core", "lock"),
-    QT_TRANSLATE_NOOP("Core", "protect"),
-    QT_TRANSLATE_NOOP("Core", "look at"),
-    QT_TRANSLATE_NOOP("Core", "look at the disk of"),
-    QT_TRANSLATE_NOOP("Core", "make the directory"),
-    QT_TRANSLATE_NOOP("Core", "sync the directory"),
     QT_TRANSLATE_NOOP("Core", "Connection refused"),
     QT_TRANSLATE_NOOP("Core", "Connection reset by peer"),
     QT_TRANSLATE_NOOP("Core", "Connection timed out"),

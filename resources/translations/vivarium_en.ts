@@ -1,4 +1,549 @@
 <?xml version="1.0" encoding="utf-8"?>
 <!DOCTYPE TS>
 <TS version="2.1" language="en_US" sourcelanguage="en">
+<context>
+    <name>Java</name>
+    <message numerus="yes">
+        <source>%Ln bytes of custom data</source>
+        <translation>
+            <numerusform>%Ln byte of custom data</numerusform>
+            <numerusform>%Ln bytes of custom data</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 with %Ln elements</source>
+        <translation>
+            <numerusform>%1 with %Ln element</numerusform>
+            <numerusform>%1 with %Ln elements</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Script</name>
+    <message numerus="yes">
+        <source>(%Ln znodes are omitted from this script: they are ephemeral, too large, or cannot be written as a command)</source>
+        <translation>
+            <numerusform>(%Ln znode is omitted from this script: it is ephemeral, too large, or cannot be written as a command)</numerusform>
+            <numerusform>(%Ln znodes are omitted from this script: they are ephemeral, too large, or cannot be written as a command)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Shell</name>
+    <message numerus="yes">
+        <source> … and %Ln more bytes</source>
+        <translation>
+            <numerusform> … and %Ln more byte</numerusform>
+            <numerusform> … and %Ln more bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>
+… and %Ln more lines</source>
+        <translation>
+            <numerusform>
+… and %Ln more line</numerusform>
+            <numerusform>
+… and %Ln more lines</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::AclBelowDialog</name>
+    <message numerus="yes">
+        <source>&amp;Set the ACL of %Ln znodes</source>
+        <translation>
+            <numerusform>&amp;Set the ACL of %Ln znode</numerusform>
+            <numerusform>&amp;Set the ACL of %Ln znodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::BranchReader</name>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes are skipped, because they belong to their sessions.</source>
+        <translation>
+            <numerusform>%Ln ephemeral znode is skipped, because it belongs to its session.</numerusform>
+            <numerusform>%Ln ephemeral znodes are skipped, because they belong to their sessions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are skipped, because they could not be read. %1</source>
+        <translation>
+            <numerusform>%Ln znode is skipped, because it could not be read. %1</numerusform>
+            <numerusform>%Ln znodes are skipped, because they could not be read. %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::Browser</name>
+    <message numerus="yes">
+        <source>Committed %Ln changes.</source>
+        <translation>
+            <numerusform>Committed %Ln change.</numerusform>
+            <numerusform>Committed %Ln changes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::CertificateDialog</name>
+    <message numerus="yes">
+        <source>%1 (expires in %Ln days)</source>
+        <translation>
+            <numerusform>%1 (expires in %Ln day)</numerusform>
+            <numerusform>%1 (expires in %Ln days)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::CommitDialog</name>
+    <message numerus="yes">
+        <source>C&amp;ommit %Ln changes</source>
+        <translation>
+            <numerusform>C&amp;ommit %Ln change</numerusform>
+            <numerusform>C&amp;ommit %Ln changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes</source>
+        <translation>
+            <numerusform>%Ln znode</numerusform>
+            <numerusform>%Ln znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>C&amp;ommit and delete %Ln znodes</source>
+        <translation>
+            <numerusform>C&amp;ommit and delete %Ln znode</numerusform>
+            <numerusform>C&amp;ommit and delete %Ln znodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::Console</name>
+    <message numerus="yes">
+        <source>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</source>
+        <translation>
+            <numerusform>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln change deleted or overwrote.</numerusform>
+            <numerusform>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::DeleteDialog</name>
+    <message numerus="yes">
+        <source>%Ln marked znodes</source>
+        <translation>
+            <numerusform>%Ln marked znode</numerusform>
+            <numerusform>%Ln marked znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Delete %Ln znodes</source>
+        <translation>
+            <numerusform>&amp;Delete %Ln znode</numerusform>
+            <numerusform>&amp;Delete %Ln znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes belong to other sessions and cannot be restored.</source>
+        <translation>
+            <numerusform>%Ln ephemeral znode belongs to another session and cannot be restored.</numerusform>
+            <numerusform>%Ln ephemeral znodes belong to other sessions and cannot be restored.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::DiffDialog</name>
+    <message numerus="yes">
+        <source>%Ln differences found.</source>
+        <translation>
+            <numerusform>%Ln difference found.</numerusform>
+            <numerusform>%Ln differences found.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::Journal</name>
+    <message numerus="yes">
+        <source>ACL set on %Ln znodes</source>
+        <translation>
+            <numerusform>ACL set on %Ln znode</numerusform>
+            <numerusform>ACL set on %Ln znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes deleted</source>
+        <translation>
+            <numerusform>%Ln znode deleted</numerusform>
+            <numerusform>%Ln znodes deleted</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes restored</source>
+        <translation>
+            <numerusform>%Ln znode restored</numerusform>
+            <numerusform>%Ln znodes restored</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes written</source>
+        <translation>
+            <numerusform>%Ln znode written</numerusform>
+            <numerusform>%Ln znodes written</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes, %1</source>
+        <translation>
+            <numerusform>%Ln znode, %1</numerusform>
+            <numerusform>%Ln znodes, %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::LabDesk</name>
+    <message numerus="yes">
+        <source>%Ln other clients will be disconnected.</source>
+        <translation>
+            <numerusform>%Ln other client will be disconnected.</numerusform>
+            <numerusform>%Ln other clients will be disconnected.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::LabRemovalDialog</name>
+    <message numerus="yes">
+        <source>%Ln znodes will be deleted.</source>
+        <translation>
+            <numerusform>%Ln znode will be deleted.</numerusform>
+            <numerusform>%Ln znodes will be deleted.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::LabsModel</name>
+    <message numerus="yes">
+        <source>%1 + %Ln observers</source>
+        <translation>
+            <numerusform>%1 + %Ln observer</numerusform>
+            <numerusform>%1 + %Ln observers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The quorum is %1 of %2, so the lab tolerates %Ln server failures.</source>
+        <translation>
+            <numerusform>The quorum is %1 of %2, so the lab tolerates %Ln server failure.</numerusform>
+            <numerusform>The quorum is %1 of %2, so the lab tolerates %Ln server failures.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::LessonMenu</name>
+    <message numerus="yes">
+        <source>%Ln more errors are not shown.</source>
+        <translation>
+            <numerusform>%Ln more error is not shown.</numerusform>
+            <numerusform>%Ln more errors are not shown.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::LinkStrip</name>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes were deleted, including %1.</source>
+        <translation>
+            <numerusform>%Ln ephemeral znode was deleted, including %1.</numerusform>
+            <numerusform>%Ln ephemeral znodes were deleted, including %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes were deleted: %1.</source>
+        <translation>
+            <numerusform>%Ln ephemeral znode was deleted: %1.</numerusform>
+            <numerusform>%Ln ephemeral znodes were deleted: %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::MainWindow</name>
+    <message numerus="yes">
+        <source>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</source>
+        <translation>
+            <numerusform>This connection has %Ln unsaved change. Save or commit it, or close the connection without saving.</numerusform>
+            <numerusform>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
+        <translation>
+            <numerusform>You have %Ln unsaved change. Save or commit it, or close without saving.</numerusform>
+            <numerusform>You have %Ln unsaved changes. Save or commit them, or close without saving.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::NodePage</name>
+    <message numerus="yes">
+        <source>%Ln changes are now pending. Commit or discard them in the Changes panel.</source>
+        <translation>
+            <numerusform>%Ln change is now pending. Commit or discard it in the Changes panel.</numerusform>
+            <numerusform>%Ln changes are now pending. Commit or discard them in the Changes panel.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::NodeTree</name>
+    <message numerus="yes">
+        <source>%1 has %Ln children. Listing them downloads about %2.</source>
+        <translation>
+            <numerusform>%1 has %Ln child. Listing it downloads about %2.</numerusform>
+            <numerusform>%1 has %Ln children. Listing them downloads about %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Load %Ln names</source>
+        <translation>
+            <numerusform>&amp;Load %Ln name</numerusform>
+            <numerusform>&amp;Load %Ln names</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln marked znodes…</source>
+        <translation>
+            <numerusform>Delete %Ln marked znode…</numerusform>
+            <numerusform>Delete %Ln marked znodes…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln znodes</source>
+        <translation>
+            <numerusform>Import %Ln znode</numerusform>
+            <numerusform>Import %Ln znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading %1: %Ln znodes so far.</source>
+        <translation>
+            <numerusform>Reading %1: %Ln znode so far.</numerusform>
+            <numerusform>Reading %1: %Ln znodes so far.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln znodes to %1. %2</source>
+        <translation>
+            <numerusform>Exported %Ln znode to %1. %2</numerusform>
+            <numerusform>Exported %Ln znodes to %1. %2</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::OwnedDialog</name>
+    <message numerus="yes">
+        <source>This is the console&apos;s own session. It has %Ln ephemeral znodes.</source>
+        <translation>
+            <numerusform>This is the console&apos;s own session. It has %Ln ephemeral znode.</numerusform>
+            <numerusform>This is the console&apos;s own session. It has %Ln ephemeral znodes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::PreviewDialog</name>
+    <message numerus="yes">
+        <source>It has %Ln descendants.</source>
+        <translation>
+            <numerusform>It has %Ln descendant.</numerusform>
+            <numerusform>It has %Ln descendants.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are protected, so their children could not be counted.</source>
+        <translation>
+            <numerusform>%Ln znode is protected, so its children could not be counted.</numerusform>
+            <numerusform>%Ln znodes are protected, so their children could not be counted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only %Ln znodes are listed.</source>
+        <translation>
+            <numerusform>Only %Ln znode is listed.</numerusform>
+            <numerusform>Only %Ln znodes are listed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes cannot be fully restored.</source>
+        <translation>
+            <numerusform>%Ln znode cannot be fully restored.</numerusform>
+            <numerusform>%Ln znodes cannot be fully restored.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Over&amp;write %Ln changed znodes</source>
+        <translation>
+            <numerusform>Over&amp;write %Ln changed znode</numerusform>
+            <numerusform>Over&amp;write %Ln changed znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes already exist and are skipped.</source>
+        <translation>
+            <numerusform>%Ln znode already exists and is skipped.</numerusform>
+            <numerusform>%Ln znodes already exist and are skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes were skipped, because their descendants failed.</source>
+        <translation>
+            <numerusform>%Ln znode was skipped, because one of its descendants failed.</numerusform>
+            <numerusform>%Ln znodes were skipped, because their descendants failed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes remain.</source>
+        <translation>
+            <numerusform>%Ln znode remains.</numerusform>
+            <numerusform>%Ln znodes remain.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::SearchPanel</name>
+    <message numerus="yes">
+        <source>%Ln znodes searched</source>
+        <translation>
+            <numerusform>%Ln znode searched</numerusform>
+            <numerusform>%Ln znodes searched</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ShellPanel</name>
+    <message numerus="yes">
+        <source>Deleted %Ln znodes.</source>
+        <translation>
+            <numerusform>Deleted %Ln znode.</numerusform>
+            <numerusform>Deleted %Ln znodes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Changed the ACL of %Ln znodes.</source>
+        <translation>
+            <numerusform>Changed the ACL of %Ln znode.</numerusform>
+            <numerusform>Changed the ACL of %Ln znodes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::StatModel</name>
+    <message numerus="yes">
+        <source>%Ln seconds ago</source>
+        <translation>
+            <numerusform>%Ln second ago</numerusform>
+            <numerusform>%Ln seconds ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln minutes ago</source>
+        <translation>
+            <numerusform>%Ln minute ago</numerusform>
+            <numerusform>%Ln minutes ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hours ago</source>
+        <translation>
+            <numerusform>%Ln hour ago</numerusform>
+            <numerusform>%Ln hours ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln days ago</source>
+        <translation>
+            <numerusform>%Ln day ago</numerusform>
+            <numerusform>%Ln days ago</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::StatusLine</name>
+    <message numerus="yes">
+        <source>%Ln watches</source>
+        <translation>
+            <numerusform>%Ln watch</numerusform>
+            <numerusform>%Ln watches</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln pending requests</source>
+        <translation>
+            <numerusform>%Ln pending request</numerusform>
+            <numerusform>%Ln pending requests</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::UndoDialog</name>
+    <message numerus="yes">
+        <source>&amp;Undo for %Ln znodes</source>
+        <translation>
+            <numerusform>&amp;Undo for %Ln znode</numerusform>
+            <numerusform>&amp;Undo for %Ln znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Re&amp;store %Ln ACLs</source>
+        <translation>
+            <numerusform>Re&amp;store %Ln ACL</numerusform>
+            <numerusform>Re&amp;store %Ln ACLs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Re&amp;store %Ln znodes</source>
+        <translation>
+            <numerusform>Re&amp;store %Ln znode</numerusform>
+            <numerusform>Re&amp;store %Ln znodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::WriteDialog</name>
+    <message numerus="yes">
+        <source>C&amp;opy %Ln znodes</source>
+        <translation>
+            <numerusform>C&amp;opy %Ln znode</numerusform>
+            <numerusform>C&amp;opy %Ln znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>M&amp;ove %Ln znodes</source>
+        <translation>
+            <numerusform>M&amp;ove %Ln znode</numerusform>
+            <numerusform>M&amp;ove %Ln znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Imp&amp;ort %Ln znodes</source>
+        <translation>
+            <numerusform>Imp&amp;ort %Ln znode</numerusform>
+            <numerusform>Imp&amp;ort %Ln znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The ACLs are copied from the source, and %Ln znodes have a restricted ACL.</source>
+        <translation>
+            <numerusform>The ACLs are copied from the source, and %Ln znode has a restricted ACL.</numerusform>
+            <numerusform>The ACLs are copied from the source, and %Ln znodes have a restricted ACL.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ZnodePanel</name>
+    <message numerus="yes">
+        <source>%Ln more znodes</source>
+        <translation>
+            <numerusform>%Ln more znode</numerusform>
+            <numerusform>%Ln more znodes</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

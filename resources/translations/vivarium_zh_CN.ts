@@ -4,114 +4,6 @@
 <context>
     <name>Core</name>
     <message>
-        <source>%1 is older than ZooKeeper 3.%2: it is asked in its own way from now on</source>
-        <translation>%1 早于 ZooKeeper 3.%2：从现在起按它的方式请求</translation>
-    </message>
-    <message>
-        <source>%1 came with ZooKeeper 3.%2, and these servers are older</source>
-        <translation>%1 是 ZooKeeper 3.%2 才有的，而这些服务器的版本更早</translation>
-    </message>
-    <message>
-        <source>the end of a session lists the ephemerals that go with it; the same in every server</source>
-        <translation>结束会话的事务中列出随之删除的临时节点；所有服务器必须一致</translation>
-    </message>
-    <message>
-        <source>as leader, take the writes of sessions that only an Apache server knows; its own are known to all</source>
-        <translation>作为 Leader 时，也接受本地会话（只有某台 Apache 服务器知道）的写入；此服务器自己的会话为整个集群所知</translation>
-    </message>
-    <message>
-        <source>the ensemble was reconfigured after %1 was written, and its newest members count: write them there (%2); to make other lines count, give them a higher version</source>
-        <translation>集群在 %1 写成之后被重新配置，以最新的成员为准：请把它们写进去（%2）；要让别的行生效，请给它们更高的 version</translation>
-    </message>
-    <message>
-        <source>the ensemble was reconfigured, and looks for this server at %1: write that into the line server.%2 of its zoo.cfg, and start it again</source>
-        <translation>集群已被重新配置，会在 %1 寻找本服务器：请把它写入 zoo.cfg 的 server.%2 行，然后重新启动</translation>
-    </message>
-    <message>
-        <source>the ensemble was reconfigured, and its leader has no vote any more</source>
-        <translation>集群已被重新配置，它的 Leader 不再有投票权</translation>
-    </message>
-    <message>
-        <source>the ensemble was reconfigured, and this server has no vote any more</source>
-        <translation>集群已被重新配置，本服务器不再有投票权</translation>
-    </message>
-    <message>
-        <source>the ensemble was reconfigured, and this server has a vote now</source>
-        <translation>集群已被重新配置，本服务器现在有投票权</translation>
-    </message>
-    <message>
-        <source>the ensemble was reconfigured, as server %1 tells</source>
-        <translation>服务器 %1 告知：集群已被重新配置</translation>
-    </message>
-    <message>
-        <source>the leader changed the members without naming their leader</source>
-        <translation>Leader 更改了成员，却没有指明新的 Leader</translation>
-    </message>
-    <message>
-        <source>the ensemble&apos;s members have changed, and server %1 leads them</source>
-        <translation>集群的成员已更改，现在的 Leader 是服务器 %1</translation>
-    </message>
-    <message>
-        <source>its ACL does not let this connection list its children. Show another identity.</source>
-        <translation>它的 ACL 不允许此连接列出子节点。请换用其他身份认证。</translation>
-    </message>
-    <message>
-        <source>the server hides a part of its ACL from this connection. Show an identity that may administer it.</source>
-        <translation>服务器对此连接隐藏了它的部分 ACL。请用有权管理它的身份认证。</translation>
-    </message>
-    <message>
-        <source>the server hides a part of its ACL from this connection, so that it could not be given back. Show an identity that may administer it.</source>
-        <translation>服务器对此连接隐藏了它的部分 ACL，因此无法恢复。请用有权管理它的身份认证。</translation>
-    </message>
-    <message>
-        <source>somebody has made it meanwhile, and it stays as it is.</source>
-        <translation>在此期间有人创建了它，因此保持原样。</translation>
-    </message>
-    <message>
-        <source>there is no room left to keep what it was. Delete it by itself, or without keeping it.</source>
-        <translation>没有空间保留它原来的内容。请单独删除它，或不保留而直接删除。</translation>
-    </message>
-    <message>
-        <source>there is no room left to keep the ACL that it had.</source>
-        <translation>没有空间保留它原来的 ACL。</translation>
-    </message>
-    <message>
-        <source>its ACL does not let this connection read it, so that it could not be put back. Show another identity, or delete it without keeping it.</source>
-        <translation>它的 ACL 不允许此连接读取，因此无法放回。请换用其他身份认证，或不保留而直接删除。</translation>
-    </message>
-    <message>
-        <source>the server hides a part of its ACL from this connection, so that it could not be put back as it was. Show an identity that may administer it, or delete it without keeping it.</source>
-        <translation>服务器对此连接隐藏了它的部分 ACL，因此无法原样放回。请用有权管理它的身份认证，或不保留而直接删除。</translation>
-    </message>
-    <message>
-        <source>it exists again, and stays as it is.</source>
-        <translation>它又存在了，因此保持原样。</translation>
-    </message>
-    <message>
-        <source>the ACL of its parent does not allow it. Change that one, then undo this again.</source>
-        <translation>它的父节点的 ACL 不允许。请先修改那个 ACL，然后再次撤销。</translation>
-    </message>
-    <message>
-        <source>it was an ephemeral of another session, and only that one can make it again.</source>
-        <translation>它是另一个会话的临时节点，只有那个会话才能重新创建它。</translation>
-    </message>
-    <message>
-        <source>%1 znodes had been deleted</source>
-        <translation>此前已删除 %1 个节点</translation>
-    </message>
-    <message>
-        <source>nothing had been deleted</source>
-        <translation>此前没有删除任何内容</translation>
-    </message>
-    <message>
-        <source>it was changed or made anew since, and stays as it is.</source>
-        <translation>之后它被修改或重新创建，因此保持原样。</translation>
-    </message>
-    <message>
-        <source>a quota of / has no effect: set one for each of its children</source>
-        <translation>/ 的配额不起作用：请为它的每个子节点设置配额</translation>
-    </message>
-    <message>
         <source>cannot set a quota under the path: %1</source>
         <translation>无法在此路径下设置配额：%1</translation>
     </message>
@@ -120,44 +12,8 @@
         <translation>已停止：%1</translation>
     </message>
     <message>
-        <source>%1 znodes had been found</source>
-        <translation>此前已找到 %1 个节点</translation>
-    </message>
-    <message>
-        <source>the bytes do not follow their format</source>
-        <translation>这些字节不符合格式</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a connect string: %2. Write it like 127.0.0.1:2181,127.0.0.1:2182 or zk.example.org:2181/chroot</source>
-        <translation>“%1”不是连接字符串：%2。请写成 127.0.0.1:2181,127.0.0.1:2182 或 zk.example.org:2181/chroot</translation>
-    </message>
-    <message>
-        <source>an address in brackets ends with ] or ]:port</source>
-        <translation>方括号中的地址以 ] 或 ]:port 结尾</translation>
-    </message>
-    <message>
-        <source>an IPv6 address stands in brackets, [::1]:2181</source>
-        <translation>IPv6 地址要放在方括号中：[::1]:2181</translation>
-    </message>
-    <message>
         <source>a host is missing</source>
         <translation>缺少主机</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a host</source>
-        <translation>“%1”不是主机</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a port from 1 to 65535</source>
-        <translation>“%1”不是 1 到 65535 之间的端口</translation>
-    </message>
-    <message>
-        <source>the chroot has an empty part or ends with a slash</source>
-        <translation>chroot 有空的部分，或以斜杠结尾</translation>
-    </message>
-    <message>
-        <source>the chroot may not hold . or ..</source>
-        <translation>chroot 不能包含 . 或 ..</translation>
     </message>
     <message>
         <source>connecting</source>
@@ -188,26 +44,6 @@
         <translation>会话已关闭</translation>
     </message>
     <message>
-        <source>%1 holds &quot;%2&quot;, which is not a number</source>
-        <translation>%1 中是“%2”，这不是数字</translation>
-    </message>
-    <message>
-        <source>%1: the sum does not fit into 64 bits</source>
-        <translation>%1：总和超出 64 位</translation>
-    </message>
-    <message>
-        <source>the lock was given up before it was held</source>
-        <translation>在获得锁之前已放弃</translation>
-    </message>
-    <message>
-        <source>it was withdrawn before it was there</source>
-        <translation>在生效之前已撤回</translation>
-    </message>
-    <message>
-        <source>the priority %1 is not one of 0 to 999</source>
-        <translation>优先级 %1 不在 0 到 999 之间</translation>
-    </message>
-    <message>
         <source>the consumer has stopped</source>
         <translation>消费者已停止</translation>
     </message>
@@ -220,1568 +56,68 @@
         <translation>会话正在关闭</translation>
     </message>
     <message>
-        <source>this connection is locked read-only, and %1 would write</source>
-        <translation>此连接已锁定为只读，而 %1 会写入</translation>
-    </message>
-    <message>
-        <source>%1 requests wait for their answers already: wait for some of them</source>
-        <translation>已有 %1 个请求在等待响应：请先等其中一些完成</translation>
-    </message>
-    <message>
-        <source>a znode with a lifetime is created with createTtl, which carries the lifetime</source>
-        <translation>带存活时间的节点要用 createTtl 创建，由它给出存活时间</translation>
-    </message>
-    <message>
-        <source>createTtl creates with the modes Ttl and TtlSequential only</source>
-        <translation>createTtl 只能用 Ttl 和 TtlSequential 模式创建</translation>
-    </message>
-    <message>
-        <source>the session itself sends %1: use the call that is made for it</source>
-        <translation>%1 由会话自己发送：请使用专门的调用</translation>
-    </message>
-    <message>
-        <source>HTTP, not ZooKeeper, answers there</source>
-        <translation>那里响应的是 HTTP，而不是 ZooKeeper</translation>
-    </message>
-    <message>
-        <source>TLS is spoken there, and this connection is in clear</source>
-        <translation>那里使用 TLS，而此连接是明文</translation>
-    </message>
-    <message>
-        <source>SSH, not ZooKeeper, answers there</source>
-        <translation>那里响应的是 SSH，而不是 ZooKeeper</translation>
-    </message>
-    <message>
-        <source>what answers there is not ZooKeeper: it sends a frame of %1 bytes</source>
-        <translation>那里响应的不是 ZooKeeper：它发来一个 %1 字节的帧</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1 sends a reply that is cut short</source>
-        <translation>%1 发来的响应不完整</translation>
-    </message>
-    <message>
-        <source>%1 does not set the watches again: %2</source>
-        <translation>%1 没有重新设置监视：%2</translation>
-    </message>
-    <message>
-        <source>%1 does not speak ZooKeeper&apos;s protocol</source>
-        <translation>%1 使用的不是 ZooKeeper 协议</translation>
-    </message>
-    <message>
-        <source>%1 sends a watch event that is cut short</source>
-        <translation>%1 发来的监视事件不完整</translation>
-    </message>
-    <message>
-        <source>%1 answers an authentication that was not asked for</source>
-        <translation>%1 响应了一个并未发出的认证请求</translation>
-    </message>
-    <message>
-        <source>%1 refuses the identity of scheme %2: %3</source>
-        <translation>%1 拒绝了 scheme %2 的身份：%3</translation>
-    </message>
-    <message>
-        <source>%1 answers request %2 out of its turn</source>
-        <translation>%1 响应请求 %2 的次序有误</translation>
-    </message>
-    <message>
-        <source>%1 sends a frame of %2 bytes</source>
-        <translation>%1 发来一个 %2 字节的帧</translation>
-    </message>
-    <message>
-        <source>the reply has %1 bytes, and the limit is %2: raise the limit, or ask for less at once</source>
-        <translation>响应有 %1 字节，上限是 %2：请提高上限，或一次少请求一些</translation>
-    </message>
-    <message>
-        <source>the request was given up</source>
-        <translation>请求已放弃</translation>
-    </message>
-    <message>
-        <source>the session was closed by us</source>
-        <translation>会话已由本端关闭</translation>
-    </message>
-    <message>
-        <source>%1 does not answer within %2 ms</source>
-        <translation>%1 在 %2 ms 内没有响应</translation>
-    </message>
-    <message>
-        <source>%1 takes the connection and says nothing. Is it ZooKeeper&apos;s client port, and does it speak TLS?</source>
-        <translation>%1 接受了连接却没有任何响应。它是 ZooKeeper 的客户端端口吗？它使用 TLS 吗？</translation>
-    </message>
-    <message>
-        <source>%1 has been silent for %2 ms</source>
-        <translation>%1 已有 %2 ms 没有响应</translation>
-    </message>
-    <message>
-        <source>%1 takes no writes, and %2 does: going there</source>
-        <translation>%1 不接受写入，而 %2 接受：转到那里</translation>
     </message>
     <message>
         <source>dataDir is missing; add a line such as dataDir=/var/lib/zookeeper</source>
         <translation>缺少 dataDir；请加入一行，例如 dataDir=/var/lib/zookeeper</translation>
     </message>
     <message>
-        <source>clientPortAddress is given without a port; add clientPort=2181</source>
-        <translation>给出了 clientPortAddress 却没有端口；请加入 clientPort=2181</translation>
-    </message>
-    <message>
-        <source>%1 is missing, which servers that stand together need; add a line such as %1%2</source>
-        <translation>缺少 %1，组成集群的服务器需要它；请加入一行，例如 %1%2</translation>
-    </message>
-    <message>
-        <source>%1: no client can connect to this server; add a line such as clientPort=2181%2</source>
-        <translation>%1：没有客户端能连接到此服务器；请加入一行，例如 clientPort=2181%2</translation>
-    </message>
-    <message>
-        <source>, or ;2181 to the line of server %1</source>
-        <translation>，或在服务器 %1 的行中加入 ;2181</translation>
-    </message>
-    <message>
-        <source>the least session timeout, %1 ms, is above the greatest, %2 ms; change minSessionTimeout or maxSessionTimeout (unset: 2 and 20 times tickTime)</source>
-        <translation>最小会话超时 %1 ms 大于最大会话超时 %2 ms；请更改 minSessionTimeout 或 maxSessionTimeout（未设置时为 tickTime 的 2 倍和 20 倍）</translation>
-    </message>
-    <message>
-        <source>every server listed is an observer; make at least one a participant</source>
-        <translation>列出的服务器都是观察者；请至少让一台作为 participant</translation>
-    </message>
-    <message>
-        <source>observers need a participant that does not run alone; add standaloneEnabled=false, or more participants</source>
-        <translation>观察者需要一台不单独运行的 participant；请加入 standaloneEnabled=false，或加入更多 participant</translation>
-    </message>
-    <message>
-        <source>only one server is listed; it runs alone (standaloneEnabled=false makes an ensemble of it)</source>
-        <translation>只列出了一台服务器；它会单独运行（standaloneEnabled=false 则使它成为集群）</translation>
-    </message>
-    <message>
-        <source>%1 participants bear no more failures than %2; an odd number is better</source>
-        <translation>%1 台 participant 能容忍的故障数并不比 %2 台多；最好使用奇数台</translation>
-    </message>
-    <message>
-        <source>weights count only in groups; add group lines, or remove the weights</source>
-        <translation>权重只在分组中有效；请加入 group 行，或移除权重</translation>
-    </message>
-    <message>
-        <source>there is no server %1 for this group; add its line, or remove it here</source>
-        <translation>此组没有服务器 %1；请加入它的行，或在此处移除它</translation>
-    </message>
-    <message>
-        <source>server %1 stands in no group although there are groups; add it to one</source>
-        <translation>已有分组，但服务器 %1 不在任何组中；请把它加入一个组</translation>
-    </message>
-    <message>
-        <source>port %1 of %2 is both %3 and %4; give one of them another</source>
-        <translation>%2 的端口 %1 既是%3又是%4；请给其中一个换一个端口</translation>
-    </message>
-    <message>
-        <source>secureClientPortAddress is given without a port; add secureClientPort=2281</source>
-        <translation>给出了 secureClientPortAddress 却没有端口；请加入 secureClientPort=2281</translation>
-    </message>
-    <message>
-        <source>TLS needs a key and a certificate; add ssl.keyStore.location=FILE, a PEM or PKCS12 file</source>
-        <translation>TLS 需要密钥和证书；请加入 ssl.keyStore.location=FILE，即一个 PEM 或 PKCS12 文件</translation>
-    </message>
-    <message>
-        <source>clients&apos; certificates could not be checked; add ssl.trustStore.location=FILE with the authorities that made them, or ssl.clientAuth=none</source>
-        <translation>无法检查客户端的证书；请加入 ssl.trustStore.location=FILE，其中包含颁发它们的机构，或加入 ssl.clientAuth=none</translation>
-    </message>
-    <message>
-        <source>secureClientPort is the clientPort; give it another number, or write client.portUnification=true in its place</source>
-        <translation>secureClientPort 与 clientPort 相同；请给它另一个端口号，或改写为 client.portUnification=true</translation>
-    </message>
-    <message>
-        <source>extendedTypesEnabled needs server ids up to %1, and this is server %2, whose session ids would look like TTLs; give it another id, or remove the key</source>
-        <translation>extendedTypesEnabled 要求服务器 id 不超过 %1，而这是服务器 %2，它的会话 id 会被当作 TTL；请给它另一个 id，或移除该配置项</translation>
-    </message>
-    <message>
-        <source>peerType does not count: the line of server %1 makes it %2</source>
-        <translation>peerType 不起作用：按服务器 %1 的行，它是%2</translation>
-    </message>
-    <message>
-        <source>an observer</source>
-        <translation>观察者</translation>
-    </message>
-    <message>
-        <source>a participant</source>
-        <translation>参与投票的服务器</translation>
-    </message>
-    <message>
-        <source>the client port here is not the one in the line of server %1; remove clientPort and clientPortAddress</source>
-        <translation>这里的客户端端口与服务器 %1 的行中的不同；请移除 clientPort 和 clientPortAddress</translation>
-    </message>
-    <message>
-        <source>a key has a value that it cannot have</source>
-        <translation>有一个配置项的值无效</translation>
-    </message>
-    <message>
-        <source>a key that must be there is not</source>
-        <translation>缺少一个必需的配置项</translation>
-    </message>
-    <message>
-        <source>two lines contradict each other</source>
-        <translation>有两行互相矛盾</translation>
-    </message>
-    <message>
-        <source>a line cannot be read</source>
-        <translation>有一行无法读取</translation>
-    </message>
-    <message>
         <source>unknown configuration error</source>
         <translation>未知的配置错误</translation>
     </message>
     <message>
-        <source>%1:%2: %3 %4</source>
-        <translation>%1:%2：%3 %4</translation>
-    </message>
-    <message>
-        <source>%1 is not a zoo.cfg: it names neither a server nor a clientPort; choose the file that ZooKeeper is started with</source>
-        <translation>%1 不是 zoo.cfg：其中既没有服务器也没有 clientPort；请选择启动 ZooKeeper 所用的文件</translation>
-    </message>
-    <message>
-        <source>is &quot;%1&quot;; write a port, such as 2181</source>
-        <translation>是“%1”；请写端口，例如 2181</translation>
-    </message>
-    <message>
-        <source>has no number; write server.1=host:2888:3888</source>
-        <translation>没有编号；请写 server.1=host:2888:3888</translation>
-    </message>
-    <message>
-        <source>%1: its servers stand in %2; choose that file</source>
-        <translation>%1：它的服务器在 %2 中；请选择那个文件</translation>
-    </message>
-    <message>
-        <source>%1: no clientPort is named; add clientPort=2181, or the port behind each server&apos;s line</source>
-        <translation>%1：没有给出 clientPort；请加入 clientPort=2181，或在每台服务器的行末加入端口</translation>
-    </message>
-    <message>
         <source>milliseconds</source>
-        <translation>毫秒数</translation>
-    </message>
-    <message>
-        <source>the unit of the limits between servers; a session lasts 2 to 20 of them</source>
-        <translation>服务器之间各项时限的单位；会话超时为 2 到 20 个 tick</translation>
+        <translation>毫秒</translation>
     </message>
     <message>
         <source>ticks</source>
         <translation>tick 数</translation>
     </message>
     <message>
-        <source>how long a server may take to follow a new leader; an ensemble needs it</source>
-        <translation>服务器跟上新 Leader 的时限；集群必须设置</translation>
-    </message>
-    <message>
-        <source>how far a server may fall behind its leader; an ensemble needs it</source>
-        <translation>服务器最多可以落后 Leader 多久；集群必须设置</translation>
-    </message>
-    <message>
-        <source>where snapshots lie, and logs too unless dataLogDir is given; each server needs its own</source>
-        <translation>快照所在的目录，未给出 dataLogDir 时日志也在这里；每台服务器需要自己的目录</translation>
-    </message>
-    <message>
-        <source>where the transaction log lies; a disk of its own makes writes faster</source>
-        <translation>事务日志所在的目录；放在单独的磁盘上，写入更快</translation>
-    </message>
-    <message>
-        <source>a port</source>
-        <translation>端口</translation>
-    </message>
-    <message>
-        <source>where clients connect in clear; 0: any free port</source>
-        <translation>客户端以明文连接的端口；0：任意空闲端口</translation>
-    </message>
-    <message>
-        <source>the one address of this machine at which clientPort listens</source>
-        <translation>clientPort 只在本机的这一个地址上监听</translation>
-    </message>
-    <message>
-        <source>where clients connect with TLS; 0: any free port</source>
-        <translation>客户端以 TLS 连接的端口；0：任意空闲端口</translation>
-    </message>
-    <message>
-        <source>the one address of this machine at which secureClientPort listens</source>
-        <translation>secureClientPort 只在本机的这一个地址上监听</translation>
-    </message>
-    <message>
-        <source>clientPort takes connections with TLS as well</source>
-        <translation>clientPort 同时接受 TLS 连接</translation>
-    </message>
-    <message>
-        <source>the file with this server&apos;s key and certificate</source>
-        <translation>包含此服务器密钥和证书的文件</translation>
-    </message>
-    <message>
-        <source>what opens ssl.keyStore.location</source>
-        <translation>打开 ssl.keyStore.location 的密码</translation>
-    </message>
-    <message>
-        <source>a file that holds this password; it goes before ssl.keyStore.password</source>
-        <translation>包含该密码的文件；优先于 ssl.keyStore.password</translation>
-    </message>
-    <message>
-        <source>PEM or PKCS12; unset: as the file&apos;s name or content says</source>
-        <translation>PEM 或 PKCS12；未设置：按文件名或内容判断</translation>
-    </message>
-    <message>
-        <source>the file with the authorities whose certificates clients may show</source>
-        <translation>包含受信任颁发机构的文件，客户端的证书须由它们颁发</translation>
-    </message>
-    <message>
-        <source>what opens ssl.trustStore.location</source>
-        <translation>打开 ssl.trustStore.location 的密码</translation>
-    </message>
-    <message>
-        <source>a file that holds this password; it goes before ssl.trustStore.password</source>
-        <translation>包含该密码的文件；优先于 ssl.trustStore.password</translation>
-    </message>
-    <message>
-        <source>what is spoken: TLSv1.2, TLSv1.3 or both, with a comma between</source>
-        <translation>使用的协议：TLSv1.2、TLSv1.3 或两者，以逗号分隔</translation>
-    </message>
-    <message>
-        <source>the newest that is spoken, where ssl.enabledProtocols does not say it</source>
-        <translation>未设置 ssl.enabledProtocols 时，所用的最高协议版本</translation>
-    </message>
-    <message>
-        <source>names of the IANA or of OpenSSL, with commas between; unset: OpenSSL&apos;s choice</source>
-        <translation>IANA 或 OpenSSL 的名称，以逗号分隔；未设置：由 OpenSSL 选择</translation>
-    </message>
-    <message>
-        <source>whether a client shows a certificate: need, want or none</source>
-        <translation>客户端是否出示证书：need、want 或 none</translation>
-    </message>
-    <message>
-        <source>is not known here; write x509, or remove the line</source>
-        <translation>在这里不受支持；请写 x509，或移除该行</translation>
-    </message>
-    <message>
-        <source>who looks at clients&apos; certificates</source>
-        <translation>由谁检查客户端的证书</translation>
-    </message>
-    <message>
-        <source>of the side that connects: the certificate must be made out to the host it called</source>
-        <translation>针对发起连接的一方：对方的证书必须颁发给所连接的主机</translation>
-    </message>
-    <message>
-        <source>the milliseconds that a client has to agree on TLS</source>
-        <translation>客户端完成 TLS 协商可用的毫秒数</translation>
-    </message>
-    <message>
-        <source>keys and certificates are read anew once their files have changed</source>
-        <translation>密钥和证书的文件更改后会重新读取</translation>
-    </message>
-    <message>
-        <source>a number of connections, 0 for no limit,</source>
-        <translation>连接数（0 表示无限制）</translation>
-    </message>
-    <message>
-        <source>how many clients may be connected, in all</source>
-        <translation>总共可以连接多少个客户端</translation>
-    </message>
-    <message>
-        <source>a number of handshakes, -1 for no limit,</source>
-        <translation>握手数（-1 表示无限制）</translation>
-    </message>
-    <message>
-        <source>how many clients may be agreeing on TLS at once</source>
-        <translation>可以同时进行 TLS 协商的客户端数</translation>
-    </message>
-    <message>
         <source>bytes</source>
         <translation>字节</translation>
     </message>
     <message>
-        <source>how large all large requests under way may be together</source>
-        <translation>处理中的大请求合计最多有多大</translation>
-    </message>
-    <message>
-        <source>bytes, -1 for no large requests,</source>
-        <translation>字节数（-1 表示不允许大请求）</translation>
-    </message>
-    <message>
-        <source>is not possible; give bytes, or -1 for no large requests</source>
-        <translation>不可用；请给出字节数，或用 -1 表示不允许大请求</translation>
-    </message>
-    <message>
-        <source>the bytes above which a request is large; -1: none is</source>
-        <translation>超过多少字节的请求算作大请求；-1：不区分大请求</translation>
-    </message>
-    <message>
-        <source>a weight</source>
-        <translation>权重</translation>
-    </message>
-    <message>
-        <source>a number of tokens, 0 for no limit,</source>
-        <translation>令牌数（0 表示无限制）</translation>
-    </message>
-    <message>
-        <source>how many sessions may be opened at once before others are refused</source>
-        <translation>一次最多可以建立多少会话，超过则拒绝</translation>
-    </message>
-    <message>
-        <source>how often connection_throttle_tokens are filled up</source>
-        <translation>connection_throttle_tokens 多久补充一次</translation>
-    </message>
-    <message>
-        <source>a number of tokens</source>
-        <translation>令牌数</translation>
-    </message>
-    <message>
-        <source>how many tokens come back each time</source>
-        <translation>每次补充多少令牌</translation>
-    </message>
-    <message>
-        <source>between two changes of the chance that a new session is refused; -1: none is refused by chance</source>
-        <translation>新会话被拒绝的概率每隔多久调整一次；-1：不按概率拒绝</translation>
-    </message>
-    <message>
-        <source>how much this chance rises while there are no tokens, from 0 to 1</source>
-        <translation>没有令牌时，该概率每次上升多少，从 0 到 1</translation>
-    </message>
-    <message>
-        <source>how much this chance falls while there are enough tokens, from 0 to 1</source>
-        <translation>令牌充足时，该概率每次下降多少，从 0 到 1</translation>
-    </message>
-    <message>
-        <source>which share of the tokens is enough, from 0 to 1</source>
-        <translation>剩余令牌的比例达到多少算作充足，从 0 到 1</translation>
-    </message>
-    <message>
-        <source>a session takes as many tokens as it weighs</source>
-        <translation>会话按其权重占用令牌</translation>
-    </message>
-    <message>
-        <source>the tokens that a new session takes</source>
-        <translation>新会话占用的令牌数</translation>
-    </message>
-    <message>
-        <source>the tokens that a local session takes; there are none</source>
-        <translation>本地会话占用的令牌数；这里没有本地会话</translation>
-    </message>
-    <message>
-        <source>the tokens that a session takes which comes back</source>
-        <translation>重新连接的会话占用的令牌数</translation>
-    </message>
-    <message>
-        <source>a number of requests, 0 for no limit,</source>
-        <translation>请求数（0 表示无限制）</translation>
-    </message>
-    <message>
-        <source>how many requests may be under way before others wait</source>
-        <translation>最多同时处理多少请求，其余的等待</translation>
-    </message>
-    <message>
-        <source>a request that waited is dropped where its connection is gone</source>
-        <translation>请求等待期间连接已断开，则丢弃该请求</translation>
-    </message>
-    <message>
-        <source>a request that waited for longer than its session lasts is dropped, too</source>
-        <translation>等待时间超过会话超时的请求也丢弃</translation>
-    </message>
-    <message>
-        <source>a number of connections</source>
-        <translation>连接数</translation>
-    </message>
-    <message>
-        <source>clients that the system lets wait for the server to take them; -1: the system&apos;s choice</source>
-        <translation>系统允许多少客户端排队等待服务器接受；-1：由系统决定</translation>
-    </message>
-    <message>
-        <source>how many clients may be connected from one address</source>
-        <translation>一个地址可以连接多少个客户端</translation>
-    </message>
-    <message>
-        <source>the shortest time that a client can ask for its session; -1: 2 ticks</source>
-        <translation>客户端可以请求的最短会话超时；-1：2 个 tick</translation>
-    </message>
-    <message>
-        <source>the longest time that a client can ask for; -1: 20 ticks</source>
-        <translation>客户端可以请求的最长会话超时；-1：20 个 tick</translation>
-    </message>
-    <message>
-        <source>the four-letter words that are answered, with commas between; *: all</source>
-        <translation>会响应的四字命令，以逗号分隔；*：全部</translation>
-    </message>
-    <message>
-        <source>a number of snapshots</source>
-        <translation>快照数</translation>
-    </message>
-    <message>
-        <source>how many snapshots are kept, with the logs that go with them, when old files are removed</source>
-        <translation>移除旧文件时保留多少个快照及其对应的日志</translation>
-    </message>
-    <message>
         <source>kilobytes</source>
-        <translation>KB 数</translation>
-    </message>
-    <message>
-        <source>by how much a log file grows at a time</source>
-        <translation>日志文件每次增长多少</translation>
-    </message>
-    <message>
-        <source>a number of transactions</source>
-        <translation>事务数</translation>
-    </message>
-    <message>
-        <source>after how many transactions a snapshot is written</source>
-        <translation>每多少个事务写一次快照</translation>
-    </message>
-    <message>
-        <source>the largest request, and so the largest value of a znode</source>
-        <translation>请求的最大大小，因而也是节点值的最大大小</translation>
-    </message>
-    <message>
-        <source>a write is answered once it is safe on the disk; without it a power cut can lose some</source>
-        <translation>写入落盘之后才响应；关闭后，断电可能丢失一部分写入</translation>
-    </message>
-    <message>
-        <source>servers compare digests of their trees, and so notice a difference</source>
-        <translation>各服务器比较树的摘要，以发现不一致</translation>
-    </message>
-    <message>
-        <source>znodes may have a time to live</source>
-        <translation>节点可以有存活时间</translation>
-    </message>
-    <message>
-        <source>what goes beyond a hard quota is refused</source>
-        <translation>超出硬配额的写入会被拒绝</translation>
-    </message>
-    <message>
-        <source>how often empty containers and znodes whose time is over are looked for</source>
-        <translation>多久查找一次空的容器节点和存活时间已过的节点</translation>
-    </message>
-    <message>
-        <source>a number of znodes</source>
-        <translation>节点数</translation>
-    </message>
-    <message>
-        <source>how many empty containers and such znodes are removed in a minute</source>
-        <translation>每分钟最多移除多少个空的容器节点和存活时间已过的节点</translation>
-    </message>
-    <message>
-        <source>after which time a container goes that never had a child; 0: never</source>
-        <translation>从未有过子节点的容器节点多久之后移除；0：从不</translation>
-    </message>
-    <message>
-        <source>user:digest of who may do everything</source>
-        <translation>可以做任何事的用户，写作 user:digest</translation>
-    </message>
-    <message>
-        <source>how passwords are hashed: SHA1, MD5, or SHA-256 and SHA3-256, either with 224, 384 or 512 too</source>
-        <translation>密码的摘要算法：SHA1、MD5，或 SHA-256 和 SHA3-256，后两者也可用 224、384 或 512</translation>
-    </message>
-    <message>
-        <source>the name in the certificate of who may do everything</source>
-        <translation>可以做任何事的用户，写其证书中的名称</translation>
-    </message>
-    <message>
-        <source>names a Java class, which cannot be loaded here; remove the line</source>
-        <translation>给出的是 Java 类，这里无法加载；请移除该行</translation>
-    </message>
-    <message>
-        <source>ACLs may name certificates; it is so wherever clients speak TLS</source>
-        <translation>ACL 可以指定证书；只要客户端使用 TLS 就是如此</translation>
-    </message>
-    <message>
-        <source>without a quorum, clients that allow it can still read</source>
-        <translation>不足法定人数时，允许这样做的客户端仍可读取</translation>
-    </message>
-    <message>
-        <source>the other servers may reach this one at every address of its machine</source>
-        <translation>其他服务器可以通过本机的每个地址访问此服务器</translation>
-    </message>
-    <message>
-        <source>attempts, 0 for no limit,</source>
-        <translation>尝试次数（0 表示无限制）</translation>
-    </message>
-    <message>
-        <source>how often a server looks for its own name at its start before it gives up</source>
-        <translation>服务器启动时最多尝试解析自己的主机名多少次，之后放弃</translation>
-    </message>
-    <message>
-        <source>an observer keeps logs and snapshots, and so starts faster</source>
-        <translation>观察者保留日志和快照，因此启动更快</translation>
-    </message>
-    <message>
-        <source>another name of syncEnabled, which goes before it</source>
-        <translation>syncEnabled 的另一个名称，优先于它</translation>
-    </message>
-    <message>
-        <source>kilobytes, 0 for no limit,</source>
-        <translation>KB（0 表示无限制）</translation>
-    </message>
-    <message>
-        <source>after how many kilobytes of transactions a snapshot is written</source>
-        <translation>每多少 KB 的事务写一次快照</translation>
-    </message>
-    <message>
-        <source>kilobytes, -1 for no limit,</source>
-        <translation>KB（-1 表示无限制）</translation>
-    </message>
-    <message>
-        <source>how large one log file grows</source>
-        <translation>一个日志文件最大多大</translation>
-    </message>
-    <message>
-        <source>a write to the disk that takes longer is warned of</source>
-        <translation>写磁盘超过这个时间就发出警告</translation>
-    </message>
-    <message>
-        <source>a number of requests</source>
-        <translation>请求数</translation>
-    </message>
-    <message>
-        <source>how many requests of all clients may wait for their answers</source>
-        <translation>所有客户端合计最多有多少请求在等待响应</translation>
-    </message>
-    <message>
-        <source>a number of transactions, 0 for no limit,</source>
-        <translation>事务数（0 表示无限制）</translation>
-    </message>
-    <message>
-        <source>how many transactions go to the disk at once</source>
-        <translation>一次写入磁盘的事务数</translation>
-    </message>
-    <message>
-        <source>how long a write waits for others, to go to the disk with them</source>
-        <translation>写入最多等待多久，以便与其他写入一起落盘</translation>
-    </message>
-    <message>
-        <source>after which silence a server tells its vote again</source>
-        <translation>多久没有新消息就重发选票</translation>
-    </message>
-    <message>
-        <source>the longest such silence: it doubles each time</source>
-        <translation>重发间隔的上限：间隔每次加倍</translation>
-    </message>
-    <message>
-        <source>how long a server tries to reach its leader; 0: initLimit</source>
-        <translation>服务器尝试连接 Leader 的时限；0：按 initLimit</translation>
-    </message>
-    <message>
-        <source>how long a server tries to reach another for an election</source>
-        <translation>选举时，服务器尝试连接另一台服务器的时限</translation>
-    </message>
-    <message>
-        <source>after which time a connection is closed that has asked for no session</source>
-        <translation>连接多久没有请求会话就关闭</translation>
-    </message>
-    <message>
-        <source>how snapshots are written: gz or snappy; unset: as they are</source>
-        <translation>快照如何写入：gz 或 snappy；未设置：不压缩</translation>
-    </message>
-    <message>
-        <source>a snapshot says up to which transaction it goes, as 3.9 reads it</source>
-        <translation>在快照中记录它包含到哪个事务，供 3.9 读取</translation>
-    </message>
-    <message>
-        <source>directories for the data are made where there are none</source>
-        <translation>数据目录不存在时自动创建</translation>
-    </message>
-    <message>
-        <source>a server without data is a new one; false: it has lost its disk</source>
-        <translation>没有数据的服务器视为新服务器；false：视为丢失了磁盘</translation>
-    </message>
-    <message>
-        <source>logs without a snapshot are taken for the whole history, as 3.4 left them</source>
-        <translation>把没有快照的日志视为完整的历史，例如 3.4 留下的日志</translation>
-    </message>
-    <message>
-        <source>clients may log in with user and password</source>
-        <translation>客户端可以用用户名和密码登录</translation>
-    </message>
-    <message>
-        <source>everybody may do everything</source>
-        <translation>任何人都可以做任何事</translation>
-    </message>
-    <message>
-        <source>the leader of an ensemble takes clients too</source>
-        <translation>集群的 Leader 也接受客户端</translation>
-    </message>
-    <message>
-        <source>the system looks after quiet connections between servers</source>
-        <translation>由操作系统为服务器之间的空闲连接保活</translation>
-    </message>
-    <message>
-        <source>the system looks after quiet connections of clients</source>
-        <translation>由操作系统为客户端的空闲连接保活</translation>
-    </message>
-    <message>
-        <source>the AdminServer runs: commands over HTTP</source>
-        <translation>运行 AdminServer：通过 HTTP 执行命令</translation>
-    </message>
-    <message>
-        <source>the address at which the AdminServer listens</source>
-        <translation>AdminServer 监听的地址</translation>
-    </message>
-    <message>
-        <source>the port of the AdminServer; 0: any free one</source>
-        <translation>AdminServer 的端口；0：任意空闲端口</translation>
-    </message>
-    <message>
-        <source>the path of the AdminServer before the name of a command</source>
-        <translation>AdminServer 的路径中，命令名之前的部分</translation>
-    </message>
-    <message>
-        <source>after which silence the AdminServer closes a connection</source>
-        <translation>连接空闲多久之后由 AdminServer 关闭</translation>
-    </message>
-    <message>
-        <source>how long the AdminServer waits between two snapshots</source>
-        <translation>AdminServer 两次生成快照之间的最短间隔</translation>
-    </message>
-    <message>
-        <source>the AdminServer takes snapshots when it is asked to</source>
-        <translation>允许通过 AdminServer 生成快照</translation>
-    </message>
-    <message>
-        <source>metrics for Prometheus, with org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider</source>
-        <translation>Prometheus 指标，需使用 org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider</translation>
-    </message>
-    <message>
-        <source>the address at which Prometheus asks</source>
-        <translation>供 Prometheus 抓取指标的地址</translation>
-    </message>
-    <message>
-        <source>the port at which Prometheus asks; 0: any free one</source>
-        <translation>供 Prometheus 抓取指标的端口；0：任意空闲端口</translation>
-    </message>
-    <message>
-        <source>observer or participant; the line of the server itself decides</source>
-        <translation>observer 或 participant；以服务器自己的 server 行为准</translation>
-    </message>
-    <message>
-        <source>a server that is listed alone runs alone; false: it is an ensemble, which others can join</source>
-        <translation>只列出一台服务器时，它单独运行；false：它是一个集群，其他服务器可以加入</translation>
-    </message>
-    <message>
-        <source>is not possible; 3 is the only one left</source>
-        <translation>不可用；只剩下 3 可选</translation>
-    </message>
-    <message>
-        <source>how a leader is elected</source>
-        <translation>如何选举 Leader</translation>
-    </message>
-    <message>
-        <source>the file with the server, group and weight lines</source>
-        <translation>包含 server、group 和 weight 行的文件</translation>
-    </message>
-    <message>
-        <source>how new the server, group and weight lines are: a hexadecimal number</source>
-        <translation>server、group 和 weight 行的新旧程度：一个十六进制数</translation>
-    </message>
-    <message>
-        <source>has no id; write server.N with a number from 0 up</source>
-        <translation>没有 id；请写 server.N，N 是从 0 开始的数字</translation>
-    </message>
-    <message>
-        <source>a server of the ensemble: host:quorumPort:electionPort, then :observer where it is one, then ;clientPort</source>
-        <translation>集群中的一台服务器：host:quorumPort:electionPort，若是观察者则再加 :observer，然后是 ;clientPort</translation>
-    </message>
-    <message>
-        <source>has no id; write group.N with a number from 0 up</source>
-        <translation>没有 id；请写 group.N，N 是从 0 开始的数字</translation>
-    </message>
-    <message>
-        <source>the servers of a group, with colons between; a majority of most groups decides</source>
-        <translation>一个组的服务器，以冒号分隔；过半数的组各有过半数同意才算通过</translation>
-    </message>
-    <message>
-        <source>has no id; write weight.N with the id of a server</source>
-        <translation>没有 id；请写 weight.N，N 是一台服务器的 id</translation>
-    </message>
-    <message>
-        <source>how much a server&apos;s vote counts in its group</source>
-        <translation>服务器的选票在其组中的权重</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; in %2 is no four-letter word</source>
-        <translation>%2 中的“%1”不是四字命令</translation>
-    </message>
-    <message>
-        <source>%1 cannot be none: mntr and the AdminServer tell the metrics all the same</source>
-        <translation>%1 不能是 none：mntr 和 AdminServer 同样会给出指标</translation>
-    </message>
-    <message>
-        <source>is not built in; write %1, or remove the line</source>
-        <translation>没有内置；请写 %1，或移除该行</translation>
-    </message>
-    <message>
-        <source>is neither observer nor participant; write one of them</source>
-        <translation>既不是 observer 也不是 participant；请写其中之一</translation>
+        <translation>KB</translation>
     </message>
     <message>
         <source>%1: server %2 is listed twice; remove one of the lines</source>
         <translation>%1：服务器 %2 列出了两次；请移除其中一行</translation>
     </message>
     <message>
-        <source>is not a list of servers; write their ids with colons between, such as 1:2:3</source>
-        <translation>不是服务器列表；请写出它们的 id，以冒号分隔，例如 1:2:3</translation>
-    </message>
-    <message>
-        <source>%1: server %2 stands in group %3 already; a server has one group</source>
-        <translation>%1：服务器 %2 已在组 %3 中；一台服务器只有一个组</translation>
-    </message>
-    <message>
-        <source>a remark stands on a line of its own, which begins with #; write %1</source>
-        <translation>注释要单独成行，以 # 开头；请写 %1</translation>
-    </message>
-    <message>
-        <source>write the name without quotation marks</source>
-        <translation>请去掉名称的引号</translation>
-    </message>
-    <message>
-        <source>%1 must stand in the dynamicConfigFile, %2; move it there, or remove the line dynamicConfigFile</source>
-        <translation>%1 必须放在 dynamicConfigFile %2 中；请移到那里，或移除 dynamicConfigFile 行</translation>
-    </message>
-    <message>
-        <source>%1: there is no file %2; correct dynamicConfigFile, or remove it and write the servers into this file%3</source>
-        <translation>%1：没有文件 %2；请更正 dynamicConfigFile，或移除它并把服务器写入此文件%3</translation>
-    </message>
-    <message>
-        <source> (the name counts from where the server is started)</source>
-        <translation>（相对路径从启动服务器时所在的目录算起）</translation>
-    </message>
-    <message>
-        <source>cannot stand here: the version is the ending of this file&apos;s name</source>
-        <translation>不能放在这里：版本是此文件名的结尾</translation>
-    </message>
-    <message>
-        <source>cannot stand here, but only server, group and weight lines; move it to %1</source>
-        <translation>不能放在这里，这里只能有 server、group 和 weight 行；请把它移到 %1</translation>
-    </message>
-    <message>
-        <source>names no directory; write its path</source>
-        <translation>没有给出目录；请写出它的路径</translation>
-    </message>
-    <message>
-        <source>%1: Apache ZooKeeper reads this name as %2, and there is data there%3</source>
-        <translation>%1：Apache ZooKeeper 把此名称读作 %2，而那里有数据%3</translation>
-    </message>
-    <message>
-        <source>; this server uses %1, which has data too</source>
-        <translation>；此服务器使用 %1，其中也有数据</translation>
-    </message>
-    <message>
-        <source>, which this server uses</source>
-        <translation>，此服务器使用它</translation>
-    </message>
-    <message>
-        <source>%1 is missing; write into it which of the servers in %2 this one is, such as %3</source>
-        <translation>缺少 %1；请在其中写明 %2 中的哪一台服务器是本机，例如 %3</translation>
-    </message>
-    <message>
-        <source>%1 must hold nothing but the number of this server, from 0 up%2</source>
-        <translation>%1 中只能有此服务器的编号，从 0 开始%2</translation>
-    </message>
-    <message>
-        <source>: %1</source>
-        <translation>：%1</translation>
-    </message>
-    <message>
-        <source>%1 says that this is server %2, but %3 has no line server.%2; correct one of the two</source>
-        <translation>按 %1，这是服务器 %2，但 %3 中没有 server.%2 行；请更正其中之一</translation>
-    </message>
-    <message>
-        <source>%1: %2 %3</source>
-        <translation>%1：%2 %3</translation>
-    </message>
-    <message>
-        <source>%1: write the value without quotation marks</source>
-        <translation>%1：请去掉值的引号</translation>
-    </message>
-    <message>
-        <source>%1 %2%3</source>
-        <translation>%1 %2%3</translation>
-    </message>
-    <message>
-        <source>; a remark stands on a line of its own, which begins with #</source>
-        <translation>；注释要单独成行，以 # 开头</translation>
-    </message>
-    <message>
-        <source>%1=%2 is below %3, and counts as %3</source>
-        <translation>%1=%2 低于 %3，按 %3 计</translation>
-    </message>
-    <message>
-        <source>is not possible; give %1 from %2 to %3</source>
-        <translation>不可用；请给出%1，从 %2 到 %3</translation>
-    </message>
-    <message>
-        <source>is neither true nor false; write one of them</source>
-        <translation>既不是 true 也不是 false；请写其中之一</translation>
-    </message>
-    <message>
-        <source>%1=%2 counts as %3: only %4</source>
-        <translation>%1=%2 按 %3 计：只有 %4</translation>
-    </message>
-    <message>
-        <source>%1 turns it off</source>
-        <translation>%1 会关闭它</translation>
-    </message>
-    <message>
-        <source>%1 turns it on</source>
-        <translation>%1 会启用它</translation>
-    </message>
-    <message>
         <source>%1 has no effect: %2</source>
         <translation>%1 不起作用：%2</translation>
-    </message>
-    <message>
-        <source>%1: %2 stands in line %3 already with another value; give each server a number of its own, or remove one of the two</source>
-        <translation>%1：%2 在第 %3 行已有另一个值；请给每台服务器一个自己的编号，或移除两者之一</translation>
-    </message>
-    <message>
-        <source>%1: %2 stands in line %3 too, with another value; the last one counts</source>
-        <translation>%1：%2 在第 %3 行也有，值不同；以最后一个为准</translation>
-    </message>
-    <message>
-        <source>%1 does not count: %2 has it too</source>
-        <translation>%1 不起作用：%2 也有它</translation>
-    </message>
-    <message>
-        <source>%1=%2 does not count: %3 says %4</source>
-        <translation>%1=%2 不起作用：%3 中是 %4</translation>
-    </message>
-    <message>
-        <source>%1 is a full-width character; write %2</source>
-        <translation>%1 是全角字符；请写 %2</translation>
     </message>
     <message>
         <source>%1:%2: %3</source>
         <translation>%1:%2：%3</translation>
     </message>
     <message>
-        <source>%1:%2: this line %3</source>
-        <translation>%1:%2：此行%3</translation>
-    </message>
-    <message>
-        <source>%1; write host:quorumPort:electionPort, then :observer where it is one, then ;clientPort where it says its client port</source>
-        <translation>%1；请写 host:quorumPort:electionPort，若是观察者则再加 :observer，若要给出客户端端口则再加 ;clientPort</translation>
-    </message>
-    <message>
-        <source>names several addresses, which this server cannot use yet; give one</source>
-        <translation>给出了多个地址，此服务器还不能使用；请只给一个</translation>
-    </message>
-    <message>
-        <source>has brackets that do not match</source>
-        <translation>方括号不匹配</translation>
-    </message>
-    <message>
-        <source>does not have a host, a quorum port and an election port</source>
-        <translation>没有同时给出主机、quorum 端口和选举端口</translation>
-    </message>
-    <message>
-        <source>has no host</source>
-        <translation>没有主机</translation>
-    </message>
-    <message>
-        <source>has the quorum port &quot;%1&quot;, which is no number from 1 to 65535</source>
-        <translation>的 quorum 端口是“%1”，它不是 1 到 65535 的数字</translation>
-    </message>
-    <message>
-        <source>has the election port &quot;%1&quot;, which is no number from 1 to 65535</source>
-        <translation>的选举端口是“%1”，它不是 1 到 65535 的数字</translation>
-    </message>
-    <message>
-        <source>has the role &quot;%1&quot;; write participant or observer</source>
-        <translation>的角色是“%1”；请写 participant 或 observer</translation>
-    </message>
-    <message>
-        <source>has no client port from 1 to 65535 behind the semicolon</source>
-        <translation>的分号后面没有 1 到 65535 的客户端端口</translation>
-    </message>
-    <message>
-        <source>TLS is spoken with clients only</source>
-        <translation>TLS 只用于与客户端通信</translation>
-    </message>
-    <message>
-        <source>TLS between servers is not built</source>
-        <translation>未实现服务器之间的 TLS</translation>
-    </message>
-    <message>
-        <source>SASL is not built</source>
-        <translation>未实现 SASL</translation>
-    </message>
-    <message>
-        <source>a server runs on one thread, and its disk on another: there is no pool to size</source>
-        <translation>服务器用一个线程，磁盘用另一个线程：没有需要设置大小的线程池</translation>
-    </message>
-    <message>
-        <source>answers are encoded straight from the tree: there is no cache to bound</source>
-        <translation>响应直接由树编码：没有需要限制大小的缓存</translation>
-    </message>
-    <message>
-        <source>reconfiguration is not built; change the servers&apos; files, and start the servers again</source>
-        <translation>未实现重新配置；请更改服务器的文件，然后重新启动服务器</translation>
-    </message>
-    <message>
-        <source>there is no JVM</source>
-        <translation>没有 JVM</translation>
-    </message>
-    <message>
-        <source>a server has one address here</source>
-        <translation>这里的服务器只有一个地址</translation>
-    </message>
-    <message>
-        <source>local sessions are not built; every session is global</source>
-        <translation>未实现本地会话；所有会话都是全局的</translation>
-    </message>
-    <message>
-        <source>there is one table of watches, cleaned at once</source>
-        <translation>监视只有一张表，失效的监视立即清理</translation>
-    </message>
-    <message>
-        <source>followers do not feed observers; each observer follows the leader</source>
-        <translation>Follower 不为观察者提供数据；每个观察者都跟随 Leader</translation>
-    </message>
-    <message>
-        <source>a request of a learner takes one way here</source>
-        <translation>这里 learner 的请求只有一条处理路径</translation>
-    </message>
-    <message>
-        <source>nothing that this server sends or closes blocks</source>
-        <translation>此服务器发送数据和关闭连接都不会阻塞</translation>
-    </message>
-    <message>
-        <source>buffers grow as they are needed</source>
-        <translation>缓冲区按需增长</translation>
-    </message>
-    <message>
-        <source>what is measured waits in no queue</source>
-        <translation>指标数据不经过队列</translation>
-    </message>
-    <message>
-        <source>quantiles are of everything since the start, or since srst</source>
-        <translation>分位数是自启动或自 srst 以来全部数据的</translation>
-    </message>
-    <message>
-        <source>the oracle of two servers is not built: a quorum of them would need both</source>
-        <translation>未实现两台服务器的 oracle：两台服务器的法定人数需要两台都在</translation>
-    </message>
-    <message>
-        <source>restore is refused; see the AdminServer&apos;s commands</source>
-        <translation>拒绝 restore；请参阅 AdminServer 的命令</translation>
-    </message>
-    <message>
-        <source>the AdminServer speaks HTTP/1.1 and 1.0</source>
-        <translation>AdminServer 使用 HTTP/1.1 和 1.0</translation>
-    </message>
-    <message>
-        <source>TTL znodes have the form that 3.5.4 and later give them</source>
-        <translation>TTL 节点采用 3.5.4 及以后版本的形式</translation>
-    </message>
-    <message>
-        <source>the disk is given what has gathered as soon as it may be</source>
-        <translation>一旦允许，就把已积累的写入交给磁盘</translation>
-    </message>
-    <message>
-        <source>a request that waits is let in as soon as there is room</source>
-        <translation>一有空位，等待的请求就会放行</translation>
-    </message>
-    <message>
-        <source>request_throttle_max_requests=0 turns it off</source>
-        <translation>request_throttle_max_requests=0 会关闭它</translation>
-    </message>
-    <message>
-        <source>a server that stops lets nothing more in</source>
-        <translation>服务器停止过程中不再放行任何请求</translation>
-    </message>
-    <message>
-        <source>what a closed connection sent and nobody has begun is dropped</source>
-        <translation>已关闭的连接发来而尚未开始处理的内容会被丢弃</translation>
-    </message>
-    <message>
-        <source>requests wait at the door, and fail nowhere for that</source>
-        <translation>请求在入口处等待，不会因此失败</translation>
-    </message>
-    <message>
-        <source>a connection of the election port is kept for as long as it stands</source>
-        <translation>选举端口的连接只要存在就一直保留</translation>
-    </message>
-    <message>
-        <source>a leader waits initLimit ticks for its quorum</source>
-        <translation>Leader 等待法定人数的时限是 initLimit 个 tick</translation>
-    </message>
-    <message>
-        <source>snapshots for learners are streamed piece by piece, all at once</source>
-        <translation>发给各 learner 的快照分段传输，同时进行</translation>
-    </message>
-    <message>
-        <source>an observer dials again at once, and then more slowly</source>
-        <translation>观察者先立即重新连接，之后逐渐放慢</translation>
-    </message>
-    <message>
-        <source>an observer waits for nothing before it votes</source>
-        <translation>观察者投票之前不等待任何条件</translation>
-    </message>
-    <message>
-        <source>a learner gets a snapshot where it lacks too much for a DIFF</source>
-        <translation>缺少太多而无法用 DIFF 时，learner 会收到快照</translation>
-    </message>
-    <message>
-        <source>a learner waits longer after each failure</source>
-        <translation>learner 每次失败后等待更久</translation>
-    </message>
-    <message>
-        <source>N_ack_latency always samples one transaction in a thousand</source>
-        <translation>N_ack_latency 总是从每一千个事务中抽样一个</translation>
-    </message>
-    <message>
-        <source>there is no Netty</source>
-        <translation>没有 Netty</translation>
-    </message>
-    <message>
-        <source>there is one way to take connections</source>
-        <translation>接受连接只有一种方式</translation>
-    </message>
-    <message>
-        <source>a transaction may be as large as its request made it</source>
-        <translation>事务的大小由它的请求决定，没有另外的上限</translation>
-    </message>
-    <message>
-        <source>a request is judged where it becomes a transaction</source>
-        <translation>请求在转换为事务时进行检查</translation>
-    </message>
-    <message>
-        <source>the ip scheme goes by the address that a connection comes from</source>
-        <translation>ip scheme 以连接的来源地址为准</translation>
-    </message>
-    <message>
-        <source>enforce.auth.enabled is not built</source>
-        <translation>未实现 enforce.auth.enabled</translation>
-    </message>
-    <message>
-        <source>the ensemble authentication scheme is not built</source>
-        <translation>未实现集群认证的 scheme</translation>
-    </message>
-    <message>
-        <source>the audit log is not built</source>
-        <translation>未实现审计日志</translation>
-    </message>
-    <message>
-        <source>revoked certificates are not looked up; give them an authority of their own</source>
-        <translation>不查询已吊销的证书；请为证书使用单独的颁发机构</translation>
-    </message>
-    <message>
-        <source>names in clients&apos; certificates are not compared with where the clients are</source>
-        <translation>不会把客户端证书中的名称与客户端的地址比较</translation>
-    </message>
-    <message>
-        <source>a Java class cannot be loaded here</source>
-        <translation>这里无法加载 Java 类</translation>
-    </message>
-    <message>
-        <source>the trace of a server tells the same</source>
-        <translation>服务器的跟踪信息提供同样的内容</translation>
-    </message>
-    <message>
-        <source>read_per_namespace and write_per_namespace tell of paths</source>
-        <translation>read_per_namespace 和 write_per_namespace 会给出各路径的情况</translation>
-    </message>
-    <message>
-        <source>is not possible; give a number from 0 to 1</source>
-        <translation>不可用；请给出从 0 到 1 的数字</translation>
-    </message>
-    <message>
-        <source>is no path; write one such as /commands</source>
-        <translation>不是路径；请写成 /commands 这样</translation>
-    </message>
-    <message>
-        <source>is no method; write gz or snappy, or nothing for snapshots as they are</source>
-        <translation>不是压缩方式；请写 gz 或 snappy，或留空表示不压缩快照</translation>
-    </message>
-    <message>
-        <source>is no version; write a hexadecimal number, or remove the line</source>
-        <translation>不是版本；请写十六进制数，或移除该行</translation>
-    </message>
-    <message>
-        <source>must be user:digest; make one with Apache&apos;s DigestAuthenticationProvider or viv</source>
-        <translation>必须是 user:digest；请用 Apache 的 DigestAuthenticationProvider 或 viv 生成</translation>
-    </message>
-    <message>
-        <source>is not known here; write SHA1, SHA-256 or SHA3-256, or either with 224, 384 or 512, or MD5</source>
-        <translation>在这里不受支持；请写 SHA1、SHA-256 或 SHA3-256（后两者也可用 224、384 或 512），或 MD5</translation>
-    </message>
-    <message>
-        <source>is a format of Java&apos;s own, which is not read here; convert the file with keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12, and name that one</source>
-        <translation>是 Java 自己的格式，这里不读取；请用 keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12 转换该文件，并指定转换后的文件</translation>
-    </message>
-    <message>
-        <source>is no format of key stores; write PEM or PKCS12</source>
-        <translation>不是密钥库的格式；请写 PEM 或 PKCS12</translation>
-    </message>
-    <message>
-        <source>names no protocol; write TLSv1.2, TLSv1.3 or both</source>
-        <translation>没有给出协议；请写 TLSv1.2、TLSv1.3 或两者</translation>
-    </message>
-    <message>
-        <source>names a protocol that is not spoken here; write TLSv1.2, TLSv1.3 or both</source>
-        <translation>给出了这里不使用的协议；请写 TLSv1.2、TLSv1.3 或两者</translation>
-    </message>
-    <message>
-        <source>is no protocol that is spoken here; write TLSv1.3 or TLSv1.2</source>
-        <translation>不是这里使用的协议；请写 TLSv1.3 或 TLSv1.2</translation>
-    </message>
-    <message>
-        <source>is none of need, want and none; write one of them</source>
-        <translation>不是 need、want 或 none；请写其中之一</translation>
-    </message>
-    <message>
-        <source>is not possible; give milliseconds from 1 up</source>
-        <translation>不可用；请给出从 1 开始的毫秒数</translation>
-    </message>
-    <message>
-        <source>A notification of %1 bytes ends before its fields do; the peer&apos;s version may be unknown to this server.</source>
-        <translation>%1 字节的通知在字段结束之前就结束了；对方的版本可能不为此服务器所知。</translation>
-    </message>
-    <message>
-        <source>A notification names the server state %1, which does not exist.</source>
-        <translation>通知中的服务器状态 %1 不存在。</translation>
-    </message>
-    <message>
-        <source>A peer began with the unknown election protocol version %1.</source>
-        <translation>对方以未知的选举协议版本 %1 开始。</translation>
-    </message>
-    <message>
-        <source>A peer called itself server %1; ids are 0 and up.</source>
-        <translation>对方自称服务器 %1；id 从 0 开始。</translation>
-    </message>
-    <message>
-        <source>A handshake&apos;s address of %1 bytes is not within 1 and %2.</source>
-        <translation>握手中的地址有 %1 字节，不在 1 到 %2 之间。</translation>
-    </message>
-    <message>
-        <source>A handshake of server %1 holds &quot;%2&quot; where host:port belongs.</source>
-        <translation>服务器 %1 的握手中是“%2”，而这里应为 host:port。</translation>
-    </message>
-    <message>
-        <source>the server runs, but its ensemble has no leader. Start more of its servers</source>
-        <translation>服务器在运行，但它的集群没有 Leader。请启动更多服务器</translation>
-    </message>
-    <message>
-        <source>what answers there is not ZooKeeper: correct the port</source>
-        <translation>那里响应的不是 ZooKeeper：请更正端口</translation>
-    </message>
-    <message>
-        <source>this program opens no tunnels</source>
-        <translation>此程序不支持隧道</translation>
-    </message>
-    <message>
-        <source>there is no tunnel</source>
-        <translation>没有隧道</translation>
-    </message>
-    <message>
-        <source>ssh is connected to %1, its end here is %2</source>
-        <translation>ssh 已连接到 %1，它在本机的一端是 %2</translation>
-    </message>
-    <message>
-        <source>Try the same with ssh in a terminal: what it says there is what it says here.</source>
-        <translation>请在终端中用 ssh 做同样的尝试：那里的提示与这里相同。</translation>
-    </message>
-    <message>
-        <source>the far end of the tunnel looks it up</source>
-        <translation>由隧道的远端解析</translation>
-    </message>
-    <message>
-        <source>its name is not known</source>
-        <translation>它的名称无法解析</translation>
-    </message>
-    <message>
-        <source>Correct the files of this connection&apos;s TLS, and the password of the key.</source>
-        <translation>请更正此连接的 TLS 文件和密钥的密码。</translation>
-    </message>
-    <message>
-        <source>TLS has no usable files</source>
-        <translation>没有可用的 TLS 文件</translation>
-    </message>
-    <message>
-        <source>there is no connection</source>
-        <translation>没有连接</translation>
-    </message>
-    <message>
-        <source>this connection does not use it</source>
-        <translation>此连接不使用它</translation>
-    </message>
-    <message>
-        <source>there is no TLS</source>
-        <translation>没有 TLS</translation>
-    </message>
-    <message>
-        <source>there is no session</source>
-        <translation>没有会话</translation>
-    </message>
-    <message>
-        <source>this connection has no identity</source>
-        <translation>此连接没有身份</translation>
-    </message>
-    <message>
-        <source>the identity was refused</source>
-        <translation>身份被拒绝</translation>
-    </message>
-    <message>
-        <source>no answer in time</source>
-        <translation>没有及时响应</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>Correct the host&apos;s name, or see to it that this machine&apos;s name service knows %1 (a missing VPN or search domain is the usual cause); its address will do as well.</source>
-        <translation>请更正主机名，或让这台机器的名称服务能解析 %1（常见原因是没有连上 VPN 或缺少搜索域）；也可以直接使用它的地址。</translation>
-    </message>
-    <message>
-        <source>it is an address</source>
-        <translation>它是一个地址</translation>
-    </message>
-    <message>
-        <source>%1 is %2</source>
-        <translation>%1 的地址是 %2</translation>
-    </message>
-    <message>
-        <source>the tunnel&apos;s end here takes the connection</source>
-        <translation>隧道在本机的一端接受连接</translation>
-    </message>
-    <message>
-        <source>Start the server, or correct the port: clientPort in its zoo.cfg says it (2181 is the usual one, %1 was tried). Nothing on that machine listens there.</source>
-        <translation>请启动服务器，或更正端口：端口见它的 zoo.cfg 中的 clientPort（通常是 2181，这里尝试的是 %1）。那台机器上没有程序监听该端口。</translation>
-    </message>
-    <message>
-        <source>A firewall on the way may swallow it, or the machine is down: try to reach port %1 of %2 from another place.</source>
-        <translation>可能被途中的防火墙丢弃，或那台机器没有开机：请从别处尝试访问 %2 的端口 %1。</translation>
     </message>
     <message>
         <source>%1, %2, %3</source>
         <translation>%1，%2，%3</translation>
     </message>
     <message>
-        <source>The certificate&apos;s name is not compared with the host&apos;s, so another machine with a certificate of the same authority could stand in between. Turn the check on.</source>
-        <translation>没有核对证书中的名称与主机是否一致，因此持有同一机构所发证书的其他机器可能冒充它。请启用此检查。</translation>
-    </message>
-    <message>
-        <source>this port speaks ZooKeeper in clear, not TLS</source>
-        <translation>此端口使用明文 ZooKeeper 协议，而不是 TLS</translation>
-    </message>
-    <message>
-        <source>Turn TLS off for this connection, or give the server&apos;s secureClientPort instead.</source>
-        <translation>请为此连接关闭 TLS，或改用服务器的 secureClientPort。</translation>
-    </message>
-    <message>
-        <source>Look at the certificate that it shows. If it is the right one, give the certificate of its authority as the trusted one (PEM).</source>
-        <translation>请查看它出示的证书。如果证书无误，请把它的颁发机构的证书指定为受信任的证书 (PEM)。</translation>
-    </message>
-    <message>
-        <source>Connect by a name that stands in the certificate, or have one made that names this host.</source>
-        <translation>请用证书中的名称连接，或申请一张包含此主机名的证书。</translation>
-    </message>
-    <message>
-        <source>The server needs a new certificate; compare the clocks, too.</source>
-        <translation>服务器需要新的证书；也请核对时钟。</translation>
-    </message>
-    <message>
-        <source>The server wants to see a certificate that it trusts: give the client certificate and its key (PEM).</source>
-        <translation>服务器要求出示它所信任的证书：请提供客户端证书及其密钥 (PEM)。</translation>
-    </message>
-    <message>
-        <source>Compare the protocols and ciphers of both sides.</source>
-        <translation>请比较双方的协议和加密套件。</translation>
-    </message>
-    <message>
-        <source>Is this the server&apos;s secureClientPort? What listens there does not answer as a TLS server does.</source>
-        <translation>这是服务器的 secureClientPort 吗？那里监听的程序没有像 TLS 服务器那样响应。</translation>
-    </message>
-    <message>
-        <source>ZooKeeper %1%2</source>
-        <translation>ZooKeeper %1%2</translation>
-    </message>
-    <message>
-        <source>, %1</source>
-        <translation>，%1</translation>
-    </message>
-    <message>
-        <source>the server does not answer srvr: the word is not in its whitelist</source>
-        <translation>服务器不响应 srvr：该命令不在它的白名单中</translation>
-    </message>
-    <message>
-        <source>Sessions do not need it. To see roles and versions, put 4lw.commands.whitelist=srvr (or more) into its zoo.cfg.</source>
-        <translation>会话不需要它。要查看角色和版本，请在它的 zoo.cfg 中加入 4lw.commands.whitelist=srvr（或更多命令）。</translation>
-    </message>
-    <message>
-        <source>the server runs, but serves nobody: its ensemble has no quorum, or it is just starting</source>
-        <translation>服务器在运行，但不提供服务：它的集群不足法定人数，或它刚刚启动</translation>
-    </message>
-    <message>
-        <source>Look at the other members: more than half of them must run and reach one another on their quorum and election ports.</source>
-        <translation>请检查其他成员：必须有过半数的成员在运行，并能通过 quorum 端口和选举端口互相访问。</translation>
-    </message>
-    <message>
-        <source>The way through the tunnel ends there: correct the host and port as the far machine knows them.</source>
-        <translation>经过隧道后无法到达那里：请按远端机器能识别的名称更正主机和端口。</translation>
-    </message>
-    <message>
-        <source>this port speaks TLS, and was spoken to in clear</source>
-        <translation>此端口使用 TLS，而收到的是明文</translation>
-    </message>
-    <message>
-        <source>Turn TLS on for this connection, or give the server&apos;s clientPort instead.</source>
-        <translation>请为此连接启用 TLS，或改用服务器的 clientPort。</translation>
-    </message>
-    <message>
-        <source>the port takes connections and says nothing within %1</source>
-        <translation>该端口接受连接，但在 %1 内没有任何响应</translation>
-    </message>
-    <message>
-        <source>Is it ZooKeeper&apos;s client port, and not the one for quorum or election? A server that hangs, or a proxy whose other side is gone, looks like this as well.</source>
-        <translation>它是 ZooKeeper 的客户端端口，而不是 quorum 端口或选举端口吗？服务器失去响应，或代理的另一端已不存在时，也是这种表现。</translation>
-    </message>
-    <message>
-        <source>no answer to srvr: %1</source>
-        <translation>srvr 没有得到响应：%1</translation>
-    </message>
-    <message>
-        <source>Some servers and proxies refuse four-letter words. If there is no session either, something else listens there.</source>
-        <translation>有些服务器和代理会拒绝四字命令。如果也没有会话，那么在那里监听的是别的程序。</translation>
-    </message>
-    <message>
-        <source>what listens there does not answer as ZooKeeper does</source>
-        <translation>那里监听的程序没有像 ZooKeeper 那样响应</translation>
-    </message>
-    <message>
-        <source>Correct the port: another service has this one.</source>
-        <translation>请更正端口：这是另一个服务的端口。</translation>
-    </message>
-    <message>
-        <source>session %1 on %2, timeout %3 ms%4</source>
-        <translation>会话 %1，位于 %2，超时 %3 ms%4</translation>
-    </message>
-    <message>
-        <source> (%1 ms were asked for)</source>
-        <translation>（请求的是 %1 ms）</translation>
-    </message>
-    <message>
-        <source>This member has no quorum and takes no writes.</source>
-        <translation>此成员所在的一方不足法定人数，不接受写入。</translation>
-    </message>
-    <message>
         <source>no server opened a session within %1</source>
         <translation>在 %1 内没有服务器建立会话</translation>
-    </message>
-    <message>
-        <source>If every step above is fine, the ensemble may have no quorum, the server may have reached maxClientCnxns for this machine, or it may demand SASL: its log says which.</source>
-        <translation>如果以上各步都正常，可能是集群不足法定人数，或服务器对这台机器的连接已达到 maxClientCnxns，或它要求 SASL：原因见它的日志。</translation>
-    </message>
-    <message>
-        <source>Correct the user and the password, or leave this identity out.</source>
-        <translation>请更正用户和密码，或去掉这个身份。</translation>
-    </message>
-    <message>
-        <source>The connection was lost meanwhile: look again.</source>
-        <translation>连接在此期间断开：请再试一次。</translation>
-    </message>
-    <message>
-        <source>%1 taken; whether the password is right shows only where an ACL asks for it</source>
-        <translation>已接受 %1；密码是否正确，要到 ACL 需要它时才知道</translation>
-    </message>
-    <message>
-        <source>%1 has %2%3</source>
-        <translation>%1 有 %2%3</translation>
-    </message>
-    <message>
-        <source> child</source>
-        <translation> 个子节点</translation>
-    </message>
-    <message>
-        <source> children</source>
-        <translation> 个子节点</translation>
-    </message>
-    <message>
-        <source>there is no znode %1 (NoNode)</source>
-        <translation>没有节点 %1 (NoNode)</translation>
-    </message>
-    <message>
-        <source>The chroot does not exist: correct it, or connect without one and create it.</source>
-        <translation>chroot 不存在：请更正它，或不用 chroot 连接并创建它。</translation>
-    </message>
-    <message>
-        <source>A chroot is written once, behind the last host: %1</source>
-        <translation>chroot 只写一次，放在最后一个主机之后：%1</translation>
-    </message>
-    <message>
-        <source>these identities may not read %1 (NoAuth)</source>
-        <translation>这些身份无权读取 %1 (NoAuth)</translation>
-    </message>
-    <message>
-        <source>Its ACL asks for an identity: give a user and a password that stand in it.</source>
-        <translation>它的 ACL 需要身份：请提供其中列出的用户和密码。</translation>
-    </message>
-    <message>
-        <source>No ACL entry of %1 fits: correct the user or the password, or add the identity that it names.</source>
-        <translation>%1 的 ACL 中没有匹配的条目：请更正用户或密码，或加入它所列出的身份。</translation>
-    </message>
-    <message>
-        <source>Look again; if it stays so, the server&apos;s log says why.</source>
-        <translation>请再试一次；如果仍然如此，原因见服务器的日志。</translation>
-    </message>
-    <message>
-        <source>it says nothing</source>
-        <translation>它没有任何响应</translation>
-    </message>
-    <message>
-        <source>it says more than an answer to a word has</source>
-        <translation>它的响应超出了对一条命令的回答</translation>
-    </message>
-    <message>
-        <source>%1 is cut short or broken at byte %2</source>
-        <translation>%1：在第 %2 字节处被截断或损坏</translation>
     </message>
     <message>
         <source>ok</source>
         <translation>正常</translation>
     </message>
     <message>
-        <source>the server failed</source>
-        <translation>服务器出错</translation>
-    </message>
-    <message>
-        <source>not carried out, because another part of the multi failed</source>
-        <translation>没有执行，因为 multi 的另一部分失败了</translation>
-    </message>
-    <message>
         <source>the server&apos;s data is inconsistent</source>
         <translation>服务器的数据不一致</translation>
     </message>
     <message>
-        <source>the connection was lost; the request may or may not have been carried out</source>
-        <translation>连接已断开；请求可能已执行，也可能没有</translation>
-    </message>
-    <message>
-        <source>the server could not read the request</source>
-        <translation>服务器无法读取该请求</translation>
-    </message>
-    <message>
-        <source>the server does not offer this operation</source>
-        <translation>服务器不支持此操作</translation>
-    </message>
-    <message>
-        <source>the operation took too long</source>
-        <translation>操作用时过长</translation>
-    </message>
-    <message>
-        <source>the arguments are not valid</source>
-        <translation>参数无效</translation>
-    </message>
-    <message>
-        <source>the session is not known</source>
-        <translation>会话未知</translation>
-    </message>
-    <message>
         <source>the new configuration has no quorum</source>
         <translation>新配置不足法定人数</translation>
-    </message>
-    <message>
-        <source>another reconfiguration is going on</source>
-        <translation>另一次重新配置正在进行</translation>
     </message>
     <message>
         <source>the request was refused</source>
@@ -1792,20 +128,8 @@
         <translation>节点不存在</translation>
     </message>
     <message>
-        <source>the ACL does not permit this</source>
-        <translation>ACL 不允许</translation>
-    </message>
-    <message>
-        <source>the znode has another version</source>
-        <translation>节点是另一个版本</translation>
-    </message>
-    <message>
         <source>an ephemeral znode cannot have children</source>
         <translation>临时节点不能有子节点</translation>
-    </message>
-    <message>
-        <source>the znode exists already</source>
-        <translation>节点已存在</translation>
     </message>
     <message>
         <source>the znode has children</source>
@@ -1824,16 +148,8 @@
         <translation>会话已转移到另一台服务器</translation>
     </message>
     <message>
-        <source>the server is read-only at present</source>
-        <translation>服务器目前是只读的</translation>
-    </message>
-    <message>
         <source>a local session cannot have ephemeral znodes</source>
         <translation>本地会话不能有临时节点</translation>
-    </message>
-    <message>
-        <source>there is no such watch</source>
-        <translation>没有这个监视</translation>
     </message>
     <message>
         <source>the request timed out</source>
@@ -1844,20 +160,8 @@
         <translation>重新配置已禁用</translation>
     </message>
     <message>
-        <source>the server demands SASL authentication</source>
-        <translation>服务器要求 SASL 认证</translation>
-    </message>
-    <message>
-        <source>the quota is exceeded</source>
-        <translation>配额已超出</translation>
-    </message>
-    <message>
         <source>the server is throttling requests</source>
         <translation>服务器正在限制请求</translation>
-    </message>
-    <message>
-        <source>an error that ZooKeeper does not define</source>
-        <translation>ZooKeeper 未定义的错误</translation>
     </message>
     <message>
         <source>ConnectRequest</source>
@@ -1872,364 +176,28 @@
         <translation>MultiHeader</translation>
     </message>
     <message>
-        <source>an operation of a multi</source>
-        <translation>multi 的一个操作</translation>
-    </message>
-    <message>
         <source>a forwarded request</source>
         <translation>转发的请求</translation>
-    </message>
-    <message>
-        <source>the sessions of a PING</source>
-        <translation>PING 中的会话</translation>
-    </message>
-    <message>
-        <source>a quorum packet claims %1 bytes of data</source>
-        <translation>一个 quorum 数据包的数据长度写着 %1 字节</translation>
-    </message>
-    <message>
-        <source>a quorum packet claims %1 identities</source>
-        <translation>一个 quorum 数据包的身份数写着 %1 个</translation>
-    </message>
-    <message>
-        <source>an identity in a quorum packet claims %1 bytes</source>
-        <translation>quorum 数据包中一个身份的长度写着 %1 字节</translation>
-    </message>
-    <message>
-        <source>op %1 is no transaction</source>
-        <translation>操作 %1 不是事务</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2. Let this user read it, or put it away.</source>
-        <translation>无法读取 %1：%2。请允许此用户读取它，或把它移走。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be removed: %2. Let this user write in its directory.</source>
-        <translation>无法移除 %1：%2。请允许此用户写入它所在的目录。</translation>
-    </message>
-    <message>
-        <source>There is no lab in %1 any more.</source>
-        <translation>%1 中已没有实验集群。</translation>
-    </message>
-    <message>
-        <source>A lab has at most %1 servers; ask for fewer.</source>
-        <translation>一个实验集群最多有 %1 台服务器；请减少数量。</translation>
-    </message>
-    <message>
-        <source>The client ports would go beyond %1; choose a smaller first one.</source>
-        <translation>客户端端口会超过 %1；请选择较小的起始端口。</translation>
-    </message>
-    <message>
-        <source>The quorum ports would go beyond %1; choose a smaller first one.</source>
-        <translation>quorum 端口会超过 %1；请选择较小的起始端口。</translation>
-    </message>
-    <message>
-        <source>The election ports would go beyond %1; choose a smaller first one.</source>
-        <translation>选举端口会超过 %1；请选择较小的起始端口。</translation>
-    </message>
-    <message>
-        <source>A lab has at most %1 servers.</source>
-        <translation>一个实验集群最多有 %1 台服务器。</translation>
-    </message>
-    <message>
-        <source>Its servers vote in groups, which only %1 and the files of the others can extend.</source>
-        <translation>它的服务器按组投票，只有 %1 和其他服务器的同类文件才能扩展这些组。</translation>
     </message>
     <message>
         <source>There is no server %1 in this ensemble.</source>
         <translation>此集群中没有服务器 %1。</translation>
     </message>
     <message>
-        <source>It is the last server. Delete the lab instead.</source>
-        <translation>这是最后一台服务器。请改为删除实验集群。</translation>
-    </message>
-    <message>
-        <source>Server %1 is the last that votes: observers cannot lead.</source>
-        <translation>服务器 %1 是最后一台参与投票的：观察者不能成为 Leader。</translation>
-    </message>
-    <message>
-        <source>Client ports go from 1 to %1; choose another first one.</source>
-        <translation>客户端端口的范围是 1 到 %1；请选择其他起始端口。</translation>
-    </message>
-    <message>
-        <source>The servers of this lab do not hold the same yet, so something could get lost. Start the lab, and change its members while it runs.</source>
-        <translation>此实验集群各服务器的内容尚不一致，可能会丢失数据。请启动实验集群，在它运行时更改成员。</translation>
-    </message>
-    <message>
         <source>A lab needs a name.</source>
         <translation>实验集群需要一个名称。</translation>
-    </message>
-    <message>
-        <source>The name is too long. Choose one of at most 60 letters.</source>
-        <translation>名称太长。请选择不超过 60 个字符的名称。</translation>
-    </message>
-    <message>
-        <source>The name is also that of the lab&apos;s directory: it cannot hold line breaks or any of / \ : * ? &quot; &lt; &gt; |</source>
-        <translation>名称也是实验集群的目录名：不能包含换行，也不能包含 / \ : * ? &quot; &lt; &gt; | 中的任何一个</translation>
     </message>
     <message>
         <source>The name cannot begin or end with a dot or a space.</source>
         <translation>名称不能以点或空格开头或结尾。</translation>
     </message>
     <message>
-        <source>Server %1 keeps its data outside of the lab&apos;s directory, as %2 or a link says. What is there is yours to copy and to remove.</source>
-        <translation>服务器 %1 的数据在实验集群的目录之外，由 %2 或某个链接指定。那里的内容请自行复制和移除。</translation>
-    </message>
-    <message>
-        <source>The lab %1 cannot be %2: %3</source>
-        <translation>无法%2实验集群 %1：%3</translation>
-    </message>
-    <message>
-        <source>There is no lab %1 any more.</source>
-        <translation>已没有实验集群 %1。</translation>
-    </message>
-    <message>
-        <source>%1 is a link that somebody has made. Work with what it leads to by hand.</source>
-        <translation>%1 是有人建立的链接。请手动处理它所指向的内容。</translation>
-    </message>
-    <message>
-        <source>There is something in %1 already. Choose another name.</source>
-        <translation>%1 中已有内容。请选择其他名称。</translation>
-    </message>
-    <message>
-        <source>The copy needs %1 MB, and the disk of %2 has %3 MB left. Make room on it.</source>
-        <translation>副本需要 %1 MB，而 %2 所在的磁盘还剩 %3 MB。请在磁盘上腾出空间。</translation>
-    </message>
-    <message>
-        <source>There is no directory for temporary files: %1. Set TMPDIR.</source>
-        <translation>没有存放临时文件的目录：%1。请设置 TMPDIR。</translation>
-    </message>
-    <message>
-        <source>port for ssh&apos;s questions</source>
-        <translation>用于 ssh 提问的端口</translation>
-    </message>
-    <message>
-        <source>The process of server %1 has ended.</source>
-        <translation>服务器 %1 的进程已结束。</translation>
-    </message>
-    <message>
-        <source>The process of server %1 cannot be started (%2): %3</source>
-        <translation>无法启动服务器 %1 的进程 (%2)：%3</translation>
-    </message>
-    <message>
-        <source>The process of server %1 does not serve: %2</source>
-        <translation>服务器 %1 的进程无法提供服务：%2</translation>
-    </message>
-    <message>
-        <source>The process of server %1 does not answer. Crash it, and start it again.</source>
-        <translation>服务器 %1 的进程没有响应。请使其崩溃，然后重新启动。</translation>
-    </message>
-    <message>
-        <source>This process has one server only. Change the ensemble where it is hosted.</source>
-        <translation>此进程只有一台服务器。请在运行该集群的地方更改集群。</translation>
-    </message>
-    <message>
-        <source>THE KEY OF %1 HAS CHANGED. It shows %2, which is not the one that is known%3. Somebody may stand in between, so nothing was sent. Ask whoever runs that machine; only where the change is theirs, remove the old key with ssh-keygen -R and connect again</source>
-        <translation>%1 的密钥已经改变。它出示的是 %2，与已记录的不同%3。可能有人冒充它，因此没有发送任何内容。请询问该机器的管理员；只有确认是对方更换了密钥，才用 ssh-keygen -R 移除旧密钥并重新连接</translation>
-    </message>
-    <message>
-        <source>another</source>
-        <translation>另一个</translation>
-    </message>
-    <message>
-        <source>ssh ignores the key file %1 because others may read it: chmod 600 it</source>
-        <translation>ssh 忽略密钥文件 %1，因为其他人可以读取它：请执行 chmod 600</translation>
-    </message>
-    <message>
-        <source>The key file %1 cannot be read: correct its path</source>
-        <translation>无法读取密钥文件 %1：请更正它的路径</translation>
-    </message>
-    <message>
-        <source>The key file %1 is no private key that ssh understands</source>
-        <translation>密钥文件 %1 不是 ssh 能识别的私钥</translation>
-    </message>
-    <message>
-        <source>Correct the user, the key file or the password, or start ssh-agent with the right key</source>
-        <translation>请更正用户、密钥文件或密码，或启动 ssh-agent 并加入正确的密钥</translation>
-    </message>
-    <message>
-        <source>this user</source>
-        <translation>此用户</translation>
-    </message>
-    <message>
-        <source>%1 does not let %2 in. %3</source>
-        <translation>%1 拒绝登录（%2）。%3</translation>
-    </message>
-    <message>
-        <source>%1 does not let %2 in (it takes: %3). %4</source>
-        <translation>%1 拒绝登录（%2；它接受：%3）。%4</translation>
-    </message>
-    <message>
-        <source>the key of %1 is not known, and nobody has accepted it: connect again and compare its fingerprint, or put it into known_hosts with ssh in a terminal</source>
-        <translation>%1 的密钥尚未记录，也没有人接受它：请重新连接并核对指纹，或在终端中用 ssh 把它加入 known_hosts</translation>
-    </message>
-    <message>
-        <source>the name of the tunnel&apos;s machine is not known (%1): correct it, or see to it that this machine&apos;s name service or ssh&apos;s configuration knows it</source>
-        <translation>隧道所经机器的名称无法解析（%1）：请更正它，或让这台机器的名称服务或 ssh 配置能够识别它</translation>
-    </message>
-    <message>
-        <source>ssh cannot listen on port %1 here. Where a LocalForward for %2 in ssh&apos;s configuration names it, end the other ssh that has it, or go by a Host block without that line</source>
-        <translation>ssh 无法监听本机的端口 %1。如果它来自 ssh 配置中 %2 的 LocalForward，请结束占用该端口的另一个 ssh，或改用不含这一行的 Host 配置</translation>
-    </message>
-    <message>
-        <source>ssh found no free port here for its end of the tunnel: %1</source>
-        <translation>ssh 在本机找不到用于隧道的空闲端口：%1</translation>
-    </message>
-    <message>
-        <source>nobody listens for SSH on %1 (connection refused): start sshd there, or correct the port</source>
-        <translation>%1 上没有程序监听 SSH（连接被拒绝）：请在那里启动 sshd，或更正端口</translation>
-    </message>
-    <message>
-        <source>%1 does not answer for SSH: a firewall may swallow it, or the machine is down (%2)</source>
-        <translation>%1 对 SSH 没有响应：可能被防火墙丢弃，或机器没有开机（%2）</translation>
-    </message>
-    <message>
-        <source>ssh to %1 has ended: %2. Try the same with ssh in a terminal</source>
-        <translation>到 %1 的 ssh 已结束：%2。请在终端中用 ssh 做同样的尝试</translation>
-    </message>
-    <message>
-        <source>%1 does not allow tunnels to there: its sshd_config has AllowTcpForwarding no, or PermitOpen without this server</source>
-        <translation>%1 不允许通往那里的隧道：它的 sshd_config 中设有 AllowTcpForwarding no，或 PermitOpen 中没有此服务器</translation>
-    </message>
-    <message>
-        <source>%1 reaches the server&apos;s machine, and nobody listens there on that port (connection refused): start the server, or correct the port</source>
-        <translation>%1 可以到达服务器所在的机器，但那里没有程序监听该端口（连接被拒绝）：请启动服务器，或更正端口</translation>
-    </message>
-    <message>
-        <source>%1 does not know the server&apos;s name: give it as that machine knows it</source>
-        <translation>%1 无法解析服务器的名称：请写成那台机器所知的名称</translation>
-    </message>
-    <message>
-        <source>%1 cannot reach the server: %2</source>
-        <translation>%1 无法到达服务器：%2</translation>
-    </message>
-    <message>
-        <source>the tunnel carries %1 servers at most, and %2 is none of them</source>
-        <translation>隧道最多支持 %1 台服务器，而 %2 不在其中</translation>
-    </message>
-    <message>
-        <source>there is no program ssh on this machine: install OpenSSH&apos;s client, or connect without a tunnel</source>
-        <translation>这台机器上没有程序 ssh：请安装 OpenSSH 客户端，或不经隧道连接</translation>
-    </message>
-    <message>
-        <source>ssh cannot be started (%1): %2. Install OpenSSH&apos;s client, or connect without a tunnel</source>
-        <translation>无法启动 ssh（%1）：%2。请安装 OpenSSH 客户端，或不经隧道连接</translation>
-    </message>
-    <message>
-        <source>port of the ceiling</source>
-        <translation>上限测试的端口</translation>
-    </message>
-    <message>
-        <source>The server does not carry out the requests that prepare the load</source>
-        <translation>服务器没有执行用于准备负载的请求</translation>
-    </message>
-    <message>
-        <source>The keys below %1 cannot be written: %2</source>
-        <translation>无法写入 %1 下的键：%2</translation>
-    </message>
-    <message>
-        <source>The servers do not give a session each</source>
-        <translation>服务器没有为每个连接提供会话</translation>
-    </message>
-    <message>
-        <source>Answers are missing</source>
-        <translation>缺少响应</translation>
-    </message>
-    <message>
-        <source>%1 cannot be created: %2</source>
-        <translation>无法创建 %1：%2</translation>
-    </message>
-    <message>
-        <source>Of %1 requests only %2 were answered</source>
-        <translation>%1 个请求中只有 %2 个得到响应</translation>
-    </message>
-    <message>
-        <source>The server gives no more sessions</source>
-        <translation>服务器不再提供会话</translation>
-    </message>
-    <message>
-        <source>The server does not list the znodes</source>
-        <translation>服务器没有列出节点</translation>
-    </message>
-    <message>
-        <source>The server does not answer</source>
-        <translation>服务器没有响应</translation>
-    </message>
-    <message>
-        <source>gives no session</source>
-        <translation>没有提供会话</translation>
-    </message>
-    <message>
-        <source>answers out of order</source>
-        <translation>响应的次序有误</translation>
-    </message>
-    <message>
-        <source>%1 within %2 s</source>
-        <translation>在 %2 秒内%1</translation>
-    </message>
-    <message>
-        <source>AdminServer&apos;s port</source>
-        <translation>AdminServer 的端口</translation>
-    </message>
-    <message>
-        <source>port of the Prometheus metrics</source>
-        <translation>Prometheus 指标的端口</translation>
-    </message>
-    <message>
-        <source>%1 The server runs without it.</source>
-        <translation>%1 服务器在没有它的情况下运行。</translation>
-    </message>
-    <message>
         <source>The %1 is %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>The link to the process that hosts this ensemble was lost meanwhile, and is made anew. Look whether this was carried out.</source>
-        <translation>与运行此集群的进程的连接曾经中断，现已重新建立。请确认该操作是否已执行。</translation>
-    </message>
-    <message>
-        <source>The process that hosts this ensemble has ended. Open the ensemble again to host it here.</source>
-        <translation>运行此集群的进程已结束。请重新打开集群，改在这里运行。</translation>
-    </message>
-    <message>
-        <source>the control port closed the connection: the token of ensemble.json is not accepted</source>
-        <translation>控制端口关闭了连接：ensemble.json 中的令牌不被接受</translation>
-    </message>
-    <message>
-        <source>it does not answer</source>
-        <translation>它没有响应</translation>
-    </message>
-    <message>
-        <source>client %1 sent a frame of more than %2 bytes; closed</source>
-        <translation>客户端 %1 发来超过 %2 字节的帧；已关闭</translation>
-    </message>
-    <message>
-        <source>client %1 gets no TLS connection: %2</source>
-        <translation>客户端 %1 未能建立 TLS 连接：%2</translation>
-    </message>
-    <message>
-        <source>client %1 does not read its answers; closed</source>
-        <translation>客户端 %1 不读取响应；已关闭</translation>
-    </message>
-    <message>
         <source>control port</source>
         <translation>控制端口</translation>
-    </message>
-    <message>
-        <source>This verb is not known here: the programs are of different versions.</source>
-        <translation>无法识别该指令：两个程序的版本不同。</translation>
-    </message>
-    <message>
-        <source>The ensemble is hosted by a window, which stays open: its servers can be stopped, and closing the window ends it.</source>
-        <translation>此集群由一个仍打开着的窗口运行：可以停止它的服务器，关闭该窗口则会结束它。</translation>
-    </message>
-    <message>
-        <source>This request is not known here: the programs are of different versions.</source>
-        <translation>无法识别该请求：两个程序的版本不同。</translation>
-    </message>
-    <message>
-        <source>an event of kind %1</source>
-        <translation>类型为 %1 的事件</translation>
     </message>
     <message>
         <source>the ports of a server</source>
@@ -2244,42 +212,6 @@
         <translation>%1 字节的帧</translation>
     </message>
     <message>
-        <source>server %1: %2</source>
-        <translation>服务器 %1：%2</translation>
-    </message>
-    <message>
-        <source>election port: too many connections that do not say who they are; closed %1</source>
-        <translation>选举端口：未表明身份的连接过多；已关闭 %1</translation>
-    </message>
-    <message>
-        <source>it did not say who it is in time</source>
-        <translation>它没有及时表明身份</translation>
-    </message>
-    <message>
-        <source>election port: closed %1: %2</source>
-        <translation>选举端口：已关闭 %1：%2</translation>
-    </message>
-    <message>
-        <source>it says that it is server %1, which we are</source>
-        <translation>它自称是服务器 %1，而那是本机</translation>
-    </message>
-    <message>
-        <source>there are too many servers already</source>
-        <translation>服务器已经太多</translation>
-    </message>
-    <message>
-        <source>server %1 has connected anew</source>
-        <translation>服务器 %1 已重新连接</translation>
-    </message>
-    <message>
-        <source>a message of %1 bytes</source>
-        <translation>%1 字节的消息</translation>
-    </message>
-    <message>
-        <source>election port: server %1 sent %2; closed</source>
-        <translation>选举端口：服务器 %1 发来 %2；已关闭</translation>
-    </message>
-    <message>
         <source>%1
 %2</source>
         <translation>%1
@@ -2290,52 +222,16 @@
         <translation>服务器 %1 的客户端端口</translation>
     </message>
     <message>
-        <source>The ensemble is being closed.</source>
-        <translation>集群正在关闭。</translation>
-    </message>
-    <message>
         <source>Server %1 is paused. Resume or stop it first.</source>
         <translation>服务器 %1 已暂停。请先恢复或停止它。</translation>
-    </message>
-    <message>
-        <source>The servers that run are no quorum, so nobody can say what the ensemble holds. Start more of them first.</source>
-        <translation>正在运行的服务器不足法定人数，因此无法确定集群中的内容。请先启动更多服务器。</translation>
-    </message>
-    <message>
-        <source>The servers that would be left and run are no quorum. Start more of them first.</source>
-        <translation>剩下且在运行的服务器不足法定人数。请先启动更多服务器。</translation>
     </message>
     <message>
         <source>the server was killed</source>
         <translation>服务器已被强制终止</translation>
     </message>
     <message>
-        <source>syncing %1 took %2 ms, which every write waits for; see the disk (fsync.warningthresholdms)</source>
-        <translation>同步 %1 用了 %2 ms，每次写入都要等待它；请检查磁盘 (fsync.warningthresholdms)</translation>
-    </message>
-    <message>
-        <source>a fault of the server&apos;s own: %1</source>
-        <translation>服务器自身的错误：%1</translation>
-    </message>
-    <message>
-        <source>the server gave up; its log says why</source>
-        <translation>服务器已放弃；原因见它的日志</translation>
-    </message>
-    <message>
-        <source>the disk failed: %1</source>
-        <translation>磁盘故障：%1</translation>
-    </message>
-    <message>
-        <source>Server %1 runs already.</source>
-        <translation>服务器 %1 已在运行。</translation>
-    </message>
-    <message>
         <source>killed</source>
         <translation>已强制终止</translation>
-    </message>
-    <message>
-        <source>Server %1 does not run.</source>
-        <translation>服务器 %1 没有运行。</translation>
     </message>
     <message>
         <source>Server %1 is not paused.</source>
@@ -2346,48 +242,8 @@
         <translation>已恢复</translation>
     </message>
     <message>
-        <source>there is no ensemble.json</source>
-        <translation>没有 ensemble.json</translation>
-    </message>
-    <message>
-        <source>Another process hosts the ensemble in %1 and cannot be reached (%2). End that process, or choose another directory.</source>
-        <translation>%1 中的集群由另一个进程运行，但无法连接到该进程（%2）。请结束该进程，或选择其他目录。</translation>
-    </message>
-    <message>
-        <source>A lab that keeps nothing has no directory of its own. Leave out %1, or keep the data.</source>
-        <translation>不保留数据的实验集群没有自己的目录。请去掉 %1，或保留数据。</translation>
-    </message>
-    <message>
-        <source>Nobody hosts an ensemble in %1. Start it, or name the directory it was started in.</source>
-        <translation>没有进程在运行 %1 中的集群。请启动它，或给出启动它时所用的目录。</translation>
-    </message>
-    <message>
-        <source>Another process hosts the ensemble in %1 already. Work with it there, or end it first.</source>
-        <translation>%1 中的集群已由另一个进程运行。请在那里使用它，或先结束它。</translation>
-    </message>
-    <message>
-        <source>quorum port: too many connections; closed %1</source>
-        <translation>quorum 端口：连接过多；已关闭 %1</translation>
-    </message>
-    <message>
         <source>server %1 is not in the configuration</source>
         <translation>服务器 %1 不在配置中</translation>
-    </message>
-    <message>
-        <source>it does not read what we send</source>
-        <translation>它不读取本机发送的内容</translation>
-    </message>
-    <message>
-        <source>The ensemble was closed meanwhile.</source>
-        <translation>集群在此期间已关闭。</translation>
-    </message>
-    <message>
-        <source>Server %1 has its new configuration, and does not serve yet. Its log says why.</source>
-        <translation>服务器 %1 已有新配置，但尚未提供服务。原因见它的日志。</translation>
-    </message>
-    <message>
-        <source>%1. Each server needs a dataDir of its own</source>
-        <translation>%1。每台服务器都需要自己的 dataDir</translation>
     </message>
     <message>
         <source>%1 of server %2</source>
@@ -2402,20 +258,12 @@
         <translation>安全客户端端口</translation>
     </message>
     <message>
-        <source>Server %1 is %2, which is not this machine. Is the number in %3/myid right?</source>
-        <translation>服务器 %1 的地址是 %2，而那不是这台机器。%3/myid 中的编号对吗？</translation>
-    </message>
-    <message>
         <source>election port</source>
         <translation>选举端口</translation>
     </message>
     <message>
         <source>quorum port</source>
         <translation>quorum 端口</translation>
-    </message>
-    <message>
-        <source>a connection to port %1 could not be accepted: %2; trying again</source>
-        <translation>无法接受端口 %1 上的连接：%2；正在重试</translation>
     </message>
     <message>
         <source>The %1 cannot be opened on %2: the port is in use by %3. Stop it or choose another port.</source>
@@ -2426,100 +274,24 @@
         <translation>另一个程序</translation>
     </message>
     <message>
-        <source>The %1 cannot be opened on %2: this is no address of this machine. Choose one that is.</source>
-        <translation>无法在 %2 上打开%1：这不是本机的地址。请选择本机的地址。</translation>
-    </message>
-    <message>
         <source>The %1 cannot be opened on %2: %3. Choose an address of this machine.</source>
         <translation>无法在 %2 上打开%1：%3。请选择本机的地址。</translation>
-    </message>
-    <message>
-        <source>this name is not known here</source>
-        <translation>本机无法解析该名称</translation>
-    </message>
-    <message>
-        <source>the name is not known: %1</source>
-        <translation>名称无法解析：%1</translation>
     </message>
     <message>
         <source>cannot connect to %1: %2</source>
         <translation>无法连接到 %1：%2</translation>
     </message>
     <message>
-        <source>no name server answers for %1</source>
-        <translation>没有域名服务器响应对 %1 的查询</translation>
-    </message>
-    <message>
-        <source>the name %1 is not known: %2</source>
-        <translation>名称 %1 无法解析：%2</translation>
-    </message>
-    <message>
         <source>the other side closed the connection</source>
         <translation>对方关闭了连接</translation>
-    </message>
-    <message>
-        <source>the other side reset the connection</source>
-        <translation>对方重置了连接</translation>
-    </message>
-    <message>
-        <source>nobody listens there (connection refused)</source>
-        <translation>那里没有程序在监听（连接被拒绝）</translation>
-    </message>
-    <message>
-        <source>the TLS handshake was not over in time</source>
-        <translation>TLS 握手没有及时完成</translation>
-    </message>
-    <message>
-        <source>closed before everything was written</source>
-        <translation>全部写出之前连接已关闭</translation>
-    </message>
-    <message>
-        <source>ssl.keyStore.location %1 holds no private key; put it there, before its certificate</source>
-        <translation>ssl.keyStore.location %1 中没有私钥；请把私钥放入其中，放在证书之前</translation>
-    </message>
-    <message>
-        <source>ssl.keyStore.location %1 holds no certificate of its private key; put it there, behind the key</source>
-        <translation>ssl.keyStore.location %1 中没有与私钥对应的证书；请把证书放入其中，放在私钥之后</translation>
-    </message>
-    <message>
-        <source>the key of the certificate in ssl.keyStore.location %1 is too short: make a new one with an RSA key of 2048 bits or more</source>
-        <translation>ssl.keyStore.location %1 中证书的密钥太短：请用 2048 位或以上的 RSA 密钥重新生成</translation>
     </message>
     <message>
         <source>ssl.keyStore.location %1 cannot be used: %2</source>
         <translation>无法使用 ssl.keyStore.location %1：%2</translation>
     </message>
     <message>
-        <source>ssl.trustStore.location %1 holds no certificates</source>
-        <translation>ssl.trustStore.location %1 中没有证书</translation>
-    </message>
-    <message>
-        <source>ssl.ciphersuites: %1 is not known; openssl ciphers -stdname lists those that are</source>
-        <translation>ssl.ciphersuites：无法识别 %1；openssl ciphers -stdname 可列出可用的套件</translation>
-    </message>
-    <message>
         <source>ssl.ciphersuites cannot be used: %1</source>
         <translation>无法使用 ssl.ciphersuites：%1</translation>
-    </message>
-    <message>
-        <source>ssl.ciphersuites and ssl.enabledProtocols leave nothing to speak: suites of TLSv1.3 are those named TLS_AES_... and TLS_CHACHA20_..., all others are of TLSv1.2</source>
-        <translation>按 ssl.ciphersuites 和 ssl.enabledProtocols 的设置，没有可用的组合：TLSv1.3 的套件名为 TLS_AES_... 和 TLS_CHACHA20_...，其余都属于 TLSv1.2</translation>
-    </message>
-    <message>
-        <source>OpenSSL gives no context: %1</source>
-        <translation>OpenSSL 未能提供上下文：%1</translation>
-    </message>
-    <message>
-        <source>the key store and the trust store have changed and were read again</source>
-        <translation>密钥库和信任库已更改，并已重新读取</translation>
-    </message>
-    <message>
-        <source>%1; what was read before counts on</source>
-        <translation>%1；继续使用之前读取的内容</translation>
-    </message>
-    <message>
-        <source>%1 holds no certificate</source>
-        <translation>%1 中没有证书</translation>
     </message>
     <message>
         <source>the server&apos;s certificate (%1)</source>
@@ -2530,318 +302,16 @@
         <translation>客户端的证书（%1）</translation>
     </message>
     <message>
-        <source>%1 has expired: it, or one that it rests on, must be renewed</source>
-        <translation>%1已过期：它本身或它所依赖的某个证书必须更新</translation>
-    </message>
-    <message>
-        <source>%1 is not valid yet: are the clocks of both machines right?</source>
-        <translation>%1尚未生效：两台机器的时钟都准确吗？</translation>
-    </message>
-    <message>
-        <source>%1 is not made out to %2; connect by a name that stands in it, or see to it that %2 does (ssl.hostnameVerification=false accepts any)</source>
-        <translation>%1不是颁发给 %2 的；请用证书中的名称连接，或让证书包含 %2（ssl.hostnameVerification=false 则接受任何名称）</translation>
-    </message>
-    <message>
-        <source>%1 was not made by an authority that this system trusts; name yours with ssl.trustStore.location (%2)</source>
-        <translation>%1不是由此系统信任的机构颁发的；请用 ssl.trustStore.location 指定您的颁发机构（%2）</translation>
-    </message>
-    <message>
-        <source>%1 was not made by an authority that ssl.trustStore.location %2 holds (%3)</source>
-        <translation>%1不是由 ssl.trustStore.location %2 中的机构颁发的（%3）</translation>
-    </message>
-    <message>
-        <source>%1 is not accepted: %2</source>
-        <translation>%1不被接受：%2</translation>
-    </message>
-    <message>
-        <source>the other side does not accept our certificate: it does not trust the authority that made it (%1)</source>
-        <translation>对方不接受我方证书：它不信任颁发该证书的机构（%1）</translation>
-    </message>
-    <message>
-        <source>the other side does not accept our certificate: it has expired</source>
-        <translation>对方不接受我方证书：证书已过期</translation>
-    </message>
-    <message>
-        <source>the other side does not accept our certificate (%1)</source>
-        <translation>对方不接受我方证书（%1）</translation>
-    </message>
-    <message>
-        <source>the other side asks for a certificate of ours; give one with ssl.keyStore.location</source>
-        <translation>对方要求我方提供证书；请用 ssl.keyStore.location 指定</translation>
-    </message>
-    <message>
-        <source>the other side finds no protocol and cipher that both have, or asks for a certificate of ours (ssl.keyStore.location)</source>
-        <translation>对方找不到双方都支持的协议和加密套件，或者它要求我方提供证书 (ssl.keyStore.location)</translation>
-    </message>
-    <message>
-        <source>the other side finds no protocol and cipher that both have</source>
-        <translation>对方找不到双方都支持的协议和加密套件</translation>
-    </message>
-    <message>
-        <source>the other side speaks none of our protocols; compare ssl.enabledProtocols</source>
-        <translation>对方不支持我方的任何协议；请比较 ssl.enabledProtocols</translation>
-    </message>
-    <message>
-        <source>the other side ends it: %1</source>
-        <translation>对方结束了连接：%1</translation>
-    </message>
-    <message>
-        <source>the other side closed the connection within the TLS handshake; does it speak TLS on this port, and does it ask for a certificate of ours?</source>
-        <translation>对方在 TLS 握手期间关闭了连接；此端口使用 TLS 吗？它是否要求我方提供证书？</translation>
-    </message>
-    <message>
-        <source>the other side does not speak TLS</source>
-        <translation>对方不使用 TLS</translation>
-    </message>
-    <message>
-        <source>no cipher that both sides have; compare ssl.ciphersuites</source>
-        <translation>没有双方都支持的加密套件；请比较 ssl.ciphersuites</translation>
-    </message>
-    <message>
-        <source>the client shows no certificate, and ssl.clientAuth=need asks for one</source>
-        <translation>客户端没有出示证书，而 ssl.clientAuth=need 要求出示</translation>
-    </message>
-    <message>
-        <source>TLS failed: %1</source>
-        <translation>TLS 失败：%1</translation>
-    </message>
-    <message>
-        <source>no reason is given</source>
-        <translation>未给出原因</translation>
-    </message>
-    <message>
-        <source>%1.location %2 %3</source>
-        <translation>%1.location %2 %3</translation>
-    </message>
-    <message>
-        <source>holds a private key that cannot be read (%1); where it is encrypted give %2.password or %2.passwordPath</source>
-        <translation>中有一个无法读取的私钥（%1）；如果它已加密，请给出 %2.password 或 %2.passwordPath</translation>
-    </message>
-    <message>
-        <source>is neither a PEM nor a PKCS12 file</source>
-        <translation>既不是 PEM 文件，也不是 PKCS12 文件</translation>
-    </message>
-    <message>
-        <source>does not open with this password; correct %1.password or %1.passwordPath</source>
-        <translation>无法用此密码打开；请更正 %1.password 或 %1.passwordPath</translation>
-    </message>
-    <message>
-        <source>cannot be read: %1</source>
-        <translation>无法读取：%1</translation>
-    </message>
-    <message>
-        <source>is a JKS file, a format of Java&apos;s own that is not read here; convert it with keytool -importkeystore -srckeystore %1 -destkeystore %1.p12 -deststoretype PKCS12, and name %1.p12</source>
-        <translation>是 JKS 文件，这是 Java 自己的格式，这里不读取；请用 keytool -importkeystore -srckeystore %1 -destkeystore %1.p12 -deststoretype PKCS12 转换，并指定 %1.p12</translation>
-    </message>
-    <message>
-        <source>this program opens no tunnels: connect directly, or with the console</source>
-        <translation>此程序不支持隧道：请直接连接，或使用图形控制台</translation>
-    </message>
-    <message>
-        <source>cannot %1 %2: there is no such file</source>
-        <translation>无法%1 %2：没有这个文件</translation>
-    </message>
-    <message>
-        <source>cannot create %1: there is no such directory</source>
-        <translation>无法创建 %1：没有这个目录</translation>
-    </message>
-    <message>
-        <source>%1 is in use by another server of this process</source>
-        <translation>%1 正被本进程中的另一台服务器使用</translation>
-    </message>
-    <message>
         <source>this server has stopped</source>
         <translation>此服务器已停止</translation>
-    </message>
-    <message>
-        <source>too many TLS handshakes at once, netty.server.outstandingHandshake.limit is %1</source>
-        <translation>同时进行的 TLS 握手过多，netty.server.outstandingHandshake.limit 是 %1</translation>
-    </message>
-    <message>
-        <source>too many connections, maxCnxns is %1</source>
-        <translation>连接过多，maxCnxns 是 %1</translation>
-    </message>
-    <message>
-        <source>too many connections from this address, maxClientCnxns is %1</source>
-        <translation>来自此地址的连接过多，maxClientCnxns 是 %1</translation>
-    </message>
-    <message>
-        <source>it has not opened a session in time</source>
-        <translation>它没有及时建立会话</translation>
-    </message>
-    <message>
-        <source>client %1 is disconnected: %2</source>
-        <translation>客户端 %1 已断开：%2</translation>
-    </message>
-    <message>
-        <source>a frame claims %1 bytes, jute.maxbuffer is %2%3</source>
-        <translation>帧的长度写着 %1 字节，而 jute.maxbuffer 是 %2%3</translation>
-    </message>
-    <message>
-        <source>a request of %1 bytes is too much now: large ones hold %2 bytes, largeRequestMaxBytes is %3%4</source>
-        <translation>现在无法接受 %1 字节的请求：大请求已占用 %2 字节，largeRequestMaxBytes 是 %3%4</translation>
-    </message>
-    <message>
-        <source>its first message is no ConnectRequest: %1</source>
-        <translation>它的第一条消息不是 ConnectRequest：%1</translation>
-    </message>
-    <message>
-        <source>this server is not serving requests now</source>
-        <translation>此服务器目前不处理请求</translation>
-    </message>
-    <message>
-        <source>too many sessions are opened in a short time, connection_throttle_tokens is %1</source>
-        <translation>短时间内建立的会话过多，connection_throttle_tokens 是 %1</translation>
-    </message>
-    <message>
-        <source>it wants to write, and without a quorum only those who read are served</source>
-        <translation>它要写入，而不足法定人数时只为只读客户端服务</translation>
-    </message>
-    <message>
-        <source>it has seen %1 and this server is only at %2: it must try another server</source>
-        <translation>它已见过 %1，而此服务器只到 %2：它必须尝试其他服务器</translation>
-    </message>
-    <message>
-        <source>its session belongs to the whole ensemble, which cannot be asked now</source>
-        <translation>它的会话属于整个集群，而现在无法询问集群</translation>
     </message>
     <message>
         <source>wrong password for session %1 from %2</source>
         <translation>来自 %2 的会话 %1 密码错误</translation>
     </message>
     <message>
-        <source>its session has expired</source>
-        <translation>它的会话已过期</translation>
-    </message>
-    <message>
-        <source>authentication failed, scheme &quot;%1&quot;</source>
-        <translation>认证失败，scheme 为“%1”</translation>
-    </message>
-    <message>
-        <source>a SASL request without a token</source>
-        <translation>SASL 请求缺少令牌</translation>
-    </message>
-    <message>
-        <source>it does not read its answers</source>
-        <translation>它不读取响应</translation>
-    </message>
-    <message>
-        <source>its request has waited for longer than its session&apos;s timeout</source>
-        <translation>它的请求等待的时间超过了会话超时</translation>
-    </message>
-    <message>
-        <source>a request without a header</source>
-        <translation>请求缺少头部</translation>
-    </message>
-    <message>
-        <source>its session has moved to another server</source>
-        <translation>它的会话已转移到另一台服务器</translation>
-    </message>
-    <message>
-        <source>an unknown operation, %1</source>
-        <translation>未知的操作，%1</translation>
-    </message>
-    <message>
-        <source>old files could not be removed: %1</source>
-        <translation>无法移除旧文件：%1</translation>
-    </message>
-    <message>
-        <source>the quota of %1 is exceeded: %2 %3, the hard limit is %4</source>
-        <translation>%1 的配额已超出：%2 %3，硬限制是 %4</translation>
-    </message>
-    <message>
-        <source>the quota of %1 is exceeded: %2 %3, the soft limit is %4</source>
-        <translation>%1 的配额已超出：%2 %3，软限制是 %4</translation>
-    </message>
-    <message>
         <source>znodes</source>
         <translation>个节点</translation>
-    </message>
-    <message>
-        <source>%1: the tree at %2 has another digest than the snapshot says</source>
-        <translation>%1：位于 %2 的树与快照记录的摘要不同</translation>
-    </message>
-    <message>
-        <source>transaction %1 in the log: %2</source>
-        <translation>日志中的事务 %1：%2</translation>
-    </message>
-    <message>
-        <source>the last logged transaction, %1, is newer than the current epoch, %2: a crash came between them, and the current epoch is now %3</source>
-        <translation>最后记录的事务 %1 比当前纪元 %2 更新：两者之间发生过崩溃，当前纪元现为 %3</translation>
-    </message>
-    <message>
-        <source>the current epoch, %1, is older than the last logged transaction, %2: the file currentEpoch does not belong to this log</source>
-        <translation>当前纪元 %1 早于最后记录的事务 %2：文件 currentEpoch 不属于此日志</translation>
-    </message>
-    <message>
-        <source>the accepted epoch, %1, is less than the current epoch, %2: the epoch files do not belong together</source>
-        <translation>已接受的纪元 %1 小于当前纪元 %2：两个纪元文件不配套</translation>
-    </message>
-    <message>
-        <source>there are transaction logs up to %1 but no whole snapshot that they start from: put the snapshot back, or empty the data directory so that the ensemble fills it anew; or, where this is the data of ZooKeeper 3.4, which began without one, add snapshot.trust.empty=true for one start</source>
-        <translation>事务日志到 %1 为止，却没有可作为起点的完整快照：请放回快照，或清空数据目录，由集群重新填充；如果这是 ZooKeeper 3.4 的数据（它开始时没有快照），请加入 snapshot.trust.empty=true 启动一次</translation>
-    </message>
-    <message>
-        <source>there is no data in %1, and db.autocreate is false: put the data there; or, for a new server, make the file %2/initialize and start it again</source>
-        <translation>%1 中没有数据，而 db.autocreate 是 false：请把数据放到那里；如果是新服务器，请创建文件 %2/initialize 后重新启动</translation>
-    </message>
-    <message>
-        <source>there is no data in %1, and db.autocreate is false: this server waits for a leader to fill it, and does not vote before; where the whole ensemble is new, make the file %2/initialize and start it again</source>
-        <translation>%1 中没有数据，而 db.autocreate 是 false：此服务器等待 Leader 来填充数据，在此之前不投票；如果整个集群都是新的，请创建文件 %2/initialize 后重新启动</translation>
-    </message>
-    <message>
-        <source>there was no snapshot, and the log has been trusted from its first transaction on; remove snapshot.trust.empty now</source>
-        <translation>没有快照，因此从第一个事务起信任日志；现在请移除 snapshot.trust.empty</translation>
-    </message>
-    <message>
-        <source>no leader is found: clients that only read are served from now on</source>
-        <translation>找不到 Leader：从现在起只为只读客户端服务</translation>
-    </message>
-    <message>
-        <source>a message from server %1 on the election port: %2</source>
-        <translation>选举端口上来自服务器 %1 的消息：%2</translation>
-    </message>
-    <message>
-        <source>the disk failed, so this server stops: %1</source>
-        <translation>磁盘故障，因此服务器停止：%1</translation>
-    </message>
-    <message>
-        <source>the leader&apos;s transaction %1 cannot be read</source>
-        <translation>无法读取 Leader 的事务 %1</translation>
-    </message>
-    <message>
-        <source>the epoch&apos;s last transaction number is used up: a new epoch is due</source>
-        <translation>本纪元的事务编号已用完：需要新的纪元</translation>
-    </message>
-    <message>
-        <source>%1 names no server: it has no line server.N=...</source>
-        <translation>%1 中没有服务器：缺少 server.N=... 这样的行</translation>
-    </message>
-    <message>
-        <source>-file and -members each name the whole ensemble: give one of them
-%1</source>
-        <translation>-file 和 -members 都会给出整个集群：请只用其中一个
-%1</translation>
-    </message>
-    <message>
-        <source>-add and -remove change some members, -file and -members name them all: not both
-%1</source>
-        <translation>-add 和 -remove 更改部分成员，-file 和 -members 给出全部成员：不能同时使用
-%1</translation>
-    </message>
-    <message>
-        <source>-v argument must be a configuration&apos;s version, in hexadecimal
-%1</source>
-        <translation>-v 的参数必须是配置的版本，以十六进制表示
-%1</translation>
-    </message>
-    <message>
-        <source>there is no such command</source>
-        <translation>没有这个命令</translation>
-    </message>
-    <message>
-        <source>the command is used like this</source>
-        <translation>该命令的用法是</translation>
     </message>
     <message>
         <source>Missing argument for option: %1</source>
@@ -2860,22 +330,6 @@
         <translation>无法识别的选项：%1</translation>
     </message>
     <message>
-        <source>Command not found: %1. Since ZooKeeper 3.5 it is %2</source>
-        <translation>没有命令 %1。自 ZooKeeper 3.5 起它是 %2</translation>
-    </message>
-    <message>
-        <source>Command not found: %1. help lists the commands</source>
-        <translation>没有命令 %1。help 可列出所有命令</translation>
-    </message>
-    <message>
-        <source>Since ZooKeeper 3.5 it is %1 -w %2</source>
-        <translation>自 ZooKeeper 3.5 起它是 %1 -w %2</translation>
-    </message>
-    <message>
-        <source>Since ZooKeeper 3.5 it is %1 -v version path ...</source>
-        <translation>自 ZooKeeper 3.5 起它是 %1 -v version path ...</translation>
-    </message>
-    <message>
         <source>Command index out of range</source>
         <translation>命令编号超出范围</translation>
     </message>
@@ -2884,24 +338,8 @@
         <translation>%1 不符合 scheme:id:perm 的形式</translation>
     </message>
     <message>
-        <source>Unknown perm type: %1. There are c create, d delete, r read, w write, a admin</source>
-        <translation>未知的权限类型：%1。可用的有 c 创建、d 删除、r 读取、w 写入、a 管理</translation>
-    </message>
-    <message>
         <source>%1 does not exist.</source>
         <translation>%1 不存在。</translation>
-    </message>
-    <message>
-        <source>%1%2%3 which has a quota</source>
-        <translation>%1%2%3，它已有配额</translation>
-    </message>
-    <message>
-        <source> has a parent </source>
-        <translation> 有父节点 </translation>
-    </message>
-    <message>
-        <source> has a child </source>
-        <translation> 有子节点 </translation>
     </message>
     <message>
         <source>Missing required option: [-n num soft quota, -b bytes soft quota, -N num hard quota, -B bytes hard quota]
@@ -2930,82 +368,12 @@
         <translation>容器节点不能使用 TTL</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not base64</source>
-        <translation>“%1”不是 base64</translation>
-    </message>
-    <message>
-        <source>-b argument must be above 0</source>
-        <translation>-b 的参数必须大于 0</translation>
-    </message>
-    <message>
-        <source>the ACLs of %1 znodes had been sent</source>
-        <translation>此前已发送 %1 个节点的 ACL</translation>
-    </message>
-    <message>
         <source>Not connected to %1</source>
         <translation>未连接到 %1</translation>
     </message>
     <message>
-        <source>Not connected to %1: %2</source>
-        <translation>未连接到 %1：%2</translation>
-    </message>
-    <message>
-        <source>The chroot %1 does not exist on this ensemble. Create it without the chroot: connect %2, then create %1</source>
-        <translation>此集群上不存在 chroot %1。要创建它，请不带 chroot 连接：connect %2，然后 create %1</translation>
-    </message>
-    <message>
-        <source>The chroot %1 does not exist on this ensemble. Write a chroot once, behind the last host: %2</source>
-        <translation>此集群上不存在 chroot %1。chroot 只写一次，放在最后一个主机之后：%2</translation>
-    </message>
-    <message>
-        <source>There is no command %1. help lists them</source>
-        <translation>没有命令 %1。help 可列出所有命令</translation>
-    </message>
-    <message>
-        <source>There is no mode %1: it is PERSISTENT or PERSISTENT_RECURSIVE
-%2</source>
-        <translation>没有模式 %1：可用的是 PERSISTENT 或 PERSISTENT_RECURSIVE
-%2</translation>
-    </message>
-    <message>
-        <source>A quote is not closed: end the word with %1</source>
-        <translation>引号没有闭合：请用 %1 闭合</translation>
-    </message>
-    <message>
         <source>the connection was refused</source>
         <translation>连接被拒绝</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; %2</source>
-        <translation>“%1”%2</translation>
-    </message>
-    <message>
-        <source>has a word where a number stands</source>
-        <translation>在应为数字的地方是一个词</translation>
-    </message>
-    <message>
-        <source>makes no ensemble; write how many servers, from 1 to %1</source>
-        <translation>不能构成集群；请写出服务器的数量，从 1 到 %1</translation>
-    </message>
-    <message>
-        <source>has no servers yet; begin with a line such as servers 3</source>
-        <translation>还没有服务器；请以 servers 3 这样的行开始</translation>
-    </message>
-    <message>
-        <source>is no command</source>
-        <translation>不是命令</translation>
-    </message>
-    <message>
-        <source>names no server</source>
-        <translation>没有给出服务器</translation>
-    </message>
-    <message>
-        <source>names server %1, which there is not</source>
-        <translation>给出了不存在的服务器 %1</translation>
-    </message>
-    <message>
-        <source>needs two servers, the one that sends first</source>
-        <translation>需要两台服务器，先发送的在前</translation>
     </message>
     <message>
         <source>the connection was closed</source>
@@ -3016,80 +384,8 @@
         <translation>连接已重置</translation>
     </message>
     <message>
-        <source>%1 is damaged: %2</source>
-        <translation>%1 已损坏：%2</translation>
-    </message>
-    <message>
-        <source>it is no gzip stream, or not a whole one</source>
-        <translation>它不是 gzip 流，或不完整</translation>
-    </message>
-    <message>
-        <source>there are bytes behind its end</source>
-        <translation>它的结尾之后还有字节</translation>
-    </message>
-    <message>
-        <source>it does not begin as a snappy stream does</source>
-        <translation>它的开头不是 snappy 流</translation>
-    </message>
-    <message>
-        <source>it ends within a block</source>
-        <translation>它在块中间就结束了</translation>
-    </message>
-    <message>
-        <source>a block of it is no snappy</source>
-        <translation>其中有一块不是 snappy</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: this build has no snappy; build it with libsnappy</source>
-        <translation>无法读取 %1：此版本不支持 snappy；请用 libsnappy 构建</translation>
-    </message>
-    <message>
-        <source>the disk refused an operation</source>
-        <translation>磁盘拒绝了一个操作</translation>
-    </message>
-    <message>
-        <source>a file does not hold what was written to it</source>
-        <translation>有一个文件的内容与写入的不符</translation>
-    </message>
-    <message>
-        <source>another process uses this directory</source>
-        <translation>另一个进程正在使用此目录</translation>
-    </message>
-    <message>
-        <source>a file that should be there is not</source>
-        <translation>缺少一个应有的文件</translation>
-    </message>
-    <message>
         <source>unknown storage error</source>
         <translation>未知的存储错误</translation>
-    </message>
-    <message>
-        <source>restore the files from a copy; or, where this server is one of an ensemble, empty its directory, and it takes the data from the others</source>
-        <translation>请从备份恢复这些文件；如果这台服务器属于某个集群，请清空它的目录，它会从其他服务器取得数据</translation>
-    </message>
-    <message>
-        <source>; make room on the disk</source>
-        <translation>；请在磁盘上腾出空间</translation>
-    </message>
-    <message>
-        <source>; let this user read it</source>
-        <translation>；请允许此用户读取它</translation>
-    </message>
-    <message>
-        <source>; let this user write there, or choose another directory</source>
-        <translation>；请允许此用户写入那里，或选择其他目录</translation>
-    </message>
-    <message>
-        <source>; raise the limit of open files</source>
-        <translation>；请提高打开文件数的上限</translation>
-    </message>
-    <message>
-        <source>cannot %1 %2: %3%4</source>
-        <translation>无法%1 %2：%3%4</translation>
-    </message>
-    <message>
-        <source>%1 is in use by %2; stop it, or attach to it</source>
-        <translation>%1 正在使用中（%2）；请停止它，或接入它</translation>
     </message>
     <message>
         <source>another process</source>
@@ -3100,152 +396,12 @@
         <translation>进程 %1</translation>
     </message>
     <message>
-        <source>; close the program that has it open</source>
-        <translation>；请关闭占用它的程序</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>错误</translation>
-    </message>
-    <message>
-        <source>%1 is damaged at offset %2: it must hold an epoch, a number from 0 up</source>
-        <translation>%1 在偏移 %2 处损坏：其中必须是纪元，即从 0 开始的数字</translation>
-    </message>
-    <message>
-        <source>the disk crashed: %1</source>
-        <translation>磁盘崩溃：%1</translation>
-    </message>
-    <message>
-        <source>the disk failed on request: %1</source>
-        <translation>磁盘按要求发生故障：%1</translation>
-    </message>
-    <message>
-        <source>cannot open %1: there is no such file</source>
-        <translation>无法打开 %1：没有这个文件</translation>
-    </message>
-    <message>
-        <source>cannot remove %1: there is no such file</source>
-        <translation>无法移除 %1：没有这个文件</translation>
-    </message>
-    <message>
-        <source>cannot rename %1: there is no such file</source>
-        <translation>无法重命名 %1：没有这个文件</translation>
-    </message>
-    <message>
-        <source>%1 is in use by another server; stop it, or attach to it</source>
-        <translation>%1 正被另一台服务器使用；请停止它，或接入它</translation>
-    </message>
-    <message>
-        <source>it does not begin as a snapshot does</source>
-        <translation>它的开头不是快照</translation>
-    </message>
-    <message>
-        <source>%1 is damaged at offset %2: %3</source>
-        <translation>%1 在偏移 %2 处损坏：%3</translation>
-    </message>
-    <message>
-        <source>the checksum behind it is not that of the bytes before it</source>
-        <translation>其后的校验和与前面的字节不符</translation>
-    </message>
-    <message>
-        <source>%1; nothing more is written until the server starts again</source>
-        <translation>%1；在服务器重新启动之前不再写入任何内容</translation>
-    </message>
-    <message>
-        <source>snapshots cannot be compressed with snappy: this build has no snappy; write gz, or nothing</source>
-        <translation>无法用 snappy 压缩快照：此版本不支持 snappy；请写 gz，或留空</translation>
-    </message>
-    <message>
-        <source>%1 is not there, and datadir.autocreate is false: make it, or remove that line</source>
-        <translation>%1 不存在，而 datadir.autocreate 是 false：请创建它，或去掉该行</translation>
-    </message>
-    <message>
-        <source>%1 is not in %2, where %3 says that it is; move it there, or correct %3</source>
-        <translation>%1 不在 %2 中，而按 %3 它应在那里；请把它移到那里，或更正 %3</translation>
-    </message>
-    <message>
-        <source>%1; it was never acknowledged and has been cut</source>
-        <translation>%1；它从未得到确认，已被截掉</translation>
-    </message>
-    <message>
-        <source>%1 holds no transaction, a crash left it so; it has been removed</source>
-        <translation>%1 中没有事务，是崩溃留下的；已将它移除</translation>
-    </message>
-    <message>
-        <source>%1; an older snapshot is tried</source>
-        <translation>%1；正在尝试更早的快照</translation>
-    </message>
-    <message>
-        <source>%1, and no log leads as far; %2</source>
-        <translation>%1，并且没有日志能到达那里；%2</translation>
-    </message>
-    <message>
-        <source>%1; it was whole before</source>
-        <translation>%1；它此前是完整的</translation>
-    </message>
-    <message>
-        <source>%1; the next log goes on behind it</source>
-        <translation>%1；下一个日志接在它之后</translation>
-    </message>
-    <message>
-        <source>%1 holds transaction %2 behind %3; it has been passed over</source>
-        <translation>%1 中的事务 %2 排在 %3 之后；已将它跳过</translation>
-    </message>
-    <message>
-        <source>transaction %1 follows %2, those between them are missing; %3</source>
-        <translation>事务 %1 紧接在 %2 之后，两者之间的事务缺失；%3</translation>
-    </message>
-    <message>
-        <source>in %1 %2</source>
-        <translation>在 %1 中%2</translation>
-    </message>
-    <message>
         <source>%1 at offset %2: %3</source>
         <translation>%1，偏移 %2：%3</translation>
     </message>
     <message>
-        <source>%1.tmp holds the epoch of the last transaction; it has been taken</source>
-        <translation>%1.tmp 中是最后一个事务的纪元；已采用它</translation>
-    </message>
-    <message>
-        <source>transaction %1 cannot be logged behind %2</source>
-        <translation>事务 %1 不能记录在 %2 之后</translation>
-    </message>
-    <message>
-        <source>cannot go back to transaction %1: %2 has no such transaction, or no snapshot as old; %3</source>
-        <translation>无法回到事务 %1：%2 中没有该事务，或没有那么早的快照；%3</translation>
-    </message>
-    <message>
         <source>no snapshot is being written</source>
         <translation>没有正在写入的快照</translation>
-    </message>
-    <message>
-        <source>%1 ends in a record that was not written to its end, at offset %2</source>
-        <translation>%1 的最后一条记录没有写完，位于偏移 %2</translation>
-    </message>
-    <message>
-        <source>%1 is damaged at offset %2: %3; %4</source>
-        <translation>%1 在偏移 %2 处损坏：%3；%4</translation>
-    </message>
-    <message>
-        <source>%1 became shorter while it was read</source>
-        <translation>%1 在读取期间变短了</translation>
-    </message>
-    <message>
-        <source>it does not begin as a transaction log does</source>
-        <translation>它的开头不是事务日志</translation>
-    </message>
-    <message>
-        <source>the checksum of the record there is wrong</source>
-        <translation>那里的记录校验和有误</translation>
-    </message>
-    <message>
-        <source>no whole record begins there, but one does at offset %1</source>
-        <translation>那里没有完整的记录，但在偏移 %1 处有一条</translation>
-    </message>
-    <message>
-        <source>%1 exists already; a new log must not replace it</source>
-        <translation>%1 已存在；新日志不能取代它</translation>
     </message>
     <message>
         <source>leader %1, zxid %2, epoch %3, round %4</source>
@@ -3256,36 +412,12 @@
         <translation>已启动</translation>
     </message>
     <message>
-        <source>%1 at %2, epoch %3</source>
-        <translation>%1，位于 %2，纪元 %3</translation>
-    </message>
-    <message>
-        <source>vote to %1: %2</source>
-        <translation>发给 %1 的选票：%2</translation>
-    </message>
-    <message>
-        <source>vote from %1 (%2): %3</source>
-        <translation>来自 %1（%2）的选票：%3</translation>
-    </message>
-    <message>
         <source>election decided: %1</source>
         <translation>选举结束：%1</translation>
     </message>
     <message>
         <source>epoch %1 proposed</source>
         <translation>已提议纪元 %1</translation>
-    </message>
-    <message>
-        <source>epoch %1 agreed by a quorum</source>
-        <translation>法定人数已同意纪元 %1</translation>
-    </message>
-    <message>
-        <source>synchronising server %1 by %2 to %3</source>
-        <translation>正在以 %2 把服务器 %1 同步到 %3</translation>
-    </message>
-    <message>
-        <source>server %1 is up to date at %2</source>
-        <translation>服务器 %1 已同步到 %2</translation>
     </message>
     <message>
         <source>serving clients in epoch %1</source>
@@ -3308,36 +440,12 @@
         <translation>会话 %1 已建立，超时 %2 ms</translation>
     </message>
     <message>
-        <source>session %1 closed: by its client</source>
-        <translation>会话 %1 已关闭：由它的客户端</translation>
-    </message>
-    <message>
-        <source>session %1 closed: by expiry, or by a client of another server</source>
-        <translation>会话 %1 已关闭：因过期，或由另一台服务器的客户端</translation>
-    </message>
-    <message>
         <source>election link to server %1 is up</source>
         <translation>与服务器 %1 的选举连接已建立</translation>
     </message>
     <message>
         <source>quorum link to server %1 is up</source>
         <translation>与服务器 %1 的 quorum 连接已建立</translation>
-    </message>
-    <message>
-        <source>link to server %1 is down: election: %2</source>
-        <translation>与服务器 %1 的连接已断开：选举：%2</translation>
-    </message>
-    <message>
-        <source>link to server %1 is down: quorum: %2</source>
-        <translation>与服务器 %1 的连接已断开：quorum：%2</translation>
-    </message>
-    <message>
-        <source>log truncated after %1</source>
-        <translation>日志已截断到 %1</translation>
-    </message>
-    <message>
-        <source>snapshot taken at %1</source>
-        <translation>已在 %1 生成快照</translation>
     </message>
     <message>
         <source>client %1 connected, session %2</source>
@@ -3348,216 +456,12 @@
         <translation>客户端 %1 已断开</translation>
     </message>
     <message>
-        <source>the tree&apos;s digest differs from the leader&apos;s at %1</source>
-        <translation>在 %1，树的摘要与 Leader 的不同</translation>
-    </message>
-    <message>
-        <source>a length is negative or too large</source>
-        <translation>长度为负数或过大</translation>
-    </message>
-    <message>
-        <source>a count is negative</source>
-        <translation>数量为负数</translation>
-    </message>
-    <message>
-        <source>an ACL has the number %1</source>
-        <translation>有一个 ACL 的编号是 %1</translation>
-    </message>
-    <message>
-        <source>the root or /zookeeper is missing</source>
-        <translation>缺少根节点或 /zookeeper</translation>
-    </message>
-    <message>
-        <source>a znode is cut short</source>
-        <translation>有一个节点不完整</translation>
-    </message>
-    <message>
-        <source>the znode %1 names the ACL %2</source>
-        <translation>节点 %1 引用了 ACL %2</translation>
-    </message>
-    <message>
-        <source>the znode %1 stands there twice</source>
-        <translation>节点 %1 出现了两次</translation>
-    </message>
-    <message>
-        <source>the znode %1 comes before its parent</source>
-        <translation>节点 %1 出现在它的父节点之前</translation>
-    </message>
-    <message>
-        <source>A path has at least one character.</source>
-        <translation>路径至少有一个字符。</translation>
-    </message>
-    <message>
-        <source>A path begins with /.</source>
-        <translation>路径以 / 开头。</translation>
-    </message>
-    <message>
-        <source>A path other than / does not end with /.</source>
-        <translation>除 / 之外，路径不以 / 结尾。</translation>
-    </message>
-    <message>
-        <source> at byte %1.</source>
-        <translation>第 %1 字节处。</translation>
-    </message>
-    <message>
-        <source>An empty node name stands%1</source>
-        <translation>空的节点名称位于%1</translation>
-    </message>
-    <message>
-        <source>The relative name %1 stands%2</source>
-        <translation>相对名称 %1 位于%2</translation>
-    </message>
-    <message>
-        <source>A character that no path may have stands at byte %1.</source>
-        <translation>第 %1 字节处有路径不允许的字符。</translation>
-    </message>
-    <message>
-        <source>refused a connection on the quorum port: %1</source>
-        <translation>在 quorum 端口上拒绝了一个连接：%1</translation>
-    </message>
-    <message>
-        <source>the leader steps down</source>
-        <translation>Leader 卸任</translation>
-    </message>
-    <message>
-        <source>an unexpected %1 packet (type %2)</source>
-        <translation>意外的 %1 数据包（类型 %2）</translation>
-    </message>
-    <message>
-        <source>it has been silent for too long</source>
-        <translation>它太久没有发来消息</translation>
-    </message>
-    <message>
-        <source>it has not acknowledged %1 in time</source>
-        <translation>它没有及时确认 %1</translation>
-    </message>
-    <message>
-        <source>announce itself</source>
-        <translation>表明身份</translation>
-    </message>
-    <message>
-        <source>accept the new epoch</source>
-        <translation>接受新纪元</translation>
-    </message>
-    <message>
-        <source>synchronise</source>
-        <translation>完成同步</translation>
-    </message>
-    <message>
-        <source>no quorum of servers came to %1 within initLimit</source>
-        <translation>在 initLimit 之内，%1的服务器不足法定人数</translation>
-    </message>
-    <message>
-        <source>no quorum of servers was heard from within syncLimit</source>
-        <translation>在 syncLimit 之内，发来消息的服务器不足法定人数</translation>
-    </message>
-    <message>
-        <source>it acknowledged %1, which was never proposed; the last one is %2</source>
-        <translation>它确认了从未提议过的 %1；最后一个是 %2</translation>
-    </message>
-    <message>
-        <source>it announced itself without its id</source>
-        <translation>它表明身份时没有给出 id</translation>
-    </message>
-    <message>
-        <source>it announced itself with our own id, %1</source>
-        <translation>它自称的 id %1 与本机相同</translation>
-    </message>
-    <message>
-        <source>server %1 has configuration %2, which is newer than ours, %3</source>
-        <translation>服务器 %1 的配置 %2 比本机的 %3 更新</translation>
-    </message>
-    <message>
-        <source>a newer connection of the same server replaces it</source>
-        <translation>同一服务器的新连接取代了它</translation>
-    </message>
-    <message>
-        <source>its ACKEPOCH does not say its epoch</source>
-        <translation>它的 ACKEPOCH 没有给出纪元</translation>
-    </message>
-    <message>
-        <source>server %1 is ahead of us: epoch %2, %3</source>
-        <translation>服务器 %1 比本机更新：纪元 %2，%3</translation>
-    </message>
-    <message>
-        <source>it acknowledged NEWLEADER before it was sent</source>
-        <translation>它在 NEWLEADER 发出之前就确认了它</translation>
-    </message>
-    <message>
-        <source>the leader&apos;s stream is damaged: %1</source>
-        <translation>Leader 的数据流已损坏：%1</translation>
-    </message>
-    <message>
-        <source>the leader spoke before we announced ourselves</source>
-        <translation>Leader 在本机表明身份之前就发来消息</translation>
-    </message>
-    <message>
         <source>the leader sent an unexpected %1 packet (type %2)</source>
         <translation>Leader 发来意外的 %1 数据包（类型 %2）</translation>
     </message>
     <message>
-        <source>the leader&apos;s proposal %1 does not hold the transaction of that zxid</source>
-        <translation>Leader 的提议 %1 中不是该 zxid 的事务</translation>
-    </message>
-    <message>
-        <source>the leader proposed %1 where our log ends with %2</source>
-        <translation>Leader 提议了 %1，而本机的日志结束于 %2</translation>
-    </message>
-    <message>
-        <source>the leader committed %1 where %2</source>
-        <translation>Leader 提交了 %1，而此时%2</translation>
-    </message>
-    <message>
-        <source>nothing is pending</source>
-        <translation>没有待处理的提议</translation>
-    </message>
-    <message>
-        <source>%1 is due</source>
-        <translation>应为 %1</translation>
-    </message>
-    <message>
-        <source>the connection to leader %1 ended: %2</source>
-        <translation>与 Leader %1 的连接已结束：%2</translation>
-    </message>
-    <message>
-        <source>leader %1 has been silent for too long</source>
-        <translation>Leader %1 太久没有发来消息</translation>
-    </message>
-    <message>
-        <source>the leader answered with a %1 packet where LEADERINFO was due</source>
-        <translation>Leader 以 %1 数据包响应，而此处应为 LEADERINFO</translation>
-    </message>
-    <message>
-        <source>the leader offers epoch %1, but we have accepted %2</source>
-        <translation>Leader 提出纪元 %1，但本机已接受 %2</translation>
-    </message>
-    <message>
-        <source>the leader sent a %1 packet where DIFF, TRUNC or SNAP was due</source>
-        <translation>Leader 发来 %1 数据包，而此处应为 DIFF、TRUNC 或 SNAP</translation>
-    </message>
-    <message>
-        <source>the leader of epoch %1 wants to bring us to %2, which lies beyond its epoch</source>
-        <translation>纪元 %1 的 Leader 要把本机同步到 %2，而那超出了它的纪元</translation>
-    </message>
-    <message>
-        <source>the leader asks to truncate the log to %1, but it ends with %2</source>
-        <translation>Leader 要求把日志截断到 %1，但日志结束于 %2</translation>
-    </message>
-    <message>
         <source>the leader&apos;s snapshot cannot be read: %1</source>
         <translation>无法读取 Leader 的快照：%1</translation>
-    </message>
-    <message>
-        <source>the leader&apos;s snapshot does not end as a snapshot does</source>
-        <translation>Leader 的快照没有按应有的形式结束</translation>
-    </message>
-    <message>
-        <source>our own log could not be brought to %1: %2</source>
-        <translation>无法把本机的日志调整到 %1：%2</translation>
-    </message>
-    <message>
-        <source>the leader declared itself at %1 where epoch %2 was agreed</source>
-        <translation>Leader 宣布自己处于 %1，而约定的是纪元 %2</translation>
     </message>
     <message>
         <source>Connection refused</source>
@@ -3620,112 +524,8 @@
         <translation>输入/输出错误</translation>
     </message>
     <message>
-        <source>renamed</source>
-        <translation>重命名</translation>
-    </message>
-    <message>
-        <source>cloned</source>
-        <translation>克隆</translation>
-    </message>
-    <message>
-        <source>wiped</source>
-        <translation>清空</translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>open</source>
-        <translation>打开</translation>
-    </message>
-    <message>
-        <source>remove</source>
-        <translation>移除</translation>
-    </message>
-    <message>
-        <source>rename</source>
-        <translation>重命名</translation>
-    </message>
-    <message>
-        <source>write</source>
-        <translation>写入</translation>
-    </message>
-    <message>
-        <source>sync</source>
-        <translation>同步</translation>
-    </message>
-    <message>
-        <source>truncate</source>
-        <translation>截断</translation>
-    </message>
-    <message>
-        <source>look at</source>
-        <translation>查看</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>读取</translation>
-    </message>
-    <message>
-        <source>create</source>
-        <translation>创建</translation>
-    </message>
-    <message>
-        <source>replace</source>
-        <translation>替换</translation>
-    </message>
-    <message>
-        <source>protect</source>
-        <translation>保护</translation>
-    </message>
-    <message>
-        <source>make the directory</source>
-        <translation>创建目录</translation>
-    </message>
-    <message>
-        <source>list</source>
-        <translation>列出</translation>
-    </message>
-    <message>
-        <source>sync the directory</source>
-        <translation>同步目录</translation>
-    </message>
-    <message>
-        <source>lock</source>
-        <translation>锁定</translation>
-    </message>
-    <message>
-        <source>look at the disk of</source>
-        <translation>查看磁盘空间：</translation>
-    </message>
-    <message>
-        <source>cannot %1 %2: %3 (%4)%5</source>
-        <translation>无法%1 %2：%3（%4）%5</translation>
-    </message>
-    <message>
-        <source>This program was built without simulated ensembles.</source>
-        <translation>此程序构建时未包含模拟集群。</translation>
-    </message>
-    <message>
-        <source>There is no link from server %1 to server %2 in this ensemble. Name two of its servers.</source>
-        <translation>此集群中没有从服务器 %1 到服务器 %2 的连接。请给出其中的两台服务器。</translation>
-    </message>
-    <message>
         <source>port</source>
         <translation>端口</translation>
-    </message>
-    <message>
-        <source>it is cut off from this one</source>
-        <translation>它与本服务器之间的连接已切断</translation>
-    </message>
-    <message>
-        <source>A simulated ensemble keeps the servers that it began with. Make another one.</source>
-        <translation>模拟集群的服务器自始至终不变。请另建一个。</translation>
-    </message>
-    <message>
-        <source>A simulated ensemble has from 1 to %1 servers, of which at least one votes.</source>
-        <translation>模拟集群有 1 到 %1 台服务器，其中至少一台参与投票。</translation>
     </message>
     <message>
         <source>The tick time must be at least 1 ms.</source>
@@ -3738,22 +538,6 @@
     <message>
         <source>%1 from server %2</source>
         <translation>%1，来自服务器 %2</translation>
-    </message>
-    <message>
-        <source>holds a zero byte</source>
-        <translation>含有零字节</translation>
-    </message>
-    <message>
-        <source>has \u without four hexadecimal digits; write \\ for a backslash</source>
-        <translation>中的 \u 后面没有四位十六进制数字；反斜杠请写作 \\</translation>
-    </message>
-    <message>
-        <source>the answer to a multi</source>
-        <translation>multi 的响应</translation>
-    </message>
-    <message>
-        <source>the answer to a multiRead</source>
-        <translation>multiRead 的响应</translation>
     </message>
     <message>
         <source>the quorum port of server %1</source>
@@ -3776,280 +560,12 @@
         <translation>%1，进程 %2</translation>
     </message>
     <message>
-        <source> (%1 of %2)</source>
-        <translation>（对 %2 的 %1）</translation>
-    </message>
-    <message>
-        <source>the votes that made server %1 the leader have changed</source>
-        <translation>选出服务器 %1 作为 Leader 的那些选票已经改变</translation>
-    </message>
-    <message>
-        <source>Server %1 has got further than server %2, whose next zxid is taken. Advance server %1 instead, or start server %2 until it has caught up.</source>
-        <translation>服务器 %1 比服务器 %2 更新，后者的下一个 zxid 已被占用。请改为推进服务器 %1，或启动服务器 %2 直到它跟上。</translation>
-    </message>
-    <message>
-        <source>Server %1 may still write what comes next in the epoch of server %2&apos;s log. Stop server %1 first.</source>
-        <translation>在服务器 %2 日志所处的纪元里，服务器 %1 仍可能写入下一个事务。请先停止服务器 %1。</translation>
-    </message>
-    <message>
-        <source>This ensemble is only watched. Act on it where it is run.</source>
-        <translation>此集群在这里只供观察。请在运行它的地方操作。</translation>
-    </message>
-    <message>
-        <source>It runs, and does not say how it stands: srvr is not in its 4lw.commands.whitelist.</source>
-        <translation>它在运行，但不透露状态：其 4lw.commands.whitelist 中没有 srvr。</translation>
-    </message>
-    <message>
-        <source>What answers there is not ZooKeeper, or speaks otherwise: %1</source>
-        <translation>应答的不是 ZooKeeper，或者使用了别的协议：%1</translation>
-    </message>
-    <message>
-        <source>Server %1 runs. Stop it first.</source>
-        <translation>服务器 %1 正在运行。请先停止它。</translation>
-    </message>
-    <message>
-        <source>Server %1 has no data that a transaction could follow. Start it first.</source>
-        <translation>服务器 %1 还没有数据，无法追加事务。请先启动它。</translation>
-    </message>
-    <message>
-        <source>has a transaction that nobody else has</source>
-        <translation>有一个别人都没有的事务</translation>
-    </message>
-    <message>
-        <source>its disk was wiped</source>
-        <translation>其磁盘已清空</translation>
-    </message>
-    <message>
-        <source>%1 is for people at a keyboard.</source>
-        <translation>%1 只用于人在键盘前操作的 Shell。</translation>
-    </message>
-    <message>
-        <source>This is no act. Write one such as start 1, cut 1 3 or A: ls /.</source>
-        <translation>这不是操作。请写成 start 1、cut 1 3 或 A: ls / 这样的形式。</translation>
-    </message>
-    <message>
-        <source>This is no condition. Write one such as 3 is LEADING or 1 and 2 vote for 3.</source>
-        <translation>这不是条件。请写成 3 is LEADING 或 1 and 2 vote for 3 这样的形式。</translation>
-    </message>
-    <message>
-        <source>%1 is no state of a server. There are LOOKING, FOLLOWING, LEADING, OBSERVING, STOPPED, CRASHED and PAUSED.</source>
-        <translation>%1 不是服务器的状态。可用的有 LOOKING、FOLLOWING、LEADING、OBSERVING、STOPPED、CRASHED 和 PAUSED。</translation>
-    </message>
-    <message>
-        <source>There is no server %1. The lesson has the servers 1 to %2.</source>
-        <translation>没有服务器 %1。这节课的服务器是 1 到 %2。</translation>
-    </message>
-    <message>
         <source>“%1”: %2</source>
         <translation>“%1”：%2</translation>
     </message>
     <message>
-        <source>The lesson was given up.</source>
-        <translation>课程已中止。</translation>
-    </message>
-    <message>
-        <source>Within %1 s the step&apos;s conditions never held at the same time.</source>
-        <translation>在 %1 秒内，这一步的条件从未同时成立。</translation>
-    </message>
-    <message>
-        <source>After %1 s this does not hold: %2.</source>
-        <translation>%1 秒后仍不成立：%2。</translation>
-    </message>
-    <message>
-        <source>At the end this does not hold: %1.</source>
-        <translation>结束时不成立：%1。</translation>
-    </message>
-    <message>
         <source>Step %1, “%2”: %3</source>
         <translation>第 %1 步“%2”：%3</translation>
-    </message>
-    <message>
-        <source>A lesson</source>
-        <translation>课程</translation>
-    </message>
-    <message>
-        <source>A lesson needs steps.</source>
-        <translation>课程需要步骤。</translation>
-    </message>
-    <message>
-        <source>%1 is written as lines such as title: ... It has: %2.</source>
-        <translation>%1要写成 title: ... 这样的行，可用的有：%2。</translation>
-    </message>
-    <message>
-        <source>%1 has no “%2”. It has: %3.</source>
-        <translation>%1没有“%2”。可用的有：%3。</translation>
-    </message>
-    <message>
-        <source>“%1” stands there twice. Remove one of the two.</source>
-        <translation>“%1”出现了两次。请删除其中一个。</translation>
-    </message>
-    <message>
-        <source>A text in two languages</source>
-        <translation>双语文字</translation>
-    </message>
-    <message>
-        <source>“%1” is missing here.</source>
-        <translation>这里缺少“%1”。</translation>
-    </message>
-    <message>
-        <source>Write a number from %1 to %2 here.</source>
-        <translation>请在这里写 %1 到 %2 之间的数。</translation>
-    </message>
-    <message>
-        <source>Write fast or older here.</source>
-        <translation>请在这里写 fast 或 older。</translation>
-    </message>
-    <message>
-        <source>“%1”: Client %2 is connected already. Name server %3 in its first act.</source>
-        <translation>“%1”：客户端 %2 已经连接。请在它的第一个操作中写明服务器 %3。</translation>
-    </message>
-    <message>
-        <source>“%1”: Client %2 has done nothing so far. Let it begin with an act such as %2: ls /.</source>
-        <translation>“%1”：客户端 %2 还没有做过任何事。请先让它执行一个操作，例如 %2: ls /。</translation>
-    </message>
-    <message>
-        <source>A step</source>
-        <translation>步骤</translation>
-    </message>
-    <message>
-        <source>Write a time such as 5 s, 200 ms or 2 min here.</source>
-        <translation>请在这里写 5 s、200 ms 或 2 min 这样的时间。</translation>
-    </message>
-    <message>
-        <source>A question</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>A question has from 2 to %1 answers.</source>
-        <translation>一个问题有 2 到 %1 个答案。</translation>
-    </message>
-    <message>
-        <source>This is larger than any lesson: more than %1 bytes.</source>
-        <translation>文件超过 %1 字节，比任何课程都大。</translation>
-    </message>
-    <message>
-        <source>This is no text in UTF-8. Save the file as UTF-8.</source>
-        <translation>这不是 UTF-8 文本。请把文件保存为 UTF-8。</translation>
-    </message>
-    <message>
-        <source>This is not YAML: %1.</source>
-        <translation>这不是 YAML：%1。</translation>
-    </message>
-    <message>
-        <source>This is not YAML: %1. Look at the colons, the quotation marks and the blanks at the beginning of this line and the next.</source>
-        <translation>这不是 YAML：%1。请检查这一行和下一行的冒号、引号和行首空格。</translation>
-    </message>
-    <message>
-        <source>This has more brackets than a lesson needs.</source>
-        <translation>括号太多，课程用不到这么多。</translation>
-    </message>
-    <message>
-        <source>A lesson cannot repeat a part of itself with &amp; and *. Write it out.</source>
-        <translation>课程文件不能用 &amp; 和 * 重复引用其中的内容。请逐处写出。</translation>
-    </message>
-    <message>
-        <source>There is no memory left to read it.</source>
-        <translation>内存不足，无法读取。</translation>
-    </message>
-    <message>
-        <source>%1 is cut short: it has %2 lines, and no last one. Copy it again from where it was whole.</source>
-        <translation>%1 不完整：有 %2 行，但缺少最后一行。请从完整的原件重新复制。</translation>
-    </message>
-    <message>
-        <source>%1 is no recording. Vivarium makes them in the classroom, and with viv ensemble record.</source>
-        <translation>%1 不是录制文件。Vivarium 在课堂中，或用 viv ensemble record 制作录制文件。</translation>
-    </message>
-    <message>
-        <source>%1 is damaged in line %2: %3. Take another copy of it.</source>
-        <translation>%1 在第 %2 行损坏：%3。请换一份副本。</translation>
-    </message>
-    <message>
-        <source>it lacks %1</source>
-        <translation>缺少 %1</translation>
-    </message>
-    <message>
-        <source>it is no JSON object</source>
-        <translation>它不是 JSON 对象</translation>
-    </message>
-    <message>
-        <source>%1 has version %2 of its form, and this program reads version %3. Open it with a newer Vivarium.</source>
-        <translation>%1 的格式版本是 %2，而本程序读取的是版本 %3。请用更新的 Vivarium 打开它。</translation>
-    </message>
-    <message>
-        <source>a server is not whole</source>
-        <translation>某台服务器的信息不完整</translation>
-    </message>
-    <message>
-        <source>%1 lacks %2, or has another kind of value there</source>
-        <translation>%1 缺少 %2，或其值的类型不对</translation>
-    </message>
-    <message>
-        <source>%1 has more than %2 events, too many to be shown. Record a shorter time.</source>
-        <translation>%1 的事件超过 %2 个，太多而无法显示。请录制较短的时间。</translation>
-    </message>
-    <message>
-        <source>there is no event “%1”</source>
-        <translation>没有名为“%1”的事件</translation>
-    </message>
-    <message>
-        <source>The recording could not be written: %1. Choose another place.</source>
-        <translation>无法写入录制文件：%1。请换一个位置。</translation>
-    </message>
-    <message>
-        <source>%1. Take another copy of it.</source>
-        <translation>%1。请换一份副本。</translation>
-    </message>
-    <message>
-        <source>it ends before its last znode</source>
-        <translation>它在最后一个节点之前就结束了</translation>
-    </message>
-    <message>
-        <source>no log leads on from transaction %1</source>
-        <translation>没有日志能从事务 %1 接续下去</translation>
-    </message>
-    <message>
-        <source>%1, at byte %2 of the snapshot&apos;s body</source>
-        <translation>%1，位于快照正文的第 %2 字节处</translation>
-    </message>
-    <message>
-        <source>how many of the last transactions stay in memory, for servers that come back</source>
-        <translation>为重新加入的服务器在内存中保留最近多少个事务</translation>
-    </message>
-    <message>
-        <source>up to which share of a snapshot&apos;s size a server that comes back is sent what it missed, and no snapshot; 0: always, below 0: not beyond commitLogCount</source>
-        <translation>重新加入的服务器所缺的事务不超过快照大小的这个比例时，只发送这些事务而不发送快照；0：总是如此，小于 0：不超过 commitLogCount 时才如此</translation>
-    </message>
-    <message>
-        <source>what learners missed is sent piece by piece, to all at once</source>
-        <translation>learner 缺少的内容会分段同时发给所有 learner</translation>
-    </message>
-    <message>
-        <source>is no number; write one such as 0.33</source>
-        <translation>不是数字；请写成 0.33 这样的数字</translation>
-    </message>
-    <message>
-        <source>the log on the disk ends before what it lacks</source>
-        <translation>磁盘上的日志没有包含它所缺的全部事务</translation>
-    </message>
-    <message>
-        <source>the system&apos;s proxy %1 looks it up</source>
-        <translation>由系统代理 %1 解析</translation>
-    </message>
-    <message>
-        <source>the proxy does not speak SOCKS 5</source>
-        <translation>代理不支持 SOCKS 5</translation>
-    </message>
-    <message>
-        <source>the proxy wants a login</source>
-        <translation>代理要求登录</translation>
-    </message>
-    <message>
-        <source>the proxy cannot or may not reach it</source>
-        <translation>代理无法访问或不允许访问它</translation>
-    </message>
-    <message>
-        <source>cannot connect to %1 through the system&apos;s proxy %2: %3. To connect directly, add the host to the proxy&apos;s exceptions</source>
-        <translation>无法通过系统代理 %2 连接到 %1：%3。如需直接连接，请把该主机加入代理的例外列表</translation>
     </message>
     <message>
         <source>%1 was not imported. %2</source>
@@ -4058,10 +574,6 @@
     <message>
         <source>The file has format version %1, but this program supports version %2. Open it with a newer version of Vivarium.</source>
         <translation>该文件的格式版本是 %1，而本程序支持的是版本 %2。请用更新版本的 Vivarium 打开。</translation>
-    </message>
-    <message>
-        <source>this path is reserved for the servers.</source>
-        <translation>此路径保留给服务器使用。</translation>
     </message>
     <message>
         <source>this path appears twice.</source>
@@ -4074,10 +586,6 @@
     <message>
         <source>Line %1, &quot;%2&quot;: %3</source>
         <translation>第 %1 行，“%2”：%3</translation>
-    </message>
-    <message>
-        <source>There is no znode in this file.</source>
-        <translation>此文件中没有节点。</translation>
     </message>
     <message>
         <source>&quot;acl&quot; must be a list with at least one entry.</source>
@@ -4118,10 +626,6 @@
     <message>
         <source>unknown keyword &quot;%1&quot;. Use |, base64, acl, container or ttl.</source>
         <translation>未知的关键字“%1”。请使用 |、base64、acl、container 或 ttl。</translation>
-    </message>
-    <message>
-        <source>the value above is not valid Base64.</source>
-        <translation>上面的值不是有效的 Base64。</translation>
     </message>
     <message>
         <source>The decompressed value is larger than the limit of %1 bytes.</source>
@@ -4170,10 +674,6 @@
     <message>
         <source>snappy stream</source>
         <translation>snappy 流</translation>
-    </message>
-    <message>
-        <source>The %1 cannot be opened on %2: the system does not allow it. %3</source>
-        <translation>无法在 %2 上打开%1：系统不允许。%3</translation>
     </message>
     <message>
         <source>Choose a port of 1024 or above.</source>
@@ -4228,10 +728,6 @@
         <translation>%1 不是文本文件。请确认是否选对了文件。</translation>
     </message>
     <message>
-        <source>it is not a URL; remove %1// and set up TLS separately if you need it</source>
-        <translation>它不是 URL；请删除 %1//，如需 TLS 请另行设置</translation>
-    </message>
-    <message>
         <source>remove the quotation marks</source>
         <translation>请删除引号</translation>
     </message>
@@ -4260,20 +756,8 @@
         <translation>已有端口使用 TLS</translation>
     </message>
     <message>
-        <source>the AdminServer is off</source>
-        <translation>AdminServer 未开启</translation>
-    </message>
-    <message>
-        <source>the Prometheus metrics provider is off</source>
-        <translation>Prometheus 指标未开启</translation>
-    </message>
-    <message>
         <source>this server runs standalone</source>
         <translation>此服务器以单机模式运行</translation>
-    </message>
-    <message>
-        <source>%1. The server does not start without the protection that was requested</source>
-        <translation>%1。无法提供所要求的保护，因此服务器不启动</translation>
     </message>
     <message>
         <source>%1. The setting is ignored, because %2</source>
@@ -4284,14 +768,6 @@
         <translation>%1 关闭了 TLS，覆盖了 %2 的设置</translation>
     </message>
     <message>
-        <source>%1: unknown key %2%3</source>
-        <translation>%1：未知的配置项 %2%3</translation>
-    </message>
-    <message>
-        <source>; write zookeeper.%1</source>
-        <translation>；请写成 zookeeper.%1</translation>
-    </message>
-    <message>
         <source>%1. The setting is ignored</source>
         <translation>%1。已忽略此设置</translation>
     </message>
@@ -4300,56 +776,16 @@
         <translation>%1：已忽略 %2；请改为设置 zookeeper.ssl.trustStore.location</translation>
     </message>
     <message>
-        <source>asks for SASL, which is not supported. To connect without it, set zookeeper.sasl.client=false</source>
-        <translation>要求使用 SASL，但不支持 SASL。若要不使用 SASL 连接，请设置 zookeeper.sasl.client=false</translation>
-    </message>
-    <message>
         <source>%1: SASL is not supported, so the connection does not use it</source>
         <translation>%1：不支持 SASL，连接不会使用它</translation>
-    </message>
-    <message>
-        <source>%1 asks for TLS, but viv does not apply the settings there; use --tls or --client-configuration</source>
-        <translation>%1 要求使用 TLS，但 viv 不会应用其中的设置；请使用 --tls 或 --client-configuration</translation>
     </message>
     <message>
         <source>%1: %2 is set, but the connection is not encrypted; add zookeeper.client.secure=true</source>
         <translation>%1：已设置 %2，但连接未加密；请添加 zookeeper.client.secure=true</translation>
     </message>
     <message>
-        <source>%1. No connection is made without the protection that was requested</source>
-        <translation>%1。无法提供所要求的保护，因此不建立连接</translation>
-    </message>
-    <message>
-        <source>cannot be honoured: %1</source>
-        <translation>无法满足：%1</translation>
-    </message>
-    <message>
-        <source>how often old files are removed: hours, or a number with the unit ms, s, m, h or d; 0: never</source>
-        <translation>多久清理一次旧文件：小时数，或带单位 ms、s、m、h、d 的数字；0：从不</translation>
-    </message>
-    <message>
-        <source>several addresses are not supported; using %1=%2</source>
-        <translation>不支持多个地址；使用 %1=%2</translation>
-    </message>
-    <message>
-        <source>~ and environment variables are not expanded; write the full path</source>
-        <translation>~ 和环境变量不会展开；请写完整路径</translation>
-    </message>
-    <message>
         <source>%1: %2. Using a directory with the literal name &quot;%3&quot;</source>
         <translation>%1：%2。按字面名称使用目录“%3”</translation>
-    </message>
-    <message>
-        <source>%1: using the existing directory whose name has the same bytes instead</source>
-        <translation>%1：改用名称字节相同的现有目录</translation>
-    </message>
-    <message>
-        <source>; TLS is enabled by secureClientPort</source>
-        <translation>；启用 TLS 要设置 secureClientPort</translation>
-    </message>
-    <message>
-        <source>; write %1%2</source>
-        <translation>；请写成 %1%2</translation>
     </message>
     <message>
         <source>%1. Using the default: %2=%3</source>
@@ -4364,16 +800,8 @@
         <translation>%1。改用 -D%2=%3</translation>
     </message>
     <message>
-        <source>%1 sets %2, but viv does not apply the settings there; add the setting to %3, or remove it</source>
-        <translation>%1 设置了 %2，但 viv 不会应用其中的设置；请将该设置写入 %3，或将其删除</translation>
-    </message>
-    <message>
         <source>SASL is not supported, and ignoring this setting would admit unauthenticated connections</source>
         <translation>不支持 SASL，忽略此设置会放行未经认证的连接</translation>
-    </message>
-    <message>
-        <source>the log goes to standard output, or to the file that --log-file names</source>
-        <translation>日志写到标准输出，或 --log-file 指定的文件</translation>
     </message>
     <message>
         <source>SASL is not supported, so clients that use it will fail to authenticate</source>
@@ -4394,14 +822,6 @@
     <message>
         <source>TLS always uses OpenSSL</source>
         <translation>TLS 始终使用 OpenSSL</translation>
-    </message>
-    <message>
-        <source>host names are never checked by reverse lookup</source>
-        <translation>从不通过反向解析核对主机名</translation>
-    </message>
-    <message>
-        <source>is not a valid interval; write a number of hours, or a number with a unit such as 30m</source>
-        <translation>不是有效的时间间隔；请写小时数，或带单位的数字，例如 30m</translation>
     </message>
     <message>
         <source>obsolete protocols are not offered (%1); only TLSv1.2 and TLSv1.3 are supported</source>
@@ -4436,10 +856,6 @@
         <translation>&quot;container&quot; 必须是 true 或 false。</translation>
     </message>
     <message>
-        <source>a znode can be a container or have one time to live, not both.</source>
-        <translation>节点可以是容器节点，或者有一个存活时间，但不能两者兼有。</translation>
-    </message>
-    <message>
         <source>the file is not valid UTF-8</source>
         <translation>文件不是有效的 UTF-8</translation>
     </message>
@@ -4448,20 +864,12 @@
         <translation>第 %1 行：同一个键在一个对象中出现了两次。请删除其中一个。</translation>
     </message>
     <message>
-        <source>At the top level: %1</source>
-        <translation>在顶层：%1</translation>
-    </message>
-    <message>
         <source>the text is not valid UTF-8. Save the file as UTF-8.</source>
         <translation>文本不是有效的 UTF-8。请将文件保存为 UTF-8。</translation>
     </message>
     <message>
         <source>this file is not a subtree exported by Vivarium. It must start with &quot;%1%2&quot;, or with { if it is JSON.</source>
         <translation>此文件不是 Vivarium 导出的子树。它必须以“%1%2”开头；如果是 JSON，则以 { 开头。</translation>
-    </message>
-    <message>
-        <source>a znode has either | lines or base64 lines, not both.</source>
-        <translation>一个节点只能使用 | 行或 base64 行中的一种。</translation>
     </message>
     <message>
         <source>Server %1 could not be started: %2</source>
@@ -4478,14 +886,6 @@
     <message>
         <source>the next line is longer than %1 MiB</source>
         <translation>下一行的长度超过 %1 MiB</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;: %2. If it belongs to a path, put the path in quotation marks</source>
-        <translation>“%1”：%2。如果它属于路径，请给路径加上引号</translation>
-    </message>
-    <message>
-        <source>%1 is not an undo file of version %2. It may be from a newer version of Vivarium.</source>
-        <translation>%1 不是版本 %2 的撤销文件。它可能来自更新版本的 Vivarium。</translation>
     </message>
     <message>
         <source>expected a section name in brackets, such as [connections]</source>
@@ -4524,31 +924,3559 @@
         <translation>文本不是有效的 UTF-8；请将文件保存为 UTF-8</translation>
     </message>
     <message>
-        <source>the keys of a connection belong in the section [connections] and start with its number, as in %1</source>
-        <translation>连接的键应写在 [connections] 节中，并以连接的编号开头，例如 %1</translation>
-    </message>
-    <message>
         <source>%1 is set twice for one connection</source>
         <translation>同一个连接的 %1 设置了两次</translation>
     </message>
     <message>
-        <source>this connection has no hosts</source>
-        <translation>此连接没有 hosts</translation>
+        <source>its ACL does not allow this connection to list its children. Authenticate as another user.</source>
+        <translation>它的 ACL 不允许此连接列出子节点。请以其他用户身份认证。</translation>
+    </message>
+    <message>
+        <source>the server hides part of its ACL from this connection. Authenticate as a user with the admin permission.</source>
+        <translation>服务器对此连接隐藏了它的部分 ACL。请以拥有 admin 权限的用户身份认证。</translation>
+    </message>
+    <message>
+        <source>the server hides part of its ACL from this connection, so the change could not be undone later. Authenticate as a user with the admin permission.</source>
+        <translation>服务器对此连接隐藏了它的部分 ACL，更改后将无法撤销。请以拥有 admin 权限的用户身份认证。</translation>
+    </message>
+    <message>
+        <source>another client created it in the meantime, so it was skipped.</source>
+        <translation>其他客户端在此期间创建了该节点，因此已跳过。</translation>
+    </message>
+    <message>
+        <source>there is not enough undo memory to keep a copy of it. Delete it separately, or without keeping a copy.</source>
+        <translation>撤销内存不足，无法保留它的副本。请单独删除它，或在不保留副本的情况下删除。</translation>
+    </message>
+    <message>
+        <source>there is not enough undo memory to keep its previous ACL.</source>
+        <translation>撤销内存不足，无法保留它之前的 ACL。</translation>
+    </message>
+    <message>
+        <source>this connection is not allowed to read it, so the deletion could not be undone later. Authenticate as another user, or delete it without keeping a copy.</source>
+        <translation>此连接无权读取它，删除后将无法撤销。请以其他用户身份认证，或在不保留副本的情况下删除。</translation>
+    </message>
+    <message>
+        <source>the server hides part of its ACL from this connection, so the deletion could not be undone later. Authenticate as a user with the admin permission, or delete it without keeping a copy.</source>
+        <translation>服务器对此连接隐藏了它的部分 ACL，删除后将无法撤销。请以拥有 admin 权限的用户身份认证，或在不保留副本的情况下删除。</translation>
+    </message>
+    <message>
+        <source>it has already been recreated, so it was skipped.</source>
+        <translation>该节点已被重新创建，因此已跳过。</translation>
+    </message>
+    <message>
+        <source>the ACL of its parent does not allow this. Change the parent&apos;s ACL, then retry the undo.</source>
+        <translation>父节点的 ACL 不允许此操作。请先修改父节点的 ACL，再重试撤销。</translation>
+    </message>
+    <message>
+        <source>it was an ephemeral znode of another session, and only that session can recreate it.</source>
+        <translation>它是另一个会话的临时节点，只有该会话才能重新创建它。</translation>
+    </message>
+    <message>
+        <source>1 znode was deleted</source>
+        <translation>已删除 1 个节点</translation>
+    </message>
+    <message>
+        <source>%1 znodes were deleted</source>
+        <translation>已删除 %1 个节点</translation>
+    </message>
+    <message>
+        <source>nothing was deleted</source>
+        <translation>未删除任何节点</translation>
+    </message>
+    <message>
+        <source>it was modified or recreated in the meantime, so it was skipped.</source>
+        <translation>该节点在此期间已被修改或重新创建，因此已跳过。</translation>
+    </message>
+    <message>
+        <source>a quota on / has no effect; set one on each of its children instead</source>
+        <translation>对 / 设置配额不起作用；请改为对它的各个子节点设置</translation>
+    </message>
+    <message>
+        <source>1 znode was found</source>
+        <translation>已找到 1 个节点</translation>
+    </message>
+    <message>
+        <source>%1 znodes were found</source>
+        <translation>已找到 %1 个节点</translation>
+    </message>
+    <message>
+        <source>%1 is a full-width character; replace it with %2</source>
+        <translation>%1 是全角字符；请改为 %2</translation>
+    </message>
+    <message>
+        <source>the data is malformed</source>
+        <translation>数据格式有误</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid connect string: %2. Examples: 127.0.0.1:2181,127.0.0.1:2182 or zk.example.org:2181/chroot</source>
+        <translation>“%1”不是有效的连接字符串：%2。示例：127.0.0.1:2181,127.0.0.1:2182 或 zk.example.org:2181/chroot</translation>
+    </message>
+    <message>
+        <source>an address in brackets must end with ] or ]:port</source>
+        <translation>方括号中的地址必须以 ] 或 ]:port 结尾</translation>
+    </message>
+    <message>
+        <source>an IPv6 address must be in brackets, as in [::1]:2181</source>
+        <translation>IPv6 地址必须放在方括号中，例如 [::1]:2181</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid host name</source>
+        <translation>“%1”不是有效的主机名</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid port (1 to 65535)</source>
+        <translation>“%1”不是有效的端口（1 到 65535）</translation>
+    </message>
+    <message>
+        <source>the chroot must not contain two slashes in a row or end with a slash</source>
+        <translation>chroot 不能包含连续的斜杠，也不能以斜杠结尾</translation>
+    </message>
+    <message>
+        <source>the chroot must not contain &quot;.&quot; or &quot;..&quot; as a path component</source>
+        <translation>chroot 不能包含“.”或“..”这样的路径段</translation>
+    </message>
+    <message>
+        <source>URLs are not supported; remove %1// and configure TLS separately if you need it</source>
+        <translation>不支持 URL；请删除 %1//，如需 TLS 请另行配置</translation>
+    </message>
+    <message>
+        <source>the response to a multi request</source>
+        <translation>multi 请求的响应</translation>
+    </message>
+    <message>
+        <source>the response to a multiRead request</source>
+        <translation>multiRead 请求的响应</translation>
+    </message>
+    <message>
+        <source>%1 contains &quot;%2&quot;, which is not a number</source>
+        <translation>%1 的值是“%2”，不是数字</translation>
+    </message>
+    <message>
+        <source>%1: the result would overflow a 64-bit integer</source>
+        <translation>%1：结果会超出 64 位整数的范围</translation>
+    </message>
+    <message>
+        <source>the lock request was cancelled before the lock was acquired</source>
+        <translation>尚未获得锁，加锁请求已被取消</translation>
+    </message>
+    <message>
+        <source>the registration was cancelled before its znode was created</source>
+        <translation>节点尚未创建，注册已被取消</translation>
+    </message>
+    <message>
+        <source>priority %1 is out of range (0 to 999)</source>
+        <translation>优先级 %1 超出范围（0 到 999）</translation>
+    </message>
+    <message>
+        <source>this connection is read-only, so %1 is not allowed</source>
+        <translation>此连接是只读的，不允许执行 %1</translation>
+    </message>
+    <message>
+        <source>too many outstanding requests (%1); wait for some of them to complete</source>
+        <translation>未完成的请求过多（%1 个）；请等待其中一些完成</translation>
+    </message>
+    <message>
+        <source>use createTtl to create a znode with a TTL</source>
+        <translation>请使用 createTtl 创建带 TTL 的节点</translation>
+    </message>
+    <message>
+        <source>createTtl accepts only the modes Ttl and TtlSequential</source>
+        <translation>createTtl 只接受 Ttl 和 TtlSequential 模式</translation>
+    </message>
+    <message>
+        <source>%1 cannot be sent as a raw request; use the client method for this operation</source>
+        <translation>%1 不能作为原始请求发送；请使用客户端中对应的方法</translation>
+    </message>
+    <message>
+        <source>this port belongs to an HTTP server, not to ZooKeeper</source>
+        <translation>此端口上是 HTTP 服务器，不是 ZooKeeper</translation>
+    </message>
+    <message>
+        <source>this port requires TLS, but the connection is plaintext</source>
+        <translation>此端口要求使用 TLS，但此连接是明文连接</translation>
+    </message>
+    <message>
+        <source>this port belongs to an SSH server, not to ZooKeeper</source>
+        <translation>此端口上是 SSH 服务器，不是 ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the response is not from a ZooKeeper server (invalid packet length %1)</source>
+        <translation>响应不是来自 ZooKeeper 服务器（数据包长度 %1 无效）</translation>
+    </message>
+    <message>
+        <source>%1 sent a truncated reply</source>
+        <translation>%1 发来的响应不完整</translation>
+    </message>
+    <message>
+        <source>%1 failed to restore the watches: %2</source>
+        <translation>%1 未能恢复监听：%2</translation>
+    </message>
+    <message>
+        <source>%1 does not use the ZooKeeper protocol</source>
+        <translation>%1 使用的不是 ZooKeeper 协议</translation>
+    </message>
+    <message>
+        <source>%1 sent a truncated watch event</source>
+        <translation>%1 发来的监听事件不完整</translation>
+    </message>
+    <message>
+        <source>%1 sent an unexpected authentication reply</source>
+        <translation>%1 发来了意外的认证响应</translation>
+    </message>
+    <message>
+        <source>%1 rejected the credentials for scheme %2: %3</source>
+        <translation>%1 拒绝了认证方案 %2 的凭据：%3</translation>
+    </message>
+    <message>
+        <source>%1 replied to request %2 out of order</source>
+        <translation>%1 对请求 %2 的响应顺序有误</translation>
+    </message>
+    <message>
+        <source>%1 sent an unexpected packet of %2 bytes</source>
+        <translation>%1 发来了意外的数据包（%2 字节）</translation>
+    </message>
+    <message>
+        <source>the reply of %1 bytes exceeds the client&apos;s limit of %2 bytes; raise the limit or request less data</source>
+        <translation>响应有 %1 字节，超过了客户端的上限 %2 字节；请提高上限或减少请求的数据量</translation>
+    </message>
+    <message>
+        <source>the request was cancelled</source>
+        <translation>请求已取消</translation>
+    </message>
+    <message>
+        <source>the client closed the session</source>
+        <translation>客户端已关闭会话</translation>
+    </message>
+    <message>
+        <source>%1 did not respond within %2 ms</source>
+        <translation>%1 在 %2 ms 内没有响应</translation>
+    </message>
+    <message>
+        <source>%1 accepted the connection but did not respond. Check that this is ZooKeeper&apos;s client port, and whether it requires TLS.</source>
+        <translation>%1 接受了连接，但没有响应。请确认这是 ZooKeeper 的客户端端口，并检查它是否要求使用 TLS。</translation>
+    </message>
+    <message>
+        <source>%1 has not responded for %2 ms</source>
+        <translation>%1 已有 %2 ms 没有响应</translation>
+    </message>
+    <message>
+        <source>%1 is read-only; switching to %2, which accepts writes</source>
+        <translation>%1 处于只读模式；正在切换到可写入的 %2</translation>
+    </message>
+    <message>
+        <source>%1 requires ZooKeeper 3.%2 or later, but these servers are older</source>
+        <translation>%1 需要 ZooKeeper 3.%2 或更高版本，而这些服务器的版本较低</translation>
+    </message>
+    <message>
+        <source>%1 is older than ZooKeeper 3.%2; reconnecting and using only the requests that it supports</source>
+        <translation>%1 的版本低于 ZooKeeper 3.%2；正在重新连接，之后只发送它支持的请求</translation>
+    </message>
+    <message>
+        <source>clientPortAddress is set, but clientPort is not; add clientPort=2181</source>
+        <translation>设置了 clientPortAddress，但未设置 clientPort；请添加 clientPort=2181</translation>
+    </message>
+    <message>
+        <source>%1 is required for an ensemble; add a line such as %1=%2</source>
+        <translation>集群必须设置 %1；请添加一行，例如 %1=%2</translation>
+    </message>
+    <message>
+        <source>%1: no client port is set, so clients cannot connect; add a line such as clientPort=2181, or append ;2181 to the server.%2 line</source>
+        <translation>%1：未设置客户端端口，客户端无法连接；请添加一行，例如 clientPort=2181，或在 server.%2 行末尾加上 ;2181</translation>
+    </message>
+    <message>
+        <source>%1: no client port is set, so clients cannot connect; add a line such as clientPort=2181</source>
+        <translation>%1：未设置客户端端口，客户端无法连接；请添加一行，例如 clientPort=2181</translation>
+    </message>
+    <message>
+        <source>the minimum session timeout (%1 ms) is greater than the maximum (%2 ms); change minSessionTimeout or maxSessionTimeout, which default to 2 and 20 times tickTime</source>
+        <translation>最小会话超时（%1 ms）大于最大会话超时（%2 ms）；请修改 minSessionTimeout 或 maxSessionTimeout，它们默认分别是 tickTime 的 2 倍和 20 倍</translation>
+    </message>
+    <message>
+        <source>all listed servers are observers; make at least one of them a participant</source>
+        <translation>列出的服务器都是观察者；请至少将其中一台设为 participant</translation>
+    </message>
+    <message>
+        <source>the only participant would run standalone, so it cannot have observers; add standaloneEnabled=false, or add more participants</source>
+        <translation>唯一的 participant 将以单机模式运行，因此不能有观察者；请添加 standaloneEnabled=false，或添加更多 participant</translation>
+    </message>
+    <message>
+        <source>only one server is listed, so it runs standalone; to run it as an ensemble, add standaloneEnabled=false</source>
+        <translation>只列出了一台服务器，因此以单机模式运行；要以集群模式运行，请添加 standaloneEnabled=false</translation>
+    </message>
+    <message>
+        <source>an ensemble of %1 participants tolerates no more failures than an ensemble of %2; use an odd number of participants</source>
+        <translation>%1 台 participant 的集群能容忍的故障数并不比 %2 台的多；请使用奇数台</translation>
+    </message>
+    <message>
+        <source>weights apply only to servers in groups; add group.N lines, or remove the weights</source>
+        <translation>权重只对分组中的服务器有效；请添加 group.N 行，或删除权重</translation>
+    </message>
+    <message>
+        <source>the group contains server %1, which is not defined; add a server.%1 line, or remove the server from the group</source>
+        <translation>组中包含未定义的服务器 %1；请添加 server.%1 行，或将它从组中删除</translation>
+    </message>
+    <message>
+        <source>server %1 is not in any group; if groups are defined, every participant must belong to one</source>
+        <translation>服务器 %1 不属于任何组；定义了分组时，每台 participant 都必须属于一个组</translation>
+    </message>
+    <message>
+        <source>port %1 on %2 is used as both %3 and %4; change one of them</source>
+        <translation>%2 的端口 %1 同时用作%3和%4；请修改其中一个</translation>
+    </message>
+    <message>
+        <source>secureClientPortAddress is set, but secureClientPort is not; add secureClientPort=2281</source>
+        <translation>设置了 secureClientPortAddress，但未设置 secureClientPort；请添加 secureClientPort=2281</translation>
+    </message>
+    <message>
+        <source>TLS requires a private key and a certificate; set ssl.keyStore.location to a PEM or PKCS12 file</source>
+        <translation>TLS 需要私钥和证书；请将 ssl.keyStore.location 设为 PEM 或 PKCS12 文件</translation>
+    </message>
+    <message>
+        <source>client certificates cannot be verified without a trust store; set ssl.trustStore.location to a file of CA certificates, or set ssl.clientAuth=none</source>
+        <translation>没有信任库就无法验证客户端证书；请将 ssl.trustStore.location 设为包含 CA 证书的文件，或设置 ssl.clientAuth=none</translation>
+    </message>
+    <message>
+        <source>secureClientPort and clientPort are the same port; change one of them, or replace secureClientPort with client.portUnification=true</source>
+        <translation>secureClientPort 与 clientPort 是同一个端口；请修改其中一个，或用 client.portUnification=true 代替 secureClientPort</translation>
+    </message>
+    <message>
+        <source>extendedTypesEnabled requires a server id of at most %1, but this is server %2, so its session ids would be mistaken for TTLs; change the id, or remove the key</source>
+        <translation>extendedTypesEnabled 要求服务器 id 不超过 %1，而此服务器的 id 是 %2，其会话 id 会被误认为 TTL；请修改 id，或删除该配置项</translation>
+    </message>
+    <message>
+        <source>peerType is ignored, because the server.%1 line sets the role to %2</source>
+        <translation>已忽略 peerType，因为 server.%1 行将角色设为 %2</translation>
+    </message>
+    <message>
+        <source>the client address or port differs from the one in the server.%1 line; remove clientPort and clientPortAddress</source>
+        <translation>客户端地址或端口与 server.%1 行中的不一致；请删除 clientPort 和 clientPortAddress</translation>
+    </message>
+    <message>
+        <source>the AdminServer is disabled</source>
+        <translation>AdminServer 未启用</translation>
+    </message>
+    <message>
+        <source>the Prometheus metrics provider is disabled</source>
+        <translation>Prometheus 指标未启用</translation>
+    </message>
+    <message>
+        <source>%1. The server will not start, because it cannot apply this security setting</source>
+        <translation>%1。无法应用此安全设置，服务器不会启动</translation>
+    </message>
+    <message>
+        <source>%1: unknown key %2 (did you mean %3?)</source>
+        <translation>%1：未知的配置项 %2（是否应为 %3？）</translation>
+    </message>
+    <message>
+        <source>%1: unknown key %2</source>
+        <translation>%1：未知的配置项 %2</translation>
+    </message>
+    <message>
+        <source>the value must be true or false</source>
+        <translation>值必须是 true 或 false</translation>
+    </message>
+    <message>
+        <source>this setting requires SASL, which is not supported. To connect without SASL, set zookeeper.sasl.client=false</source>
+        <translation>此设置需要 SASL，但不支持 SASL。要不使用 SASL 连接，请设置 zookeeper.sasl.client=false</translation>
+    </message>
+    <message>
+        <source>%1 enables TLS, but viv does not apply settings from that source; use --tls or --client-configuration</source>
+        <translation>%1 启用了 TLS，但 viv 不应用该来源的设置；请使用 --tls 或 --client-configuration</translation>
+    </message>
+    <message>
+        <source>%1. The client will not connect, because it cannot apply this security setting</source>
+        <translation>%1。无法应用此安全设置，客户端不会连接</translation>
+    </message>
+    <message>
+        <source>a configuration key has an invalid value</source>
+        <translation>配置项的值无效</translation>
+    </message>
+    <message>
+        <source>a required configuration key is missing</source>
+        <translation>缺少必需的配置项</translation>
+    </message>
+    <message>
+        <source>two configuration settings conflict</source>
+        <translation>两项配置互相冲突</translation>
+    </message>
+    <message>
+        <source>a configuration line cannot be parsed</source>
+        <translation>无法解析配置中的某一行</translation>
+    </message>
+    <message>
+        <source>%1:%2: %3: %4</source>
+        <translation>%1:%2：%3：%4</translation>
+    </message>
+    <message>
+        <source>%1 is not a zoo.cfg file: it has no server.N lines and no clientPort; choose the file that ZooKeeper is started with</source>
+        <translation>%1 不是 zoo.cfg 文件：其中既没有 server.N 行，也没有 clientPort；请选择启动 ZooKeeper 所用的文件</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid port; use a number such as 2181</source>
+        <translation>“%1”不是有效的端口；请使用 2181 这样的数字</translation>
+    </message>
+    <message>
+        <source>the key has no valid server id; use a line such as server.1=host:2888:3888</source>
+        <translation>配置项中没有有效的服务器 id；请写成 server.1=host:2888:3888 这样的形式</translation>
+    </message>
+    <message>
+        <source>%1: the servers are listed in %2; choose that file instead</source>
+        <translation>%1：服务器列在 %2 中；请改选该文件</translation>
+    </message>
+    <message>
+        <source>%1: no client port is set; add clientPort=2181, or append ;2181 to each server.N line</source>
+        <translation>%1：未设置客户端端口；请添加 clientPort=2181，或在每个 server.N 行末尾加上 ;2181</translation>
+    </message>
+    <message>
+        <source>Length of one tick, the unit of the timeouts between servers. By default, session timeouts range from 2 to 20 ticks.</source>
+        <translation>一个 tick 的长度，即服务器之间各项超时的单位。会话超时默认在 2 到 20 个 tick 之间。</translation>
+    </message>
+    <message>
+        <source>Time allowed for a follower to connect to a new leader and synchronise with it. An ensemble must set this key explicitly.</source>
+        <translation>Follower 连接新 Leader 并完成同步的时限。集群必须显式设置此项。</translation>
+    </message>
+    <message>
+        <source>Time that a leader and a follower wait to hear from each other before they disconnect. An ensemble must set this key explicitly.</source>
+        <translation>Leader 与 Follower 等待对方消息的时限，超时则断开连接。集群必须显式设置此项。</translation>
+    </message>
+    <message>
+        <source>Directory for snapshots, and for transaction logs unless dataLogDir is set. Required. Each server needs its own directory.</source>
+        <translation>存放快照的目录；未设置 dataLogDir 时也存放事务日志。必须设置，且每台服务器需要单独的目录。</translation>
+    </message>
+    <message>
+        <source>Directory for transaction logs. A dedicated disk makes writes faster.</source>
+        <translation>存放事务日志的目录。使用单独的磁盘可以加快写入。</translation>
+    </message>
+    <message>
+        <source>port number</source>
+        <translation>端口号</translation>
+    </message>
+    <message>
+        <source>Port for unencrypted client connections. 0 selects any free port.</source>
+        <translation>接受未加密客户端连接的端口。0 表示任选一个空闲端口。</translation>
+    </message>
+    <message>
+        <source>Local address on which clientPort listens.</source>
+        <translation>clientPort 监听的本机地址。</translation>
+    </message>
+    <message>
+        <source>Port for TLS client connections. 0 selects any free port.</source>
+        <translation>接受 TLS 客户端连接的端口。0 表示任选一个空闲端口。</translation>
+    </message>
+    <message>
+        <source>Local address on which secureClientPort listens.</source>
+        <translation>secureClientPort 监听的本机地址。</translation>
+    </message>
+    <message>
+        <source>Accepts both TLS and unencrypted connections on clientPort.</source>
+        <translation>让 clientPort 同时接受 TLS 连接和未加密连接。</translation>
+    </message>
+    <message>
+        <source>File that contains this server&apos;s private key and certificate.</source>
+        <translation>包含此服务器私钥和证书的文件。</translation>
+    </message>
+    <message>
+        <source>Password of the key store.</source>
+        <translation>密钥库的密码。</translation>
+    </message>
+    <message>
+        <source>File that contains the password of the key store. Overrides ssl.keyStore.password.</source>
+        <translation>包含密钥库密码的文件，优先于 ssl.keyStore.password。</translation>
+    </message>
+    <message>
+        <source>Format of the store: PEM or PKCS12. If unset, the format is detected from the file&apos;s name or content.</source>
+        <translation>文件格式：PEM 或 PKCS12。未设置时根据文件名或内容判断。</translation>
+    </message>
+    <message>
+        <source>File that contains the CA certificates used to verify client certificates.</source>
+        <translation>包含 CA 证书的文件，用于验证客户端证书。</translation>
+    </message>
+    <message>
+        <source>Password of the trust store.</source>
+        <translation>信任库的密码。</translation>
+    </message>
+    <message>
+        <source>File that contains the password of the trust store. Overrides ssl.trustStore.password.</source>
+        <translation>包含信任库密码的文件，优先于 ssl.trustStore.password。</translation>
+    </message>
+    <message>
+        <source>Comma-separated list of the allowed TLS versions: TLSv1.2, TLSv1.3 or both.</source>
+        <translation>允许的 TLS 版本：TLSv1.2、TLSv1.3 或两者，以逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Highest TLS version to use if ssl.enabledProtocols is not set.</source>
+        <translation>未设置 ssl.enabledProtocols 时使用的最高 TLS 版本。</translation>
+    </message>
+    <message>
+        <source>Comma-separated list of the allowed cipher suites, by IANA or OpenSSL name. If unset, OpenSSL&apos;s defaults apply.</source>
+        <translation>允许的密码套件，使用 IANA 或 OpenSSL 名称，以逗号分隔。未设置时使用 OpenSSL 的默认值。</translation>
+    </message>
+    <message>
+        <source>Whether clients must present a certificate: need (required), want (optional) or none.</source>
+        <translation>客户端是否必须出示证书：need（必须）、want（可选）或 none。</translation>
+    </message>
+    <message>
+        <source>only the x509 provider is supported; set the value to x509, or remove the line</source>
+        <translation>只支持 x509 提供程序；请将值设为 x509，或删除该行</translation>
+    </message>
+    <message>
+        <source>Authentication provider that checks client certificates.</source>
+        <translation>检查客户端证书的认证提供程序。</translation>
+    </message>
+    <message>
+        <source>Makes a client check that the server&apos;s certificate matches the server&apos;s host name.</source>
+        <translation>让客户端检查服务器证书是否与服务器的主机名相符。</translation>
+    </message>
+    <message>
+        <source>Timeout for a client&apos;s TLS handshake, in milliseconds.</source>
+        <translation>客户端 TLS 握手的超时时间，单位为毫秒。</translation>
+    </message>
+    <message>
+        <source>Reloads keys and certificates when their files change.</source>
+        <translation>密钥和证书文件更改后自动重新加载。</translation>
+    </message>
+    <message>
+        <source>connections; 0 means no limit</source>
+        <translation>连接数；0 表示不限</translation>
+    </message>
+    <message>
+        <source>Maximum total number of client connections.</source>
+        <translation>客户端连接总数的上限。</translation>
+    </message>
+    <message>
+        <source>handshakes; -1 means no limit</source>
+        <translation>握手数；-1 表示不限</translation>
+    </message>
+    <message>
+        <source>Maximum number of concurrent TLS handshakes.</source>
+        <translation>同时进行的 TLS 握手数的上限。</translation>
+    </message>
+    <message>
+        <source>Maximum total size of the large requests in progress. See largeRequestThreshold.</source>
+        <translation>处理中的大请求总大小的上限。参见 largeRequestThreshold。</translation>
+    </message>
+    <message>
+        <source>bytes; -1 disables the check</source>
+        <translation>字节；-1 表示不检查</translation>
+    </message>
+    <message>
+        <source>the value must be a positive number of bytes, or -1 to disable the check for large requests</source>
+        <translation>值必须是正的字节数，或用 -1 关闭大请求检查</translation>
+    </message>
+    <message>
+        <source>Size above which a request counts towards largeRequestMaxBytes.</source>
+        <translation>超过此大小的请求计入 largeRequestMaxBytes。</translation>
+    </message>
+    <message>
+        <source>weight</source>
+        <translation>权重</translation>
+    </message>
+    <message>
+        <source>tokens; 0 means no limit</source>
+        <translation>令牌数；0 表示不限</translation>
+    </message>
+    <message>
+        <source>Size of the token bucket that limits the rate of new sessions. Connections are refused while the bucket is empty.</source>
+        <translation>限制新会话速率的令牌桶的容量。令牌用完时拒绝连接。</translation>
+    </message>
+    <message>
+        <source>Interval at which tokens are added to the bucket.</source>
+        <translation>向令牌桶补充令牌的间隔。</translation>
+    </message>
+    <message>
+        <source>tokens</source>
+        <translation>令牌数</translation>
+    </message>
+    <message>
+        <source>Number of tokens added to the bucket in each interval.</source>
+        <translation>每个间隔向令牌桶补充的令牌数。</translation>
+    </message>
+    <message>
+        <source>Interval between adjustments of the probability that a new connection is dropped. -1 disables random dropping.</source>
+        <translation>调整新连接丢弃概率的间隔。-1 表示不随机丢弃。</translation>
+    </message>
+    <message>
+        <source>Amount, from 0 to 1, by which the drop probability rises while the token bucket is empty.</source>
+        <translation>令牌桶为空时，丢弃概率每次增加的幅度，取值 0 到 1。</translation>
+    </message>
+    <message>
+        <source>Amount, from 0 to 1, by which the drop probability falls while the bucket has enough tokens.</source>
+        <translation>令牌充足时，丢弃概率每次降低的幅度，取值 0 到 1。</translation>
+    </message>
+    <message>
+        <source>Fraction of the token bucket, from 0 to 1, that must be full before the drop probability falls.</source>
+        <translation>桶中令牌达到此比例后丢弃概率才会降低，取值 0 到 1。</translation>
+    </message>
+    <message>
+        <source>Makes the number of tokens that a connection uses depend on its kind of session.</source>
+        <translation>按会话类型决定每个连接消耗的令牌数。</translation>
+    </message>
+    <message>
+        <source>Number of tokens that a new session uses if weights are enabled.</source>
+        <translation>启用权重后，新会话消耗的令牌数。</translation>
+    </message>
+    <message>
+        <source>Number of tokens that a local session would use. Vivarium does not create local sessions.</source>
+        <translation>本地会话消耗的令牌数。Vivarium 不创建本地会话。</translation>
+    </message>
+    <message>
+        <source>Number of tokens that a reconnecting session uses if weights are enabled.</source>
+        <translation>启用权重后，重新连接的会话消耗的令牌数。</translation>
+    </message>
+    <message>
+        <source>requests; 0 means no limit</source>
+        <translation>请求数；0 表示不限</translation>
+    </message>
+    <message>
+        <source>Maximum number of requests in progress. Further requests wait.</source>
+        <translation>处理中的请求数上限，超出的请求排队等待。</translation>
+    </message>
+    <message>
+        <source>Drops a throttled request if its connection has closed.</source>
+        <translation>被限流的请求所属的连接已关闭时，丢弃该请求。</translation>
+    </message>
+    <message>
+        <source>Also drops a throttled request that has waited longer than its session timeout.</source>
+        <translation>被限流的请求等待时间超过会话超时时，也将其丢弃。</translation>
+    </message>
+    <message>
+        <source>connections</source>
+        <translation>连接数</translation>
+    </message>
+    <message>
+        <source>Length of the operating system&apos;s queue of connections that the server has not yet accepted. -1 uses the system default.</source>
+        <translation>操作系统中等待服务器接受的连接队列的长度。-1 表示使用系统默认值。</translation>
+    </message>
+    <message>
+        <source>Maximum number of connections from one IP address.</source>
+        <translation>来自同一 IP 地址的连接数上限。</translation>
+    </message>
+    <message>
+        <source>Shortest session timeout that a client can request. -1 means 2 ticks.</source>
+        <translation>客户端可以请求的最短会话超时。-1 表示 2 个 tick。</translation>
+    </message>
+    <message>
+        <source>Longest session timeout that a client can request. -1 means 20 ticks.</source>
+        <translation>客户端可以请求的最长会话超时。-1 表示 20 个 tick。</translation>
+    </message>
+    <message>
+        <source>Comma-separated list of the enabled four-letter words. * enables all of them.</source>
+        <translation>启用的四字命令，以逗号分隔。* 表示全部启用。</translation>
+    </message>
+    <message>
+        <source>snapshots</source>
+        <translation>快照数</translation>
+    </message>
+    <message>
+        <source>Number of snapshots to keep, with their transaction logs, when old files are purged.</source>
+        <translation>清理旧文件时保留的快照数，相应的事务日志一并保留。</translation>
+    </message>
+    <message>
+        <source>Interval between purges of old snapshots and logs: a number of hours, or a number with the unit ms, s, m, h or d. 0 disables purging.</source>
+        <translation>清理旧快照和日志的间隔：小时数，或带单位 ms、s、m、h、d 的数字。0 表示不清理。</translation>
+    </message>
+    <message>
+        <source>Amount of space that is preallocated each time a transaction log file grows.</source>
+        <translation>事务日志文件每次增长时预分配的空间。</translation>
+    </message>
+    <message>
+        <source>transactions</source>
+        <translation>事务数</translation>
+    </message>
+    <message>
+        <source>Number of transactions after which the server writes a snapshot.</source>
+        <translation>每处理多少个事务写一次快照。</translation>
+    </message>
+    <message>
+        <source>Maximum size of a request, which also limits the size of a znode&apos;s value.</source>
+        <translation>请求大小的上限，同时也限制节点值的大小。</translation>
+    </message>
+    <message>
+        <source>Flushes each write to disk before acknowledging it. If this is off, a power failure can lose acknowledged writes.</source>
+        <translation>写入落盘后才确认。关闭后，断电可能丢失已确认的写入。</translation>
+    </message>
+    <message>
+        <source>Lists the deleted ephemeral znodes in the transaction that closes a session. Must be the same on all servers.</source>
+        <translation>在关闭会话的事务中列出被删除的临时节点。所有服务器的设置必须一致。</translation>
+    </message>
+    <message>
+        <source>Compares digests of the data tree to detect inconsistencies between servers.</source>
+        <translation>比较数据树的摘要，以发现服务器之间的数据不一致。</translation>
+    </message>
+    <message>
+        <source>Enables znodes with a time to live (TTL).</source>
+        <translation>启用带存活时间 (TTL) 的节点。</translation>
+    </message>
+    <message>
+        <source>Rejects writes that would exceed a hard quota.</source>
+        <translation>拒绝会超出硬配额的写入。</translation>
+    </message>
+    <message>
+        <source>Interval between checks for empty container znodes and expired TTL znodes.</source>
+        <translation>检查空容器节点和过期 TTL 节点的间隔。</translation>
+    </message>
+    <message>
+        <source>Maximum number of empty container znodes and expired TTL znodes deleted per minute.</source>
+        <translation>每分钟最多删除的空容器节点和过期 TTL 节点数。</translation>
+    </message>
+    <message>
+        <source>Time after which a container znode that never had a child is deleted. 0 keeps such containers.</source>
+        <translation>从未有过子节点的容器节点在多久之后删除。0 表示不删除。</translation>
+    </message>
+    <message>
+        <source>Credentials of the superuser, who bypasses all ACLs, in the form user:digest.</source>
+        <translation>超级用户的凭据，格式为 user:digest。超级用户不受任何 ACL 限制。</translation>
+    </message>
+    <message>
+        <source>Hash algorithm for passwords: SHA1, MD5, SHA-224, SHA-256, SHA-384, SHA-512, SHA3-224, SHA3-256, SHA3-384 or SHA3-512.</source>
+        <translation>密码的哈希算法：SHA1、MD5、SHA-224、SHA-256、SHA-384、SHA-512、SHA3-224、SHA3-256、SHA3-384 或 SHA3-512。</translation>
+    </message>
+    <message>
+        <source>Distinguished name of the client certificate that has superuser rights.</source>
+        <translation>拥有超级用户权限的客户端证书的可分辨名称 (DN)。</translation>
+    </message>
+    <message>
+        <source>custom Java classes cannot be loaded; remove the line</source>
+        <translation>无法加载自定义 Java 类；请删除该行</translation>
+    </message>
+    <message>
+        <source>Enables the x509 ACL scheme. The scheme is enabled automatically if any client port uses TLS.</source>
+        <translation>启用 x509 ACL 方案。只要有客户端端口使用 TLS，该方案就会自动启用。</translation>
+    </message>
+    <message>
+        <source>Lets a server that has lost its quorum serve reads to clients that allow read-only mode.</source>
+        <translation>服务器失去法定人数后，仍为允许只读模式的客户端提供读取服务。</translation>
+    </message>
+    <message>
+        <source>Listens for other servers on all local addresses, not only on the address in the server.N line.</source>
+        <translation>在本机所有地址上接受其他服务器的连接，而不只是 server.N 行中的地址。</translation>
+    </message>
+    <message>
+        <source>attempts; 0 means no limit</source>
+        <translation>尝试次数；0 表示不限</translation>
+    </message>
+    <message>
+        <source>Number of times that a server tries to resolve its own host name at startup before it gives up.</source>
+        <translation>服务器启动时尝试解析自身主机名的次数，用完后放弃。</translation>
+    </message>
+    <message>
+        <source>Lets a leader accept writes from the local sessions of Apache ZooKeeper servers in the ensemble. Vivarium&apos;s own sessions are always global.</source>
+        <translation>让 Leader 接受集群中 Apache ZooKeeper 服务器的本地会话发出的写入。Vivarium 自己的会话始终是全局会话。</translation>
+    </message>
+    <message>
+        <source>Makes an observer write transaction logs and snapshots, so that it restarts faster.</source>
+        <translation>让观察者写事务日志和快照，以加快重启。</translation>
+    </message>
+    <message>
+        <source>Alias of syncEnabled. If both are set, observer.syncEnabled applies.</source>
+        <translation>syncEnabled 的别名。两者都设置时，以 observer.syncEnabled 为准。</translation>
+    </message>
+    <message>
+        <source>kilobytes; 0 means no limit</source>
+        <translation>KB；0 表示不限</translation>
+    </message>
+    <message>
+        <source>Amount of transaction data after which the server writes a snapshot.</source>
+        <translation>事务数据累计达到此大小时写一次快照。</translation>
+    </message>
+    <message>
+        <source>kilobytes; -1 means no limit</source>
+        <translation>KB；-1 表示不限</translation>
+    </message>
+    <message>
+        <source>Maximum size of one transaction log file.</source>
+        <translation>单个事务日志文件大小的上限。</translation>
+    </message>
+    <message>
+        <source>The server logs a warning if flushing the transaction log to disk takes longer than this.</source>
+        <translation>事务日志刷盘耗时超过此值时，服务器记录一条警告。</translation>
+    </message>
+    <message>
+        <source>Number of recent transactions kept in memory to synchronise servers that rejoin.</source>
+        <translation>内存中保留的最近事务数，用于同步重新加入的服务器。</translation>
+    </message>
+    <message>
+        <source>A rejoining server receives a snapshot if the transactions that it missed exceed this fraction of the snapshot&apos;s size. 0 removes this limit. With a negative value, it receives a snapshot if it missed more than commitLogCount transactions.</source>
+        <translation>重新加入的服务器所缺的事务超过快照大小的这一比例时，改为向它发送快照。0 表示不设此限制。值为负数时，所缺事务超过 commitLogCount 个就发送快照。</translation>
+    </message>
+    <message>
+        <source>requests</source>
+        <translation>请求数</translation>
+    </message>
+    <message>
+        <source>Maximum number of requests, across all clients, that can wait for a response.</source>
+        <translation>所有客户端等待响应的请求总数的上限。</translation>
+    </message>
+    <message>
+        <source>transactions; 0 means no limit</source>
+        <translation>事务数；0 表示不限</translation>
+    </message>
+    <message>
+        <source>Maximum number of transactions written to disk in one flush.</source>
+        <translation>一次刷盘写入的事务数上限。</translation>
+    </message>
+    <message>
+        <source>Time that the server waits for more writes before it flushes them to disk together.</source>
+        <translation>服务器刷盘前等待更多写入的时间，以便合并刷盘。</translation>
+    </message>
+    <message>
+        <source>Time that a server waits for election messages before it resends its vote.</source>
+        <translation>服务器等待选举消息的时间，超时则重发选票。</translation>
+    </message>
+    <message>
+        <source>Upper limit for the interval between resent votes, which doubles after each attempt.</source>
+        <translation>重发选票间隔的上限。该间隔每次加倍。</translation>
+    </message>
+    <message>
+        <source>Time for which a follower or observer tries to connect to the leader. 0 uses initLimit.</source>
+        <translation>Follower 或观察者尝试连接 Leader 的时限。0 表示使用 initLimit。</translation>
+    </message>
+    <message>
+        <source>Timeout for connecting to another server&apos;s election port.</source>
+        <translation>连接其他服务器选举端口的超时时间。</translation>
+    </message>
+    <message>
+        <source>Time after which the server closes a connection that has not requested a session.</source>
+        <translation>连接在此时间内未请求会话，服务器就将其关闭。</translation>
+    </message>
+    <message>
+        <source>Compression of new snapshots: gz or snappy. If unset, snapshots are not compressed.</source>
+        <translation>新快照的压缩方式：gz 或 snappy。未设置时不压缩。</translation>
+    </message>
+    <message>
+        <source>Stores the last processed zxid in each snapshot, as Apache ZooKeeper 3.9 does.</source>
+        <translation>在每个快照中记录最后处理的 zxid，与 Apache ZooKeeper 3.9 相同。</translation>
+    </message>
+    <message>
+        <source>Creates dataDir and dataLogDir if they do not exist.</source>
+        <translation>dataDir 和 dataLogDir 不存在时自动创建。</translation>
+    </message>
+    <message>
+        <source>Treats a server without data as a new server. If false, the server assumes that its data was lost.</source>
+        <translation>将没有数据的服务器视为新服务器。设为 false 时，视为数据已丢失。</translation>
+    </message>
+    <message>
+        <source>Starts from transaction logs that have no snapshot. This is needed to upgrade from ZooKeeper 3.4.</source>
+        <translation>允许在只有事务日志、没有快照时启动。从 ZooKeeper 3.4 升级时需要此项。</translation>
+    </message>
+    <message>
+        <source>Lets clients authenticate with a user name and password (the digest scheme).</source>
+        <translation>允许客户端用用户名和密码认证（digest 方案）。</translation>
+    </message>
+    <message>
+        <source>Disables all ACL checks, so that every client has full access.</source>
+        <translation>关闭所有 ACL 检查，任何客户端都拥有全部权限。</translation>
+    </message>
+    <message>
+        <source>Lets the leader accept client connections.</source>
+        <translation>允许 Leader 接受客户端连接。</translation>
+    </message>
+    <message>
+        <source>Enables TCP keepalive on connections between servers.</source>
+        <translation>对服务器之间的连接启用 TCP keepalive。</translation>
+    </message>
+    <message>
+        <source>Enables TCP keepalive on client connections.</source>
+        <translation>对客户端连接启用 TCP keepalive。</translation>
+    </message>
+    <message>
+        <source>Enables the AdminServer, which provides administrative commands over HTTP.</source>
+        <translation>启用 AdminServer，通过 HTTP 提供管理命令。</translation>
+    </message>
+    <message>
+        <source>Address on which the AdminServer listens.</source>
+        <translation>AdminServer 监听的地址。</translation>
+    </message>
+    <message>
+        <source>Port of the AdminServer. 0 selects any free port.</source>
+        <translation>AdminServer 的端口。0 表示任选一个空闲端口。</translation>
+    </message>
+    <message>
+        <source>URL path under which the AdminServer provides its commands.</source>
+        <translation>AdminServer 命令的 URL 路径前缀。</translation>
+    </message>
+    <message>
+        <source>Time after which the AdminServer closes an idle connection.</source>
+        <translation>连接空闲超过此时间后，AdminServer 将其关闭。</translation>
+    </message>
+    <message>
+        <source>Minimum interval between two snapshots requested through the AdminServer.</source>
+        <translation>通过 AdminServer 请求的两次快照之间的最短间隔。</translation>
+    </message>
+    <message>
+        <source>Enables the AdminServer&apos;s snapshot command.</source>
+        <translation>启用 AdminServer 的 snapshot 命令。</translation>
+    </message>
+    <message>
+        <source>To export metrics to Prometheus, set this key to org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider.</source>
+        <translation>要向 Prometheus 导出指标，请将此项设为 org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider。</translation>
+    </message>
+    <message>
+        <source>Address on which the Prometheus endpoint listens.</source>
+        <translation>Prometheus 端点监听的地址。</translation>
+    </message>
+    <message>
+        <source>Port of the Prometheus endpoint. 0 selects any free port.</source>
+        <translation>Prometheus 端点的端口。0 表示任选一个空闲端口。</translation>
+    </message>
+    <message>
+        <source>Role of this server: observer or participant. The role in its server.N line overrides this key.</source>
+        <translation>此服务器的角色：observer 或 participant。其 server.N 行中的角色优先于此项。</translation>
+    </message>
+    <message>
+        <source>Runs the server standalone if only one server is listed. If false, the server forms an ensemble of one, which other servers can join.</source>
+        <translation>只列出一台服务器时以单机模式运行。设为 false 时，它组成单节点集群，其他服务器可以加入。</translation>
+    </message>
+    <message>
+        <source>only election algorithm 3 is supported</source>
+        <translation>只支持选举算法 3</translation>
+    </message>
+    <message>
+        <source>Leader election algorithm. 3 is fast leader election.</source>
+        <translation>Leader 选举算法。3 即快速选举 (FastLeaderElection)。</translation>
+    </message>
+    <message>
+        <source>Separate file that contains the server.N, group.N and weight.N lines.</source>
+        <translation>单独存放 server.N、group.N 和 weight.N 行的文件。</translation>
+    </message>
+    <message>
+        <source>Version of the ensemble&apos;s membership, as a hexadecimal number.</source>
+        <translation>集群成员配置的版本，用十六进制数表示。</translation>
+    </message>
+    <message>
+        <source>the key has no valid server id; use server.N, where N is 0 or greater</source>
+        <translation>配置项中没有有效的服务器 id；请写成 server.N，其中 N 不小于 0</translation>
+    </message>
+    <message>
+        <source>One member of the ensemble, as host:quorumPort:electionPort[:observer][;clientPort].</source>
+        <translation>集群的一个成员，格式为 host:quorumPort:electionPort[:observer][;clientPort]。</translation>
+    </message>
+    <message>
+        <source>the key has no valid group id; use group.N, where N is 0 or greater</source>
+        <translation>配置项中没有有效的组 id；请写成 group.N，其中 N 不小于 0</translation>
+    </message>
+    <message>
+        <source>Colon-separated ids of the servers in a group. A quorum needs a majority of the votes in more than half of the groups.</source>
+        <translation>组内各服务器的 id，以冒号分隔。过半数的组各自获得过半数选票，才达到法定人数。</translation>
+    </message>
+    <message>
+        <source>the key has no valid server id; use weight.N, where N is the id of a server</source>
+        <translation>配置项中没有有效的服务器 id；请写成 weight.N，其中 N 是服务器的 id</translation>
+    </message>
+    <message>
+        <source>Weight of a server&apos;s vote within its group.</source>
+        <translation>服务器的选票在其组内的权重。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; in %2 is not a known four-letter word</source>
+        <translation>%2 中的“%1”不是已知的四字命令</translation>
+    </message>
+    <message>
+        <source>%1 cannot disable metrics; mntr and the AdminServer still report them</source>
+        <translation>%1 无法关闭指标；mntr 和 AdminServer 仍会报告指标</translation>
+    </message>
+    <message>
+        <source>this metrics provider is not supported; use %1, or remove the line</source>
+        <translation>不支持此指标提供程序；请使用 %1，或删除该行</translation>
+    </message>
+    <message>
+        <source>the value must be observer or participant</source>
+        <translation>值必须是 observer 或 participant</translation>
+    </message>
+    <message>
+        <source>multiple addresses per server are not supported; using %1=%2</source>
+        <translation>不支持一台服务器使用多个地址；将使用 %1=%2</translation>
+    </message>
+    <message>
+        <source>the value must be a colon-separated list of server ids, such as 1:2:3</source>
+        <translation>值必须是以冒号分隔的服务器 id 列表，例如 1:2:3</translation>
+    </message>
+    <message>
+        <source>%1: server %2 is already in group %3; a server can belong to only one group</source>
+        <translation>%1：服务器 %2 已在组 %3 中；一台服务器只能属于一个组</translation>
+    </message>
+    <message>
+        <source>a comment must be on its own line, starting with #; change the value to %1</source>
+        <translation>注释必须单独成行并以 # 开头；请将值改为 %1</translation>
+    </message>
+    <message>
+        <source>remove the quotation marks around the path</source>
+        <translation>请去掉路径两侧的引号</translation>
+    </message>
+    <message>
+        <source>~ and environment variables are not expanded; use the full path</source>
+        <translation>~ 和环境变量不会展开；请使用完整路径</translation>
+    </message>
+    <message>
+        <source>%1 must be in the dynamic configuration file %2; move it there, or remove the dynamicConfigFile line</source>
+        <translation>%1 必须写在动态配置文件 %2 中；请移到该文件，或删除 dynamicConfigFile 行</translation>
+    </message>
+    <message>
+        <source>%1: the file %2 does not exist; correct dynamicConfigFile, or remove it and list the servers in this file</source>
+        <translation>%1：文件 %2 不存在；请更正 dynamicConfigFile，或删除该项并在此文件中列出服务器</translation>
+    </message>
+    <message>
+        <source>%1. A relative path starts from the server&apos;s working directory</source>
+        <translation>%1。相对路径以服务器的工作目录为起点</translation>
+    </message>
+    <message>
+        <source>a dynamic configuration file cannot set the version, which is taken from the suffix of the file&apos;s name</source>
+        <translation>动态配置文件中不能设置版本，版本取自文件名的后缀</translation>
+    </message>
+    <message>
+        <source>a dynamic configuration file can contain only server.N, group.N and weight.N lines; move this line to %1</source>
+        <translation>动态配置文件只能包含 server.N、group.N 和 weight.N 行；请将此行移到 %1</translation>
+    </message>
+    <message>
+        <source>the value is empty; specify a directory</source>
+        <translation>值为空；请指定一个目录</translation>
+    </message>
+    <message>
+        <source>%1: using the existing data directory, whose name is in the file&apos;s original encoding</source>
+        <translation>%1：将使用现有的数据目录，其名称采用此文件原来的编码</translation>
+    </message>
+    <message>
+        <source>%1: Apache ZooKeeper reads this path as %2. Both directories contain data; this server uses %3</source>
+        <translation>%1：Apache ZooKeeper 会将此路径读作 %2。两个目录中都有数据；服务器使用 %3</translation>
+    </message>
+    <message>
+        <source>%1: Apache ZooKeeper reads this path as %2. That directory contains data, so this server uses it</source>
+        <translation>%1：Apache ZooKeeper 会将此路径读作 %2。该目录中有数据，因此服务器使用该目录</translation>
+    </message>
+    <message>
+        <source>%1 is missing; create it with this server&apos;s id from the server.N lines in %2, such as %3</source>
+        <translation>缺少 %1；请创建该文件，并写入此服务器在 %2 的 server.N 行中的 id，例如 %3</translation>
+    </message>
+    <message>
+        <source>%1 must contain only this server&apos;s id, an integer of 0 or greater</source>
+        <translation>%1 只能包含此服务器的 id，即不小于 0 的整数</translation>
+    </message>
+    <message>
+        <source>%1 contains the server id %2, but %3 has no server.%2 line; correct one of the two files</source>
+        <translation>%1 中的服务器 id 是 %2，但 %3 中没有 server.%2 行；请更正其中一个文件</translation>
+    </message>
+    <message>
+        <source>%1: remove the quotation marks around the value</source>
+        <translation>%1：请去掉值两侧的引号</translation>
+    </message>
+    <message>
+        <source>%1. A comment must be on its own line, starting with #</source>
+        <translation>%1。注释必须单独成行并以 # 开头</translation>
+    </message>
+    <message>
+        <source>%1=%2 is below the minimum; using %3</source>
+        <translation>%1=%2 低于最小值；将使用 %3</translation>
+    </message>
+    <message>
+        <source>the value must be an integer from %2 to %3 (%1)</source>
+        <translation>值必须是 %2 到 %3 之间的整数（%1）</translation>
+    </message>
+    <message>
+        <source>%1=%2 is treated as %3, because only the value %4 disables this setting</source>
+        <translation>%1=%2 按 %3 处理，因为只有值为 %4 时才会关闭此设置</translation>
+    </message>
+    <message>
+        <source>%1=%2 is treated as %3, because only the value %4 enables this setting</source>
+        <translation>%1=%2 按 %3 处理，因为只有值为 %4 时才会启用此设置</translation>
+    </message>
+    <message>
+        <source>%1: unknown key %2; to enable TLS, set secureClientPort</source>
+        <translation>%1：未知的配置项 %2；要启用 TLS，请设置 secureClientPort</translation>
+    </message>
+    <message>
+        <source>%1: %2 is already set to a different value on line %3; give each server its own id, or remove one of the lines</source>
+        <translation>%1：%2 已在第 %3 行设为另一个值；请为每台服务器指定不同的 id，或删除其中一行</translation>
+    </message>
+    <message>
+        <source>%1: %2 is also set on line %3, to a different value; the last value applies</source>
+        <translation>%1：%2 在第 %3 行也有设置，且值不同；以最后一个值为准</translation>
+    </message>
+    <message>
+        <source>%1 is ignored, because %2 overrides it</source>
+        <translation>已忽略 %1，因为 %2 覆盖了它</translation>
+    </message>
+    <message>
+        <source>%1=%2 is ignored, because %3 sets the value to %4</source>
+        <translation>已忽略 %1=%2，因为 %3 将值设为 %4</translation>
+    </message>
+    <message>
+        <source>%1 sets %2, but viv does not apply settings from that source; add the setting to %3, or remove it</source>
+        <translation>%1 设置了 %2，但 viv 不应用该来源的设置；请将该设置写入 %3，或将其删除</translation>
+    </message>
+    <message>
+        <source>the line contains a zero byte</source>
+        <translation>此行含有零字节</translation>
+    </message>
+    <message>
+        <source>\u must be followed by four hexadecimal digits; for a literal backslash, use \\</source>
+        <translation>\u 后面必须是四位十六进制数字；要表示反斜杠本身，请写 \\</translation>
+    </message>
+    <message>
+        <source>%1; the format is host:quorumPort:electionPort[:observer][;clientPort]</source>
+        <translation>%1；格式为 host:quorumPort:electionPort[:observer][;clientPort]</translation>
+    </message>
+    <message>
+        <source>multiple addresses per server are not supported; specify only one</source>
+        <translation>不支持一台服务器使用多个地址；请只指定一个</translation>
+    </message>
+    <message>
+        <source>the square brackets do not match</source>
+        <translation>方括号不匹配</translation>
+    </message>
+    <message>
+        <source>the value must contain a host, a quorum port and an election port</source>
+        <translation>值必须包含主机、quorum 端口和选举端口</translation>
+    </message>
+    <message>
+        <source>the host is missing</source>
+        <translation>缺少主机</translation>
+    </message>
+    <message>
+        <source>the quorum port &quot;%1&quot; is not a number from 1 to 65535</source>
+        <translation>quorum 端口“%1”不是 1 到 65535 之间的数字</translation>
+    </message>
+    <message>
+        <source>the election port &quot;%1&quot; is not a number from 1 to 65535</source>
+        <translation>选举端口“%1”不是 1 到 65535 之间的数字</translation>
+    </message>
+    <message>
+        <source>unknown role &quot;%1&quot;; use participant or observer</source>
+        <translation>未知的角色“%1”；请使用 participant 或 observer</translation>
+    </message>
+    <message>
+        <source>the client port after the semicolon must be a number from 1 to 65535</source>
+        <translation>分号后的客户端端口必须是 1 到 65535 之间的数字</translation>
+    </message>
+    <message>
+        <source>TLS is supported only on client ports</source>
+        <translation>只有客户端端口支持 TLS</translation>
+    </message>
+    <message>
+        <source>TLS between servers is not supported</source>
+        <translation>不支持服务器之间的 TLS</translation>
+    </message>
+    <message>
+        <source>SASL is not supported</source>
+        <translation>不支持 SASL</translation>
+    </message>
+    <message>
+        <source>the server has no thread pools; it uses one thread for requests and one for disk I/O</source>
+        <translation>服务器没有线程池；它用一个线程处理请求，一个线程读写磁盘</translation>
+    </message>
+    <message>
+        <source>the server has no response cache; it encodes responses directly from the data tree</source>
+        <translation>服务器没有响应缓存，响应直接从数据树编码</translation>
+    </message>
+    <message>
+        <source>dynamic reconfiguration is not supported; edit each server&apos;s configuration and restart the servers</source>
+        <translation>不支持动态重新配置；请修改每台服务器的配置，然后重启</translation>
+    </message>
+    <message>
+        <source>the server logs to standard output, or to the file given with --log-file</source>
+        <translation>服务器将日志写到标准输出，或 --log-file 指定的文件</translation>
+    </message>
+    <message>
+        <source>the server does not run on a JVM</source>
+        <translation>服务器不在 JVM 上运行</translation>
+    </message>
+    <message>
+        <source>multiple addresses per server are not supported</source>
+        <translation>不支持一台服务器使用多个地址</translation>
+    </message>
+    <message>
+        <source>local sessions are not supported; every session is global</source>
+        <translation>不支持本地会话；所有会话都是全局会话</translation>
+    </message>
+    <message>
+        <source>the server has a single watch manager, which removes obsolete watches immediately</source>
+        <translation>服务器只有一种监听管理器，失效的监听会立即删除</translation>
+    </message>
+    <message>
+        <source>followers cannot act as observer masters; observers always connect to the leader</source>
+        <translation>Follower 不能充当 ObserverMaster；观察者始终连接 Leader</translation>
+    </message>
+    <message>
+        <source>the server has no chain of request processors to bypass</source>
+        <translation>服务器没有可以跳过的请求处理器链</translation>
+    </message>
+    <message>
+        <source>the server always sends data and closes sockets asynchronously</source>
+        <translation>服务器始终以异步方式发送数据和关闭套接字</translation>
+    </message>
+    <message>
+        <source>buffers grow automatically as needed</source>
+        <translation>缓冲区按需自动增长</translation>
+    </message>
+    <message>
+        <source>metrics are recorded directly, without a queue</source>
+        <translation>指标直接记录，不经过队列</translation>
+    </message>
+    <message>
+        <source>quantiles cover all samples since startup or since the last srst command</source>
+        <translation>分位数涵盖自启动或上次执行 srst 命令以来的全部样本</translation>
+    </message>
+    <message>
+        <source>the quorum oracle is not supported, so an ensemble of two servers needs both to be running</source>
+        <translation>不支持 quorum oracle，因此两台服务器的集群需要两台都在运行</translation>
+    </message>
+    <message>
+        <source>the AdminServer&apos;s restore command is not supported</source>
+        <translation>不支持 AdminServer 的 restore 命令</translation>
+    </message>
+    <message>
+        <source>the AdminServer always accepts HTTP/1.1 and HTTP/1.0</source>
+        <translation>AdminServer 始终接受 HTTP/1.1 和 HTTP/1.0</translation>
+    </message>
+    <message>
+        <source>TTL znodes always use the format of ZooKeeper 3.5.4 and later</source>
+        <translation>TTL 节点始终使用 ZooKeeper 3.5.4 及以后版本的格式</translation>
+    </message>
+    <message>
+        <source>the server does not poll its write queue; it flushes pending writes as soon as flushDelay allows</source>
+        <translation>服务器不轮询写队列；只要 flushDelay 允许就立即刷盘</translation>
+    </message>
+    <message>
+        <source>a throttled request resumes as soon as there is capacity for it</source>
+        <translation>一有处理能力，被限流的请求就会继续</translation>
+    </message>
+    <message>
+        <source>to disable request throttling, set request_throttle_max_requests=0</source>
+        <translation>要关闭请求限流，请设置 request_throttle_max_requests=0</translation>
+    </message>
+    <message>
+        <source>the server does not wait for throttled requests when it shuts down</source>
+        <translation>服务器关闭时不等待被限流的请求</translation>
+    </message>
+    <message>
+        <source>when a connection closes, the server always drops its requests that have not started</source>
+        <translation>连接关闭时，服务器总会丢弃该连接尚未开始处理的请求</translation>
+    </message>
+    <message>
+        <source>throttled requests wait without a time limit instead of failing</source>
+        <translation>被限流的请求会一直等待，不会因此失败</translation>
+    </message>
+    <message>
+        <source>connections to the election port have no read timeout</source>
+        <translation>选举端口的连接没有读超时</translation>
+    </message>
+    <message>
+        <source>a new leader always waits up to initLimit ticks for a quorum</source>
+        <translation>新 Leader 等待法定人数的时限始终是 initLimit 个 tick</translation>
+    </message>
+    <message>
+        <source>the leader streams snapshots to any number of followers and observers concurrently</source>
+        <translation>Leader 可以同时向任意数量的 Follower 和观察者流式发送快照</translation>
+    </message>
+    <message>
+        <source>the leader streams missed transactions to any number of followers and observers concurrently</source>
+        <translation>Leader 可以同时向任意数量的 Follower 和观察者流式发送所缺的事务</translation>
+    </message>
+    <message>
+        <source>an observer reconnects immediately, then retries at increasing intervals</source>
+        <translation>观察者会立即重连，之后逐渐加大重试间隔</translation>
+    </message>
+    <message>
+        <source>an observer starts looking for the leader without a delay</source>
+        <translation>观察者会立即开始寻找 Leader，没有延迟</translation>
+    </message>
+    <message>
+        <source>the leader sends a snapshot only if it cannot synchronise a server with a DIFF</source>
+        <translation>只有无法用 DIFF 同步时，Leader 才发送快照</translation>
+    </message>
+    <message>
+        <source>the delay before reconnecting to the leader increases automatically after each failure</source>
+        <translation>每次失败后，重连 Leader 前的等待时间会自动加长</translation>
+    </message>
+    <message>
+        <source>the acknowledgement latency metrics always sample one transaction in a thousand</source>
+        <translation>确认延迟指标始终按千分之一的比例对事务抽样</translation>
+    </message>
+    <message>
+        <source>the server does not use Netty</source>
+        <translation>服务器不使用 Netty</translation>
+    </message>
+    <message>
+        <source>the server has only one network implementation</source>
+        <translation>服务器只有一种网络实现</translation>
+    </message>
+    <message>
+        <source>the server needs no extra allowance for transactions that are larger than their requests</source>
+        <translation>事务比其请求大时，服务器不需要额外的大小余量</translation>
+    </message>
+    <message>
+        <source>ACLs are always checked when a request is converted into a transaction</source>
+        <translation>始终在请求转换为事务时检查 ACL</translation>
+    </message>
+    <message>
+        <source>the ip scheme always uses the connection&apos;s source address</source>
+        <translation>ip 方案始终使用连接的来源地址</translation>
+    </message>
+    <message>
+        <source>enforced authentication is not supported</source>
+        <translation>不支持强制认证</translation>
+    </message>
+    <message>
+        <source>the ensemble authentication scheme is not supported</source>
+        <translation>不支持 ensemble 认证方案</translation>
+    </message>
+    <message>
+        <source>this setting applies only to Java&apos;s TLS implementation</source>
+        <translation>此设置只适用于 Java 的 TLS 实现</translation>
+    </message>
+    <message>
+        <source>audit logging is not supported</source>
+        <translation>不支持审计日志</translation>
+    </message>
+    <message>
+        <source>certificate revocation checks are not supported; use a dedicated certificate authority that you can replace</source>
+        <translation>不支持证书吊销检查；请使用可以随时更换的专用证书颁发机构</translation>
+    </message>
+    <message>
+        <source>host name verification of client certificates is not supported</source>
+        <translation>不支持验证客户端证书的主机名</translation>
+    </message>
+    <message>
+        <source>custom Java classes cannot be loaded</source>
+        <translation>无法加载自定义 Java 类</translation>
+    </message>
+    <message>
+        <source>host names are never verified by reverse DNS lookup</source>
+        <translation>从不通过反向 DNS 解析验证主机名</translation>
+    </message>
+    <message>
+        <source>the server has no message tracker; its trace records the messages between servers</source>
+        <translation>服务器没有 MessageTracker；服务器之间的消息记录在跟踪信息中</translation>
+    </message>
+    <message>
+        <source>path statistics are not supported; use the metrics read_per_namespace and write_per_namespace</source>
+        <translation>不支持路径统计；请使用 read_per_namespace 和 write_per_namespace 指标</translation>
+    </message>
+    <message>
+        <source>the value must be a number, such as 0.33</source>
+        <translation>值必须是数字，例如 0.33</translation>
+    </message>
+    <message>
+        <source>the value must be a number from 0 to 1</source>
+        <translation>值必须是 0 到 1 之间的数字</translation>
+    </message>
+    <message>
+        <source>the value must be a URL path without a trailing slash, such as /commands</source>
+        <translation>值必须是不以斜杠结尾的 URL 路径，例如 /commands</translation>
+    </message>
+    <message>
+        <source>unknown compression method; use gz or snappy, or leave the value empty for no compression</source>
+        <translation>未知的压缩方式；请使用 gz 或 snappy，留空表示不压缩</translation>
+    </message>
+    <message>
+        <source>the version must be a hexadecimal number; correct it, or remove the line</source>
+        <translation>版本必须是十六进制数；请更正，或删除该行</translation>
+    </message>
+    <message>
+        <source>the interval must be a number of hours, or a number with a unit, such as 30m</source>
+        <translation>时间间隔必须是小时数，或带单位的数字，例如 30m</translation>
+    </message>
+    <message>
+        <source>the value must have the form user:digest, where digest is the Base64-encoded hash of user:password</source>
+        <translation>值的格式必须是 user:digest，其中 digest 是 user:password 的哈希值的 Base64 编码</translation>
+    </message>
+    <message>
+        <source>unsupported hash algorithm; use SHA1, MD5, SHA-224, SHA-256, SHA-384, SHA-512, SHA3-224, SHA3-256, SHA3-384 or SHA3-512</source>
+        <translation>不支持此哈希算法；请使用 SHA1、MD5、SHA-224、SHA-256、SHA-384、SHA-512、SHA3-224、SHA3-256、SHA3-384 或 SHA3-512</translation>
+    </message>
+    <message>
+        <source>this Java-specific format is not supported; convert the file with keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12, and use the converted file</source>
+        <translation>不支持这种 Java 专用格式；请用 keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12 转换，然后使用转换后的文件</translation>
+    </message>
+    <message>
+        <source>unknown key store format; use PEM or PKCS12</source>
+        <translation>未知的密钥库格式；请使用 PEM 或 PKCS12</translation>
+    </message>
+    <message>
+        <source>no protocol is listed; use TLSv1.2, TLSv1.3 or both</source>
+        <translation>未列出任何协议；请使用 TLSv1.2、TLSv1.3 或两者</translation>
+    </message>
+    <message>
+        <source>the list contains an unsupported protocol; use TLSv1.2, TLSv1.3 or both</source>
+        <translation>列表中有不支持的协议；请使用 TLSv1.2、TLSv1.3 或两者</translation>
+    </message>
+    <message>
+        <source>unsupported protocol; use TLSv1.3 or TLSv1.2</source>
+        <translation>不支持此协议；请使用 TLSv1.3 或 TLSv1.2</translation>
+    </message>
+    <message>
+        <source>the value must be need, want or none</source>
+        <translation>值必须是 need、want 或 none</translation>
+    </message>
+    <message>
+        <source>the value must be a positive number of milliseconds</source>
+        <translation>值必须是正的毫秒数</translation>
+    </message>
+    <message>
+        <source>The connection to the process that runs this ensemble was lost and is being restored. Check whether the operation took effect.</source>
+        <translation>与运行此集群的进程之间的连接已中断，正在恢复。请检查该操作是否已生效。</translation>
+    </message>
+    <message>
+        <source>The process that was running this ensemble has exited. Reopen the ensemble to run it in this process.</source>
+        <translation>运行此集群的进程已退出。请重新打开集群，以便在当前进程中运行。</translation>
+    </message>
+    <message>
+        <source>the control port rejected the token in ensemble.json and closed the connection</source>
+        <translation>控制端口拒绝了 ensemble.json 中的令牌并关闭了连接</translation>
+    </message>
+    <message>
+        <source>the process is not responding</source>
+        <translation>该进程没有响应</translation>
+    </message>
+    <message>
+        <source>The process that runs this ensemble does not support this operation, because it is a different version of Vivarium.</source>
+        <translation>运行此集群的进程是另一个版本的 Vivarium，不支持此操作。</translation>
+    </message>
+    <message>
+        <source>This ensemble runs inside a console window, so it cannot be shut down from here. Stop its servers instead, or close that window.</source>
+        <translation>此集群在控制台窗口中运行，无法从这里关闭。请改为停止其服务器，或关闭该窗口。</translation>
+    </message>
+    <message>
+        <source>The process that runs this ensemble does not support this request, because it is a different version of Vivarium.</source>
+        <translation>运行此集群的进程是另一个版本的 Vivarium，不支持此请求。</translation>
+    </message>
+    <message>
+        <source>an event of type %1</source>
+        <translation>类型为 %1 的事件</translation>
+    </message>
+    <message>
+        <source>An election notification of %1 bytes is too short. The peer may be running an unsupported version.</source>
+        <translation>选举通知只有 %1 字节，长度不足。对方运行的版本可能不受支持。</translation>
+    </message>
+    <message>
+        <source>An election notification contains the unknown server state %1.</source>
+        <translation>选举通知中含有未知的服务器状态 %1。</translation>
+    </message>
+    <message>
+        <source>A peer uses the unknown election protocol version %1.</source>
+        <translation>对方使用了未知的选举协议版本 %1。</translation>
+    </message>
+    <message>
+        <source>A peer sent the invalid server ID %1. Server IDs cannot be negative.</source>
+        <translation>对方发来的服务器 ID %1 无效。服务器 ID 不能为负数。</translation>
+    </message>
+    <message>
+        <source>An election handshake has the invalid address length %1. The length must be between 1 and %2 bytes.</source>
+        <translation>选举握手中的地址长度 %1 无效，必须在 1 到 %2 字节之间。</translation>
+    </message>
+    <message>
+        <source>The election handshake from server %1 contains the invalid address &quot;%2&quot;. Expected host:port.</source>
+        <translation>服务器 %1 的选举握手中含有无效地址“%2”，应为 host:port。</translation>
+    </message>
+    <message>
+        <source>This build does not support simulated ensembles.</source>
+        <translation>此构建版本不支持模拟集群。</translation>
+    </message>
+    <message>
+        <source>Server %1 has a higher zxid than server %2, so the next zxid of server %2 is already in use. Advance server %1 instead, or start server %2 and let it catch up.</source>
+        <translation>服务器 %1 的 zxid 高于服务器 %2，因此服务器 %2 的下一个 zxid 已被使用。请改为推进服务器 %1，或启动服务器 %2 让它完成同步。</translation>
+    </message>
+    <message>
+        <source>Cannot add a transaction to the log of server %2, because server %1 may still use the same zxid. Stop server %1 first.</source>
+        <translation>无法向服务器 %2 的日志添加事务，因为服务器 %1 仍可能使用同一个 zxid。请先停止服务器 %1。</translation>
+    </message>
+    <message>
+        <source>There is no link from server %1 to server %2. Specify two different servers of this ensemble.</source>
+        <translation>不存在从服务器 %1 到服务器 %2 的链路。请指定此集群中两台不同的服务器。</translation>
+    </message>
+    <message>
+        <source>the server is running, but its ensemble has no leader. Start more servers to reach a quorum</source>
+        <translation>服务器正在运行，但集群没有 Leader。请启动更多服务器以达到法定人数</translation>
+    </message>
+    <message>
+        <source>this port belongs to another service, not to ZooKeeper. Check the port number</source>
+        <translation>此端口上是其他服务，不是 ZooKeeper。请检查端口号</translation>
+    </message>
+    <message>
+        <source>this program does not support SSH tunnels</source>
+        <translation>此程序不支持 SSH 隧道</translation>
+    </message>
+    <message>
+        <source>the SSH tunnel could not be opened</source>
+        <translation>无法建立 SSH 隧道</translation>
+    </message>
+    <message>
+        <source>ssh is connected to %1; the local end of the tunnel is %2</source>
+        <translation>ssh 已连接到 %1；隧道的本地端是 %2</translation>
+    </message>
+    <message>
+        <source>Connect to the same host with ssh in a terminal to see the full error.</source>
+        <translation>请在终端中用 ssh 连接同一主机，查看完整的错误信息。</translation>
+    </message>
+    <message>
+        <source>the SSH host resolves the name</source>
+        <translation>主机名由 SSH 主机解析</translation>
+    </message>
+    <message>
+        <source>the system proxy %1 resolves the name</source>
+        <translation>主机名由系统代理 %1 解析</translation>
+    </message>
+    <message>
+        <source>the host name could not be resolved</source>
+        <translation>无法解析主机名</translation>
+    </message>
+    <message>
+        <source>Check this connection&apos;s certificate files, key file and key password.</source>
+        <translation>请检查此连接的证书文件、密钥文件和密钥密码。</translation>
+    </message>
+    <message>
+        <source>the TLS files could not be loaded</source>
+        <translation>无法加载 TLS 文件</translation>
+    </message>
+    <message>
+        <source>the TCP connection failed</source>
+        <translation>TCP 连接失败</translation>
+    </message>
+    <message>
+        <source>this connection does not use TLS</source>
+        <translation>此连接不使用 TLS</translation>
+    </message>
+    <message>
+        <source>the TLS handshake failed</source>
+        <translation>TLS 握手失败</translation>
+    </message>
+    <message>
+        <source>no session was established</source>
+        <translation>未能建立会话</translation>
+    </message>
+    <message>
+        <source>this connection has no credentials</source>
+        <translation>此连接没有配置凭据</translation>
+    </message>
+    <message>
+        <source>the credentials were rejected</source>
+        <translation>凭据被拒绝</translation>
+    </message>
+    <message>
+        <source>Check the spelling of %1, or use its IP address. If the name is correct, check your VPN connection and DNS search domain.</source>
+        <translation>请检查 %1 的拼写，或改用它的 IP 地址。如果主机名无误，请检查 VPN 连接和 DNS 搜索域。</translation>
+    </message>
+    <message>
+        <source>the host is an IP address, so no lookup is needed</source>
+        <translation>主机是 IP 地址，无需解析</translation>
+    </message>
+    <message>
+        <source>%1 resolves to %2</source>
+        <translation>%1 解析为 %2</translation>
+    </message>
+    <message>
+        <source>connected to the local end of the tunnel</source>
+        <translation>已连接到隧道的本地端</translation>
+    </message>
+    <message>
+        <source>Nothing is listening on port %1 of that machine. Start the server, or use the clientPort from its zoo.cfg (usually 2181).</source>
+        <translation>该机器的端口 %1 上没有程序在监听。请启动服务器，或改用其 zoo.cfg 中的 clientPort（通常是 2181）。</translation>
+    </message>
+    <message>
+        <source>A firewall may be blocking the connection, or the machine may be down. Try to reach port %1 of %2 from another machine.</source>
+        <translation>连接可能被防火墙拦截，也可能是该机器已停机。请从其他机器尝试访问 %2 的端口 %1。</translation>
+    </message>
+    <message>
+        <source>Host name verification is off, so any machine with a certificate from the same authority could impersonate the server. Turn verification on.</source>
+        <translation>主机名验证已关闭，任何持有同一颁发机构所签证书的机器都能冒充服务器。请启用主机名验证。</translation>
+    </message>
+    <message>
+        <source>this is a plaintext ZooKeeper port, not a TLS port</source>
+        <translation>这是 ZooKeeper 的明文端口，不是 TLS 端口</translation>
+    </message>
+    <message>
+        <source>Turn TLS off for this connection, or use the server&apos;s secureClientPort instead.</source>
+        <translation>请为此连接关闭 TLS，或改用服务器的 secureClientPort。</translation>
+    </message>
+    <message>
+        <source>Inspect the server&apos;s certificate. If it is the one you expect, select its CA certificate (PEM) as trusted on the TLS tab.</source>
+        <translation>请查看服务器的证书。如果证书无误，请在 TLS 标签页中将其 CA 证书 (PEM) 设为受信任的证书。</translation>
+    </message>
+    <message>
+        <source>Connect with a host name that the certificate lists, or issue a new certificate for this host name.</source>
+        <translation>请使用证书中列出的主机名连接，或为此主机名签发新证书。</translation>
+    </message>
+    <message>
+        <source>Check the clocks of both machines. If they are correct, the server needs a new certificate.</source>
+        <translation>请检查两台机器的时钟。如果时钟无误，服务器需要更换证书。</translation>
+    </message>
+    <message>
+        <source>The server may require a client certificate that it trusts. Select the client certificate and its key (PEM) on the TLS tab.</source>
+        <translation>服务器可能要求提供它信任的客户端证书。请在 TLS 标签页中选择客户端证书及其密钥 (PEM)。</translation>
+    </message>
+    <message>
+        <source>Check that the client and the server have a TLS version and a cipher suite in common.</source>
+        <translation>请确认客户端和服务器有共同支持的 TLS 版本和加密套件。</translation>
+    </message>
+    <message>
+        <source>This port does not respond like a TLS server. Check that it is the server&apos;s secureClientPort.</source>
+        <translation>此端口的响应不像 TLS 服务器。请确认它是服务器的 secureClientPort。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper %1</source>
+        <translation>ZooKeeper %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper %1, mode: %2</source>
+        <translation>ZooKeeper %1，模式：%2</translation>
+    </message>
+    <message>
+        <source>the server rejected srvr because the command is not in its whitelist</source>
+        <translation>服务器拒绝了 srvr，因为该命令不在白名单中</translation>
+    </message>
+    <message>
+        <source>Clients work without srvr. To see the server&apos;s role and version, add srvr to 4lw.commands.whitelist in its zoo.cfg.</source>
+        <translation>客户端不依赖 srvr。如需查看服务器的角色和版本，请在其 zoo.cfg 的 4lw.commands.whitelist 中加入 srvr。</translation>
+    </message>
+    <message>
+        <source>the server is running but not serving requests: its ensemble has no quorum, or it is still starting</source>
+        <translation>服务器正在运行，但不处理请求：集群未达到法定人数，或服务器仍在启动</translation>
+    </message>
+    <message>
+        <source>Check the other servers. More than half of the voting servers must be running and able to reach each other&apos;s quorum and election ports.</source>
+        <translation>请检查其他服务器。必须有过半数的投票服务器在运行，并且能互相访问 quorum 端口和选举端口。</translation>
+    </message>
+    <message>
+        <source>The SSH host cannot reach the server. Enter the server&apos;s host name and port as seen from the SSH host.</source>
+        <translation>SSH 主机无法访问该服务器。请填写从 SSH 主机访问该服务器时使用的主机名和端口。</translation>
+    </message>
+    <message>
+        <source>Turn TLS on for this connection, or use the server&apos;s clientPort instead.</source>
+        <translation>请为此连接启用 TLS，或改用服务器的 clientPort。</translation>
+    </message>
+    <message>
+        <source>the port accepted the connection but did not respond within %1</source>
+        <translation>端口接受了连接，但在 %1 内没有响应</translation>
+    </message>
+    <message>
+        <source>Check that this is ZooKeeper&apos;s client port, not its quorum or election port. A hung server, or a proxy whose backend is down, has the same symptom.</source>
+        <translation>请确认这是 ZooKeeper 的客户端端口，而不是 quorum 端口或选举端口。服务器卡死或代理的后端不可用时，也会出现这种现象。</translation>
+    </message>
+    <message>
+        <source>no response to srvr: %1</source>
+        <translation>srvr 没有得到响应：%1</translation>
+    </message>
+    <message>
+        <source>Some servers and proxies block four-letter words. If the Session step also fails, this port probably belongs to another service.</source>
+        <translation>有些服务器和代理会屏蔽四字命令。如果“会话”这一步也失败，此端口很可能属于其他服务。</translation>
+    </message>
+    <message>
+        <source>the response is not from a ZooKeeper server</source>
+        <translation>响应不是来自 ZooKeeper 服务器</translation>
+    </message>
+    <message>
+        <source>Another service is using this port. Check the port number.</source>
+        <translation>此端口正被其他服务使用。请检查端口号。</translation>
+    </message>
+    <message>
+        <source>session %1 on %2, timeout %3 ms</source>
+        <translation>会话 %1，服务器 %2，超时 %3 ms</translation>
+    </message>
+    <message>
+        <source>session %1 on %2, timeout %3 ms (requested: %4 ms)</source>
+        <translation>会话 %1，服务器 %2，超时 %3 ms（请求值：%4 ms）</translation>
+    </message>
+    <message>
+        <source>This server has lost its quorum and is in read-only mode.</source>
+        <translation>此服务器已失去法定人数，处于只读模式。</translation>
+    </message>
+    <message>
+        <source>If all previous steps passed, check the server&apos;s log. The ensemble may have no quorum, this machine may have reached maxClientCnxns, or the server may require SASL.</source>
+        <translation>如果前面各步均已通过，请查看服务器的日志。可能是集群未达到法定人数、本机的连接数已达到 maxClientCnxns，或服务器要求 SASL 认证。</translation>
+    </message>
+    <message>
+        <source>Check the user name and password, or remove this identity from the connection.</source>
+        <translation>请检查用户名和密码，或从连接中移除此身份。</translation>
+    </message>
+    <message>
+        <source>The connection was lost during authentication. Run the diagnosis again.</source>
+        <translation>连接在认证期间断开。请重新诊断。</translation>
+    </message>
+    <message>
+        <source>the server accepted %1; a wrong password is detected only when an ACL is checked</source>
+        <translation>服务器已接受 %1；密码是否正确，要到检查 ACL 时才能发现</translation>
+    </message>
+    <message>
+        <source>%1 is readable (children: %2)</source>
+        <translation>%1 可读（子节点：%2 个）</translation>
+    </message>
+    <message>
+        <source>znode %1 does not exist (NoNode)</source>
+        <translation>节点 %1 不存在 (NoNode)</translation>
+    </message>
+    <message>
+        <source>The chroot does not exist. Correct it, or connect without a chroot and create the znode.</source>
+        <translation>chroot 不存在。请更正它，或不带 chroot 连接后创建该节点。</translation>
+    </message>
+    <message>
+        <source>Write the chroot only once, after the last host: %1</source>
+        <translation>chroot 只需写一次，放在最后一个主机之后：%1</translation>
+    </message>
+    <message>
+        <source>this connection is not allowed to read %1 (NoAuth)</source>
+        <translation>此连接无权读取 %1 (NoAuth)</translation>
+    </message>
+    <message>
+        <source>The znode&apos;s ACL requires authentication. Enter the name and password of a user that the ACL lists.</source>
+        <translation>该节点的 ACL 要求认证。请输入 ACL 中列出的用户的用户名和密码。</translation>
+    </message>
+    <message>
+        <source>No ACL entry of %1 matches your credentials. Check the user name and password, or add an identity that the ACL lists.</source>
+        <translation>%1 的 ACL 中没有与您的凭据匹配的条目。请检查用户名和密码，或添加 ACL 中列出的身份。</translation>
+    </message>
+    <message>
+        <source>Run the diagnosis again. If the error persists, check the server&apos;s log.</source>
+        <translation>请重新诊断。如果仍然出错，请查看服务器的日志。</translation>
+    </message>
+    <message>
+        <source>the server did not respond</source>
+        <translation>服务器没有响应</translation>
+    </message>
+    <message>
+        <source>the response is too long for a four-letter word</source>
+        <translation>响应过长，不像四字命令的响应</translation>
+    </message>
+    <message>
+        <source>This ensemble can only be monitored from here. Control it on the machines where it runs.</source>
+        <translation>在这里只能监控此集群。请在运行它的机器上操作。</translation>
+    </message>
+    <message>
+        <source>The server is running, but its status is unknown because srvr is not in its 4lw.commands.whitelist.</source>
+        <translation>服务器正在运行，但其 4lw.commands.whitelist 中没有 srvr，因此状态未知。</translation>
+    </message>
+    <message>
+        <source>The port did not return a valid ZooKeeper response: %1</source>
+        <translation>该端口没有返回有效的 ZooKeeper 响应：%1</translation>
+    </message>
+    <message>
+        <source>this path is reserved for ZooKeeper.</source>
+        <translation>此路径是 ZooKeeper 的保留路径。</translation>
+    </message>
+    <message>
+        <source>The file contains no znodes.</source>
+        <translation>文件中没有节点。</translation>
+    </message>
+    <message>
+        <source>a znode cannot have more than one &quot;container&quot; or &quot;ttl&quot; setting.</source>
+        <translation>一个节点最多只能有一项“container”或“ttl”设置。</translation>
+    </message>
+    <message>
+        <source>In the top-level object: %1</source>
+        <translation>顶层对象中：%1</translation>
+    </message>
+    <message>
+        <source>a value can use either &quot;|&quot; lines or &quot;base64&quot; lines, but not both.</source>
+        <translation>一个值只能使用“|”行或“base64”行中的一种。</translation>
+    </message>
+    <message>
+        <source>the preceding value is not valid Base64.</source>
+        <translation>前面的值不是有效的 Base64。</translation>
+    </message>
+    <message>
+        <source>AdminServer port</source>
+        <translation>AdminServer 端口</translation>
+    </message>
+    <message>
+        <source>Prometheus metrics port</source>
+        <translation>Prometheus 指标端口</translation>
+    </message>
+    <message>
+        <source>%1 The server will run without this port.</source>
+        <translation>%1 服务器将在不开放此端口的情况下运行。</translation>
+    </message>
+    <message>
+        <source>disconnected client %1: it sent a packet larger than %2 bytes</source>
+        <translation>已断开客户端 %1：它发送的数据包超过 %2 字节</translation>
+    </message>
+    <message>
+        <source>TLS handshake with client %1 failed: %2</source>
+        <translation>与客户端 %1 的 TLS 握手失败：%2</translation>
+    </message>
+    <message>
+        <source>disconnected client %1: it is not reading its responses</source>
+        <translation>已断开客户端 %1：它不读取响应</translation>
+    </message>
+    <message>
+        <source>cannot reach the election port of server %1: %2</source>
+        <translation>无法连接服务器 %1 的选举端口：%2</translation>
+    </message>
+    <message>
+        <source>rejected an election connection from %1: too many handshakes are in progress</source>
+        <translation>已拒绝来自 %1 的选举连接：正在进行的握手过多</translation>
+    </message>
+    <message>
+        <source>timed out waiting for the peer&apos;s server ID</source>
+        <translation>等待对端发送服务器 ID 超时</translation>
+    </message>
+    <message>
+        <source>closed the election connection from %1: %2</source>
+        <translation>已关闭来自 %1 的选举连接：%2</translation>
+    </message>
+    <message>
+        <source>the peer has the same server ID as this server (%1); check the myid files</source>
+        <translation>对端的服务器 ID 与本服务器相同（%1）；请检查 myid 文件</translation>
+    </message>
+    <message>
+        <source>too many servers are already connected</source>
+        <translation>已连接的服务器过多</translation>
+    </message>
+    <message>
+        <source>server %1 reconnected to the election port</source>
+        <translation>服务器 %1 已重新连接到选举端口</translation>
+    </message>
+    <message>
+        <source>invalid message length %1</source>
+        <translation>消息长度 %1 无效</translation>
+    </message>
+    <message>
+        <source>closed the election connection to server %1: %2</source>
+        <translation>已关闭与服务器 %1 的选举连接：%2</translation>
+    </message>
+    <message>
+        <source>fsync of %1 took %2 ms (over fsync.warningthresholdms), which delays all writes; check the disk</source>
+        <translation>对 %1 执行 fsync 耗时 %2 ms（超过 fsync.warningthresholdms），所有写入都会因此延迟；请检查磁盘</translation>
+    </message>
+    <message>
+        <source>internal server error: %1</source>
+        <translation>服务器内部错误：%1</translation>
+    </message>
+    <message>
+        <source>the server stopped after a fatal error; see its log</source>
+        <translation>服务器因致命错误而停止；请查看其日志</translation>
+    </message>
+    <message>
+        <source>disk error: %1</source>
+        <translation>磁盘错误：%1</translation>
+    </message>
+    <message>
+        <source>Server %1 is already running.</source>
+        <translation>服务器 %1 已在运行。</translation>
+    </message>
+    <message>
+        <source>Server %1 is not running.</source>
+        <translation>服务器 %1 未运行。</translation>
+    </message>
+    <message>
+        <source>Server %1 is running. Stop it first.</source>
+        <translation>服务器 %1 正在运行。请先停止它。</translation>
+    </message>
+    <message>
+        <source>rejected a quorum connection from %1: too many connections</source>
+        <translation>已拒绝来自 %1 的 quorum 连接：连接过多</translation>
+    </message>
+    <message>
+        <source>the peer is not reading the data sent to it</source>
+        <translation>对端不读取发给它的数据</translation>
+    </message>
+    <message>
+        <source>%1. Each server needs its own dataDir</source>
+        <translation>%1。每台服务器都需要独立的 dataDir</translation>
+    </message>
+    <message>
+        <source>Server %1 is configured with the address %2, which does not belong to this machine. Check the server ID in %3/myid.</source>
+        <translation>为服务器 %1 配置的地址 %2 不属于本机。请检查 %3/myid 中的服务器 ID。</translation>
+    </message>
+    <message>
+        <source>the link between the two servers has been cut</source>
+        <translation>两台服务器之间的链路已被切断</translation>
+    </message>
+    <message>
+        <source>cannot open %1: no such file</source>
+        <translation>无法打开 %1：文件不存在</translation>
+    </message>
+    <message>
+        <source>cannot create %1: no such directory</source>
+        <translation>无法创建 %1：目录不存在</translation>
+    </message>
+    <message>
+        <source>cannot delete %1: no such file</source>
+        <translation>无法删除 %1：文件不存在</translation>
+    </message>
+    <message>
+        <source>cannot rename %1: no such file</source>
+        <translation>无法重命名 %1：文件不存在</translation>
+    </message>
+    <message>
+        <source>%1 is in use by another server in this process</source>
+        <translation>%1 正被本进程中的另一台服务器使用</translation>
+    </message>
+    <message>
+        <source>cannot decode %1: the data is truncated or invalid at byte %2</source>
+        <translation>无法解码 %1：数据在第 %2 字节处被截断或无效</translation>
+    </message>
+    <message>
+        <source>internal server error</source>
+        <translation>服务器内部错误</translation>
+    </message>
+    <message>
+        <source>not applied because another operation in the multi request failed</source>
+        <translation>未执行，因为 multi 请求中的另一个操作失败了</translation>
+    </message>
+    <message>
+        <source>the connection was lost; the request may or may not have been applied</source>
+        <translation>连接已断开；请求可能已生效，也可能未生效</translation>
+    </message>
+    <message>
+        <source>the server could not decode the request</source>
+        <translation>服务器无法解码该请求</translation>
+    </message>
+    <message>
+        <source>the server does not support this operation</source>
+        <translation>服务器不支持此操作</translation>
+    </message>
+    <message>
+        <source>the operation timed out</source>
+        <translation>操作超时</translation>
+    </message>
+    <message>
+        <source>invalid arguments</source>
+        <translation>参数无效</translation>
+    </message>
+    <message>
+        <source>unknown session</source>
+        <translation>未知的会话</translation>
+    </message>
+    <message>
+        <source>another reconfiguration is in progress</source>
+        <translation>另一次重新配置正在进行</translation>
+    </message>
+    <message>
+        <source>the ACL does not permit this operation</source>
+        <translation>ACL 不允许此操作</translation>
+    </message>
+    <message>
+        <source>the znode&apos;s version does not match the expected version</source>
+        <translation>节点的版本与预期版本不一致</translation>
+    </message>
+    <message>
+        <source>the znode already exists</source>
+        <translation>节点已存在</translation>
+    </message>
+    <message>
+        <source>the server is in read-only mode</source>
+        <translation>服务器处于只读模式</translation>
+    </message>
+    <message>
+        <source>the watch does not exist</source>
+        <translation>该监听不存在</translation>
+    </message>
+    <message>
+        <source>the server requires SASL authentication</source>
+        <translation>服务器要求 SASL 认证</translation>
+    </message>
+    <message>
+        <source>the quota has been exceeded</source>
+        <translation>已超出配额</translation>
+    </message>
+    <message>
+        <source>unknown ZooKeeper error code</source>
+        <translation>未知的 ZooKeeper 错误码</translation>
+    </message>
+    <message>
+        <source>an operation in a multi request</source>
+        <translation>multi 请求中的操作</translation>
+    </message>
+    <message>
+        <source>the session list in a PING packet</source>
+        <translation>PING 数据包中的会话列表</translation>
+    </message>
+    <message>
+        <source>invalid data length %1 in a quorum packet</source>
+        <translation>quorum 数据包中的数据长度 %1 无效</translation>
+    </message>
+    <message>
+        <source>invalid identity count %1 in a quorum packet</source>
+        <translation>quorum 数据包中的身份数量 %1 无效</translation>
+    </message>
+    <message>
+        <source>invalid identity length %1 in a quorum packet</source>
+        <translation>quorum 数据包中的身份长度 %1 无效</translation>
+    </message>
+    <message>
+        <source>unknown transaction type %1</source>
+        <translation>未知的事务类型 %1</translation>
+    </message>
+    <message>
+        <source>Cannot read %1: %2. Fix its permissions, or move it out of the lab&apos;s directory.</source>
+        <translation>无法读取 %1：%2。请修改其权限，或将其移出实验集群的目录。</translation>
+    </message>
+    <message>
+        <source>Cannot remove %1: %2. Make sure that you have write permission on its directory.</source>
+        <translation>无法删除 %1：%2。请确认您对其所在目录有写权限。</translation>
+    </message>
+    <message>
+        <source>The lab in %1 no longer exists.</source>
+        <translation>%1 中的实验集群已不存在。</translation>
+    </message>
+    <message>
+        <source>A lab can have at most %1 servers. Specify a smaller number.</source>
+        <translation>一个实验集群最多有 %1 台服务器；请减少数量。</translation>
+    </message>
+    <message>
+        <source>The client ports would exceed %1. Choose a lower starting port.</source>
+        <translation>客户端端口会超过 %1；请选择较小的起始端口。</translation>
+    </message>
+    <message>
+        <source>The quorum ports would exceed %1. Choose a lower starting port.</source>
+        <translation>quorum 端口会超过 %1；请选择较小的起始端口。</translation>
+    </message>
+    <message>
+        <source>The election ports would exceed %1. Choose a lower starting port.</source>
+        <translation>选举端口会超过 %1；请选择较小的起始端口。</translation>
+    </message>
+    <message>
+        <source>A lab can have at most %1 servers.</source>
+        <translation>一个实验集群最多有 %1 台服务器。</translation>
+    </message>
+    <message>
+        <source>Cannot add a server to a lab that uses voting groups. Edit %1 and the other servers&apos; configuration files manually.</source>
+        <translation>无法向使用投票分组的实验集群添加服务器。请手动编辑 %1 和其他服务器的配置文件。</translation>
+    </message>
+    <message>
+        <source>Cannot remove the only server of a lab. Delete the lab instead.</source>
+        <translation>无法移除实验集群中唯一的服务器。请改为删除实验集群。</translation>
+    </message>
+    <message>
+        <source>Cannot remove server %1: it is the only voting server, and an observer cannot become leader.</source>
+        <translation>无法移除服务器 %1：它是唯一参与投票的服务器，而观察者不能成为 Leader。</translation>
+    </message>
+    <message>
+        <source>Client ports must be between 1 and %1. Choose another starting port.</source>
+        <translation>客户端端口的范围是 1 到 %1；请选择其他起始端口。</translation>
+    </message>
+    <message>
+        <source>The lab&apos;s servers are not in sync, so this change could lose data. Start the lab, then add or remove servers while it is running.</source>
+        <translation>实验集群的各服务器尚未同步，此更改可能丢失数据。请先启动实验集群，再在运行期间添加或移除服务器。</translation>
+    </message>
+    <message>
+        <source>The name is too long. Use at most 60 characters.</source>
+        <translation>名称太长。请选择不超过 60 个字符的名称。</translation>
+    </message>
+    <message>
+        <source>A lab name is used as a directory name, so it cannot contain line breaks or any of / \ : * ? &quot; &lt; &gt; |</source>
+        <translation>实验集群的名称会用作目录名，因此不能包含换行或以下任何字符：/ \ : * ? &quot; &lt; &gt; |</translation>
+    </message>
+    <message>
+        <source>Server %1 stores its data outside the lab&apos;s directory, through a setting in %2 or a symbolic link. Copy or delete that data manually.</source>
+        <translation>服务器 %1 的数据存放在实验集群目录之外（由 %2 中的配置或符号链接指定）。请手动复制或删除这些数据。</translation>
+    </message>
+    <message>
+        <source>Lab %1 no longer exists.</source>
+        <translation>实验集群 %1 已不存在。</translation>
+    </message>
+    <message>
+        <source>%1 is a symbolic link. Change or copy its target manually.</source>
+        <translation>%1 是符号链接。请手动修改或复制其目标。</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Choose another name.</source>
+        <translation>%1 已存在。请选择其他名称。</translation>
+    </message>
+    <message>
+        <source>Cannot rename lab %1</source>
+        <translation>无法重命名实验集群 %1</translation>
+    </message>
+    <message>
+        <source>Cannot clone lab %1</source>
+        <translation>无法克隆实验集群 %1</translation>
+    </message>
+    <message>
+        <source>The copy needs %1 MB, but the disk that holds %2 has only %3 MB free. Free some space and try again.</source>
+        <translation>副本需要 %1 MB，但 %2 所在的磁盘只剩 %3 MB。请释放空间后重试。</translation>
+    </message>
+    <message>
+        <source>Cannot wipe lab %1</source>
+        <translation>无法清除实验集群 %1 的数据</translation>
+    </message>
+    <message>
+        <source>Cannot delete lab %1</source>
+        <translation>无法删除实验集群 %1</translation>
+    </message>
+    <message>
+        <source>Cannot find a directory for temporary files: %1. Set TMPDIR to a writable directory.</source>
+        <translation>找不到临时文件目录：%1。请将 TMPDIR 设为可写的目录。</translation>
+    </message>
+    <message>
+        <source>port for SSH password prompts</source>
+        <translation>SSH 密码提示端口</translation>
+    </message>
+    <message>
+        <source>The process of server %1 exited unexpectedly.</source>
+        <translation>服务器 %1 的进程意外退出。</translation>
+    </message>
+    <message>
+        <source>Cannot start the process for server %1 (%2): %3</source>
+        <translation>无法启动服务器 %1 的进程 (%2)：%3</translation>
+    </message>
+    <message>
+        <source>The process of server %1 failed to initialise: %2</source>
+        <translation>服务器 %1 的进程初始化失败：%2</translation>
+    </message>
+    <message>
+        <source>The process of server %1 is not responding. Crash the server, then start it again.</source>
+        <translation>服务器 %1 的进程没有响应。请使该服务器崩溃，然后重新启动。</translation>
+    </message>
+    <message>
+        <source>This process runs only one server. Change the ensemble from the program that started it.</source>
+        <translation>此进程只运行一台服务器。请在启动集群的程序中更改集群。</translation>
+    </message>
+    <message>
+        <source>the process produced no output</source>
+        <translation>进程没有任何输出</translation>
+    </message>
+    <message>
+        <source>THE HOST KEY OF %1 HAS CHANGED. The host presented %2, which does not match the saved key%3. This could be a man-in-the-middle attack, so nothing was sent. Ask the host&apos;s administrator. Only if they confirm the change, remove the old key with ssh-keygen -R and connect again</source>
+        <translation>%1 的主机密钥已改变。主机出示的是 %2，与保存的密钥%3不符。这可能是中间人攻击，因此没有发送任何内容。请联系该主机的管理员；只有对方确认更换了密钥，才用 ssh-keygen -R 删除旧密钥并重新连接</translation>
+    </message>
+    <message>
+        <source>a new key</source>
+        <translation>新密钥</translation>
+    </message>
+    <message>
+        <source>ssh ignores the key file %1 because other users can read it. Restrict its permissions with chmod 600</source>
+        <translation>其他用户可以读取密钥文件 %1，因此 ssh 忽略了它。请用 chmod 600 限制其权限</translation>
+    </message>
+    <message>
+        <source>Cannot read the key file %1. Check its path</source>
+        <translation>无法读取密钥文件 %1。请检查路径</translation>
+    </message>
+    <message>
+        <source>The key file %1 is not a private key in a format that ssh supports</source>
+        <translation>密钥文件 %1 不是 ssh 支持的私钥格式</translation>
+    </message>
+    <message>
+        <source>Check the user name, key file and password, or add the correct key to ssh-agent</source>
+        <translation>请检查用户名、密钥文件和密码，或将正确的密钥添加到 ssh-agent</translation>
+    </message>
+    <message>
+        <source>SSH authentication to %1 failed. %2</source>
+        <translation>登录 %1 时 SSH 认证失败。%2</translation>
+    </message>
+    <message>
+        <source>SSH authentication to %1 failed (accepted methods: %2). %3</source>
+        <translation>登录 %1 时 SSH 认证失败（接受的方式：%2）。%3</translation>
+    </message>
+    <message>
+        <source>the host key of %1 is unknown and was not accepted: connect again and verify its fingerprint, or run ssh in a terminal to add the key to known_hosts</source>
+        <translation>%1 的主机密钥未知，且未被接受：请重新连接并核对指纹，或在终端中运行 ssh，将密钥加入 known_hosts</translation>
+    </message>
+    <message>
+        <source>cannot resolve the name of the SSH host (%1): correct the name, or define it in DNS or in your SSH configuration</source>
+        <translation>无法解析 SSH 主机的名称（%1）：请更正名称，或在 DNS 或 SSH 配置中定义它</translation>
+    </message>
+    <message>
+        <source>ssh cannot listen on local port %1. If your SSH configuration has a LocalForward line with this port for %2, stop the other ssh process that uses the port, or use a Host block without that line</source>
+        <translation>ssh 无法监听本机端口 %1。如果 SSH 配置中 %2 的 LocalForward 行使用此端口，请结束占用该端口的另一个 ssh 进程，或改用不含该行的 Host 配置</translation>
+    </message>
+    <message>
+        <source>ssh found no free local port for the tunnel: %1</source>
+        <translation>ssh 找不到可用于隧道的本机空闲端口：%1</translation>
+    </message>
+    <message>
+        <source>the SSH connection to %1 was refused: start sshd on that host, or correct the port</source>
+        <translation>到 %1 的 SSH 连接被拒绝：请在该主机上启动 sshd，或更正端口</translation>
+    </message>
+    <message>
+        <source>%1 does not respond to SSH: the host may be down, or a firewall may be blocking the connection (%2)</source>
+        <translation>%1 不响应 SSH：主机可能已关机，或连接被防火墙拦截（%2）</translation>
+    </message>
+    <message>
+        <source>the SSH connection to %1 ended: %2. To investigate, run ssh to that host in a terminal</source>
+        <translation>到 %1 的 SSH 连接已结束：%2。可在终端中用 ssh 连接该主机以排查问题</translation>
+    </message>
+    <message>
+        <source>%1 does not allow a tunnel to this server: its sshd_config sets AllowTcpForwarding no, or PermitOpen does not list the server</source>
+        <translation>%1 不允许建立到此服务器的隧道：其 sshd_config 设置了 AllowTcpForwarding no，或 PermitOpen 未列出此服务器</translation>
+    </message>
+    <message>
+        <source>the connection from %1 to the ZooKeeper server was refused: start the server, or correct the port</source>
+        <translation>从 %1 到 ZooKeeper 服务器的连接被拒绝：请启动服务器，或更正端口</translation>
+    </message>
+    <message>
+        <source>%1 cannot resolve the ZooKeeper server&apos;s host name: use a name that is valid on the SSH host</source>
+        <translation>%1 无法解析 ZooKeeper 服务器的主机名：请使用在 SSH 主机上有效的名称</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach the ZooKeeper server: %2</source>
+        <translation>%1 无法连接 ZooKeeper 服务器：%2</translation>
+    </message>
+    <message>
+        <source>the tunnel forwards at most %1 servers, and %2 is not one of them</source>
+        <translation>隧道最多转发 %1 台服务器，%2 不在其中</translation>
+    </message>
+    <message>
+        <source>the ssh program was not found: install the OpenSSH client, or connect without a tunnel</source>
+        <translation>找不到 ssh 程序：请安装 OpenSSH 客户端，或不经隧道连接</translation>
+    </message>
+    <message>
+        <source>cannot start ssh (%1): %2. Install the OpenSSH client, or connect without a tunnel</source>
+        <translation>无法启动 ssh（%1）：%2。请安装 OpenSSH 客户端，或不经隧道连接</translation>
+    </message>
+    <message>
+        <source>The command “%1” is available only in the interactive shell, not in a lesson.</source>
+        <translation>命令“%1”只能在交互式 Shell 中使用，不能用于课程。</translation>
+    </message>
+    <message>
+        <source>Unknown action. Examples of valid actions are “start 1”, “cut 1 3” and “A: ls /”.</source>
+        <translation>未知的操作。有效的操作如“start 1”“cut 1 3”“A: ls /”。</translation>
+    </message>
+    <message>
+        <source>Unknown condition. Examples of valid conditions are “3 is LEADING” and “1 and 2 vote for 3”.</source>
+        <translation>未知的条件。有效的条件如“3 is LEADING”“1 and 2 vote for 3”。</translation>
+    </message>
+    <message>
+        <source>Unknown server state %1. Use LOOKING, FOLLOWING, LEADING, OBSERVING, STOPPED, CRASHED or PAUSED.</source>
+        <translation>未知的服务器状态 %1。请使用 LOOKING、FOLLOWING、LEADING、OBSERVING、STOPPED、CRASHED 或 PAUSED。</translation>
+    </message>
+    <message>
+        <source>Server %1 does not exist. The server IDs in this lesson range from 1 to %2.</source>
+        <translation>服务器 %1 不存在。本课的服务器 ID 为 1 到 %2。</translation>
+    </message>
+    <message>
+        <source>The lesson was cancelled.</source>
+        <translation>课程已取消。</translation>
+    </message>
+    <message>
+        <source>Timed out after %1 s. The step&apos;s conditions were never all true at the same time.</source>
+        <translation>等待 %1 秒后超时。这一步的条件从未同时成立。</translation>
+    </message>
+    <message>
+        <source>Timed out after %1 s. Unmet conditions: %2.</source>
+        <translation>等待 %1 秒后超时。未满足的条件：%2。</translation>
+    </message>
+    <message>
+        <source>The final check of the lesson failed. Unmet conditions: %1.</source>
+        <translation>课程的最终检查未通过。未满足的条件：%1。</translation>
+    </message>
+    <message>
+        <source>The lesson has no steps. Add at least one step under “steps”.</source>
+        <translation>课程没有步骤。请在“steps”下至少添加一步。</translation>
+    </message>
+    <message>
+        <source>Expected “key: value” pairs. Valid keys: %1.</source>
+        <translation>这里应为“键: 值”形式。可用的键：%1。</translation>
+    </message>
+    <message>
+        <source>Unknown key “%1”. Valid keys: %2.</source>
+        <translation>未知的键“%1”。可用的键：%2。</translation>
+    </message>
+    <message>
+        <source>Duplicate key “%1”. Remove one of the two entries.</source>
+        <translation>键“%1”重复。请删除其中一个。</translation>
+    </message>
+    <message>
+        <source>The required key “%1” is missing.</source>
+        <translation>缺少必需的键“%1”。</translation>
+    </message>
+    <message>
+        <source>The value must be an integer from %1 to %2.</source>
+        <translation>值必须是 %1 到 %2 之间的整数。</translation>
+    </message>
+    <message>
+        <source>The value of “election” must be “fast” or “older”.</source>
+        <translation>“election”的值必须是“fast”或“older”。</translation>
+    </message>
+    <message>
+        <source>“%1”: Client %2 is already connected. To use server %3, specify it in the client&apos;s first command.</source>
+        <translation>“%1”：客户端 %2 已经连接。如需使用服务器 %3，请在该客户端的第一条命令中指定。</translation>
+    </message>
+    <message>
+        <source>“%1”: Client %2 has not run any command yet. First add an action such as “%2: ls /”.</source>
+        <translation>“%1”：客户端 %2 还没有执行过命令。请先添加一个操作，例如“%2: ls /”。</translation>
+    </message>
+    <message>
+        <source>The value of “within” must be a duration of at most one hour, such as 200 ms, 5 s or 2 min.</source>
+        <translation>“within”的值必须是不超过一小时的时长，例如 200 ms、5 s 或 2 min。</translation>
+    </message>
+    <message>
+        <source>A question must have between 2 and %1 answers.</source>
+        <translation>问题必须有 2 到 %1 个答案。</translation>
+    </message>
+    <message>
+        <source>The lesson file is too large. The limit is %1 bytes.</source>
+        <translation>课程文件过大，上限为 %1 字节。</translation>
+    </message>
+    <message>
+        <source>The file is not valid UTF-8 text. Save it as UTF-8.</source>
+        <translation>文件不是有效的 UTF-8 文本。请保存为 UTF-8。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: %1.</source>
+        <translation>YAML 无效：%1。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: %1. Check the colons, quotation marks and indentation on this line and the next.</source>
+        <translation>YAML 无效：%1。请检查这一行和下一行的冒号、引号和缩进。</translation>
+    </message>
+    <message>
+        <source>The file contains too many brackets. The limit is %1.</source>
+        <translation>文件中的括号过多，上限为 %1 个。</translation>
+    </message>
+    <message>
+        <source>There is not enough memory to read the lesson.</source>
+        <translation>内存不足，无法读取课程。</translation>
+    </message>
+    <message>
+        <source>YAML anchors and aliases (&amp; and *) are not supported in lessons. Write out the repeated content.</source>
+        <translation>课程文件不支持 YAML 锚点和别名（&amp; 和 *）。请把重复的内容逐处写出。</translation>
+    </message>
+    <message>
+        <source>stub server&apos;s port</source>
+        <translation>桩服务器端口</translation>
+    </message>
+    <message>
+        <source>The server did not complete the benchmark&apos;s setup or cleanup requests</source>
+        <translation>服务器未完成基准测试的准备或清理请求</translation>
+    </message>
+    <message>
+        <source>Cannot write the benchmark&apos;s znodes under %1: %2</source>
+        <translation>无法写入 %1 下的基准测试节点：%2</translation>
+    </message>
+    <message>
+        <source>The servers did not accept all sessions</source>
+        <translation>服务器未接受全部会话</translation>
+    </message>
+    <message>
+        <source>The server did not respond to all requests</source>
+        <translation>服务器未响应全部请求</translation>
+    </message>
+    <message>
+        <source>Cannot create %1: %2</source>
+        <translation>无法创建 %1：%2</translation>
+    </message>
+    <message>
+        <source>The server responded to only %2 of %1 requests</source>
+        <translation>%1 个请求中只有 %2 个得到响应</translation>
+    </message>
+    <message>
+        <source>The server did not accept an additional session</source>
+        <translation>服务器未接受新增的会话</translation>
+    </message>
+    <message>
+        <source>The server did not return the list of znodes</source>
+        <translation>服务器未返回节点列表</translation>
+    </message>
+    <message>
+        <source>The server did not respond</source>
+        <translation>服务器未响应</translation>
+    </message>
+    <message>
+        <source>the server refused to create a session</source>
+        <translation>服务器拒绝创建会话</translation>
+    </message>
+    <message>
+        <source>the server sent a response out of order</source>
+        <translation>服务器的响应顺序有误</translation>
+    </message>
+    <message>
+        <source>%1 (timeout: %2 s)</source>
+        <translation>%1（超时时间：%2 秒）</translation>
+    </message>
+    <message>
+        <source>The ensemble is shutting down.</source>
+        <translation>集群正在关闭。</translation>
+    </message>
+    <message>
+        <source>Cannot add or remove a server while the ensemble has no quorum. Start more servers first.</source>
+        <translation>集群未达到法定人数时，无法添加或移除服务器。请先启动更多服务器。</translation>
+    </message>
+    <message>
+        <source>This change would leave the ensemble with no quorum. Start more servers first.</source>
+        <translation>此更改会使集群达不到法定人数。请先启动更多服务器。</translation>
+    </message>
+    <message>
+        <source>ensemble.json is missing</source>
+        <translation>缺少 ensemble.json</translation>
+    </message>
+    <message>
+        <source>Another process is running the ensemble in %1 but cannot be reached (%2). Stop that process, or choose another directory.</source>
+        <translation>%1 中的集群由另一个进程运行，但无法连接到该进程（%2）。请结束该进程，或选择其他目录。</translation>
+    </message>
+    <message>
+        <source>A temporary or in-memory lab cannot be stored in a directory. Omit the directory %1, or create a lab that keeps its data.</source>
+        <translation>临时或内存中的实验集群不能指定目录。请去掉目录 %1，或创建保留数据的实验集群。</translation>
+    </message>
+    <message>
+        <source>No ensemble is running in %1. Start it, or specify the directory in which it was started.</source>
+        <translation>%1 中没有正在运行的集群。请启动集群，或指定启动它时使用的目录。</translation>
+    </message>
+    <message>
+        <source>Another process is already running the ensemble in %1. Use the running ensemble, or stop it first.</source>
+        <translation>另一个进程已在运行 %1 中的集群。请直接使用该集群，或先将其停止。</translation>
+    </message>
+    <message>
+        <source>Server %1 is still not serving clients after the configuration change. See its log for the cause.</source>
+        <translation>配置更改后，服务器 %1 仍未开始提供服务。原因请查看其日志。</translation>
+    </message>
+    <message>
+        <source>Server %1 is still not serving clients after the configuration change.</source>
+        <translation>配置更改后，服务器 %1 仍未开始提供服务。</translation>
+    </message>
+    <message>
+        <source>In total, %1 links are cut.</source>
+        <translation>共有 %1 条链路被切断。</translation>
+    </message>
+    <message>
+        <source>The link from server %1 to server %2 is cut. Restore it in the classroom, or run: viv ensemble heal %1 %2</source>
+        <translation>从服务器 %1 到服务器 %2 的链路已切断。请在课堂中恢复该链路，或运行：viv ensemble heal %1 %2</translation>
+    </message>
+    <message>
+        <source>The ensemble was shut down before the change finished.</source>
+        <translation>更改尚未完成，集群已被关闭。</translation>
+    </message>
+    <message>
+        <source>timed out waiting for a response</source>
+        <translation>等待响应超时</translation>
+    </message>
+    <message>
+        <source>unknown host name</source>
+        <translation>未知的主机名</translation>
+    </message>
+    <message>
+        <source>the proxy does not support SOCKS 5</source>
+        <translation>代理不支持 SOCKS 5</translation>
+    </message>
+    <message>
+        <source>the proxy requires authentication, which is not supported</source>
+        <translation>代理要求认证，但不支持代理认证</translation>
+    </message>
+    <message>
+        <source>connection refused (nothing is listening on that port)</source>
+        <translation>连接被拒绝（该端口上没有程序在监听）</translation>
+    </message>
+    <message>
+        <source>the proxy cannot reach the server or does not allow the connection</source>
+        <translation>代理无法访问该服务器，或不允许此连接</translation>
+    </message>
+    <message>
+        <source>cannot connect to %1 through the system proxy %2: %3. To connect directly, add the host to the proxy exceptions</source>
+        <translation>无法通过系统代理 %2 连接到 %1：%3。如需直接连接，请把该主机加入代理的例外列表</translation>
+    </message>
+    <message>
+        <source>cannot accept a connection on port %1: %2; retrying</source>
+        <translation>无法接受端口 %1 上的连接：%2；正在重试</translation>
+    </message>
+    <message>
+        <source>The %1 cannot be opened on %2: permission denied. %3</source>
+        <translation>无法在 %2 上打开%1：权限不足。%3</translation>
+    </message>
+    <message>
+        <source>The %1 cannot be opened on %2: the address does not belong to this machine. Choose a local address.</source>
+        <translation>无法在 %2 上打开%1：该地址不属于本机。请选择本机的地址。</translation>
+    </message>
+    <message>
+        <source>cannot resolve the host name: %1</source>
+        <translation>无法解析主机名：%1</translation>
+    </message>
+    <message>
+        <source>the DNS lookup of %1 timed out</source>
+        <translation>对 %1 的 DNS 查询超时</translation>
+    </message>
+    <message>
+        <source>cannot resolve the host name %1: %2</source>
+        <translation>无法解析主机名 %1：%2</translation>
+    </message>
+    <message>
+        <source>the peer closed the connection</source>
+        <translation>对端关闭了连接</translation>
+    </message>
+    <message>
+        <source>the peer reset the connection</source>
+        <translation>对端重置了连接</translation>
+    </message>
+    <message>
+        <source>the TLS handshake timed out</source>
+        <translation>TLS 握手超时</translation>
+    </message>
+    <message>
+        <source>the connection was closed before all data was sent</source>
+        <translation>数据尚未全部发出，连接已关闭</translation>
+    </message>
+    <message>
+        <source>ssl.keyStore.location %1 contains no private key; add the key to the file, before its certificate</source>
+        <translation>ssl.keyStore.location %1 中没有私钥；请把私钥加入该文件，放在证书之前</translation>
+    </message>
+    <message>
+        <source>ssl.keyStore.location %1 contains no certificate that matches its private key; add the certificate to the file, after the key</source>
+        <translation>ssl.keyStore.location %1 中没有与私钥匹配的证书；请把证书加入该文件，放在私钥之后</translation>
+    </message>
+    <message>
+        <source>the private key in ssl.keyStore.location %1 is too short; create a new certificate with an RSA key of at least 2048 bits</source>
+        <translation>ssl.keyStore.location %1 中的私钥太短；请用至少 2048 位的 RSA 密钥重新生成证书</translation>
+    </message>
+    <message>
+        <source>ssl.trustStore.location %1 contains no certificates</source>
+        <translation>ssl.trustStore.location %1 中没有证书</translation>
+    </message>
+    <message>
+        <source>ssl.ciphersuites: unknown cipher suite %1; run &quot;openssl ciphers -stdname&quot; to list the valid names</source>
+        <translation>ssl.ciphersuites：未知的加密套件 %1；运行“openssl ciphers -stdname”可列出有效的名称</translation>
+    </message>
+    <message>
+        <source>no cipher suite in ssl.ciphersuites works with ssl.enabledProtocols; TLSv1.3 needs a TLS_AES_* or TLS_CHACHA20_* suite, and TLSv1.2 needs one of the others</source>
+        <translation>ssl.ciphersuites 中没有适用于 ssl.enabledProtocols 的加密套件；TLSv1.3 需要 TLS_AES_* 或 TLS_CHACHA20_* 套件，TLSv1.2 需要其他套件</translation>
+    </message>
+    <message>
+        <source>cannot create an OpenSSL context: %1</source>
+        <translation>无法创建 OpenSSL 上下文：%1</translation>
+    </message>
+    <message>
+        <source>reloaded the key store and trust store after a file changed</source>
+        <translation>文件已更改，已重新加载密钥库和信任库</translation>
+    </message>
+    <message>
+        <source>%1; the previously loaded certificates remain in use</source>
+        <translation>%1；继续使用之前加载的证书</translation>
+    </message>
+    <message>
+        <source>%1 contains no certificates</source>
+        <translation>%1 中没有证书</translation>
+    </message>
+    <message>
+        <source>%1 or a certificate in its chain has expired and must be renewed</source>
+        <translation>%1或其证书链中的某个证书已过期，必须更新</translation>
+    </message>
+    <message>
+        <source>%1 is not valid yet; check the clocks on both machines</source>
+        <translation>%1尚未生效；请检查两台机器的时钟</translation>
+    </message>
+    <message>
+        <source>%1 does not match the host name %2; connect with a name that the certificate lists, or reissue it for %2 (ssl.hostnameVerification=false disables this check)</source>
+        <translation>%1与主机名 %2 不匹配；请用证书中列出的名称连接，或为 %2 重新签发证书（ssl.hostnameVerification=false 可关闭此检查）</translation>
+    </message>
+    <message>
+        <source>%1 was not issued by a certificate authority that this system trusts; set ssl.trustStore.location to your CA certificate (%2)</source>
+        <translation>%1不是由本系统信任的证书颁发机构签发的；请把 ssl.trustStore.location 设为您的 CA 证书（%2）</translation>
+    </message>
+    <message>
+        <source>%1 was not issued by a certificate authority in ssl.trustStore.location %2 (%3)</source>
+        <translation>%1不是由 ssl.trustStore.location %2 中的证书颁发机构签发的（%3）</translation>
+    </message>
+    <message>
+        <source>%1 was rejected: %2</source>
+        <translation>%1被拒绝：%2</translation>
+    </message>
+    <message>
+        <source>the peer rejected our certificate because it does not trust the issuer (%1)</source>
+        <translation>对端不信任签发机构，因此拒绝了本端的证书（%1）</translation>
+    </message>
+    <message>
+        <source>the peer rejected our certificate because the certificate has expired</source>
+        <translation>本端的证书已过期，被对端拒绝</translation>
+    </message>
+    <message>
+        <source>the peer rejected our certificate (%1)</source>
+        <translation>对端拒绝了本端的证书（%1）</translation>
+    </message>
+    <message>
+        <source>the peer requires a client certificate; set ssl.keyStore.location</source>
+        <translation>对端要求提供客户端证书；请设置 ssl.keyStore.location</translation>
+    </message>
+    <message>
+        <source>the TLS handshake failed: either there is no common protocol version and cipher suite, or the server requires a client certificate (ssl.keyStore.location)</source>
+        <translation>TLS 握手失败：双方没有共同支持的协议版本和加密套件，或者服务器要求提供客户端证书 (ssl.keyStore.location)</translation>
+    </message>
+    <message>
+        <source>the TLS handshake failed: there is no common protocol version and cipher suite</source>
+        <translation>TLS 握手失败：双方没有共同支持的协议版本和加密套件</translation>
+    </message>
+    <message>
+        <source>the peer supports none of the enabled TLS versions; compare ssl.enabledProtocols on both sides</source>
+        <translation>对端不支持任何已启用的 TLS 版本；请比较两端的 ssl.enabledProtocols</translation>
+    </message>
+    <message>
+        <source>the peer closed the connection with a TLS alert: %1</source>
+        <translation>对端发送 TLS 警报并关闭了连接：%1</translation>
+    </message>
+    <message>
+        <source>the peer closed the connection during the TLS handshake; check that the port uses TLS and whether it requires a client certificate</source>
+        <translation>对端在 TLS 握手期间关闭了连接；请确认该端口使用 TLS，并检查它是否要求客户端证书</translation>
+    </message>
+    <message>
+        <source>the peer is not using TLS</source>
+        <translation>对端未使用 TLS</translation>
+    </message>
+    <message>
+        <source>there is no common cipher suite; compare ssl.ciphersuites on both sides</source>
+        <translation>没有双方都支持的加密套件；请比较两端的 ssl.ciphersuites</translation>
+    </message>
+    <message>
+        <source>the client sent no certificate, but ssl.clientAuth=need requires one</source>
+        <translation>客户端没有发送证书，但 ssl.clientAuth=need 要求提供证书</translation>
+    </message>
+    <message>
+        <source>TLS error: %1</source>
+        <translation>TLS 错误：%1</translation>
+    </message>
+    <message>
+        <source>unknown cause</source>
+        <translation>原因未知</translation>
+    </message>
+    <message>
+        <source>cannot load %1: %2</source>
+        <translation>无法加载 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot load %1.location %2: %3</source>
+        <translation>无法加载 %1.location %2：%3</translation>
+    </message>
+    <message>
+        <source>the private key cannot be read (%1); if it is encrypted, set %2.password or %2.passwordPath</source>
+        <translation>无法读取私钥（%1）；如果私钥已加密，请设置 %2.password 或 %2.passwordPath</translation>
+    </message>
+    <message>
+        <source>the file is not in PEM or PKCS12 format</source>
+        <translation>该文件不是 PEM 或 PKCS12 格式</translation>
+    </message>
+    <message>
+        <source>the password is wrong</source>
+        <translation>密码错误</translation>
+    </message>
+    <message>
+        <source>the password is wrong; check %1.password or %1.passwordPath</source>
+        <translation>密码错误；请检查 %1.password 或 %1.passwordPath</translation>
+    </message>
+    <message>
+        <source>the PKCS12 file cannot be parsed: %1</source>
+        <translation>无法解析 PKCS12 文件：%1</translation>
+    </message>
+    <message>
+        <source>JKS files are not supported; convert the file with &quot;keytool -importkeystore -srckeystore %1 -destkeystore %1.p12 -deststoretype PKCS12&quot; and use %1.p12</source>
+        <translation>不支持 JKS 文件；请用“keytool -importkeystore -srckeystore %1 -destkeystore %1.p12 -deststoretype PKCS12”转换，然后使用 %1.p12</translation>
+    </message>
+    <message>
+        <source>this program does not support SSH tunnels; connect directly or use the Vivarium console</source>
+        <translation>此程序不支持 SSH 隧道；请直接连接，或使用 Vivarium 控制台</translation>
+    </message>
+    <message>
+        <source>The recording %1 is truncated: it stops at line %2 without an End record. Copy the original file again.</source>
+        <translation>录制文件 %1 不完整：到第 %2 行就结束了，缺少 End 记录。请重新复制原文件。</translation>
+    </message>
+    <message>
+        <source>%1 is not a Vivarium recording. To create a recording, use the classroom or “viv ensemble record”.</source>
+        <translation>%1 不是 Vivarium 录制文件。可以在课堂中或用“viv ensemble record”创建录制文件。</translation>
+    </message>
+    <message>
+        <source>The recording %1 is corrupt at line %2: %3. Use another copy of the file.</source>
+        <translation>录制文件 %1 的第 %2 行已损坏：%3。请使用其他副本。</translation>
+    </message>
+    <message>
+        <source>the field “%1” is missing or invalid</source>
+        <translation>字段“%1”缺失或无效</translation>
+    </message>
+    <message>
+        <source>the line is not a JSON object</source>
+        <translation>该行不是 JSON 对象</translation>
+    </message>
+    <message>
+        <source>The recording %1 has format version %2, but this program supports only version %3. Open it with a newer version of Vivarium.</source>
+        <translation>录制文件 %1 的格式版本是 %2，而本程序只支持版本 %3。请用新版 Vivarium 打开。</translation>
+    </message>
+    <message>
+        <source>an entry in “servers” is incomplete or invalid</source>
+        <translation>“servers”中有一项不完整或无效</translation>
+    </message>
+    <message>
+        <source>the field “%2” of the %1 event is missing or invalid</source>
+        <translation>%1 事件的字段“%2”缺失或无效</translation>
+    </message>
+    <message>
+        <source>The recording %1 exceeds the limit of %2 events. Make a shorter recording.</source>
+        <translation>录制文件 %1 超过了 %2 个事件的上限。请缩短录制时间。</translation>
+    </message>
+    <message>
+        <source>unknown event type “%1”</source>
+        <translation>未知的事件类型“%1”</translation>
+    </message>
+    <message>
+        <source>%1. Use another copy of the file.</source>
+        <translation>%1。请使用其他副本。</translation>
+    </message>
+    <message>
+        <source>Cannot save the recording: %1. Choose another location.</source>
+        <translation>无法保存录制文件：%1。请选择其他位置。</translation>
+    </message>
+    <message>
+        <source>Cannot add a transaction to server %1 because it has no data yet. Start the server once first.</source>
+        <translation>服务器 %1 还没有数据，无法追加事务。请先启动一次该服务器。</translation>
+    </message>
+    <message>
+        <source>logged a transaction that no other server has</source>
+        <translation>记录了一个其他服务器都没有的事务</translation>
+    </message>
+    <message>
+        <source>the server&apos;s data was wiped</source>
+        <translation>服务器的数据已清空</translation>
+    </message>
+    <message>
+        <source>too many TLS handshakes in progress (netty.server.outstandingHandshake.limit is %1)</source>
+        <translation>正在进行的 TLS 握手过多（netty.server.outstandingHandshake.limit 为 %1）</translation>
+    </message>
+    <message>
+        <source>too many connections (maxCnxns is %1)</source>
+        <translation>连接过多（maxCnxns 为 %1）</translation>
+    </message>
+    <message>
+        <source>too many connections from this address (maxClientCnxns is %1)</source>
+        <translation>来自此地址的连接过多（maxClientCnxns 为 %1）</translation>
+    </message>
+    <message>
+        <source>timed out waiting for the client to open a session</source>
+        <translation>等待客户端建立会话超时</translation>
+    </message>
+    <message>
+        <source>disconnected client %1: %2</source>
+        <translation>已断开客户端 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 (request: %2 %3)</source>
+        <translation>%1（请求：%2 %3）</translation>
+    </message>
+    <message>
+        <source>packet length %1 is out of range; jute.maxbuffer is %2</source>
+        <translation>数据包长度 %1 超出范围；jute.maxbuffer 为 %2</translation>
+    </message>
+    <message>
+        <source>no room for a request of %1 bytes; large requests already use %2 bytes, and largeRequestMaxBytes is %3</source>
+        <translation>无法接受 %1 字节的请求；大请求已占用 %2 字节，而 largeRequestMaxBytes 为 %3</translation>
+    </message>
+    <message>
+        <source>the first packet is not a valid ConnectRequest: %1</source>
+        <translation>第一个数据包不是有效的 ConnectRequest：%1</translation>
+    </message>
+    <message>
+        <source>this server is not currently serving requests</source>
+        <translation>此服务器目前不处理请求</translation>
+    </message>
+    <message>
+        <source>sessions are being opened too quickly (connection_throttle_tokens is %1)</source>
+        <translation>建立会话过于频繁（connection_throttle_tokens 为 %1）</translation>
+    </message>
+    <message>
+        <source>this server has no quorum and accepts only read-only clients</source>
+        <translation>此服务器未达到法定人数，只接受只读客户端</translation>
+    </message>
+    <message>
+        <source>the client has seen zxid %1, but this server&apos;s last zxid is %2; the client must try another server</source>
+        <translation>客户端已见过 zxid %1，但此服务器最新的 zxid 是 %2；客户端必须尝试其他服务器</translation>
+    </message>
+    <message>
+        <source>the client&apos;s session cannot be validated while this server has no quorum</source>
+        <translation>此服务器未达到法定人数，无法验证客户端的会话</translation>
+    </message>
+    <message>
+        <source>the client&apos;s session has expired</source>
+        <translation>客户端的会话已过期</translation>
+    </message>
+    <message>
+        <source>authentication with the scheme &quot;%1&quot; failed</source>
+        <translation>使用方案“%1”认证失败</translation>
+    </message>
+    <message>
+        <source>the SASL request has no token</source>
+        <translation>SASL 请求缺少令牌</translation>
+    </message>
+    <message>
+        <source>the client is not reading its responses</source>
+        <translation>客户端不读取响应</translation>
+    </message>
+    <message>
+        <source>a request was queued for longer than the session timeout</source>
+        <translation>请求的排队时间超过了会话超时</translation>
+    </message>
+    <message>
+        <source>the request header is missing or incomplete</source>
+        <translation>请求头缺失或不完整</translation>
+    </message>
+    <message>
+        <source>the client&apos;s session has moved to another server</source>
+        <translation>客户端的会话已转移到另一台服务器</translation>
+    </message>
+    <message>
+        <source>unknown operation code %1</source>
+        <translation>未知的操作码 %1</translation>
+    </message>
+    <message>
+        <source>the server list in %1 is out of date because the ensemble was reconfigured; update it to the list in use (%2), or give it a higher version to override that list</source>
+        <translation>集群已重新配置，%1 中的服务器列表已过时；请把它更新为当前使用的列表（%2），或为它指定更高的 version 以覆盖当前列表</translation>
+    </message>
+    <message>
+        <source>cannot purge old snapshots and logs: %1</source>
+        <translation>无法清理旧的快照和日志：%1</translation>
+    </message>
+    <message>
+        <source>quota exceeded on %1: znode count %2, hard limit %3</source>
+        <translation>%1 超出配额：节点数 %2，硬限制 %3</translation>
+    </message>
+    <message>
+        <source>quota exceeded on %1: znode count %2, soft limit %3</source>
+        <translation>%1 超出配额：节点数 %2，软限制 %3</translation>
+    </message>
+    <message>
+        <source>quota exceeded on %1: byte count %2, hard limit %3</source>
+        <translation>%1 超出配额：字节数 %2，硬限制 %3</translation>
+    </message>
+    <message>
+        <source>quota exceeded on %1: byte count %2, soft limit %3</source>
+        <translation>%1 超出配额：字节数 %2，软限制 %3</translation>
+    </message>
+    <message>
+        <source>%1: the digest of the data tree at zxid %2 does not match the digest stored in the snapshot</source>
+        <translation>%1：数据树在 zxid %2 处的摘要与快照中保存的摘要不一致</translation>
+    </message>
+    <message>
+        <source>transaction %1 in the log is invalid: %2</source>
+        <translation>日志中的事务 %1 无效：%2</translation>
+    </message>
+    <message>
+        <source>the last logged transaction (%1) is newer than the current epoch (%2) because of a crash; the current epoch is now %3</source>
+        <translation>由于发生过崩溃，日志中最后一个事务（%1）比当前纪元（%2）新；当前纪元已更新为 %3</translation>
+    </message>
+    <message>
+        <source>the current epoch (%1) is older than the last logged transaction (%2); the currentEpoch file does not match the transaction log</source>
+        <translation>当前纪元（%1）早于日志中最后一个事务（%2）；currentEpoch 文件与事务日志不匹配</translation>
+    </message>
+    <message>
+        <source>the accepted epoch (%1) is less than the current epoch (%2); the acceptedEpoch and currentEpoch files are inconsistent</source>
+        <translation>已接受的纪元（%1）小于当前纪元（%2）；acceptedEpoch 与 currentEpoch 文件不一致</translation>
+    </message>
+    <message>
+        <source>found transaction logs up to zxid %1, but no valid snapshot. Restore the snapshot, or empty the data directory so that the server resynchronises from the ensemble. If the data comes from ZooKeeper 3.4, start once with snapshot.trust.empty=true</source>
+        <translation>找到了截至 zxid %1 的事务日志，但没有有效的快照。请恢复快照，或清空数据目录，让服务器从集群重新同步。如果数据来自 ZooKeeper 3.4，请用 snapshot.trust.empty=true 启动一次</translation>
+    </message>
+    <message>
+        <source>%1 contains no data, and db.autocreate is false. Restore the data or, for a new server, create the file %2/initialize and start the server again</source>
+        <translation>%1 中没有数据，且 db.autocreate 为 false。请恢复数据；如果是新服务器，请创建文件 %2/initialize 后重新启动</translation>
+    </message>
+    <message>
+        <source>%1 contains no data, and db.autocreate is false, so this server will not vote until it has synchronised with a leader. If the whole ensemble is new, create the file %2/initialize and restart the server</source>
+        <translation>%1 中没有数据，且 db.autocreate 为 false，因此本服务器与 Leader 同步之后才会投票。如果整个集群都是新建的，请创建文件 %2/initialize 后重启服务器</translation>
+    </message>
+    <message>
+        <source>no snapshot was found, so the data was recovered from the transaction log alone; you can now remove snapshot.trust.empty</source>
+        <translation>未找到快照，已仅凭事务日志恢复数据；现在可以删除 snapshot.trust.empty</translation>
+    </message>
+    <message>
+        <source>no leader found; switching to read-only mode</source>
+        <translation>未找到 Leader；切换到只读模式</translation>
+    </message>
+    <message>
+        <source>the votes that elected server %1 as leader have changed</source>
+        <translation>选出服务器 %1 作为 Leader 的那些选票已经改变</translation>
+    </message>
+    <message>
+        <source>invalid election message from server %1: %2</source>
+        <translation>来自服务器 %1 的选举消息无效：%2</translation>
+    </message>
+    <message>
+        <source>stopping the server because of a disk error: %1</source>
+        <translation>发生磁盘错误，服务器即将停止：%1</translation>
+    </message>
+    <message>
+        <source>cannot decode transaction %1 from the leader</source>
+        <translation>无法解码来自 Leader 的事务 %1</translation>
+    </message>
+    <message>
+        <source>a reconfiguration changed this server&apos;s address to %1; update server.%2 in zoo.cfg and restart the server</source>
+        <translation>重新配置已把本服务器的地址改为 %1；请更新 zoo.cfg 中的 server.%2，然后重启服务器</translation>
+    </message>
+    <message>
+        <source>the ensemble was reconfigured, and the leader is no longer a voting member</source>
+        <translation>集群已重新配置，Leader 不再是投票成员</translation>
+    </message>
+    <message>
+        <source>the ensemble was reconfigured, and this server is no longer a voting member</source>
+        <translation>集群已重新配置，本服务器不再是投票成员</translation>
+    </message>
+    <message>
+        <source>the ensemble was reconfigured, and this server is now a voting member</source>
+        <translation>集群已重新配置，本服务器现在是投票成员</translation>
+    </message>
+    <message>
+        <source>server %1 reported that the ensemble was reconfigured</source>
+        <translation>服务器 %1 报告集群已重新配置</translation>
+    </message>
+    <message>
+        <source>the zxid counter for this epoch is exhausted, so a new election is required</source>
+        <translation>本纪元的 zxid 计数器已用尽，需要重新选举</translation>
+    </message>
+    <message>
+        <source>%1 does not list any servers. Add a line of the form server.N=... for each server.</source>
+        <translation>%1 中没有列出服务器。请为每台服务器添加一行 server.N=...。</translation>
+    </message>
+    <message>
+        <source>-file and -members cannot be used together.
+%1</source>
+        <translation>-file 和 -members 不能同时使用。
+%1</translation>
+    </message>
+    <message>
+        <source>-add and -remove cannot be combined with -file or -members.
+%1</source>
+        <translation>-add 和 -remove 不能与 -file 或 -members 同时使用。
+%1</translation>
+    </message>
+    <message>
+        <source>-v argument must be a configuration version in hexadecimal
+%1</source>
+        <translation>-v 的参数必须是十六进制的配置版本号
+%1</translation>
+    </message>
+    <message>
+        <source>unknown command</source>
+        <translation>未知命令</translation>
+    </message>
+    <message>
+        <source>invalid command arguments</source>
+        <translation>命令参数无效</translation>
+    </message>
+    <message>
+        <source>Command not found: %1. Since ZooKeeper 3.5, use &quot;%2&quot; instead.</source>
+        <translation>找不到命令 %1。自 ZooKeeper 3.5 起，请改用“%2”。</translation>
+    </message>
+    <message>
+        <source>Command not found: %1. Type &quot;help&quot; to list the commands.</source>
+        <translation>找不到命令 %1。输入“help”可列出所有命令。</translation>
+    </message>
+    <message>
+        <source>Since ZooKeeper 3.5, the syntax is: %1 -w %2</source>
+        <translation>自 ZooKeeper 3.5 起，语法为：%1 -w %2</translation>
+    </message>
+    <message>
+        <source>Since ZooKeeper 3.5, the syntax is: %1 -v version path ...</source>
+        <translation>自 ZooKeeper 3.5 起，语法为：%1 -v version path ...</translation>
+    </message>
+    <message>
+        <source>Unknown perm type: %1. The permissions are c (create), d (delete), r (read), w (write) and a (admin).</source>
+        <translation>未知的权限类型：%1。可用的权限有 c（创建）、d（删除）、r（读取）、w（写入）和 a（管理）。</translation>
+    </message>
+    <message>
+        <source>%1 has a parent %2 which has a quota</source>
+        <translation>%1 的祖先节点 %2 已设置配额</translation>
+    </message>
+    <message>
+        <source>%1 has a child %2 which has a quota</source>
+        <translation>%1 的后代节点 %2 已设置配额</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not valid Base64</source>
+        <translation>“%1”不是有效的 Base64</translation>
+    </message>
+    <message>
+        <source>-b argument must be greater than 0</source>
+        <translation>-b 的参数必须大于 0</translation>
+    </message>
+    <message>
+        <source>some ACLs may already have changed (requests sent: %1)</source>
+        <translation>部分 ACL 可能已更改（已发送的请求数：%1）</translation>
+    </message>
+    <message>
+        <source>Not connected to %1. Last error: %2</source>
+        <translation>未连接到 %1。最近的错误：%2</translation>
+    </message>
+    <message>
+        <source>The chroot %1 does not exist on this ensemble. To create it, connect without the chroot (&quot;connect %2&quot;) and run &quot;create %1&quot;.</source>
+        <translation>此集群上不存在 chroot %1。要创建它，请先不带 chroot 连接（“connect %2”），再运行“create %1”。</translation>
+    </message>
+    <message>
+        <source>The chroot %1 does not exist on this ensemble. Specify the chroot only once, after the last host: %2</source>
+        <translation>此集群上不存在 chroot %1。chroot 只需在最后一个主机之后写一次：%2</translation>
+    </message>
+    <message>
+        <source>Unknown command: %1. Type &quot;help&quot; to list the commands.</source>
+        <translation>未知命令：%1。输入“help”可列出所有命令。</translation>
+    </message>
+    <message>
+        <source>Unknown mode: %1. Use PERSISTENT or PERSISTENT_RECURSIVE.
+%2</source>
+        <translation>未知模式：%1。请使用 PERSISTENT 或 PERSISTENT_RECURSIVE。
+%2</translation>
+    </message>
+    <message>
+        <source>Unterminated quote: the closing %1 is missing</source>
+        <translation>引号未闭合：缺少结尾的 %1</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;: %2. If the character is part of a path, put the path in quotes.</source>
+        <translation>“%1”：%2。如果该字符是路径的一部分，请给路径加上引号。</translation>
+    </message>
+    <message>
+        <source>Invalid command &quot;%1&quot;: %2</source>
+        <translation>命令“%1”无效：%2</translation>
+    </message>
+    <message>
+        <source>the arguments must be numbers</source>
+        <translation>参数必须是数字</translation>
+    </message>
+    <message>
+        <source>the number of servers must be from 1 to %1</source>
+        <translation>服务器数量必须在 1 到 %1 之间</translation>
+    </message>
+    <message>
+        <source>the script must start with a line such as &quot;servers 3&quot;</source>
+        <translation>脚本必须以“servers 3”这样的行开头</translation>
+    </message>
+    <message>
+        <source>a server ID is required</source>
+        <translation>需要指定服务器 ID</translation>
+    </message>
+    <message>
+        <source>server %1 does not exist</source>
+        <translation>服务器 %1 不存在</translation>
+    </message>
+    <message>
+        <source>two different server IDs are required: the sender, then the receiver</source>
+        <translation>需要两个不同的服务器 ID：先写发送方，再写接收方</translation>
+    </message>
+    <message>
+        <source>The servers and ports of a simulated ensemble cannot be changed. Create a new simulation instead.</source>
+        <translation>无法更改模拟集群的服务器和端口。请新建一个模拟集群。</translation>
+    </message>
+    <message>
+        <source>A simulated ensemble must have 1 to %1 servers, including at least one voting server.</source>
+        <translation>模拟集群必须有 1 到 %1 台服务器，且至少一台参与投票。</translation>
+    </message>
+    <message>
+        <source>%1 is corrupt: %2</source>
+        <translation>%1 已损坏：%2</translation>
+    </message>
+    <message>
+        <source>unexpected data after the end of the gzip stream</source>
+        <translation>gzip 流结束后还有多余的数据</translation>
+    </message>
+    <message>
+        <source>invalid or truncated gzip stream</source>
+        <translation>gzip 流无效或被截断</translation>
+    </message>
+    <message>
+        <source>invalid Snappy header</source>
+        <translation>Snappy 文件头无效</translation>
+    </message>
+    <message>
+        <source>invalid Snappy block</source>
+        <translation>Snappy 数据块无效</translation>
+    </message>
+    <message>
+        <source>the last Snappy block is truncated</source>
+        <translation>最后一个 Snappy 数据块被截断</translation>
+    </message>
+    <message>
+        <source>cannot read %1: this build does not support Snappy; rebuild Vivarium with libsnappy</source>
+        <translation>无法读取 %1：此版本不支持 Snappy；请用 libsnappy 重新构建 Vivarium</translation>
+    </message>
+    <message>
+        <source>a disk operation failed</source>
+        <translation>磁盘操作失败</translation>
+    </message>
+    <message>
+        <source>a data file is corrupt</source>
+        <translation>数据文件已损坏</translation>
+    </message>
+    <message>
+        <source>the directory is in use by another process</source>
+        <translation>另一个进程正在使用此目录</translation>
+    </message>
+    <message>
+        <source>a required file is missing</source>
+        <translation>缺少必需的文件</translation>
+    </message>
+    <message>
+        <source>cannot open %1: %2</source>
+        <translation>无法打开 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot read %1: %2</source>
+        <translation>无法读取 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot write %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot create %1: %2</source>
+        <translation>无法创建 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot delete %1: %2</source>
+        <translation>无法删除 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot rename %1: %2</source>
+        <translation>无法重命名 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot replace %1: %2</source>
+        <translation>无法替换 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot list the directory %1: %2</source>
+        <translation>无法列出目录 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot sync %1: %2</source>
+        <translation>无法把 %1 同步到磁盘：%2</translation>
+    </message>
+    <message>
+        <source>cannot truncate %1: %2</source>
+        <translation>无法截断 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot lock %1: %2</source>
+        <translation>无法锁定 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot set the permissions of %1: %2</source>
+        <translation>无法设置 %1 的权限：%2</translation>
+    </message>
+    <message>
+        <source>cannot access %1: %2</source>
+        <translation>无法访问 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot determine the free disk space in %1: %2</source>
+        <translation>无法获取 %1 的可用磁盘空间：%2</translation>
+    </message>
+    <message>
+        <source>cannot create the directory %1: %2</source>
+        <translation>无法创建目录 %1：%2</translation>
+    </message>
+    <message>
+        <source>cannot sync the directory %1: %2</source>
+        <translation>无法把目录 %1 同步到磁盘：%2</translation>
+    </message>
+    <message>
+        <source>restore the files from a backup or, if the server is part of an ensemble, empty its data directory so that it resynchronises from the leader</source>
+        <translation>请从备份恢复文件；如果服务器属于某个集群，也可以清空其数据目录，让它从 Leader 重新同步</translation>
+    </message>
+    <message>
+        <source>%1; free some disk space</source>
+        <translation>%1；请释放磁盘空间</translation>
+    </message>
+    <message>
+        <source>%1; give this user read permission</source>
+        <translation>%1；请为当前用户授予读取权限</translation>
+    </message>
+    <message>
+        <source>%1; give this user write permission, or choose another directory</source>
+        <translation>%1；请为当前用户授予写入权限，或选择其他目录</translation>
+    </message>
+    <message>
+        <source>%1; raise the limit on open files</source>
+        <translation>%1；请提高打开文件数的上限</translation>
+    </message>
+    <message>
+        <source>%1 is in use by %2; stop that process or attach to it</source>
+        <translation>%1 正在使用中（%2）；请停止该进程，或接入它</translation>
+    </message>
+    <message>
+        <source>%1; close the program that is using the file</source>
+        <translation>%1；请关闭正在使用该文件的程序</translation>
+    </message>
+    <message>
+        <source>Windows error %1</source>
+        <translation>Windows 错误 %1</translation>
+    </message>
+    <message>
+        <source>%1 is corrupt at offset %2: expected an epoch (a non-negative integer)</source>
+        <translation>%1 在偏移 %2 处损坏：应为纪元（非负整数）</translation>
+    </message>
+    <message>
+        <source>simulated disk crash: %1</source>
+        <translation>模拟的磁盘崩溃：%1</translation>
+    </message>
+    <message>
+        <source>simulated disk failure: %1</source>
+        <translation>模拟的磁盘故障：%1</translation>
+    </message>
+    <message>
+        <source>%1 is in use by another server; stop that server or attach to it</source>
+        <translation>%1 正被另一台服务器使用；请停止该服务器，或接入它</translation>
+    </message>
+    <message>
+        <source>%1 is corrupt at offset %2: %3</source>
+        <translation>%1 在偏移 %2 处损坏：%3</translation>
+    </message>
+    <message>
+        <source>the snapshot checksum does not match</source>
+        <translation>快照校验和不匹配</translation>
+    </message>
+    <message>
+        <source>the snapshot is truncated</source>
+        <translation>快照被截断</translation>
+    </message>
+    <message>
+        <source>invalid snapshot header</source>
+        <translation>快照文件头无效</translation>
+    </message>
+    <message>
+        <source>%1; no more data will be written until the server is restarted</source>
+        <translation>%1；在服务器重新启动之前不再写入任何内容</translation>
+    </message>
+    <message>
+        <source>this build does not support Snappy compression; set snapshot.compression.method to gz, or remove the setting</source>
+        <translation>此版本不支持 Snappy 压缩；请把 snapshot.compression.method 设为 gz，或删除该设置</translation>
+    </message>
+    <message>
+        <source>%1 does not exist, and datadir.autocreate is false; create the directory or remove the setting</source>
+        <translation>%1 不存在，且 datadir.autocreate 为 false；请创建该目录，或删除该设置</translation>
+    </message>
+    <message>
+        <source>%1 belongs in %2, according to %3; move the file there or correct %3</source>
+        <translation>按照 %3 的设置，%1 应位于 %2 中；请把文件移到该目录，或更正 %3</translation>
+    </message>
+    <message>
+        <source>%1; the record was never acknowledged and has been discarded</source>
+        <translation>%1；该记录从未被确认，已丢弃</translation>
+    </message>
+    <message>
+        <source>deleted the empty transaction log %1, which was left by a crash</source>
+        <translation>已删除崩溃遗留的空事务日志 %1</translation>
+    </message>
+    <message>
+        <source>%1; trying an older snapshot</source>
+        <translation>%1；正在尝试更早的快照</translation>
+    </message>
+    <message>
+        <source>%1, and the transaction logs end before this snapshot; %2</source>
+        <translation>%1，且事务日志在此快照之前就已结束；%2</translation>
+    </message>
+    <message>
+        <source>%1; the file was intact when the server opened it</source>
+        <translation>%1；服务器打开该文件时它还是完好的</translation>
+    </message>
+    <message>
+        <source>%1; continuing with the next log file</source>
+        <translation>%1；继续读取下一个日志文件</translation>
+    </message>
+    <message>
+        <source>%1: skipped transaction %2, which appears out of order after %3</source>
+        <translation>%1：事务 %2 出现在 %3 之后，顺序有误，已跳过</translation>
+    </message>
+    <message>
+        <source>the transactions between zxid %1 and zxid %2 are missing; %3</source>
+        <translation>zxid %1 与 zxid %2 之间的事务缺失；%3</translation>
+    </message>
+    <message>
+        <source>recovered the current epoch from %1.tmp, which matches the last logged transaction</source>
+        <translation>已从 %1.tmp 恢复当前纪元，它与日志中最后一个事务一致</translation>
+    </message>
+    <message>
+        <source>cannot log transaction %1: it is not newer than the last logged transaction, %2</source>
+        <translation>无法记录事务 %1：它不比日志中最后一个事务 %2 新</translation>
+    </message>
+    <message>
+        <source>cannot roll back to zxid %1: the transaction is not in %2, or no snapshot is old enough; %3</source>
+        <translation>无法回退到 zxid %1：%2 中没有该事务，或没有足够早的快照；%3</translation>
+    </message>
+    <message>
+        <source>%1 ends with an incomplete record at offset %2</source>
+        <translation>%1 的最后一条记录不完整，位于偏移 %2</translation>
+    </message>
+    <message>
+        <source>%1 is corrupt at offset %2: %3; %4</source>
+        <translation>%1 在偏移 %2 处损坏：%3；%4</translation>
+    </message>
+    <message>
+        <source>the record&apos;s checksum does not match</source>
+        <translation>记录的校验和不匹配</translation>
+    </message>
+    <message>
+        <source>%1 was truncated while it was being read</source>
+        <translation>%1 在读取期间被截断</translation>
+    </message>
+    <message>
+        <source>invalid transaction log header</source>
+        <translation>事务日志文件头无效</translation>
+    </message>
+    <message>
+        <source>the record is invalid, but a valid record follows at offset %1</source>
+        <translation>该记录无效，但其后的偏移 %1 处有有效的记录</translation>
+    </message>
+    <message>
+        <source>no transaction log continues from zxid %1</source>
+        <translation>没有从 zxid %1 接续的事务日志</translation>
+    </message>
+    <message>
+        <source>cannot create the transaction log %1: the file already exists</source>
+        <translation>无法创建事务日志 %1：文件已存在</translation>
+    </message>
+    <message>
+        <source>%1 at zxid %2, epoch %3</source>
+        <translation>%1，zxid %2，纪元 %3</translation>
+    </message>
+    <message>
+        <source>vote sent to server %1: %2</source>
+        <translation>发给服务器 %1 的选票：%2</translation>
+    </message>
+    <message>
+        <source>vote from server %1 (%2): %3</source>
+        <translation>来自服务器 %1（%2）的选票：%3</translation>
+    </message>
+    <message>
+        <source>epoch %1 accepted by a quorum</source>
+        <translation>纪元 %1 已获法定人数接受</translation>
+    </message>
+    <message>
+        <source>synchronising server %1 using %2, up to zxid %3</source>
+        <translation>正在通过 %2 把服务器 %1 同步到 zxid %3</translation>
+    </message>
+    <message>
+        <source>server %1 is up to date at zxid %2</source>
+        <translation>服务器 %1 已同步到 zxid %2</translation>
+    </message>
+    <message>
+        <source>session %1 closed by its client</source>
+        <translation>会话 %1 已由其客户端关闭</translation>
+    </message>
+    <message>
+        <source>session %1 expired or was closed through another server</source>
+        <translation>会话 %1 已过期，或已通过另一台服务器关闭</translation>
+    </message>
+    <message>
+        <source>election link to server %1 is down: %2</source>
+        <translation>与服务器 %1 的选举连接已断开：%2</translation>
+    </message>
+    <message>
+        <source>quorum link to server %1 is down: %2</source>
+        <translation>与服务器 %1 的 quorum 连接已断开：%2</translation>
+    </message>
+    <message>
+        <source>log truncated after zxid %1</source>
+        <translation>已截断日志中 zxid %1 之后的部分</translation>
+    </message>
+    <message>
+        <source>snapshot taken at zxid %1</source>
+        <translation>已在 zxid %1 处生成快照</translation>
+    </message>
+    <message>
+        <source>the data tree&apos;s digest differs from the leader&apos;s at zxid %1</source>
+        <translation>在 zxid %1 处，数据树的摘要与 Leader 的不一致</translation>
+    </message>
+    <message>
+        <source>%1 (at byte %2 of the snapshot data)</source>
+        <translation>%1（位于快照数据的第 %2 字节）</translation>
+    </message>
+    <message>
+        <source>a length field is negative or too large</source>
+        <translation>长度字段为负数或过大</translation>
+    </message>
+    <message>
+        <source>the session or ACL count is negative</source>
+        <translation>会话或 ACL 的数量为负数</translation>
+    </message>
+    <message>
+        <source>invalid ACL ID %1</source>
+        <translation>ACL ID %1 无效</translation>
+    </message>
+    <message>
+        <source>the root znode or /zookeeper is missing</source>
+        <translation>缺少根节点或 /zookeeper</translation>
+    </message>
+    <message>
+        <source>a znode record is truncated</source>
+        <translation>节点记录被截断</translation>
+    </message>
+    <message>
+        <source>the znode %1 has the invalid ACL ID %2</source>
+        <translation>节点 %1 的 ACL ID %2 无效</translation>
+    </message>
+    <message>
+        <source>the znode %1 appears twice</source>
+        <translation>节点 %1 出现了两次</translation>
+    </message>
+    <message>
+        <source>the znode %1 appears before its parent</source>
+        <translation>节点 %1 出现在它的父节点之前</translation>
+    </message>
+    <message>
+        <source>The path must not be empty.</source>
+        <translation>路径不能为空。</translation>
+    </message>
+    <message>
+        <source>The path must start with a slash (/).</source>
+        <translation>路径必须以斜杠 (/) 开头。</translation>
+    </message>
+    <message>
+        <source>The path must not end with a slash (/).</source>
+        <translation>路径不能以斜杠 (/) 结尾。</translation>
+    </message>
+    <message>
+        <source>The path contains an empty znode name at byte %1.</source>
+        <translation>路径的第 %1 字节处有空的节点名称。</translation>
+    </message>
+    <message>
+        <source>The path contains &quot;%1&quot; at byte %2. Relative paths are not allowed.</source>
+        <translation>路径的第 %2 字节处有“%1”。不允许使用相对路径。</translation>
+    </message>
+    <message>
+        <source>The path contains an invalid character at byte %1.</source>
+        <translation>路径的第 %1 字节处有无效字符。</translation>
+    </message>
+    <message>
+        <source>%1 is not an undo file of format version %2. It may have been written by a newer version of Vivarium.</source>
+        <translation>%1 不是格式版本为 %2 的撤销文件，可能由更新版本的 Vivarium 写入。</translation>
+    </message>
+    <message>
+        <source>rejected a connection on the quorum port: %1</source>
+        <translation>已拒绝 quorum 端口上的连接：%1</translation>
+    </message>
+    <message>
+        <source>the leader is stepping down</source>
+        <translation>Leader 卸任</translation>
+    </message>
+    <message>
+        <source>received an unexpected %1 packet (type %2)</source>
+        <translation>收到意外的 %1 数据包（类型 %2）</translation>
+    </message>
+    <message>
+        <source>timed out waiting for a packet from the peer</source>
+        <translation>等待对端的数据包超时</translation>
+    </message>
+    <message>
+        <source>the follower did not acknowledge proposal %1 within syncLimit</source>
+        <translation>Follower 未在 syncLimit 内确认提议 %1</translation>
+    </message>
+    <message>
+        <source>timed out waiting for a quorum of servers to connect (initLimit)</source>
+        <translation>等待法定人数的服务器连接超时 (initLimit)</translation>
+    </message>
+    <message>
+        <source>timed out waiting for a quorum of servers to accept the new epoch (initLimit)</source>
+        <translation>等待法定人数的服务器接受新纪元超时 (initLimit)</translation>
+    </message>
+    <message>
+        <source>timed out waiting for a quorum of servers to synchronise (initLimit)</source>
+        <translation>等待法定人数的服务器完成同步超时 (initLimit)</translation>
+    </message>
+    <message>
+        <source>the leader lost its quorum: too few servers responded within syncLimit</source>
+        <translation>Leader 失去法定人数：在 syncLimit 内响应的服务器太少</translation>
+    </message>
+    <message>
+        <source>the follower acknowledged zxid %1, which was never proposed; the last proposal is %2</source>
+        <translation>Follower 确认了从未提议过的 zxid %1；最后一个提议是 %2</translation>
+    </message>
+    <message>
+        <source>the peer did not send its server ID</source>
+        <translation>对端没有发送服务器 ID</translation>
+    </message>
+    <message>
+        <source>server %1 has configuration version %2, which is newer than this server&apos;s version %3</source>
+        <translation>服务器 %1 的配置版本 %2 比本服务器的版本 %3 新</translation>
+    </message>
+    <message>
+        <source>the connection was replaced by a newer one from the same server</source>
+        <translation>该连接已被同一服务器的新连接取代</translation>
+    </message>
+    <message>
+        <source>the peer&apos;s ACKEPOCH packet contains no epoch</source>
+        <translation>对端的 ACKEPOCH 数据包中没有纪元</translation>
+    </message>
+    <message>
+        <source>server %1 is ahead of the leader (epoch %2, zxid %3)</source>
+        <translation>服务器 %1 的数据比 Leader 新（纪元 %2，zxid %3）</translation>
+    </message>
+    <message>
+        <source>the peer acknowledged NEWLEADER before the leader sent it</source>
+        <translation>Leader 尚未发送 NEWLEADER，对端就发来了确认</translation>
+    </message>
+    <message>
+        <source>the leader&apos;s log does not contain all the transactions that the peer needs</source>
+        <translation>Leader 的日志未包含对端所需的全部事务</translation>
+    </message>
+    <message>
+        <source>received invalid data from the leader: %1</source>
+        <translation>从 Leader 收到无效数据：%1</translation>
+    </message>
+    <message>
+        <source>the leader sent a packet before this server started the handshake</source>
+        <translation>本服务器尚未开始握手，Leader 就发来了数据包</translation>
+    </message>
+    <message>
+        <source>the leader&apos;s proposal %1 does not contain a transaction with that zxid</source>
+        <translation>Leader 的提议 %1 中没有该 zxid 的事务</translation>
+    </message>
+    <message>
+        <source>the leader proposed zxid %1 out of order; this server&apos;s last logged zxid is %2</source>
+        <translation>Leader 提议的 zxid %1 顺序有误；本服务器日志中最后的 zxid 是 %2</translation>
+    </message>
+    <message>
+        <source>the leader committed zxid %1, but no proposal is pending</source>
+        <translation>Leader 提交了 zxid %1，但没有待提交的提议</translation>
+    </message>
+    <message>
+        <source>the leader committed zxid %1, but the next pending proposal is %2</source>
+        <translation>Leader 提交了 zxid %1，但下一个待提交的提议是 %2</translation>
+    </message>
+    <message>
+        <source>the leader committed a reconfiguration without specifying the next leader</source>
+        <translation>Leader 提交了重新配置，但没有指定下一任 Leader</translation>
+    </message>
+    <message>
+        <source>the ensemble was reconfigured, and server %1 is the new leader</source>
+        <translation>集群已重新配置，新的 Leader 是服务器 %1</translation>
+    </message>
+    <message>
+        <source>lost the connection to the leader (server %1): %2</source>
+        <translation>与 Leader（服务器 %1）的连接已断开：%2</translation>
+    </message>
+    <message>
+        <source>timed out waiting for a packet from the leader (server %1)</source>
+        <translation>等待 Leader（服务器 %1）的数据包超时</translation>
+    </message>
+    <message>
+        <source>expected LEADERINFO from the leader, but received %1</source>
+        <translation>应从 Leader 收到 LEADERINFO，实际收到 %1</translation>
+    </message>
+    <message>
+        <source>the leader proposed epoch %1, but this server has already accepted epoch %2</source>
+        <translation>Leader 提议纪元 %1，但本服务器已接受纪元 %2</translation>
+    </message>
+    <message>
+        <source>expected DIFF, TRUNC or SNAP from the leader, but received %1</source>
+        <translation>应从 Leader 收到 DIFF、TRUNC 或 SNAP，实际收到 %1</translation>
+    </message>
+    <message>
+        <source>the leader of epoch %1 asked this server to synchronise to zxid %2, which is not valid in that epoch</source>
+        <translation>纪元 %1 的 Leader 要求本服务器同步到 zxid %2，但该 zxid 在此纪元中无效</translation>
+    </message>
+    <message>
+        <source>the leader asked to truncate the log to zxid %1, but the log ends at zxid %2</source>
+        <translation>Leader 要求把日志截断到 zxid %1，但日志结束于 zxid %2</translation>
+    </message>
+    <message>
+        <source>the leader&apos;s snapshot has an invalid end marker</source>
+        <translation>Leader 快照的结束标记无效</translation>
+    </message>
+    <message>
+        <source>cannot synchronise this server&apos;s data to zxid %1: %2</source>
+        <translation>无法把本服务器的数据同步到 zxid %1：%2</translation>
+    </message>
+    <message>
+        <source>the leader sent NEWLEADER with zxid %1, which is not the start of the accepted epoch %2</source>
+        <translation>Leader 发来的 NEWLEADER 带有 zxid %1，而它不是已接受的纪元 %2 的起点</translation>
+    </message>
+    <message>
+        <source>connection keys must be in the [connections] section and start with the connection&apos;s number, as in %1</source>
+        <translation>连接的键必须写在 [connections] 节中，并以连接的编号开头，例如 %1</translation>
+    </message>
+    <message>
+        <source>this connection has no &quot;hosts&quot; key</source>
+        <translation>此连接缺少“hosts”键</translation>
     </message>
 </context>
 <context>
     <name>Encoding</name>
     <message>
-        <source>The text is not UTF-8.</source>
-        <translation>该文本不是 UTF-8。</translation>
+        <source>The text is not valid UTF-8.</source>
+        <translation>文本不是有效的 UTF-8。</translation>
     </message>
     <message>
-        <source>This build does not know the encoding %1.</source>
+        <source>This build does not support the encoding %1.</source>
         <translation>此版本不支持编码 %1。</translation>
     </message>
     <message>
-        <source>%1 has no “%2” (line %3). Take it out, or choose another encoding.</source>
-        <translation>%1 中没有“%2”（第 %3 行）。请删掉它，或换一种编码。</translation>
+        <source>The character “%2” on line %3 cannot be encoded in %1. Remove it, or choose another encoding.</source>
+        <translation>第 %3 行的字符“%2”无法用 %1 编码。请删除该字符，或选择其他编码。</translation>
     </message>
 </context>
 <context>
@@ -4578,84 +4506,68 @@
         <translation>无法读取 %1 的 ACL</translation>
     </message>
     <message>
-        <source>the znode, or its parent, does not exist. Refresh the tree to see what is there.</source>
-        <translation>该节点或其父节点不存在。请刷新树，查看现有的节点。</translation>
-    </message>
-    <message>
-        <source>a znode of this name exists already. Choose another name.</source>
-        <translation>同名节点已存在。请换一个名称。</translation>
-    </message>
-    <message>
         <source>it has children. Delete them first.</source>
         <translation>它还有子节点。请先删除它们。</translation>
-    </message>
-    <message>
-        <source>its ACL does not allow it. Connect with an identity that the ACL names.</source>
-        <translation>它的 ACL 不允许。请用 ACL 中列出的身份连接。</translation>
-    </message>
-    <message>
-        <source>somebody has changed it since it was read. Read it again.</source>
-        <translation>读取之后已有人修改过它。请重新读取。</translation>
     </message>
     <message>
         <source>an ephemeral znode cannot have children. Choose another parent.</source>
         <translation>临时节点不能有子节点。请选择别的父节点。</translation>
     </message>
     <message>
-        <source>the connection was lost, and it is not known whether the server did it. Look again once connected.</source>
-        <translation>连接已断开，不确定服务器是否已执行。请在恢复连接后再查看。</translation>
-    </message>
-    <message>
-        <source>the session has expired. It is being opened anew; try again.</source>
-        <translation>会话已过期，正在重新建立；请再试一次。</translation>
-    </message>
-    <message>
-        <source>the ACL is not valid. Check its schemes and ids.</source>
-        <translation>ACL 无效。请检查其中的 scheme 和 id。</translation>
-    </message>
-    <message>
-        <source>this connection is read-only. Connect without the read-only switch to write.</source>
-        <translation>此连接是只读的。要写入，请取消“只读”后重新连接。</translation>
-    </message>
-    <message>
-        <source>the server does not offer this operation. Use a newer server.</source>
-        <translation>服务器不支持此操作。请使用更新版本的服务器。</translation>
-    </message>
-    <message>
-        <source>a quota on the path is used up. Raise it, or delete something.</source>
-        <translation>路径上的配额已用完。请提高配额，或删除一些内容。</translation>
-    </message>
-    <message>
-        <source>the server does not accept the path or the mode. Check them.</source>
-        <translation>服务器不接受该路径或模式。请检查它们。</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>%1: with %2 it is larger than what servers usually take in one request, 1 MB. Write less, or raise jute.maxbuffer on every server.</source>
-        <translation>%1：它有 %2，超过了服务器通常一次请求所接受的 1 MB。请减少写入量，或在每台服务器上调大 jute.maxbuffer。</translation>
+        <source>the znode or its parent does not exist. Refresh the tree.</source>
+        <translation>该节点或其父节点不存在。请刷新节点树。</translation>
+    </message>
+    <message>
+        <source>a znode with this name already exists. Choose another name.</source>
+        <translation>同名节点已存在。请换一个名称。</translation>
+    </message>
+    <message>
+        <source>the ACL does not allow this. Authenticate as a user who has the permission.</source>
+        <translation>ACL 不允许此操作。请以拥有相应权限的用户身份认证。</translation>
+    </message>
+    <message>
+        <source>another client changed it after it was read. Reload it and try again.</source>
+        <translation>读取之后它已被其他客户端修改。请重新加载后再试。</translation>
+    </message>
+    <message>
+        <source>the connection was lost, so the request may or may not have succeeded. Check the znode after reconnecting.</source>
+        <translation>连接已断开，无法确定请求是否成功。请在重新连接后检查该节点。</translation>
+    </message>
+    <message>
+        <source>the session has expired. A new session is being opened; try again.</source>
+        <translation>会话已过期，正在建立新会话；请重试。</translation>
+    </message>
+    <message>
+        <source>the ACL is invalid. Check the scheme and id of each entry.</source>
+        <translation>ACL 无效。请检查每个条目的 scheme 和 id。</translation>
+    </message>
+    <message>
+        <source>this connection is read-only. To write, reconnect with the read-only option turned off.</source>
+        <translation>此连接是只读的。如需写入，请关闭只读选项后重新连接。</translation>
+    </message>
+    <message>
+        <source>the server does not support this operation. Use a newer server version.</source>
+        <translation>服务器不支持此操作。请使用更新版本的服务器。</translation>
+    </message>
+    <message>
+        <source>the quota for this path would be exceeded. Raise the quota, or delete some znodes.</source>
+        <translation>此操作会超出该路径的配额。请提高配额，或删除一些节点。</translation>
+    </message>
+    <message>
+        <source>the server rejected the path or the create mode as invalid. Check both.</source>
+        <translation>服务器认为路径或创建模式无效。请检查这两项。</translation>
+    </message>
+    <message>
+        <source>%1: its size, %2, exceeds ZooKeeper&apos;s default request limit of 1 MB. Use a smaller value, or raise jute.maxbuffer on every server.</source>
+        <translation>%1：其大小为 %2，超过了 ZooKeeper 默认的 1 MB 请求上限。请减小该值，或在每台服务器上调大 jute.maxbuffer。</translation>
     </message>
 </context>
 <context>
     <name>Java</name>
-    <message>
-        <source>These are not serialized Java objects.</source>
-        <translation>这些不是序列化的 Java 对象。</translation>
-    </message>
-    <message>
-        <source>It is nested too deeply.</source>
-        <translation>嵌套过深。</translation>
-    </message>
-    <message>
-        <source>The rest is left out.</source>
-        <translation>其余部分已省略。</translation>
-    </message>
-    <message>
-        <source>It refers to an object that is not in it.</source>
-        <translation>它引用了其中不存在的对象。</translation>
-    </message>
     <message>
         <source>the same %1 as above</source>
         <translation>与上面的 %1 相同</translation>
@@ -4665,79 +4577,95 @@
         <translation>类 %1</translation>
     </message>
     <message>
-        <source>It ends too early.</source>
-        <translation>数据提前结束。</translation>
-    </message>
-    <message>
-        <source>A length is negative.</source>
-        <translation>长度为负数。</translation>
-    </message>
-    <message>
-        <source>Writing it has failed: the stream ends with an exception.</source>
-        <translation>写入时已失败：流以一个异常结束。</translation>
-    </message>
-    <message>
-        <source>Unknown type mark at byte %1.</source>
-        <translation>第 %1 字节处的类型标记未知。</translation>
-    </message>
-    <message>
-        <source>%1 bytes of its own</source>
-        <translation>自有数据 %1 字节</translation>
-    </message>
-    <message>
         <source>constant</source>
         <translation>常量</translation>
-    </message>
-    <message>
-        <source>It refers to something that is not a class.</source>
-        <translation>它引用的不是类。</translation>
-    </message>
-    <message>
-        <source>a proxy</source>
-        <translation>代理</translation>
-    </message>
-    <message>
-        <source>A class is missing at byte %1.</source>
-        <translation>第 %1 字节处缺少类。</translation>
-    </message>
-    <message>
-        <source>An object has no class.</source>
-        <translation>有一个对象没有类。</translation>
-    </message>
-    <message>
-        <source>%1 uses a format of its own, which only it can read.</source>
-        <translation>%1 使用自己的格式，只有它自己能读取。</translation>
-    </message>
-    <message>
-        <source>An array has no class.</source>
-        <translation>有一个数组没有类。</translation>
-    </message>
-    <message>
-        <source>%1 with %2 elements</source>
-        <translation>%1，共 %2 个元素</translation>
     </message>
     <message>
         <source>and %1 more</source>
         <translation>还有 %1 个</translation>
     </message>
     <message>
-        <source>There is no type “%1”.</source>
-        <translation>没有类型“%1”。</translation>
+        <source>The value is not a Java serialization stream.</source>
+        <translation>该值不是 Java 序列化流。</translation>
+    </message>
+    <message>
+        <source>The value is nested too deeply.</source>
+        <translation>值的嵌套层级过深。</translation>
+    </message>
+    <message>
+        <source>The outline has reached its line limit.</source>
+        <translation>大纲已达到行数上限。</translation>
+    </message>
+    <message>
+        <source>The stream refers to an object that it does not contain.</source>
+        <translation>流引用了其中不存在的对象。</translation>
+    </message>
+    <message>
+        <source>The data ends unexpectedly.</source>
+        <translation>数据意外结束。</translation>
+    </message>
+    <message>
+        <source>The stream contains a negative length.</source>
+        <translation>流中包含负数长度。</translation>
+    </message>
+    <message>
+        <source>The stream ends with an exception that was thrown during serialization.</source>
+        <translation>流以序列化过程中抛出的异常结束。</translation>
+    </message>
+    <message>
+        <source>Unknown type code at byte %1.</source>
+        <translation>第 %1 字节处的类型码未知。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln bytes of custom data</source>
+        <translation>
+            <numerusform>%Ln 字节的自定义数据</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The stream contains an invalid class reference.</source>
+        <translation>流中包含无效的类引用。</translation>
+    </message>
+    <message>
+        <source>proxy class</source>
+        <translation>代理类</translation>
+    </message>
+    <message>
+        <source>Expected a class descriptor at byte %1.</source>
+        <translation>第 %1 字节处应为类描述符。</translation>
+    </message>
+    <message>
+        <source>An object has no class descriptor.</source>
+        <translation>有一个对象缺少类描述符。</translation>
+    </message>
+    <message>
+        <source>%1 uses a custom serialization format that only this class can read.</source>
+        <translation>%1 使用自定义的序列化格式，只有该类才能读取。</translation>
+    </message>
+    <message>
+        <source>An array has no class descriptor.</source>
+        <translation>有一个数组缺少类描述符。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 with %Ln elements</source>
+        <translation>
+            <numerusform>%1，共 %Ln 个元素</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unknown field type “%1”.</source>
+        <translation>未知的字段类型“%1”。</translation>
     </message>
 </context>
 <context>
     <name>JavaText</name>
     <message>
-        <source>It ends too early.</source>
-        <translation>数据提前结束。</translation>
+        <source>The data ends unexpectedly.</source>
+        <translation>数据意外结束。</translation>
     </message>
 </context>
 <context>
     <name>Json</name>
-    <message>
-        <source>There is more text after the end of the value.</source>
-        <translation>值结束之后还有多余的文本。</translation>
-    </message>
     <message>
         <source>“%1” is missing at the end.</source>
         <translation>末尾缺少“%1”。</translation>
@@ -4751,10 +4679,6 @@
         <translation>这里缺少值。</translation>
     </message>
     <message>
-        <source>It is nested too deeply.</source>
-        <translation>嵌套过深。</translation>
-    </message>
-    <message>
         <source>A key in double quotes is missing here.</source>
         <translation>这里缺少双引号括起的键。</translation>
     </message>
@@ -4763,28 +4687,36 @@
         <translation>这里缺少“:”。</translation>
     </message>
     <message>
-        <source>A control character or a line end within a string.</source>
-        <translation>字符串中有控制字符或换行。</translation>
-    </message>
-    <message>
-        <source>Unknown escape.</source>
-        <translation>未知的转义。</translation>
-    </message>
-    <message>
         <source>“\u” needs four hexadecimal digits.</source>
         <translation>“\u”后需要四位十六进制数字。</translation>
-    </message>
-    <message>
-        <source>The string does not end.</source>
-        <translation>字符串没有结束。</translation>
     </message>
     <message>
         <source>A digit is missing here.</source>
         <translation>这里缺少数字。</translation>
     </message>
     <message>
-        <source>A number does not begin with 0.</source>
-        <translation>数字不能以 0 开头。</translation>
+        <source>Unexpected text after the end of the value.</source>
+        <translation>值结束之后还有多余的文本。</translation>
+    </message>
+    <message>
+        <source>The value is nested too deeply.</source>
+        <translation>值的嵌套层级过深。</translation>
+    </message>
+    <message>
+        <source>A string contains an unescaped control character or line break.</source>
+        <translation>字符串中有未转义的控制字符或换行。</translation>
+    </message>
+    <message>
+        <source>Unknown escape sequence.</source>
+        <translation>未知的转义序列。</translation>
+    </message>
+    <message>
+        <source>Unterminated string.</source>
+        <translation>字符串缺少结束引号。</translation>
+    </message>
+    <message>
+        <source>A number cannot have leading zeros.</source>
+        <translation>数字不能有前导零。</translation>
     </message>
 </context>
 <context>
@@ -4833,12 +4765,12 @@
 <context>
     <name>LinkStrip</name>
     <message>
-        <source>attempt %1, at %2, in %3</source>
-        <translation>第 %1 次尝试：%2，%3后进行</translation>
+        <source>Attempt %1 will connect to %2 in %3.</source>
+        <translation>将在 %3后连接 %2（第 %1 次尝试）。</translation>
     </message>
     <message>
-        <source>trying %1, attempt %2</source>
-        <translation>正在尝试 %1，第 %2 次</translation>
+        <source>Connecting to %1 (attempt %2).</source>
+        <translation>正在连接 %1（第 %2 次尝试）。</translation>
     </message>
 </context>
 <context>
@@ -4855,187 +4787,175 @@
 <context>
     <name>Meanings</name>
     <message>
-        <source>It knows no leader, and tells the others whom it votes for. Until a majority has the same vote, it serves no client.</source>
-        <translation>它还不知道谁是 Leader，正把自己的选票告诉其他服务器。在过半服务器投给同一台之前，它不为客户端服务。</translation>
+        <source>This server has no leader and is sending its vote to the other servers. It does not serve clients until a majority agrees on a leader.</source>
+        <translation>这台服务器还没有 Leader，正在向其他服务器发送选票。在过半服务器选出同一个 Leader 之前，它不为客户端服务。</translation>
     </message>
     <message>
-        <source>It has a leader, whose writes it logs and acknowledges. It answers reads itself, and hands writes on.</source>
-        <translation>它跟随一个 Leader，把 Leader 的写入记入日志并确认。读请求由它自己应答，写请求则转交给 Leader。</translation>
+        <source>This follower logs and acknowledges the writes that the leader proposes. It serves reads itself and forwards writes to the leader.</source>
+        <translation>这个 Follower 把 Leader 提议的写入记入日志并确认。读请求由它自己处理，写请求则转发给 Leader。</translation>
     </message>
     <message>
-        <source>It gives each write its number, and commits it once a majority has it on disk. It leads for as long as a majority follows.</source>
-        <translation>它为每次写入编号，过半服务器落盘后便提交。只要还有过半服务器跟随，它就一直是 Leader。</translation>
+        <source>The leader assigns a zxid to each write and commits the write once a majority has it on disk. It remains the leader as long as a majority follows it.</source>
+        <translation>Leader 为每次写入分配 zxid，过半服务器落盘后便提交。只要还有过半服务器跟随，它就一直是 Leader。</translation>
     </message>
     <message>
-        <source>It is told what is committed, and answers reads. It votes neither for a leader nor for a write, so that more of them slow nobody down.</source>
-        <translation>它只接收已提交的写入，并应答读请求。它既不参加选举，也不对写入表决，所以增加观察者不会拖慢集群。</translation>
+        <source>This observer receives committed writes and serves reads. Observers do not vote in elections or on writes, so adding them does not slow down the ensemble.</source>
+        <translation>这个观察者接收已提交的写入，并处理读请求。观察者既不参加选举，也不对写入表决，所以增加观察者不会拖慢集群。</translation>
     </message>
     <message>
-        <source>Its process has ended in order, and all that it accepted is on its disk. It has no vote until it starts again.</source>
-        <translation>它的进程已正常结束，接受过的写入都在磁盘上。重新启动之前，它没有投票权。</translation>
+        <source>This server shut down cleanly, and every write that it accepted is on its disk. It cannot vote until it restarts.</source>
+        <translation>这台服务器已正常关闭，它接受过的写入都在磁盘上。重启之前，它不能投票。</translation>
     </message>
     <message>
-        <source>Its process was killed, and what was not yet on its disk is lost. It has no vote until it starts again.</source>
-        <translation>它的进程被强行终止，尚未落盘的内容已丢失。重新启动之前，它没有投票权。</translation>
+        <source>This server was killed, and any data that had not reached its disk is lost. It cannot vote until it restarts.</source>
+        <translation>这台服务器被强行终止，尚未落盘的数据已丢失。重启之前，它不能投票。</translation>
     </message>
     <message>
-        <source>It stands alone, without an ensemble. A write is committed once it is on its disk.</source>
-        <translation>它独立运行，不属于任何集群。写入一落盘就算提交。</translation>
+        <source>This server is standalone and not part of an ensemble. It commits a write as soon as the write is on its disk.</source>
+        <translation>这台服务器以单机模式运行，不属于任何集群。写入一落盘就提交。</translation>
     </message>
     <message>
-        <source>Its process is there and does nothing, as in a long garbage collection. The others miss it when it has been silent for too long.</source>
-        <translation>它的进程还在，但什么也不做，如同长时间的垃圾回收。沉默过久之后，其他服务器才会发现。</translation>
+        <source>This server&apos;s process is frozen, as in a long garbage collection pause. The other servers notice only after a timeout.</source>
+        <translation>这台服务器的进程已冻结，如同长时间的垃圾回收停顿。其他服务器要到超时后才会发现。</translation>
     </message>
     <message>
-        <source>Election: the servers look for the one that knows most. It ends when a majority has the same vote.</source>
-        <translation>选举：各服务器寻找数据最新的一台。过半服务器投给同一台时，选举结束。</translation>
+        <source>Election: the servers vote for the candidate with the most recent data. The election ends when a majority votes for the same server.</source>
+        <translation>选举：各服务器投票给数据最新的候选者。过半服务器投给同一台时，选举结束。</translation>
     </message>
     <message>
-        <source>Discovery: the new leader asks a majority which epochs they know, and offers a larger one. From then on nobody takes anything from a former leader.</source>
-        <translation>发现：新 Leader 先问清过半服务器已知的纪元，再提出一个更大的。从此谁也不再接受旧 Leader 的任何内容。</translation>
+        <source>Discovery: the new leader collects the epochs of a majority of the servers and proposes a larger epoch. Servers that accept it reject proposals from earlier leaders.</source>
+        <translation>发现：新 Leader 收集过半服务器的纪元，再提出一个更大的纪元。接受新纪元的服务器会拒绝旧 Leader 的提议。</translation>
     </message>
     <message>
-        <source>Synchronisation: each follower gets what it lacks, and cuts off what only it has. Then all have the history of the leader.</source>
-        <translation>同步：每个 Follower 补上所缺的内容，截掉只有它自己才有的内容。之后所有服务器的历史都与 Leader 一致。</translation>
+        <source>Synchronisation: each follower receives the transactions that it is missing and discards any that the leader does not have. Afterwards, all followers have the same history as the leader.</source>
+        <translation>同步：每个 Follower 补齐缺少的事务，并丢弃 Leader 没有的事务。之后所有 Follower 的历史都与 Leader 一致。</translation>
     </message>
     <message>
-        <source>Broadcast: the ensemble serves clients. Each write is proposed, acknowledged by a majority, and committed.</source>
+        <source>Broadcast: the ensemble serves clients. The leader proposes each write and commits it once a majority has acknowledged it.</source>
         <translation>广播：集群为客户端服务。每次写入先由 Leader 提议，过半服务器确认后提交。</translation>
     </message>
     <message>
-        <source>A vote: whom the sender wants to lead, and what speaks for that one. Who knows a better candidate answers with it; who does not takes this one.</source>
-        <translation>选票：发送者希望谁当 Leader，以及理由。收到的服务器若知道更好的候选者，就回复那一台；否则改投这一台。</translation>
+        <source>A vote names the sender&apos;s candidate for leader, with that candidate&apos;s epoch and zxid. The receiver adopts the vote if it is better than its own, and otherwise replies with its own vote.</source>
+        <translation>选票包含发送方推举的 Leader 候选者，以及该候选者的纪元和 zxid。如果它优于接收方自己的选票，接收方就改投；否则回复自己的选票。</translation>
     </message>
     <message>
-        <source>A message about the new epoch. It begins once a majority has taken it.</source>
-        <translation>关于新纪元的消息。过半服务器接受之后，新纪元开始。</translation>
+        <source>This message is part of agreeing on a new epoch. The epoch starts once a majority has accepted it.</source>
+        <translation>这条消息用于协商新纪元。过半服务器接受之后，新纪元开始。</translation>
     </message>
     <message>
-        <source>A message that brings a follower to the history of its leader. After it the follower serves clients.</source>
-        <translation>让 Follower 与 Leader 的历史保持一致的消息。此后 Follower 便可为客户端服务。</translation>
+        <source>This message is part of synchronising a follower with the leader. Once the follower is synchronised, it serves clients.</source>
+        <translation>这条消息用于让 Follower 与 Leader 同步。同步完成后，Follower 便可为客户端服务。</translation>
     </message>
     <message>
-        <source>A message about a write. The leader proposes it, a majority acknowledges it, and the leader commits it.</source>
-        <translation>关于一次写入的消息。Leader 提议，过半服务器确认，然后 Leader 提交。</translation>
+        <source>This message is part of a write. The leader proposes the write, a majority acknowledges it, and the leader commits it.</source>
+        <translation>这条消息是一次写入的一部分：Leader 提议，过半服务器确认，然后 Leader 提交。</translation>
     </message>
     <message>
-        <source>The last transaction in its log: the epoch, and its number within that. With the same epoch the larger zxid wins an election, since it knows more.</source>
-        <translation>日志中的最后一个事务：前面是纪元，后面是在该纪元内的序号。纪元相同时，zxid 大者当选，因为它的数据更新。</translation>
+        <source>Final wait: a majority agrees with this server&apos;s vote. The server waits up to 200 ms for a better vote and then ends the election.</source>
+        <translation>最后的等待：过半服务器的选票已与这台服务器一致。它最多再等 200 ms，若没有更好的选票就结束选举。</translation>
     </message>
     <message>
-        <source>The last wait: a majority has its vote. It waits for a better one, 200 ms at most, then the election is decided.</source>
-        <translation>最后的等待：过半服务器已与它投给同一台。它最多再等 200 ms，看有没有更好的选票，然后选举就有了结果。</translation>
+        <source>This server has lost contact with its leader or, if it is the leader, with the majority. When the countdown ring runs out (syncLimit), it starts a new election.</source>
+        <translation>这台服务器与 Leader 失去了联系；若它就是 Leader，则是与多数派失去了联系。倒计时圆环走完时（syncLimit），它会发起新的选举。</translation>
     </message>
     <message>
-        <source>It hears nothing of its leader, or a leader of its majority. When this ring has run down (syncLimit), it gives up and looks for a leader.</source>
-        <translation>它收不到 Leader 的消息；若它就是 Leader，则是收不到过半服务器的消息。圆环走完时（syncLimit），它就会放弃，重新寻找 Leader。</translation>
+        <source>A client has lost its connection to this server. Unless it reconnects before the countdown ring runs out, its session expires and its ephemeral znodes are deleted.</source>
+        <translation>有个客户端与这台服务器断开了连接。若它没能在倒计时圆环走完前重连，会话就会过期，其临时节点也会被删除。</translation>
     </message>
     <message>
-        <source>A client has lost this server. Its session, with the ephemeral znodes, ends when this ring has run down, unless it finds another server before.</source>
-        <translation>有个客户端与这台服务器断开了连接。圆环走完前若没有连上别的服务器，它的会话就会过期，临时节点也随之消失。</translation>
+        <source>This is the network link between two servers. Drag the mouse across the link to cut it.</source>
+        <translation>这是两台服务器之间的网络连接。按住鼠标划过连接即可切断。</translation>
     </message>
     <message>
-        <source>The link between two servers: each hears the other. Draw a line across it to cut it.</source>
-        <translation>两台服务器之间的连接：双方都能收到对方的消息。画一条线穿过它，即可切断。</translation>
+        <source>This link is cut. A cross in the middle means both directions; a cross next to a server means that this server receives nothing. Drag the mouse across the link to restore it.</source>
+        <translation>这条连接已切断。叉号在中间表示双向切断；叉号靠近某台服务器表示它收不到对方的消息。按住鼠标划过连接即可恢复。</translation>
     </message>
     <message>
-        <source>This link is cut: a server beside a cross hears nothing of the other. Draw a line across it to join it again.</source>
-        <translation>这条连接已切断：叉号旁边的服务器收不到对方的消息。再画一条线穿过它，即可恢复。</translation>
+        <source>This message was lost because the link is cut or the receiver is down. Votes are resent. A server that is waiting for any other message eventually times out.</source>
+        <translation>由于连接已切断或接收方没有运行，这条消息丢失了。选票会重发；等待其他消息的服务器最终会超时。</translation>
     </message>
     <message>
-        <source>How many servers run, and how many votes the first candidate has. The mark is the majority: two of them always share a server, so there are never two leaders in one epoch.</source>
-        <translation>运行中的服务器数，以及领先者的得票数。越过刻度线就是过半。任意两个多数派必有共同的服务器，所以同一纪元内绝不会有两个 Leader。</translation>
+        <source>This shows how many servers are running and how many votes the top candidate has. The mark on the bar is the quorum. Any two quorums share a server, so an epoch never has two leaders.</source>
+        <translation>这里显示运行中的服务器数，以及领先候选者的得票数。刻度线表示法定人数。任意两个多数派必有共同的服务器，所以同一纪元内不会有两个 Leader。</translation>
     </message>
     <message>
-        <source>How the time of this picture runs. 1:100 shows a hundredth of a second for a whole one.</source>
-        <translation>画面中时间的快慢。1:100 表示把百分之一秒放慢成一秒。</translation>
+        <source>This is the playback speed. At 1:100, 10 ms in the ensemble takes one second on screen.</source>
+        <translation>这是播放速度。1:100 表示集群中的 10 ms 在屏幕上播放 1 秒。</translation>
     </message>
     <message>
-        <source>Drawn dashed: these servers are only asked how they stand, and are numbered as the connection lists them. One that does not answer may be down, or out of reach.</source>
-        <translation>虚线表示推断：这里只是定期询问服务器的状态，编号则按连接中的顺序。没有应答的服务器可能已停止，也可能只是无法访问。</translation>
+        <source>Dashed servers are only polled for their status, and are numbered by their order in the connection string. A server that does not respond may be down or unreachable.</source>
+        <translation>虚线表示只是定期轮询服务器的状态，编号按连接字符串中的顺序。没有响应的服务器可能已停止，也可能只是无法访问。</translation>
     </message>
     <message>
-        <source>A message that nobody received: the link is cut, or the other is down. Votes are sent again; whoever waits for anything else gives up after a while.</source>
-        <translation>无人收到的消息：连接已切断，或对方没有运行。选票会重发；等待其他消息的一方过一段时间就会放弃。</translation>
+        <source>This list shows the znodes that the lesson&apos;s clients have created, with their values. A znode appears once its creation is committed.</source>
+        <translation>这里列出本课的客户端创建的节点及其值。创建操作提交之后，节点才会出现。</translation>
     </message>
     <message>
-        <source>The server that votes, and its state. Servers have one vote each; an observer has none.</source>
-        <translation>投票的服务器及其状态。每台服务器一票，观察者没有投票权。</translation>
+        <source>This ephemeral znode belongs to the session of the client shown. It is deleted when the session ends.</source>
+        <translation>这个临时节点属于所示客户端的会话，会话结束时即被删除。</translation>
     </message>
     <message>
-        <source>Whom it votes for, and whom it voted for before. First each votes for itself, and then for the best candidate that it has heard of.</source>
-        <translation>它投给谁，以及之前投给谁。起初都投给自己，随后改投已知的最佳候选者。</translation>
+        <source>The clients shown have set a watch on this znode. The watch fires once, on the next change.</source>
+        <translation>所示客户端在这个节点上设置了监听。监听在下一次变化时触发，且只触发一次。</translation>
     </message>
     <message>
-        <source>The epoch of the candidate: the number of the last leader that it has followed. The larger one wins, whatever the zxid.</source>
-        <translation>候选者的纪元：它最近跟随过的 Leader 的编号。纪元大者胜出，无论 zxid 如何。</translation>
+        <source>This column shows each server and its state. Every server has one vote, except observers.</source>
+        <translation>这一列是各服务器及其状态。除观察者外，每台服务器一票。</translation>
     </message>
     <message>
-        <source>The election in which the vote was cast, as this server counts them (the logical clock). A vote of a former round does not count.</source>
-        <translation>投出这张选票的那一轮选举，由该服务器自己计数（逻辑时钟）。之前轮次的选票不算数。</translation>
+        <source>This column shows each server&apos;s current candidate and, after the arrow, its previous one. A server first votes for itself and then switches to the best candidate that it learns of.</source>
+        <translation>这一列是各服务器当前推举的候选者，箭头后是上一个候选者。服务器起初投给自己，随后改投已知的最佳候选者。</translation>
     </message>
     <message>
-        <source>Here servers vote in groups, and a vote may weigh more than another. A majority is more than half of the weight in more than half of the groups.</source>
-        <translation>这里的服务器分组投票，各票的权重可以不同。在过半数的组里各取得过半的权重，才算过半。</translation>
+        <source>This is the last zxid in the candidate&apos;s log, shown as the epoch and a counter. If the epochs are equal, the candidate with the larger zxid wins because its data is more recent.</source>
+        <translation>这是候选者日志中的最后一个 zxid，显示为纪元和计数器。纪元相同时，zxid 大者胜出，因为它的数据更新。</translation>
     </message>
     <message>
-        <source>The votes for the first candidate, against what is needed. Behind the mark it is a majority, and it can lead.</source>
-        <translation>领先者的得票与所需票数。越过刻度线就是过半，它便可以当 Leader。</translation>
+        <source>This is the candidate&apos;s epoch, which increases with each new leader. The candidate with the larger epoch wins, regardless of its zxid.</source>
+        <translation>这是候选者的纪元，每换一任 Leader 就会增大。纪元大者胜出，与 zxid 无关。</translation>
     </message>
     <message>
-        <source>Who will lead, from what each server has and who hears whom. Afterwards it says whether it came so and, if not, why.</source>
-        <translation>根据各服务器的数据和彼此的连通情况，预测谁将成为 Leader。事后会说明是否如此；若不是，原因何在。</translation>
+        <source>This is the election round (logical clock) in which the server cast its vote. Votes from an earlier round are ignored.</source>
+        <translation>这是该服务器投票时的选举轮次（逻辑时钟）。之前轮次的选票会被忽略。</translation>
     </message>
     <message>
-        <source>The life of one server, from left to right, in the colour of its state. Where it is dotted the server is down.</source>
-        <translation>一台服务器从左到右的经历，颜色表示状态。虚线处表示它没有运行。</translation>
+        <source>This ensemble uses groups and weighted votes. A quorum needs more than half of the weight in more than half of the groups.</source>
+        <translation>这个集群使用分组和加权投票。要在过半数的组里各取得过半的权重，才达到法定人数。</translation>
     </message>
     <message>
-        <source>Nothing happened here for a while. This time is drawn shorter than it was.</source>
-        <translation>这里有一段时间什么也没发生，所以画得比实际短。</translation>
+        <source>The bar shows the votes for the top candidate. When the votes reach the mark, the candidate has a quorum and can become the leader.</source>
+        <translation>横条表示领先候选者的得票。得票到达刻度线即达到法定人数，该候选者便可成为 Leader。</translation>
     </message>
     <message>
-        <source>A leader begins to serve in a new epoch. Every zxid from here on begins with its number.</source>
-        <translation>Leader 在新纪元里开始服务。从此每个 zxid 都以这个纪元开头。</translation>
+        <source>The console predicts the leader from each server&apos;s data and the working links. After the election, it shows whether the prediction was correct and, if not, why.</source>
+        <translation>控制台根据各服务器的数据和连通情况预测 Leader。选举结束后会显示预测是否正确；若不正确，还会说明原因。</translation>
     </message>
     <message>
-        <source>A link is cut here, or joined again. The half line stands at the server that hears nothing from then on.</source>
-        <translation>一条连接在这里切断或恢复。半条线靠近的那台服务器，从此收不到对方的消息。</translation>
+        <source>Each line shows one server over time, coloured by its state. The line is dotted while the server is down.</source>
+        <translation>每条线表示一台服务器随时间的变化，颜色表示状态。虚线表示服务器没有运行。</translation>
     </message>
     <message>
-        <source>The moment that is shown. Click anywhere to go to another one.</source>
-        <translation>当前显示的时刻。点击任意位置可跳到别的时刻。</translation>
+        <source>Nothing happened during this period, so the timeline compresses it.</source>
+        <translation>这段时间没有任何事件，所以在时间线上被压缩显示。</translation>
     </message>
     <message>
-        <source>A znode that the lesson&apos;s clients have made, with its value. It stands here once a majority has committed it.</source>
-        <translation>本课的客户端创建的节点及其值。过半服务器提交之后，它才会出现在这里。</translation>
+        <source>At this point, a leader starts serving in a new epoch. Every later zxid begins with the new epoch number.</source>
+        <translation>Leader 从这里开始在新纪元中服务。此后的每个 zxid 都以新纪元的编号开头。</translation>
     </message>
     <message>
-        <source>An ephemeral znode: it belongs to the session of this client. When that ends, it goes.</source>
-        <translation>临时节点：属于这个客户端的会话。会话结束，它就消失。</translation>
+        <source>At this point, a link was cut or restored. The dashed mark touches the server at the receiving end of the link.</source>
+        <translation>一条连接在这里被切断或恢复。虚线标记靠近连接的接收方。</translation>
     </message>
     <message>
-        <source>These clients have left a watch here. They are told of the next change, and then it is used up.</source>
-        <translation>这些客户端在这里设置了监视。下一次变化时它们会收到通知，监视随即失效。</translation>
+        <source>This is the playback position. Click anywhere on the timeline to move it.</source>
+        <translation>这是当前的播放位置。单击时间线的任意位置即可跳转。</translation>
     </message>
 </context>
 <context>
     <name>QObject</name>
     <message>
-        <source>the keychain was not unlocked</source>
-        <translation>钥匙串未解锁</translation>
-    </message>
-    <message>
         <source>this system has no keychain service</source>
         <translation>此系统没有钥匙串服务</translation>
-    </message>
-    <message>
-        <source>no keychain service answers here (%1)</source>
-        <translation>这里没有钥匙串服务响应（%1）</translation>
-    </message>
-    <message>
-        <source>the keychain does not answer</source>
-        <translation>钥匙串没有响应</translation>
     </message>
     <message>
         <source>&amp;Copy znodes</source>
@@ -5052,10 +4972,6 @@
     <message>
         <source>	Ctrl+X</source>
         <translation>	Ctrl+X</translation>
-    </message>
-    <message>
-        <source>&amp;Paste znodes below this one…</source>
-        <translation>把节点粘贴到此节点下(&amp;P)…</translation>
     </message>
     <message>
         <source>	Ctrl+V</source>
@@ -5082,40 +4998,16 @@
         <translation>导入节点(&amp;I)…</translation>
     </message>
     <message>
-        <source>&amp;Live</source>
-        <translation>实时更新(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Nothing</source>
-        <translation>不监视(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Znodes in &amp;sight</source>
-        <translation>可见的节点(&amp;S)</translation>
-    </message>
-    <message>
         <source>&amp;Pinned znodes</source>
         <translation>固定的节点(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Order</source>
-        <translation>排序(&amp;O)</translation>
     </message>
     <message>
         <source>By &amp;name</source>
         <translation>按名称(&amp;N)</translation>
     </message>
     <message>
-        <source>By name, &amp;backwards</source>
-        <translation>按名称倒序(&amp;B)</translation>
-    </message>
-    <message>
         <source>By se&amp;quence number</source>
         <translation>按顺序编号(&amp;Q)</translation>
-    </message>
-    <message>
-        <source>By &amp;time of change, newest first</source>
-        <translation>按修改时间，最新在前(&amp;T)</translation>
     </message>
     <message>
         <source>By si&amp;ze, largest first</source>
@@ -5182,10 +5074,6 @@
         <translation>复制、移动、导出(&amp;V)</translation>
     </message>
     <message>
-        <source>Filter the &amp;names of the branch</source>
-        <translation>筛选子节点名称(&amp;N)</translation>
-    </message>
-    <message>
         <source>Ctrl+J</source>
         <translation>Ctrl+J</translation>
     </message>
@@ -5196,10 +5084,6 @@
     <message>
         <source>	Space</source>
         <translation>	Space</translation>
-    </message>
-    <message>
-        <source>Mark &amp;all of the branch</source>
-        <translation>标记全部子节点(&amp;A)</translation>
     </message>
     <message>
         <source>Ctrl+Shift+A</source>
@@ -5237,6 +5121,54 @@
         <source>Ctrl+Shift+K</source>
         <translation>Ctrl+Shift+K</translation>
     </message>
+    <message>
+        <source>access to the keychain was denied</source>
+        <translation>访问钥匙串被拒绝</translation>
+    </message>
+    <message>
+        <source>the keychain service is not available (%1)</source>
+        <translation>钥匙串服务不可用（%1）</translation>
+    </message>
+    <message>
+        <source>the keychain is not responding</source>
+        <translation>钥匙串没有响应</translation>
+    </message>
+    <message>
+        <source>&amp;Paste znodes as children…</source>
+        <translation>粘贴为子节点(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>&amp;Live updates</source>
+        <translation>实时更新(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;No znodes</source>
+        <translation>不监听(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Vi&amp;sible znodes</source>
+        <translation>可见的节点(&amp;S)</translation>
+    </message>
+    <message>
+        <source>S&amp;ort</source>
+        <translation>排序(&amp;O)</translation>
+    </message>
+    <message>
+        <source>By name, &amp;descending</source>
+        <translation>按名称降序(&amp;D)</translation>
+    </message>
+    <message>
+        <source>By modification &amp;time, newest first</source>
+        <translation>按修改时间，最新在前(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Filter children by &amp;name</source>
+        <translation>按名称筛选子节点(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Mark &amp;all children</source>
+        <translation>标记全部子节点(&amp;A)</translation>
+    </message>
 </context>
 <context>
     <name>QsciScintilla</name>
@@ -5272,32 +5204,53 @@
 <context>
     <name>Quota</name>
     <message>
-        <source>%1 above it has a quota already, and only one of them can count. Remove that one first.</source>
-        <translation>它上面的 %1 已有配额，而两者只能有一个生效。请先移除那一个。</translation>
+        <source>The ancestor %1 already has a quota, and quotas cannot be nested. Remove that quota first.</source>
+        <translation>祖先节点 %1 已有配额，而配额不能嵌套。请先移除该配额。</translation>
     </message>
     <message>
-        <source>%1 below it has a quota already, and only one of them can count. Remove that one first.</source>
-        <translation>它下面的 %1 已有配额，而两者只能有一个生效。请先移除那一个。</translation>
+        <source>The descendant %1 already has a quota, and quotas cannot be nested. Remove that quota first.</source>
+        <translation>后代节点 %1 已有配额，而配额不能嵌套。请先移除该配额。</translation>
     </message>
 </context>
 <context>
     <name>Script</name>
+    <message numerus="yes">
+        <source>(%Ln znodes are omitted from this script: they are ephemeral, too large, or cannot be written as a command)</source>
+        <translation>
+            <numerusform>（此脚本省略了 %Ln 个节点：它们是临时节点、过大或无法写成命令）</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Search</name>
     <message>
-        <source>(not in this script, because they were ephemeral or no line can hold them: %1)</source>
-        <translation>（不在此脚本中，因为它们是临时节点，或无法写成一行：%1）</translation>
+        <source>Enter the text to search for.</source>
+        <translation>请输入要搜索的文本。</translation>
+    </message>
+    <message>
+        <source>Select Names, Values or both.</source>
+        <translation>请选中“名称”“值”或同时选中两者。</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression at character %2: %1.</source>
+        <translation>正则表达式的第 %2 个字符处有误：%1。</translation>
     </message>
 </context>
 <context>
     <name>Shell</name>
-    <message>
-        <source> … and %1 bytes more</source>
-        <translation> … 还有 %1 字节</translation>
-    </message>
-    <message>
-        <source>
-… and %1 lines more</source>
+    <message numerus="yes">
+        <source> … and %Ln more bytes</source>
         <translation>
-… 还有 %1 行</translation>
+            <numerusform> … 还有 %Ln 字节</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>
+… and %Ln more lines</source>
+        <translation>
+            <numerusform>
+… 还有 %Ln 行</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5335,26 +5288,6 @@
         <translation>正在启动…</translation>
     </message>
     <message>
-        <source>One server, alone</source>
-        <translation>单台服务器，独立运行</translation>
-    </message>
-    <message>
-        <source>Its only server is not running</source>
-        <translation>唯一的服务器未运行</translation>
-    </message>
-    <message>
-        <source>%1 of %2 run</source>
-        <translation>%2 台中有 %1 台在运行</translation>
-    </message>
-    <message>
-        <source>%1 of %2 run, %3 are needed</source>
-        <translation>%2 台中有 %1 台在运行，需要 %3 台</translation>
-    </message>
-    <message>
-        <source>%1 leads</source>
-        <translation>%1 是 Leader</translation>
-    </message>
-    <message>
         <source>The lab is stopped.</source>
         <translation>实验集群已停止。</translation>
     </message>
@@ -5367,28 +5300,40 @@
         <translation>实验集群唯一的服务器未运行。</translation>
     </message>
     <message>
-        <source>No majority: %1 of %2 servers run, %3 are needed.</source>
-        <translation>没有过半：%2 台服务器中有 %1 台在运行，需要 %3 台。</translation>
-    </message>
-    <message>
         <source>The servers are electing a leader.</source>
         <translation>服务器正在选举 Leader。</translation>
+    </message>
+    <message>
+        <source>Standalone server</source>
+        <translation>单机服务器</translation>
+    </message>
+    <message>
+        <source>Server not running</source>
+        <translation>服务器未运行</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation>运行中 %1/%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running, quorum %3</source>
+        <translation>运行中 %1/%2，法定人数 %3</translation>
+    </message>
+    <message>
+        <source>Leader: server %1</source>
+        <translation>Leader：服务器 %1</translation>
+    </message>
+    <message>
+        <source>Leader: server %1 (%2)</source>
+        <translation>Leader：服务器 %1（%2）</translation>
+    </message>
+    <message>
+        <source>No quorum: %1 of %2 servers running, %3 required.</source>
+        <translation>未达到法定人数：%2 台服务器中有 %1 台在运行，需要 %3 台。</translation>
     </message>
 </context>
 <context>
     <name>Syntax</name>
-    <message>
-        <source>The YAML reader cannot be started.</source>
-        <translation>无法启动 YAML 读取器。</translation>
-    </message>
-    <message>
-        <source>This is not YAML.</source>
-        <translation>这不是 YAML。</translation>
-    </message>
-    <message>
-        <source>It is nested too deeply.</source>
-        <translation>嵌套过深。</translation>
-    </message>
     <message>
         <source>“\u” needs four hexadecimal digits.</source>
         <translation>“\u”后需要四位十六进制数字。</translation>
@@ -5416,6 +5361,18 @@
     <message>
         <source>properties</source>
         <translation>properties</translation>
+    </message>
+    <message>
+        <source>The YAML parser could not be initialised.</source>
+        <translation>无法初始化 YAML 解析器。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML.</source>
+        <translation>YAML 无效。</translation>
+    </message>
+    <message>
+        <source>The value is nested too deeply.</source>
+        <translation>值的嵌套层级过深。</translation>
     </message>
 </context>
 <context>
@@ -5464,31 +5421,31 @@
         <translation>文本</translation>
     </message>
     <message>
-        <source>It cannot be read as %1: %2</source>
-        <translation>无法按 %1 读取：%2</translation>
-    </message>
-    <message>
-        <source>These bytes cannot be shown as %1 without a loss. Choose another encoding, or edit them in hex.</source>
-        <translation>这些字节无法无损地显示为 %1。请换一种编码，或以十六进制编辑。</translation>
-    </message>
-    <message>
         <source>not valid %1</source>
         <translation>不是有效的 %1</translation>
     </message>
     <message>
-        <source>Read-only: the %1 stream is followed by unknown data (%2 B), which saving would lose or invalidate. To edit the stored bytes, choose Read as, Compression, not compressed.</source>
-        <translation>只读：%1 流之后有未知数据（%2 B），保存会使其丢失或失效。要编辑存储的字节，请依次选择“读取为”“压缩”“未压缩”。</translation>
+        <source>The value cannot be read as %1: %2</source>
+        <translation>无法按 %1 读取该值：%2</translation>
+    </message>
+    <message>
+        <source>These bytes cannot be shown as %1 without losing data. Choose another encoding, or edit them in the hex view.</source>
+        <translation>这些字节无法无损地按 %1 显示。请选择其他编码，或在十六进制视图中编辑。</translation>
+    </message>
+    <message>
+        <source>This value is read-only, because saving would lose or invalidate the unknown data (%2 B) after the %1 stream. To edit the raw bytes, choose Read as &gt; Compression &gt; not compressed.</source>
+        <translation>该值为只读，因为保存会使 %1 流之后的未知数据（%2 B）丢失或失效。要编辑原始字节，请选择“读取为 &gt; 压缩 &gt; 未压缩”。</translation>
     </message>
 </context>
 <context>
     <name>WebPage</name>
     <message>
-        <source>Light or dark</source>
-        <translation>浅色或深色</translation>
-    </message>
-    <message>
         <source>Language</source>
         <translation>语言</translation>
+    </message>
+    <message>
+        <source>Switch between the light and dark themes</source>
+        <translation>切换浅色或深色主题</translation>
     </message>
 </context>
 <context>
@@ -5500,10 +5457,6 @@
     <message>
         <source>running</source>
         <translation>运行中</translation>
-    </message>
-    <message>
-        <source>%1 needed</source>
-        <translation>需要 %1 台</translation>
     </message>
     <message>
         <source>election</source>
@@ -5522,96 +5475,8 @@
         <translation>广播</translation>
     </message>
     <message>
-        <source>%1 leads already</source>
-        <translation>%1 已经是 Leader</translation>
-    </message>
-    <message>
-        <source>round %1 has begun: all vote anew</source>
-        <translation>第 %1 轮开始，全部重新投票</translation>
-    </message>
-    <message>
-        <source>%1 beats %2: same zxid, larger id</source>
-        <translation>%1 胜过 %2：zxid 相同，id 更大</translation>
-    </message>
-    <message>
-        <source>%1 beats %2: larger zxid</source>
-        <translation>%1 胜过 %2：zxid 更大</translation>
-    </message>
-    <message>
-        <source>%1 beats %2: larger epoch</source>
-        <translation>%1 胜过 %2：纪元更大</translation>
-    </message>
-    <message>
-        <source>%1 beats %2: same epoch, larger zxid</source>
-        <translation>%1 胜过 %2：纪元相同，zxid 更大</translation>
-    </message>
-    <message>
-        <source>%1 beats %2: same epoch, same zxid, larger id</source>
-        <translation>%1 胜过 %2：纪元和 zxid 相同，id 更大</translation>
-    </message>
-    <message>
-        <source>Down: %1.</source>
-        <translation>未运行：%1。</translation>
-    </message>
-    <message>
-        <source>Out of its reach: %1.</source>
-        <translation>它无法到达：%1。</translation>
-    </message>
-    <message>
-        <source>It has the largest epoch of those that reach one another.</source>
-        <translation>在互相可达的服务器中，它的纪元最大。</translation>
-    </message>
-    <message>
-        <source>Same epoch: it has the largest zxid of those that reach one another.</source>
-        <translation>纪元相同：在互相可达的服务器中，它的 zxid 最大。</translation>
-    </message>
-    <message>
-        <source>Same epoch, same zxid: it has the largest id of those that reach one another.</source>
-        <translation>纪元和 zxid 相同：在互相可达的服务器中，它的 id 最大。</translation>
-    </message>
-    <message>
         <source>There is no other candidate.</source>
         <translation>没有其他候选者。</translation>
-    </message>
-    <message>
-        <source>A majority follows it.</source>
-        <translation>过半服务器跟随它。</translation>
-    </message>
-    <message>
-        <source>As predicted. Who comes now follows it, whatever its id and zxid.</source>
-        <translation>与预测一致。之后加入的服务器都跟随它，无论 id 和 zxid 多大。</translation>
-    </message>
-    <message>
-        <source>%1 was predicted, but a majority had decided already.</source>
-        <translation>预测的是 %1，但过半服务器此前已经做出决定。</translation>
-    </message>
-    <message>
-        <source>%1 was predicted, but its vote had not reached %2 when the last wait was over.</source>
-        <translation>预测的是 %1，但最后的等待结束时，它的选票还没有到达 %2。</translation>
-    </message>
-    <message>
-        <source>Nobody can lead</source>
-        <translation>无法选出 Leader</translation>
-    </message>
-    <message>
-        <source>%1 of %2 run, %3 are needed.</source>
-        <translation>%2 台中有 %1 台在运行，需要 %3 台。</translation>
-    </message>
-    <message>
-        <source>Enough run, but too few of them hear one another.</source>
-        <translation>运行的服务器足够，但能互相通信的太少。</translation>
-    </message>
-    <message>
-        <source>%1 gets the votes, but too few can reach it.</source>
-        <translation>%1 得到选票，但能到达它的服务器太少。</translation>
-    </message>
-    <message>
-        <source>%1 leads</source>
-        <translation>%1 是 Leader</translation>
-    </message>
-    <message>
-        <source>%1 will lead</source>
-        <translation>%1 将成为 Leader</translation>
     </message>
     <message>
         <source>%1 ms</source>
@@ -5622,197 +5487,287 @@
         <translation>%1 秒</translation>
     </message>
     <message>
-        <source>It asks who leads.</source>
-        <translation>它正在询问谁是 Leader。</translation>
-    </message>
-    <message>
         <source>leader %1   zxid %2   epoch %3   round %4</source>
         <translation>投给 %1   zxid %2   纪元 %3   第 %4 轮</translation>
-    </message>
-    <message>
-        <source>hello</source>
-        <translation>报到</translation>
-    </message>
-    <message>
-        <source>I follow you, and have been in epoch %1.</source>
-        <translation>我跟随你，我所在的纪元是 %1。</translation>
     </message>
     <message>
         <source>epoch %1</source>
         <translation>纪元 %1</translation>
     </message>
     <message>
-        <source>Epoch %1 is to begin.</source>
-        <translation>纪元 %1 即将开始。</translation>
-    </message>
-    <message>
-        <source>taken</source>
-        <translation>已接受</translation>
-    </message>
-    <message>
-        <source>I take the new epoch. My log ends at %1.</source>
-        <translation>我接受新的纪元。我的日志到 %1 为止。</translation>
-    </message>
-    <message>
         <source>diff</source>
         <translation>差异</translation>
-    </message>
-    <message>
-        <source>What you lack follows, up to %1.</source>
-        <translation>接下来是你缺少的部分，直到 %1。</translation>
     </message>
     <message>
         <source>truncate</source>
         <translation>截断</translation>
     </message>
     <message>
-        <source>Cut your log after %1.</source>
-        <translation>截断 %1 之后的日志。</translation>
-    </message>
-    <message>
         <source>snapshot</source>
         <translation>快照</translation>
-    </message>
-    <message>
-        <source>All znodes follow, as of %1.</source>
-        <translation>接下来是全部节点，截至 %1。</translation>
-    </message>
-    <message>
-        <source>all sent</source>
-        <translation>发送完毕</translation>
-    </message>
-    <message>
-        <source>That was all: now I lead epoch %1.</source>
-        <translation>已全部发送：现在我是纪元 %1 的 Leader。</translation>
-    </message>
-    <message>
-        <source>serve</source>
-        <translation>开始服务</translation>
-    </message>
-    <message>
-        <source>You are up to date: serve clients.</source>
-        <translation>你已是最新状态，可以为客户端服务。</translation>
     </message>
     <message>
         <source>ack</source>
         <translation>确认</translation>
     </message>
     <message>
-        <source>%1 is on my disk.</source>
-        <translation>%1 已写入我的磁盘。</translation>
-    </message>
-    <message>
         <source>propose</source>
         <translation>提议</translation>
-    </message>
-    <message>
-        <source>Log %1, and say when it is on your disk.</source>
-        <translation>记录 %1，写入磁盘后告诉我。</translation>
     </message>
     <message>
         <source>commit</source>
         <translation>提交</translation>
     </message>
     <message>
-        <source>A majority has %1: apply it.</source>
-        <translation>过半服务器已有 %1：请应用。</translation>
-    </message>
-    <message>
         <source>inform</source>
         <translation>通知</translation>
-    </message>
-    <message>
-        <source>%1 is committed: apply it.</source>
-        <translation>%1 已提交：请应用。</translation>
     </message>
     <message>
         <source>write</source>
         <translation>写入</translation>
     </message>
     <message>
-        <source>A client of mine wants to write.</source>
-        <translation>我的一个客户端要写入。</translation>
-    </message>
-    <message>
         <source>session</source>
         <translation>会话</translation>
-    </message>
-    <message>
-        <source>Is this session alive?</source>
-        <translation>这个会话还有效吗？</translation>
     </message>
     <message>
         <source>sync</source>
         <translation>同步</translation>
     </message>
     <message>
-        <source>Everything before your sync has been sent.</source>
-        <translation>你的 sync 之前的内容都已发送。</translation>
-    </message>
-    <message>
         <source>ping</source>
         <translation>心跳</translation>
-    </message>
-    <message>
-        <source>I am here.</source>
-        <translation>我还在。</translation>
-    </message>
-    <message>
-        <source>Those that run are no majority in more than half of the groups.</source>
-        <translation>运行中的服务器没能在过半数的组里都达到过半。</translation>
-    </message>
-    <message>
-        <source>Not known</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>These servers do not tell which transactions they have.</source>
-        <translation>这些服务器不透露自己有哪些事务。</translation>
     </message>
     <message>
         <source>1 vote each</source>
         <translation>各得 1 票</translation>
     </message>
     <message>
-        <source>1 vote for %1</source>
-        <translation>1 票投给 %1</translation>
+        <source>Server %1 is already the leader</source>
+        <translation>服务器 %1 已经是 Leader</translation>
     </message>
     <message>
-        <source>%1 votes for %2</source>
-        <translation>%1 票投给 %2</translation>
+        <source>Round %1 started, so all servers vote again</source>
+        <translation>第 %1 轮开始，全部重新投票</translation>
+    </message>
+    <message>
+        <source>Server %1 beats %2: same zxid, larger ID</source>
+        <translation>%1 胜过 %2：zxid 相同，ID 更大</translation>
+    </message>
+    <message>
+        <source>Server %1 beats %2: larger zxid</source>
+        <translation>%1 胜过 %2：zxid 更大</translation>
+    </message>
+    <message>
+        <source>Server %1 beats %2: larger epoch</source>
+        <translation>%1 胜过 %2：纪元更大</translation>
+    </message>
+    <message>
+        <source>Server %1 beats %2: same epoch, larger zxid</source>
+        <translation>%1 胜过 %2：纪元相同，zxid 更大</translation>
+    </message>
+    <message>
+        <source>Server %1 beats %2: same epoch/zxid, larger ID</source>
+        <translation>%1 胜过 %2：纪元和 zxid 相同，ID 更大</translation>
+    </message>
+    <message>
+        <source>Servers down: %1.</source>
+        <translation>未运行的服务器：%1。</translation>
+    </message>
+    <message>
+        <source>Unreachable servers: %1.</source>
+        <translation>无法连通的服务器：%1。</translation>
+    </message>
+    <message>
+        <source>It has the largest epoch among the connected servers.</source>
+        <translation>在互相连通的服务器中，它的纪元最大。</translation>
+    </message>
+    <message>
+        <source>The epochs are tied, and it has the largest zxid among the connected servers.</source>
+        <translation>纪元相同，而在互相连通的服务器中它的 zxid 最大。</translation>
+    </message>
+    <message>
+        <source>The epochs and zxids are tied, and it has the largest ID among the connected servers.</source>
+        <translation>纪元和 zxid 都相同，而在互相连通的服务器中它的 ID 最大。</translation>
+    </message>
+    <message>
+        <source>A majority of the servers follow this leader.</source>
+        <translation>过半服务器跟随这个 Leader。</translation>
+    </message>
+    <message>
+        <source>The prediction was correct. Servers that join later follow this leader, regardless of their ID and zxid.</source>
+        <translation>与预测一致。之后加入的服务器都跟随这个 Leader，无论 ID 和 zxid 多大。</translation>
+    </message>
+    <message>
+        <source>Server %1 was predicted to win, but a majority had already chosen another server.</source>
+        <translation>原本预测服务器 %1 当选，但过半服务器此前已选定了另一台。</translation>
+    </message>
+    <message>
+        <source>Server %1 was predicted to win, but its vote did not reach server %2 before the final wait ended.</source>
+        <translation>原本预测服务器 %1 当选，但最后的等待结束时，它的选票还没有到达服务器 %2。</translation>
+    </message>
+    <message>
+        <source>No leader possible</source>
+        <translation>无法选出 Leader</translation>
+    </message>
+    <message>
+        <source>The running servers do not have a majority in more than half of the groups.</source>
+        <translation>运行中的服务器没能在过半数的组里都达到过半。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running, quorum %3.</source>
+        <translation>%2 台中有 %1 台在运行，法定人数为 %3。</translation>
+    </message>
+    <message>
+        <source>Enough servers are running, but too few can reach each other.</source>
+        <translation>运行的服务器足够，但能互相通信的太少。</translation>
+    </message>
+    <message>
+        <source>Server %1 gets the votes, but too few servers can reach it.</source>
+        <translation>服务器 %1 得到了选票，但能连上它的服务器太少。</translation>
+    </message>
+    <message>
+        <source>Leader: server %1</source>
+        <translation>Leader：服务器 %1</translation>
+    </message>
+    <message>
+        <source>No prediction</source>
+        <translation>无法预测</translation>
+    </message>
+    <message>
+        <source>These servers do not report which transactions they have.</source>
+        <translation>这些服务器不报告自己有哪些事务。</translation>
+    </message>
+    <message>
+        <source>Server %1 will lead</source>
+        <translation>服务器 %1 将当选</translation>
+    </message>
+    <message>
+        <source>quorum %1</source>
+        <translation>法定人数 %1</translation>
+    </message>
+    <message>
+        <source>1 vote for server %1</source>
+        <translation>服务器 %1 得 1 票</translation>
+    </message>
+    <message>
+        <source>%1 votes for server %2</source>
+        <translation>服务器 %2 得 %1 票</translation>
+    </message>
+    <message>
+        <source>The sender asks for the receiver&apos;s vote.</source>
+        <translation>发送方询问接收方投给谁。</translation>
+    </message>
+    <message>
+        <source>join</source>
+        <translation>加入</translation>
+    </message>
+    <message>
+        <source>The sender joins the leader and reports its last accepted epoch, %1.</source>
+        <translation>发送方加入 Leader，并报告自己最近接受的纪元 %1。</translation>
+    </message>
+    <message>
+        <source>The leader proposes epoch %1.</source>
+        <translation>Leader 提议纪元 %1。</translation>
+    </message>
+    <message>
+        <source>ack epoch</source>
+        <translation>确认纪元</translation>
+    </message>
+    <message>
+        <source>The sender accepts the new epoch. Its last zxid is %1.</source>
+        <translation>发送方接受新纪元。它最后的 zxid 是 %1。</translation>
+    </message>
+    <message>
+        <source>The leader sends the missing transactions, up to zxid %1.</source>
+        <translation>Leader 发送缺少的事务，直到 zxid %1。</translation>
+    </message>
+    <message>
+        <source>The receiver must truncate its log after zxid %1.</source>
+        <translation>接收方必须截断 zxid %1 之后的日志。</translation>
+    </message>
+    <message>
+        <source>The leader sends a full snapshot as of zxid %1.</source>
+        <translation>Leader 发送截至 zxid %1 的完整快照。</translation>
+    </message>
+    <message>
+        <source>new leader</source>
+        <translation>新 Leader</translation>
+    </message>
+    <message>
+        <source>The leader of epoch %1 has sent all synchronisation data.</source>
+        <translation>纪元 %1 的 Leader 已发完全部同步数据。</translation>
+    </message>
+    <message>
+        <source>up to date</source>
+        <translation>已同步</translation>
+    </message>
+    <message>
+        <source>The receiver is up to date and can serve clients.</source>
+        <translation>接收方已同步完毕，可以为客户端服务。</translation>
+    </message>
+    <message>
+        <source>The sender has written zxid %1 to disk.</source>
+        <translation>发送方已把 zxid %1 写入磁盘。</translation>
+    </message>
+    <message>
+        <source>The leader proposes zxid %1. The follower must log and acknowledge it.</source>
+        <translation>Leader 提议 zxid %1。Follower 须记入日志并确认。</translation>
+    </message>
+    <message>
+        <source>A majority has logged zxid %1. The follower can apply it.</source>
+        <translation>过半服务器已记录 zxid %1，Follower 可以应用。</translation>
+    </message>
+    <message>
+        <source>Zxid %1 is committed. The observer can apply it.</source>
+        <translation>zxid %1 已提交，观察者可以应用。</translation>
+    </message>
+    <message>
+        <source>The sender forwards a client&apos;s write to the leader.</source>
+        <translation>发送方把客户端的写请求转发给 Leader。</translation>
+    </message>
+    <message>
+        <source>The servers check whether a client session is still valid.</source>
+        <translation>服务器之间核实客户端会话是否仍然有效。</translation>
+    </message>
+    <message>
+        <source>The leader has sent all writes that preceded the sync request.</source>
+        <translation>Leader 已发完 sync 请求之前的全部写入。</translation>
+    </message>
+    <message>
+        <source>This heartbeat shows that the sender is alive.</source>
+        <translation>心跳，表明发送方仍在运行。</translation>
     </message>
 </context>
 <context>
     <name>WrittenFile</name>
     <message>
-        <source>%1 could not be written: %2. Choose another place.</source>
-        <translation>无法写入 %1：%2。请换一个位置。</translation>
+        <source>%1 could not be written: %2. Choose another location.</source>
+        <translation>无法写入 %1：%2。请选择其他位置。</translation>
     </message>
 </context>
 <context>
     <name>Xml</name>
     <message>
-        <source>It is nested too deeply.</source>
-        <translation>嵌套过深。</translation>
+        <source>The value is nested too deeply.</source>
+        <translation>值的嵌套层级过深。</translation>
     </message>
 </context>
 <context>
     <name>viv::AclBelowDialog</name>
     <message>
-        <source>The same ACL for %1 and all below it?</source>
-        <translation>%1 及其下所有节点都用同一个 ACL？</translation>
+        <source>Apply this ACL to %1 and all its descendants?</source>
+        <translation>将此 ACL 应用到 %1 及其所有后代节点？</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Set the ACL of %Ln znodes</source>
+        <translation>
+            <numerusform>设置 %Ln 个节点的 ACL(&amp;S)</numerusform>
+        </translation>
     </message>
     <message>
-        <source>&amp;Set the ACL of 1 znode</source>
-        <translation>设置 1 个节点的 ACL(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Set the ACL of %1 znodes</source>
-        <translation>设置 %1 个节点的 ACL(&amp;S)</translation>
-    </message>
-    <message>
-        <source>New ACL of each: %1.</source>
-        <translation>每个节点的新 ACL：%1。</translation>
+        <source>New ACL: %1.</source>
+        <translation>新的 ACL：%1。</translation>
     </message>
 </context>
 <context>
@@ -5838,40 +5793,8 @@
         <translation>管理</translation>
     </message>
     <message>
-        <source>nothing</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>Everyone may do everything</source>
-        <translation>任何人都可以做任何事</translation>
-    </message>
-    <message>
-        <source>Everyone may read, nobody may change</source>
-        <translation>任何人都可以读取，谁也不能修改</translation>
-    </message>
-    <message>
-        <source>Only this connection&apos;s identities may do everything</source>
-        <translation>只有此连接的身份可以做任何事</translation>
-    </message>
-    <message>
-        <source>Everyone may read, this connection&apos;s identities may do everything</source>
-        <translation>任何人都可以读取，此连接的身份可以做任何事</translation>
-    </message>
-    <message>
         <source>Enter a scheme: world, auth, digest, ip or x509.</source>
         <translation>请输入 scheme：world、auth、digest、ip 或 x509。</translation>
-    </message>
-    <message>
-        <source>The id of world is “anyone”.</source>
-        <translation>world 的 id 是“anyone”。</translation>
-    </message>
-    <message>
-        <source>The id of digest is “user:hash”. “Make a digest” creates it from a user and a password.</source>
-        <translation>digest 的 id 是“user:hash”。“生成摘要”可由用户名和密码生成它。</translation>
-    </message>
-    <message>
-        <source>The id of ip is an address or a network, as in “10.0.0.0/8”.</source>
-        <translation>ip 的 id 是地址或网段，例如“10.0.0.0/8”。</translation>
     </message>
     <message>
         <source>Scheme</source>
@@ -5886,7 +5809,39 @@
         <translation>权限</translation>
     </message>
     <message>
-        <source>In words</source>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Full access for everyone</source>
+        <translation>所有人拥有全部权限</translation>
+    </message>
+    <message>
+        <source>Read-only for everyone</source>
+        <translation>所有人只读</translation>
+    </message>
+    <message>
+        <source>Full access for this connection&apos;s identities only</source>
+        <translation>仅此连接的身份拥有全部权限</translation>
+    </message>
+    <message>
+        <source>Full access for this connection&apos;s identities, read-only for others</source>
+        <translation>此连接的身份拥有全部权限，其他人只读</translation>
+    </message>
+    <message>
+        <source>For the world scheme, the id must be “anyone”.</source>
+        <translation>world scheme 的 id 必须是“anyone”。</translation>
+    </message>
+    <message>
+        <source>For the digest scheme, the id must have the form “user:hash”. Click “Generate digest” to create it from a user name and password.</source>
+        <translation>digest scheme 的 id 必须是“user:hash”形式。单击“生成摘要”可根据用户名和密码生成。</translation>
+    </message>
+    <message>
+        <source>For the ip scheme, the id must be an address or a network, such as “10.0.0.0/8”.</source>
+        <translation>ip scheme 的 id 必须是地址或网段，例如“10.0.0.0/8”。</translation>
+    </message>
+    <message>
+        <source>Description</source>
         <translation>说明</translation>
     </message>
 </context>
@@ -5921,10 +5876,6 @@
         <translation>移除</translation>
     </message>
     <message>
-        <source>Make a di&amp;gest…</source>
-        <translation>生成摘要(&amp;G)…</translation>
-    </message>
-    <message>
         <source>Presets</source>
         <translation>预设</translation>
     </message>
@@ -5937,10 +5888,6 @@
         <translation>使用常用的 ACL (Alt+P)</translation>
     </message>
     <message>
-        <source>Apply to all &amp;below too…</source>
-        <translation>同时应用到下级节点(&amp;B)…</translation>
-    </message>
-    <message>
         <source>D&amp;iscard</source>
         <translation>放弃(&amp;I)</translation>
     </message>
@@ -5949,24 +5896,8 @@
         <translation>应用(&amp;A)</translation>
     </message>
     <message>
-        <source>Somebody else has changed this ACL meanwhile. “Apply” shows both versions.</source>
-        <translation>此 ACL 已被他人修改。单击“应用”可查看两个版本。</translation>
-    </message>
-    <message>
         <source>Read-only connection.</source>
         <translation>只读连接。</translation>
-    </message>
-    <message>
-        <source>With the ACL on the server, this connection (%1) may: %2.</source>
-        <translation>按服务器上的 ACL，此连接（%1）可以：%2。</translation>
-    </message>
-    <message>
-        <source>without an identity</source>
-        <translation>无身份</translation>
-    </message>
-    <message>
-        <source>Make a digest</source>
-        <translation>生成摘要</translation>
     </message>
     <message>
         <source>&amp;User</source>
@@ -5981,16 +5912,40 @@
         <translation>Id(&amp;I)</translation>
     </message>
     <message>
-        <source>Us&amp;e it</source>
-        <translation>使用(&amp;E)</translation>
-    </message>
-    <message>
         <source>Change the ACL of this znode?</source>
         <translation>要更改此节点的 ACL 吗？</translation>
     </message>
     <message>
         <source>Apply ACL</source>
         <translation>应用 ACL</translation>
+    </message>
+    <message>
+        <source>&amp;Generate digest…</source>
+        <translation>生成摘要(&amp;G)…</translation>
+    </message>
+    <message>
+        <source>Apply to su&amp;btree…</source>
+        <translation>应用到子树(&amp;B)…</translation>
+    </message>
+    <message>
+        <source>Another client has changed this ACL. Click “Apply” to compare both versions.</source>
+        <translation>其他客户端已修改此 ACL。单击“应用”可比较两个版本。</translation>
+    </message>
+    <message>
+        <source>Current permissions of this connection (%1): %2.</source>
+        <translation>此连接（%1）当前的权限：%2。</translation>
+    </message>
+    <message>
+        <source>not authenticated</source>
+        <translation>未认证</translation>
+    </message>
+    <message>
+        <source>Generate a digest</source>
+        <translation>生成摘要</translation>
+    </message>
+    <message>
+        <source>Us&amp;e this id</source>
+        <translation>使用此 id(&amp;E)</translation>
     </message>
 </context>
 <context>
@@ -6012,24 +5967,24 @@
         <translation>路径 (Ctrl+L)</translation>
     </message>
     <message>
-        <source>Path of the open znode</source>
-        <translation>当前节点的路径</translation>
-    </message>
-    <message>
         <source>Matching znodes</source>
         <translation>匹配的节点</translation>
     </message>
     <message>
-        <source>No bookmarks yet: set one with Ctrl+D</source>
-        <translation>还没有书签：用 Ctrl+D 添加</translation>
-    </message>
-    <message>
-        <source>The chroot of this connection: the path begins below it</source>
-        <translation>此连接的 chroot：路径从它下面开始</translation>
-    </message>
-    <message>
         <source>Remove the bookmark (Ctrl+D)</source>
         <translation>移除书签 (Ctrl+D)</translation>
+    </message>
+    <message>
+        <source>Path of the current znode</source>
+        <translation>当前节点的路径</translation>
+    </message>
+    <message>
+        <source>No bookmarks yet. Press Ctrl+D to add one.</source>
+        <translation>还没有书签。按 Ctrl+D 添加。</translation>
+    </message>
+    <message>
+        <source>The chroot of this connection. Paths are relative to it.</source>
+        <translation>此连接的 chroot。所有路径都相对于它。</translation>
     </message>
 </context>
 <context>
@@ -6041,10 +5996,6 @@
     <message>
         <source>Authenticate</source>
         <translation>认证</translation>
-    </message>
-    <message>
-        <source>The ACL of %1 does not let this connection in. Enter a user and password that it names. They hold for this session.</source>
-        <translation>%1 的 ACL 不允许此连接访问。请输入 ACL 中列出的用户和密码，它们在本次会话中有效。</translation>
     </message>
     <message>
         <source>&amp;User</source>
@@ -6059,19 +6010,23 @@
         <translation>取消</translation>
     </message>
     <message>
-        <source>The server did not accept this identity: %1</source>
-        <translation>服务器不接受此身份：%1</translation>
+        <source>The ACL of %1 denies access to this connection. Enter the name and password of a user that the ACL lists. The credentials are valid for this session.</source>
+        <translation>%1 的 ACL 拒绝此连接访问。请输入 ACL 中列出的用户的用户名和密码。凭据在本次会话中有效。</translation>
+    </message>
+    <message>
+        <source>The server rejected these credentials: %1</source>
+        <translation>服务器拒绝了此凭据：%1</translation>
     </message>
 </context>
 <context>
     <name>viv::BackgroundLabs</name>
     <message>
-        <source>“%1” could not be left running. %2</source>
-        <translation>无法让“%1”继续运行。%2</translation>
+        <source>Could not keep lab “%1” running in the background. %2</source>
+        <translation>无法让实验集群“%1”在后台继续运行。%2</translation>
     </message>
     <message>
-        <source>This needs the program viv, which is not installed.</source>
-        <translation>这需要程序 viv，但它没有安装。</translation>
+        <source>This requires the viv command-line program, which was not found.</source>
+        <translation>此操作需要命令行程序 viv，但未找到该程序。</translation>
     </message>
 </context>
 <context>
@@ -6087,37 +6042,37 @@
 </context>
 <context>
     <name>viv::BranchReader</name>
-    <message>
-        <source>Left out, because they belong to their sessions: %1 ephemerals.</source>
-        <translation>未包含临时节点 %1 个：它们属于各自的会话。</translation>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes are skipped, because they belong to their sessions.</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个临时节点，因为它们属于各自的会话。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are skipped, because they could not be read. %1</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个无法读取的节点。%1</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Left out, because they could not be read: %1. %2</source>
-        <translation>未包含无法读取的节点 %1 个。%2</translation>
+        <source>The values total more than %1. Choose a smaller subtree.</source>
+        <translation>值的总大小超过 %1。请选择较小的子树。</translation>
     </message>
     <message>
-        <source>The values take more than %1 together: choose a smaller branch.</source>
-        <translation>这些值合计超过 %1：请选择较小的子树。</translation>
+        <source>The operation was stopped. Nothing was changed.</source>
+        <translation>操作已停止，未做任何更改。</translation>
     </message>
     <message>
-        <source>Stopped; nothing was changed.</source>
-        <translation>已停止；没有做任何更改。</translation>
+        <source>There are more than %1 znodes. Choose a smaller subtree.</source>
+        <translation>节点数超过 %1 个。请选择较小的子树。</translation>
     </message>
     <message>
-        <source>There are more than %1 znodes: choose a smaller branch.</source>
-        <translation>节点超过 %1 个：请选择较小的子树。</translation>
-    </message>
-    <message>
-        <source>There is nothing to copy: ephemerals belong to their sessions.</source>
-        <translation>没有可复制的内容：临时节点属于各自的会话。</translation>
+        <source>There is nothing to copy, because ephemeral znodes cannot be copied.</source>
+        <translation>没有可复制的内容，因为临时节点无法复制。</translation>
     </message>
 </context>
 <context>
     <name>viv::Browser</name>
-    <message>
-        <source>Pending changes committed: %1.</source>
-        <translation>已提交更改 %1 项。</translation>
-    </message>
     <message>
         <source>PRODUCTION · %1 · unlocked %2</source>
         <translation>生产环境 · %1 · 已解锁，%2</translation>
@@ -6126,13 +6081,19 @@
         <source>PRODUCTION · %1</source>
         <translation>生产环境 · %1</translation>
     </message>
+    <message numerus="yes">
+        <source>Committed %Ln changes.</source>
+        <translation>
+            <numerusform>已提交 %Ln 项更改。</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>The chroot %1 does not exist on this ensemble. Give the chroot once, after the last host: a:2181,b:2181/chroot</source>
+        <source>The chroot %1 does not exist on this ensemble. Specify the chroot only once, after the last host: a:2181,b:2181/chroot</source>
         <translation>此集群上不存在 chroot %1。chroot 只需在最后一个主机之后写一次：a:2181,b:2181/chroot</translation>
     </message>
     <message>
-        <source>The chroot %1 does not exist on this ensemble, so there is nothing to show. Connect without it to see the whole tree, and to create it there.</source>
-        <translation>此集群上不存在 chroot %1，因此没有可显示的内容。去掉 chroot 再连接，就能看到整棵树，并在那里创建它。</translation>
+        <source>The chroot %1 does not exist on this ensemble. Connect without the chroot to see the whole tree or to create that znode.</source>
+        <translation>此集群上不存在 chroot %1。请去掉 chroot 再连接，以查看整棵树或创建该节点。</translation>
     </message>
 </context>
 <context>
@@ -6150,20 +6111,12 @@
         <translation>%1（已过期）</translation>
     </message>
     <message>
-        <source>%1 (%2 days left)</source>
-        <translation>%1（还剩 %2 天）</translation>
-    </message>
-    <message>
         <source>Certificate</source>
         <translation>证书</translation>
     </message>
     <message>
         <source>Chain of %1 certificates</source>
         <translation>证书链，共 %1 张</translation>
-    </message>
-    <message>
-        <source>Certificates, from the server&apos;s own to its authority&apos;s</source>
-        <translation>各级证书，从服务器自身的到颁发机构的</translation>
     </message>
     <message>
         <source>%1. %2</source>
@@ -6176,10 +6129,6 @@
     <message>
         <source>Value</source>
         <translation>值</translation>
-    </message>
-    <message>
-        <source>Fields of the certificate</source>
-        <translation>证书的字段</translation>
     </message>
     <message>
         <source>&amp;Copy as PEM</source>
@@ -6198,20 +6147,8 @@
         <translation>颁发者</translation>
     </message>
     <message>
-        <source>%1 (itself)</source>
-        <translation>%1（自签名）</translation>
-    </message>
-    <message>
         <source>Issued to</source>
         <translation>适用于</translation>
-    </message>
-    <message>
-        <source>only the name in the subject</source>
-        <translation>仅主体中的名称</translation>
-    </message>
-    <message>
-        <source>Valid</source>
-        <translation>有效期</translation>
     </message>
     <message>
         <source>SHA-256 fingerprint</source>
@@ -6230,16 +6167,42 @@
         <translation>签名</translation>
     </message>
     <message>
-        <source>Authority</source>
-        <translation>颁发机构</translation>
-    </message>
-    <message>
-        <source>yes: it may sign others</source>
-        <translation>是：可以签发其他证书</translation>
-    </message>
-    <message>
         <source>no</source>
         <translation>否</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (expires in %Ln days)</source>
+        <translation>
+            <numerusform>%1（%Ln 天后过期）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Certificate chain, starting with the server&apos;s certificate</source>
+        <translation>证书链，从服务器证书开始</translation>
+    </message>
+    <message>
+        <source>Certificate fields</source>
+        <translation>证书的字段</translation>
+    </message>
+    <message>
+        <source>%1 (self-signed)</source>
+        <translation>%1（自签名）</translation>
+    </message>
+    <message>
+        <source>only the name in the Subject field</source>
+        <translation>仅“主体”字段中的名称</translation>
+    </message>
+    <message>
+        <source>Validity</source>
+        <translation>有效期</translation>
+    </message>
+    <message>
+        <source>Certificate authority</source>
+        <translation>证书颁发机构</translation>
+    </message>
+    <message>
+        <source>yes, it can sign other certificates</source>
+        <translation>是，可以签发其他证书</translation>
     </message>
 </context>
 <context>
@@ -6273,40 +6236,12 @@
         <translation>历史</translation>
     </message>
     <message>
-        <source>Changes made here</source>
-        <translation>在此所做的更改</translation>
-    </message>
-    <message>
         <source>Com&amp;pare…</source>
         <translation>比较(&amp;P)…</translation>
     </message>
     <message>
         <source>U&amp;ndo</source>
         <translation>撤销(&amp;N)</translation>
-    </message>
-    <message>
-        <source>C&amp;ommit all %1</source>
-        <translation>全部提交，共 %1 项(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Restore what was there before, unless somebody has changed it since</source>
-        <translation>恢复到更改之前，除非之后有人改过</translation>
-    </message>
-    <message>
-        <source>This connection is read-only, so there are no changes to collect.</source>
-        <translation>此连接是只读的，因此没有可收集的更改。</translation>
-    </message>
-    <message>
-        <source>Changes that you add to the pending ones appear here, to be committed together.</source>
-        <translation>加入待提交的更改会列在这里，以便一起提交。</translation>
-    </message>
-    <message>
-        <source>%1 before this change, and now</source>
-        <translation>%1：这次更改之前与现在</translation>
-    </message>
-    <message>
-        <source>Pending change of %1</source>
-        <translation>%1 的待提交更改</translation>
     </message>
     <message>
         <source>Your changes on this connection appear here, and can be undone for %1 days.</source>
@@ -6316,16 +6251,40 @@
         <source>Your changes on this connection appear here, and can be undone until you close it.</source>
         <translation>你在此连接上所做的更改会显示在这里，关闭连接前可以撤销。</translation>
     </message>
+    <message>
+        <source>Change history</source>
+        <translation>更改历史</translation>
+    </message>
+    <message>
+        <source>C&amp;ommit (%1)</source>
+        <translation>提交 %1 项(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Restore the previous state, unless the znode has changed again</source>
+        <translation>恢复之前的状态，除非该节点又被修改过</translation>
+    </message>
+    <message>
+        <source>This connection is read-only, so it cannot have pending changes.</source>
+        <translation>此连接是只读的，因此不会有待提交的更改。</translation>
+    </message>
+    <message>
+        <source>Pending changes appear here, and are committed together in one transaction.</source>
+        <translation>待提交的更改会显示在这里，并在一个事务中一起提交。</translation>
+    </message>
+    <message>
+        <source>%1: previous and current value</source>
+        <translation>%1：之前的值与当前值</translation>
+    </message>
+    <message>
+        <source>Pending change to %1</source>
+        <translation>%1 的待提交更改</translation>
+    </message>
 </context>
 <context>
     <name>viv::CommandPalette</name>
     <message>
         <source>Commands</source>
         <translation>命令</translation>
-    </message>
-    <message>
-        <source>An action, a connection, a znode, or a path</source>
-        <translation>操作、连接、节点或路径</translation>
     </message>
     <message>
         <source>Command</source>
@@ -6336,12 +6295,16 @@
         <translation>匹配项</translation>
     </message>
     <message>
-        <source>Enter goes to %1.</source>
-        <translation>按 Enter 前往 %1。</translation>
-    </message>
-    <message>
         <source>Nothing matches “%1”. To go to a znode, type its path, which begins with /. Ctrl+Shift+F searches all znodes.</source>
         <translation>没有与“%1”匹配的项。要前往某个节点，请输入以 / 开头的路径。Ctrl+Shift+F 可搜索所有节点。</translation>
+    </message>
+    <message>
+        <source>Search for an action, connection, znode or path</source>
+        <translation>搜索操作、连接、节点或路径</translation>
+    </message>
+    <message>
+        <source>Press Enter to go to %1.</source>
+        <translation>按 Enter 前往 %1。</translation>
     </message>
 </context>
 <context>
@@ -6354,36 +6317,34 @@
 <context>
     <name>viv::CommitDialog</name>
     <message>
-        <source>%1 znodes</source>
-        <translation>%1 个节点</translation>
-    </message>
-    <message>
-        <source>Commit, and delete %1?</source>
-        <translation>提交，并删除 %1？</translation>
-    </message>
-    <message>
-        <source>C&amp;ommit, and delete 1 znode</source>
-        <translation>提交，并删除 1 个节点(&amp;O)</translation>
-    </message>
-    <message>
-        <source>C&amp;ommit, and delete %1 znodes</source>
-        <translation>提交，并删除 %1 个节点(&amp;O)</translation>
-    </message>
-    <message>
         <source>Commit the pending changes?</source>
         <translation>提交待提交的更改？</translation>
     </message>
-    <message>
-        <source>C&amp;ommit 1 change</source>
-        <translation>提交 1 项更改(&amp;O)</translation>
+    <message numerus="yes">
+        <source>C&amp;ommit %Ln changes</source>
+        <translation>
+            <numerusform>提交 %Ln 项更改(&amp;O)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes</source>
+        <translation>
+            <numerusform>%Ln 个节点</numerusform>
+        </translation>
     </message>
     <message>
-        <source>C&amp;ommit %1 changes</source>
-        <translation>提交 %1 项更改(&amp;O)</translation>
+        <source>Commit the changes and delete %1?</source>
+        <translation>提交更改并删除 %1？</translation>
+    </message>
+    <message numerus="yes">
+        <source>C&amp;ommit and delete %Ln znodes</source>
+        <translation>
+            <numerusform>提交并删除 %Ln 个节点(&amp;O)</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Also written in the same transaction: %1.</source>
-        <translation>同一事务中还将写入：%1。</translation>
+        <source>The same transaction also writes: %1.</source>
+        <translation>同一事务还将写入：%1。</translation>
     </message>
 </context>
 <context>
@@ -6393,54 +6354,34 @@
         <translation>最近一分钟的每秒提交数</translation>
     </message>
     <message>
-        <source>Commits per second appear here once the lab runs.</source>
+        <source>Commits per second appear here while the lab is running.</source>
         <translation>实验集群运行后，这里会显示每秒提交数。</translation>
     </message>
     <message>
-        <source>Transactions that the lab committed, per second.</source>
+        <source>The number of transactions that the lab commits per second.</source>
         <translation>实验集群每秒提交的事务数。</translation>
     </message>
 </context>
 <context>
     <name>viv::Comparison</name>
     <message>
-        <source>What happened in the other recording</source>
-        <translation>另一个录制的过程</translation>
-    </message>
-    <message>
-        <source>End the comparison</source>
-        <translation>结束对照</translation>
-    </message>
-    <message>
         <source>Compared with %1</source>
-        <translation>与 %1 对照</translation>
+        <translation>与 %1 对比</translation>
+    </message>
+    <message>
+        <source>Timeline of the second recording</source>
+        <translation>第二个录制文件的时间线</translation>
+    </message>
+    <message>
+        <source>Close the comparison</source>
+        <translation>关闭对比</translation>
     </message>
 </context>
 <context>
     <name>viv::ConflictDialog</name>
     <message>
-        <source>%1 was changed by somebody else</source>
-        <translation>%1 已被他人修改</translation>
-    </message>
-    <message>
-        <source>%1 was deleted and created again since you read it. Its versions begin at 0 again. Nothing has been written yet.</source>
-        <translation>您读取之后，%1 被删除并重新创建，版本重新从 0 开始。目前还没有写入任何内容。</translation>
-    </message>
-    <message>
-        <source>You read version %1 of the ACL of %2. Since then it has become version %3. Nothing has been written yet.</source>
-        <translation>您读取的是 %2 的 ACL 的版本 %1，之后它已变为版本 %3。目前还没有写入任何内容。</translation>
-    </message>
-    <message>
-        <source>You read version %1 of %2. Since then it has become version %3, at %4. Nothing has been written yet.</source>
-        <translation>您读取的是 %2 的版本 %1，之后它在 %4 变为版本 %3。目前还没有写入任何内容。</translation>
-    </message>
-    <message>
         <source>Version %1 of the deleted znode</source>
         <translation>已删除节点的版本 %1</translation>
-    </message>
-    <message>
-        <source>Version %1, where both started</source>
-        <translation>版本 %1，双方的起点</translation>
     </message>
     <message>
         <source>&amp;Discard mine, take theirs</source>
@@ -6449,14 +6390,6 @@
     <message>
         <source>&amp;Overwrite version %1</source>
         <translation>覆盖版本 %1(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Keep editing mine</source>
-        <translation>继续编辑我的(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Nothing is written, and saving asks again</source>
-        <translation>不写入任何内容，下次保存时再询问</translation>
     </message>
     <message>
         <source>Edit the &amp;merged text</source>
@@ -6471,18 +6404,6 @@
         <translation>对方的，版本 %1</translation>
     </message>
     <message>
-        <source>Merged, without a conflict</source>
-        <translation>已合并，没有冲突</translation>
-    </message>
-    <message>
-        <source>Merged; choose where both changed the same lines</source>
-        <translation>已合并；双方都改过的行请选择</translation>
-    </message>
-    <message>
-        <source>The merged text</source>
-        <translation>合并后的文本</translation>
-    </message>
-    <message>
         <source>Choose…</source>
         <translation>请选择…</translation>
     </message>
@@ -6495,47 +6416,79 @@
         <translation>先我的，后对方的</translation>
     </message>
     <message>
-        <source>As it was</source>
-        <translation>保持原样</translation>
-    </message>
-    <message>
         <source>Conflict &amp;%1</source>
         <translation>冲突 &amp;%1</translation>
-    </message>
-    <message>
-        <source>What to take for conflict %1</source>
-        <translation>冲突 %1 采用什么</translation>
-    </message>
-    <message>
-        <source>Conflicts left: %1</source>
-        <translation>剩余冲突：%1</translation>
     </message>
     <message>
         <source>Merge and &amp;save</source>
         <translation>合并并保存(&amp;S)</translation>
     </message>
     <message>
-        <source>Save the merged value. If it changes again without a conflict, merge and retry.</source>
-        <translation>保存合并后的值。如果它再次变化且没有冲突，则合并后重试。</translation>
-    </message>
-    <message>
         <source>Merged; choose a value for each key that both sides changed</source>
         <translation>已合并；请为双方都修改过的每个键选择一个值</translation>
+    </message>
+    <message>
+        <source>%1 was changed by another client</source>
+        <translation>%1 已被其他客户端修改</translation>
+    </message>
+    <message>
+        <source>%1 was deleted and recreated after you read it, so its version has restarted at 0. Your changes have not been saved.</source>
+        <translation>在你读取之后，%1 被删除并重新创建，版本已从 0 重新开始。你的更改尚未保存。</translation>
+    </message>
+    <message>
+        <source>You edited version %1 of the ACL of %2, but the server now has version %3. Your changes have not been saved.</source>
+        <translation>你编辑的是 %2 的 ACL 版本 %1，但服务器上现在是版本 %3。你的更改尚未保存。</translation>
+    </message>
+    <message>
+        <source>You edited version %1 of %2, but the server now has version %3, written at %4. Your changes have not been saved.</source>
+        <translation>你编辑的是 %2 的版本 %1，但服务器上现在是 %4 写入的版本 %3。你的更改尚未保存。</translation>
+    </message>
+    <message>
+        <source>Original, version %1</source>
+        <translation>原始值，版本 %1</translation>
+    </message>
+    <message>
+        <source>&amp;Keep editing</source>
+        <translation>继续编辑(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Close without saving. This dialog opens again when you save.</source>
+        <translation>关闭而不保存。下次保存时会再次打开此对话框。</translation>
+    </message>
+    <message>
+        <source>Save the merged value. If the znode changes again, merge and retry automatically unless there is a conflict.</source>
+        <translation>保存合并后的值。如果节点再次变化，只要没有冲突就自动合并并重试。</translation>
+    </message>
+    <message>
+        <source>Merged without conflicts</source>
+        <translation>已合并，没有冲突</translation>
+    </message>
+    <message>
+        <source>Merged; choose a version for the lines that both sides changed</source>
+        <translation>已合并；请为双方都修改过的行选择一个版本</translation>
+    </message>
+    <message>
+        <source>Merged text</source>
+        <translation>合并后的文本</translation>
+    </message>
+    <message>
+        <source>Original</source>
+        <translation>原始值</translation>
+    </message>
+    <message>
+        <source>Resolution of conflict %1</source>
+        <translation>冲突 %1 的解决方式</translation>
+    </message>
+    <message>
+        <source>Unresolved conflicts: %1</source>
+        <translation>未解决的冲突：%1</translation>
     </message>
 </context>
 <context>
     <name>viv::ConnectDialog</name>
     <message>
-        <source>&amp;Keep its passwords in the system&apos;s keychain</source>
-        <translation>把密码保存在系统钥匙串中(&amp;K)</translation>
-    </message>
-    <message>
         <source>Connect to ZooKeeper</source>
         <translation>连接到 ZooKeeper</translation>
-    </message>
-    <message>
-        <source>Parts of the connection</source>
-        <translation>连接的各部分</translation>
     </message>
     <message>
         <source>&amp;General</source>
@@ -6554,10 +6507,6 @@
         <translation>SSH 隧道(&amp;T)</translation>
     </message>
     <message>
-        <source>Passwords are never written to a file. Without a keychain, you are asked for them each time.</source>
-        <translation>密码绝不会写入文件。没有钥匙串时，每次都会询问密码。</translation>
-    </message>
-    <message>
         <source>Connect</source>
         <translation>连接</translation>
     </message>
@@ -6566,20 +6515,8 @@
         <translation>仅保存(&amp;S)</translation>
     </message>
     <message>
-        <source>Save it without connecting</source>
-        <translation>保存但不连接</translation>
-    </message>
-    <message>
         <source>&amp;Diagnose…</source>
         <translation>诊断(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>Try each step, and see which one fails</source>
-        <translation>逐步尝试，看哪一步失败</translation>
-    </message>
-    <message>
-        <source>Take the hosts from a zoo.cfg</source>
-        <translation>从 zoo.cfg 读取主机</translation>
     </message>
     <message>
         <source>&amp;Hosts</source>
@@ -6592,10 +6529,6 @@
     <message>
         <source>Session time&amp;out</source>
         <translation>会话超时(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Ki&amp;nd</source>
-        <translation>类别(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Save as</source>
@@ -6626,18 +6559,6 @@
         <translation> s</translation>
     </message>
     <message>
-        <source>Kind</source>
-        <translation>类别</translation>
-    </message>
-    <message>
-        <source>&amp;Read-only: nothing can be changed over this connection</source>
-        <translation>只读：不能通过此连接修改任何内容(&amp;R)</translation>
-    </message>
-    <message>
-        <source>a name, to find it again</source>
-        <translation>便于再次找到的名称</translation>
-    </message>
-    <message>
         <source>Save as</source>
         <translation>保存为</translation>
     </message>
@@ -6656,38 +6577,6 @@
     <message>
         <source>Colour</source>
         <translation>颜色</translation>
-    </message>
-    <message>
-        <source>These are servers of “%1”, %2</source>
-        <translation>这些是“%1”的服务器，%2</translation>
-    </message>
-    <message>
-        <source>%1: nothing can be changed while “Read-only” is on.</source>
-        <translation>%1：“只读”打开时不能修改任何内容。</translation>
-    </message>
-    <message>
-        <source>%1: what you change here is changed there, too.</source>
-        <translation>%1：在这里所做的修改在那里同样生效。</translation>
-    </message>
-    <message>
-        <source>ZooKeeper&apos;s configuration (*.cfg);;All files (*)</source>
-        <translation>ZooKeeper 配置 (*.cfg);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>The chroot is not a path: %1</source>
-        <translation>chroot 不是路径：%1</translation>
-    </message>
-    <message>
-        <source>The key is encrypted: give its password, on the page TLS.</source>
-        <translation>密钥已加密：请在 TLS 页输入它的密码。</translation>
-    </message>
-    <message>
-        <source>given after the hosts</source>
-        <translation>已写在主机之后</translation>
-    </message>
-    <message>
-        <source>none: the whole tree</source>
-        <translation>无：整棵树</translation>
     </message>
     <message>
         <source>&amp;Identities (%1)</source>
@@ -6741,6 +6630,74 @@
         <source>The saved connections cannot be read, so these may be production servers.</source>
         <translation>无法读取已保存的连接，因此这些可能是生产环境的服务器。</translation>
     </message>
+    <message>
+        <source>&amp;Keep passwords in the system keychain</source>
+        <translation>把密码保存在系统钥匙串中(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Connection settings</source>
+        <translation>连接设置</translation>
+    </message>
+    <message>
+        <source>Passwords are never written to a file. Without a keychain, you must enter them each time you connect.</source>
+        <translation>密码绝不会写入文件。如果没有钥匙串，每次连接时都需要输入密码。</translation>
+    </message>
+    <message>
+        <source>Save the connection without connecting</source>
+        <translation>保存但不连接</translation>
+    </message>
+    <message>
+        <source>Test the connection step by step to find the cause of a failure</source>
+        <translation>逐步测试连接，找出失败的原因</translation>
+    </message>
+    <message>
+        <source>Read the hosts from a zoo.cfg file</source>
+        <translation>从 zoo.cfg 读取主机</translation>
+    </message>
+    <message>
+        <source>E&amp;nvironment</source>
+        <translation>环境(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>环境</translation>
+    </message>
+    <message>
+        <source>&amp;Read-only: block all writes on this connection</source>
+        <translation>只读：禁止通过此连接写入(&amp;R)</translation>
+    </message>
+    <message>
+        <source>enter a name to save this connection</source>
+        <translation>输入名称即可保存此连接</translation>
+    </message>
+    <message>
+        <source>These servers belong to the saved connection “%1” (%2). Writes are blocked while “Read-only” is on.</source>
+        <translation>这些服务器属于已保存的连接“%1”（%2）。启用“只读”时禁止写入。</translation>
+    </message>
+    <message>
+        <source>These servers belong to the saved connection “%1” (%2). Your changes will affect its data.</source>
+        <translation>这些服务器属于已保存的连接“%1”（%2）。您的更改会影响它的数据。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper configuration (*.cfg);;All files (*)</source>
+        <translation>ZooKeeper 配置 (*.cfg);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>The chroot is not a valid path: %1</source>
+        <translation>chroot 不是有效的路径：%1</translation>
+    </message>
+    <message>
+        <source>The key is encrypted. Enter its password on the TLS tab.</source>
+        <translation>密钥已加密。请在 TLS 标签页中输入密码。</translation>
+    </message>
+    <message>
+        <source>already set in the Hosts field</source>
+        <translation>已在“主机”中指定</translation>
+    </message>
+    <message>
+        <source>none (show the whole tree)</source>
+        <translation>无（显示整棵树）</translation>
+    </message>
 </context>
 <context>
     <name>viv::ConnectionTabs</name>
@@ -6751,10 +6708,6 @@
     <message>
         <source>Close this connection (Ctrl+W)</source>
         <translation>关闭此连接 (Ctrl+W)</translation>
-    </message>
-    <message>
-        <source>This is the same ensemble as “%1” (%2), so this connection is treated in the same way.</source>
-        <translation>这与“%1”（%2）是同一个集群，因此对此连接采取相同的保护。</translation>
     </message>
     <message>
         <source>%1 (production)</source>
@@ -6773,20 +6726,24 @@
         <translation>编辑(&amp;E)…</translation>
     </message>
     <message>
-        <source>&amp;Edit, or save under a name…</source>
-        <translation>编辑，或命名保存(&amp;E)…</translation>
-    </message>
-    <message>
         <source>&amp;Diagnose…</source>
         <translation>诊断(&amp;D)…</translation>
     </message>
     <message>
-        <source>Certificate of the &amp;server…</source>
-        <translation>服务器证书(&amp;S)…</translation>
-    </message>
-    <message>
         <source>&amp;Close</source>
         <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>This is the same ensemble as “%1” (%2), so the same write protection applies to this connection.</source>
+        <translation>这与“%1”（%2）是同一个集群，因此对此连接采取相同的保护。</translation>
+    </message>
+    <message>
+        <source>&amp;Edit or save…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Server certificate…</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -6816,16 +6773,16 @@
         <translation>只读</translation>
     </message>
     <message>
-        <source>not locked</source>
-        <translation>未锁定</translation>
+        <source>writable</source>
+        <translation>可写</translation>
     </message>
     <message>
-        <source>Choose the certificate of the key, too.</source>
-        <translation>请同时选择密钥对应的证书。</translation>
+        <source>Choose the client certificate that belongs to this key.</source>
+        <translation>请选择与此密钥对应的客户端证书。</translation>
     </message>
     <message>
-        <source>Enter the machine that the SSH tunnel goes through.</source>
-        <translation>请输入 SSH 隧道经过的机器。</translation>
+        <source>Enter the SSH host for the tunnel.</source>
+        <translation>请输入隧道的 SSH 主机。</translation>
     </message>
 </context>
 <context>
@@ -6837,10 +6794,6 @@
     <message>
         <source>CONNECTIONS</source>
         <translation>连接</translation>
-    </message>
-    <message>
-        <source>Connect, and save the connection under a name</source>
-        <translation>连接，并命名保存该连接</translation>
     </message>
     <message>
         <source>Connections that you save appear here.</source>
@@ -6863,10 +6816,6 @@
         <translation>创建副本…</translation>
     </message>
     <message>
-        <source>%1, copy</source>
-        <translation>%1 的副本</translation>
-    </message>
-    <message>
         <source>Diagnose…</source>
         <translation>诊断…</translation>
     </message>
@@ -6874,28 +6823,36 @@
         <source>Remove</source>
         <translation>移除</translation>
     </message>
+    <message>
+        <source>Add a connection</source>
+        <translation>添加连接</translation>
+    </message>
+    <message>
+        <source>%1 (copy)</source>
+        <translation>%1 的副本</translation>
+    </message>
 </context>
 <context>
     <name>viv::Connector</name>
     <message>
-        <source>Enter the passwords: %1.</source>
-        <translation>请输入密码：%1。</translation>
-    </message>
-    <message>
-        <source>These passwords were saved for “%1”, without its hosts. Check the hosts before you send them.</source>
-        <translation>这些密码是为“%1”保存的，但没有记录主机。发送之前请核对主机。</translation>
-    </message>
-    <message>
-        <source>This system has no keychain, so you are asked for the passwords each time.</source>
-        <translation>此系统没有钥匙串，因此每次都会询问密码。</translation>
-    </message>
-    <message>
-        <source>The passwords could not be saved, so you are asked for them each time: %1.</source>
-        <translation>无法保存密码，因此每次都会询问：%1。</translation>
-    </message>
-    <message>
         <source>the server&apos;s certificate</source>
         <translation>服务器的证书</translation>
+    </message>
+    <message>
+        <source>Cannot read the saved passwords: %1. Enter them to connect.</source>
+        <translation>无法读取已保存的密码：%1。请输入密码以连接。</translation>
+    </message>
+    <message>
+        <source>An older version saved these passwords for “%1” without recording the hosts. Check the hosts before you connect.</source>
+        <translation>这些密码是旧版本为“%1”保存的，没有记录对应的主机。请在连接前核对主机。</translation>
+    </message>
+    <message>
+        <source>This system has no keychain, so you must enter the passwords each time you connect.</source>
+        <translation>此系统没有钥匙串，因此每次连接时都需要输入密码。</translation>
+    </message>
+    <message>
+        <source>The passwords could not be saved: %1. You must enter them each time you connect.</source>
+        <translation>无法保存密码：%1。每次连接时都需要输入密码。</translation>
     </message>
 </context>
 <context>
@@ -6937,22 +6894,6 @@
         <translation>无法连接到“%1”：%2</translation>
     </message>
     <message>
-        <source>The lab “%1” exists already, with %2 servers instead of %3. Add or remove servers in its menu, or make another lab with --lab NAME.</source>
-        <translation>实验集群“%1”已存在，有 %2 台服务器，而不是 %3 台。请在它的菜单中添加或移除服务器，或用 --lab NAME 新建一个实验集群。</translation>
-    </message>
-    <message>
-        <source>Another process runs this lab, so it goes on when this window is closed.</source>
-        <translation>此实验集群由另一个进程运行，因此关闭此窗口后它会继续运行。</translation>
-    </message>
-    <message>
-        <source>These servers belong to “%1” (%2), so this connection is treated in the same way.</source>
-        <translation>这些服务器属于“%1”（%2），因此对此连接采取相同的保护。</translation>
-    </message>
-    <message>
-        <source>Moving the labs into the background…</source>
-        <translation>正在把实验集群移到后台…</translation>
-    </message>
-    <message>
         <source>Stopping the labs. Their data is kept.</source>
         <translation>正在停止实验集群。数据会保留。</translation>
     </message>
@@ -6969,16 +6910,8 @@
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Connect to finish it or to roll it back.</source>
-        <translation>连接后可以完成或回滚该操作。</translation>
-    </message>
-    <message>
         <source>Connect</source>
         <translation>连接</translation>
-    </message>
-    <message>
-        <source>The undo history of %1 is not saved on disk. Closing discards the only copy of deleted or overwritten data. Changes affected: %2.</source>
-        <translation>%1 的撤销历史未保存到磁盘。关闭将丢弃已删除或被覆盖数据的唯一副本。涉及的更改：%2 项。</translation>
     </message>
     <message>
         <source>Close and discard the history</source>
@@ -6989,16 +6922,38 @@
         <translation>退出并丢弃历史</translation>
     </message>
     <message>
-        <source>The lab could not be opened, because %1 is not a writable directory. Choose another one with --dir. Cause: %2</source>
+        <source>Lab “%1” already exists with a different number of servers (%2, not %3). Add or remove servers in the lab menu, or create another lab with --lab NAME.</source>
+        <translation>实验集群“%1”已存在，但服务器数量不同（%2 台，而不是 %3 台）。请在实验集群菜单中添加或移除服务器，或用 --lab NAME 新建一个实验集群。</translation>
+    </message>
+    <message>
+        <source>This lab runs in another process, so it keeps running when you close this window.</source>
+        <translation>此实验集群在另一个进程中运行，关闭此窗口后仍会继续运行。</translation>
+    </message>
+    <message>
+        <source>These servers belong to the saved connection “%1” (%2), so its safety settings also apply here.</source>
+        <translation>这些服务器属于已保存的连接“%1”（%2），因此该连接的保护设置同样适用于此连接。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</source>
+        <translation>
+            <numerusform>%1 的撤销历史未保存到磁盘。如果现在关闭，将无法恢复 %Ln 项更改所删除或覆盖的数据。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Connect to finish or roll back the operation.</source>
+        <translation>连接后可以完成或回滚该操作。</translation>
+    </message>
+    <message>
+        <source>The lab could not be opened because %1 is not a writable directory. Choose another directory with --dir. Cause: %2</source>
         <translation>无法打开实验集群，因为 %1 不是可写的目录。请用 --dir 选择其他目录。原因：%2</translation>
+    </message>
+    <message>
+        <source>Moving labs to the background…</source>
+        <translation>正在将实验集群移到后台…</translation>
     </message>
 </context>
 <context>
     <name>viv::CreateDialog</name>
-    <message>
-        <source>Create a znode below %1</source>
-        <translation>在 %1 下创建节点</translation>
-    </message>
     <message>
         <source>name, or a/b/name to create its parents too</source>
         <translation>名称；或 a/b/name，同时创建各级父节点</translation>
@@ -7010,10 +6965,6 @@
     <message>
         <source> ms</source>
         <translation> ms</translation>
-    </message>
-    <message>
-        <source>It is deleted when it has had no children and no change for this long</source>
-        <translation>超过这段时间没有子节点也没有更改时，它会被删除</translation>
     </message>
     <message>
         <source>&amp;Name</source>
@@ -7040,10 +6991,6 @@
         <translation>加入待提交的更改(&amp;C)</translation>
     </message>
     <message>
-        <source>Collect it with other changes, and commit them together</source>
-        <translation>与其他更改收集在一起，一并提交</translation>
-    </message>
-    <message>
         <source>Create</source>
         <translation>创建</translation>
     </message>
@@ -7056,38 +7003,14 @@
         <translation>持久顺序(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;Ephemeral: ends with this session</source>
-        <translation>临时：随本会话结束(&amp;E)</translation>
-    </message>
-    <message>
         <source>Ephemeral se&amp;quential</source>
         <translation>临时顺序(&amp;Q)</translation>
-    </message>
-    <message>
-        <source>With a &amp;time to live</source>
-        <translation>带存活时间(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;With a time to live, sequential</source>
-        <translation>带存活时间的顺序节点(&amp;W)</translation>
-    </message>
-    <message>
-        <source>C&amp;ontainer: deleted after its last child</source>
-        <translation>容器：最后一个子节点删除后自动删除(&amp;O)</translation>
-    </message>
-    <message>
-        <source>0000000000 (the server counts)</source>
-        <translation>0000000000（由服务器编号）</translation>
     </message>
     <message>
         <source>
 Missing parents are created as persistent znodes with this ACL.</source>
         <translation>
 缺少的父节点会创建为持久节点，并使用此 ACL。</translation>
-    </message>
-    <message>
-        <source>%1 was not created: these servers do not allow znodes with a time to live. Start them with extendedTypesEnabled=true, or choose another mode.</source>
-        <translation>未创建 %1：这些服务器不允许带存活时间的节点。请用 extendedTypesEnabled=true 启动它们，或选择其他模式。</translation>
     </message>
     <message>
         <source>Same as the parent</source>
@@ -7113,40 +7036,70 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <source>Discard value</source>
         <translation>放弃值</translation>
     </message>
+    <message>
+        <source>Create a znode under %1</source>
+        <translation>在 %1 下创建节点</translation>
+    </message>
+    <message>
+        <source>The znode is deleted if it has no children and is not modified for this long</source>
+        <translation>节点没有子节点且在这段时间内未被修改时，将被自动删除</translation>
+    </message>
+    <message>
+        <source>Create the znode later, in one transaction with the other pending changes</source>
+        <translation>稍后与其他待提交的更改在同一事务中创建此节点</translation>
+    </message>
+    <message>
+        <source>&amp;Ephemeral: deleted with this session</source>
+        <translation>临时：随本会话删除(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Persistent with &amp;TTL</source>
+        <translation>带 TTL 的持久节点(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Sequential &amp;with TTL</source>
+        <translation>带 TTL 的顺序节点(&amp;W)</translation>
+    </message>
+    <message>
+        <source>C&amp;ontainer: deleted when it becomes empty</source>
+        <translation>容器：子节点清空后自动删除(&amp;O)</translation>
+    </message>
+    <message>
+        <source>0000000000 (number assigned by the server)</source>
+        <translation>0000000000（编号由服务器分配）</translation>
+    </message>
+    <message>
+        <source>%1 was not created: TTL znodes are disabled on these servers. Start the servers with extendedTypesEnabled=true, or choose another mode.</source>
+        <translation>未创建 %1：这些服务器未启用 TTL 节点。请用 extendedTypesEnabled=true 启动服务器，或选择其他模式。</translation>
+    </message>
 </context>
 <context>
     <name>viv::DeleteDialog</name>
     <message>
-        <source>%1 marked znodes</source>
-        <translation>%1 个已标记的节点</translation>
-    </message>
-    <message>
         <source>Delete %1?</source>
         <translation>删除 %1？</translation>
     </message>
-    <message>
-        <source>&amp;Delete 1 znode</source>
-        <translation>删除 1 个节点(&amp;D)</translation>
+    <message numerus="yes">
+        <source>%Ln marked znodes</source>
+        <translation>
+            <numerusform>%Ln 个已标记的节点</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>&amp;Delete %1 znodes</source>
-        <translation>删除 %1 个节点(&amp;D)</translation>
+    <message numerus="yes">
+        <source>&amp;Delete %Ln znodes</source>
+        <translation>
+            <numerusform>删除 %Ln 个节点(&amp;D)</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>Ephemerals of other sessions, which only those sessions can create again: %1.</source>
-        <translation>其他会话的临时节点 %1 个，只有那些会话才能重新创建它们。</translation>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes belong to other sessions and cannot be restored.</source>
+        <translation>
+            <numerusform>有 %Ln 个临时节点属于其他会话，删除后无法恢复。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>viv::DiagnosisDialog</name>
-    <message>
-        <source>Steps of the diagnosis</source>
-        <translation>诊断步骤</translation>
-    </message>
-    <message>
-        <source>&amp;Again</source>
-        <translation>重试(&amp;A)</translation>
-    </message>
     <message>
         <source>Ce&amp;rtificate…</source>
         <translation>证书(&amp;R)…</translation>
@@ -7154,10 +7107,6 @@ Missing parents are created as persistent znodes with this ACL.</source>
     <message>
         <source>Diagnosis of %1</source>
         <translation>诊断 %1</translation>
-    </message>
-    <message>
-        <source>Under way</source>
-        <translation>正在进行</translation>
     </message>
     <message>
         <source>&amp;Copy as text</source>
@@ -7168,28 +7117,40 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Trying one step after the other.</source>
-        <translation>正在逐步尝试。</translation>
-    </message>
-    <message>
-        <source>Every step passed.</source>
-        <translation>所有步骤均已通过。</translation>
-    </message>
-    <message>
-        <source>It fails at: %1.</source>
-        <translation>在这一步失败：%1。</translation>
-    </message>
-    <message>
-        <source>It works, with a warning at: %1.</source>
-        <translation>可以使用，但有警告：%1。</translation>
-    </message>
-    <message>
         <source>%1
 
 What to do: %2</source>
         <translation>%1
 
 解决办法：%2</translation>
+    </message>
+    <message>
+        <source>Diagnosis steps</source>
+        <translation>诊断步骤</translation>
+    </message>
+    <message>
+        <source>Run &amp;again</source>
+        <translation>重新诊断(&amp;A)</translation>
+    </message>
+    <message>
+        <source>In progress</source>
+        <translation>正在进行</translation>
+    </message>
+    <message>
+        <source>Testing the connection step by step…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All steps passed.</source>
+        <translation>所有步骤均已通过。</translation>
+    </message>
+    <message>
+        <source>The connection fails at the step “%1”.</source>
+        <translation>连接在“%1”这一步失败。</translation>
+    </message>
+    <message>
+        <source>The connection works, but the step “%1” has a warning.</source>
+        <translation>连接可用，但“%1”这一步有警告。</translation>
     </message>
 </context>
 <context>
@@ -7201,10 +7162,6 @@ What to do: %2</source>
     <message>
         <source>SSH tunnel</source>
         <translation>SSH 隧道</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>名称解析</translation>
     </message>
     <message>
         <source>TCP</source>
@@ -7263,16 +7220,20 @@ What to do: %2</source>
         <translation>服务器</translation>
     </message>
     <message>
-        <source>Outcome</source>
-        <translation>结果</translation>
-    </message>
-    <message>
         <source>Time</source>
         <translation>时间</translation>
     </message>
     <message>
-        <source>Result</source>
-        <translation>说明</translation>
+        <source>Name lookup</source>
+        <translation>域名解析</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
 </context>
 <context>
@@ -7294,31 +7255,33 @@ What to do: %2</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>Nothing would change.</source>
-        <translation>没有任何变化。</translation>
+        <source>There are no differences.</source>
+        <translation>没有差异。</translation>
     </message>
-    <message>
-        <source>Places that change: %1.</source>
-        <translation>有变化的位置：%1。</translation>
+    <message numerus="yes">
+        <source>%Ln differences found.</source>
+        <translation>
+            <numerusform>共有 %Ln 处差异。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>viv::Dock</name>
     <message>
-        <source>Put the panel “%1” away</source>
-        <translation>收起面板“%1”</translation>
-    </message>
-    <message>
-        <source>Put the panel “%1” back into the window</source>
-        <translation>把面板“%1”放回窗口</translation>
-    </message>
-    <message>
-        <source>Detach the panel “%1”</source>
-        <translation>把面板“%1”移出窗口</translation>
-    </message>
-    <message>
         <source>Collapse the panels (Ctrl+Shift+H)</source>
         <translation>折叠面板 (Ctrl+Shift+H)</translation>
+    </message>
+    <message>
+        <source>Close the “%1” panel</source>
+        <translation>关闭“%1”面板</translation>
+    </message>
+    <message>
+        <source>Dock the “%1” panel in the main window</source>
+        <translation>将“%1”面板停靠到主窗口</translation>
+    </message>
+    <message>
+        <source>Detach the “%1” panel</source>
+        <translation>分离“%1”面板</translation>
     </message>
 </context>
 <context>
@@ -7328,8 +7291,8 @@ What to do: %2</source>
         <translation>面板</translation>
     </message>
     <message>
-        <source>Show the panel “%1”</source>
-        <translation>显示面板“%1”</translation>
+        <source>Show the “%1” panel</source>
+        <translation>显示“%1”面板</translation>
     </message>
 </context>
 <context>
@@ -7358,10 +7321,6 @@ What to do: %2</source>
         <translation>全部启动</translation>
     </message>
     <message>
-        <source>What can be done with the lab</source>
-        <translation>可以对实验集群执行的操作</translation>
-    </message>
-    <message>
         <source>Start a lab</source>
         <translation>启动实验集群</translation>
     </message>
@@ -7386,12 +7345,6 @@ What to do: %2</source>
         <translation>实验集群 · %1</translation>
     </message>
     <message>
-        <source>
-Another process runs it.</source>
-        <translation>
-由另一个进程运行。</translation>
-    </message>
-    <message>
         <source>Another program is using a client port of this lab.</source>
         <translation>另一个程序占用了此实验集群的客户端端口。</translation>
     </message>
@@ -7400,28 +7353,8 @@ Another process runs it.</source>
         <translation>改用 %1</translation>
     </message>
     <message>
-        <source>The other servers restart one by one to learn of it.</source>
-        <translation>其他服务器会逐台重启，以获知它的加入。</translation>
-    </message>
-    <message>
-        <source>An observer serves clients and does not vote. %1</source>
-        <translation>观察者为客户端服务，但不投票。%1</translation>
-    </message>
-    <message>
         <source>%1 %2</source>
         <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>Add the observer</source>
-        <translation>添加观察者</translation>
-    </message>
-    <message>
-        <source>Add the server</source>
-        <translation>添加服务器</translation>
-    </message>
-    <message>
-        <source>Server %1 and its folder are removed; the other servers have the same data. %2</source>
-        <translation>服务器 %1 及其文件夹将被移除；其他服务器有相同的数据。%2</translation>
     </message>
     <message>
         <source>Remove server %1</source>
@@ -7431,20 +7364,46 @@ Another process runs it.</source>
         <source>A lab is a ZooKeeper ensemble that runs on this machine.</source>
         <translation>实验集群是运行在这台机器上的 ZooKeeper 集群。</translation>
     </message>
+    <message>
+        <source>Lab actions</source>
+        <translation>实验集群操作</translation>
+    </message>
+    <message>
+        <source>
+This lab runs in another process.</source>
+        <translation>
+此实验集群在另一个进程中运行。</translation>
+    </message>
+    <message>
+        <source>The other servers will restart one at a time to load the new configuration.</source>
+        <translation>其他服务器将逐台重启，以加载新配置。</translation>
+    </message>
+    <message>
+        <source>An observer serves clients but does not vote. %1</source>
+        <translation>观察者为客户端服务，但不投票。%1</translation>
+    </message>
+    <message>
+        <source>Add observer</source>
+        <translation>添加观察者</translation>
+    </message>
+    <message>
+        <source>Add server</source>
+        <translation>添加服务器</translation>
+    </message>
+    <message>
+        <source>Server %1 and its directory will be deleted. The other servers keep their copies of the data. %2</source>
+        <translation>将删除服务器 %1 及其目录。其他服务器仍保留各自的数据副本。%2</translation>
+    </message>
 </context>
 <context>
     <name>viv::Exhibit</name>
     <message>
-        <source>An election of ZooKeeper&apos;s servers</source>
-        <translation>ZooKeeper 服务器的一次选举</translation>
+        <source>ZooKeeper leader election</source>
+        <translation>ZooKeeper Leader 选举</translation>
     </message>
 </context>
 <context>
     <name>viv::FileField</name>
-    <message>
-        <source>Choose a folder: %1</source>
-        <translation>选择文件夹：%1</translation>
-    </message>
     <message>
         <source>Choose a file: %1</source>
         <translation>选择文件：%1</translation>
@@ -7453,16 +7412,20 @@ Another process runs it.</source>
         <source>;;All files (*)</source>
         <translation>;;所有文件 (*)</translation>
     </message>
+    <message>
+        <source>Choose a directory: %1</source>
+        <translation>选择目录：%1</translation>
+    </message>
 </context>
 <context>
     <name>viv::Film</name>
     <message>
-        <source>The film would be longer than %1 minutes. Choose a higher speed, or record a shorter time.</source>
-        <translation>动画会超过 %1 分钟。请选择更快的速度，或录制较短的时间。</translation>
+        <source>The animated GIF would be longer than %1 minutes. Choose a higher playback speed or make a shorter recording.</source>
+        <translation>GIF 动画将超过 %1 分钟。请提高播放速度，或缩短录制时间。</translation>
     </message>
     <message>
-        <source>The film could not be made.</source>
-        <translation>无法制作动画。</translation>
+        <source>Cannot create the animated GIF because encoding failed.</source>
+        <translation>编码失败，无法生成 GIF 动画。</translation>
     </message>
 </context>
 <context>
@@ -7507,28 +7470,28 @@ Another process runs it.</source>
 <context>
     <name>viv::HappenedView</name>
     <message>
-        <source>What happened</source>
-        <translation>过程</translation>
-    </message>
-    <message>
         <source>epoch %1</source>
         <translation>纪元 %1</translation>
     </message>
     <message>
-        <source>%1 to %2, %3</source>
-        <translation>%1 到 %2，%3</translation>
-    </message>
-    <message>
-        <source>never received</source>
-        <translation>从未收到</translation>
-    </message>
-    <message>
-        <source>%1 ms on its way</source>
-        <translation>路上用时 %1 ms</translation>
-    </message>
-    <message>
         <source>Server &amp;%1</source>
         <translation>服务器 &amp;%1</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Server %1 to %2: %3</source>
+        <translation>服务器 %1 发往 %2：%3</translation>
+    </message>
+    <message>
+        <source>Never received</source>
+        <translation>未送达</translation>
+    </message>
+    <message>
+        <source>Latency: %1 ms</source>
+        <translation>延迟：%1 ms</translation>
     </message>
 </context>
 <context>
@@ -7546,10 +7509,6 @@ Another process runs it.</source>
         <translation>搜索所有页面</translation>
     </message>
     <message>
-        <source>Pages of the manual</source>
-        <translation>手册的页面</translation>
-    </message>
-    <message>
         <source>Back (Alt+Left)</source>
         <translation>后退 (Alt+Left)</translation>
     </message>
@@ -7558,8 +7517,12 @@ Another process runs it.</source>
         <translation>前进 (Alt+Right)</translation>
     </message>
     <message>
-        <source>No page has these words.</source>
-        <translation>没有页面包含这些词。</translation>
+        <source>Manual contents</source>
+        <translation>手册目录</translation>
+    </message>
+    <message>
+        <source>No page contains all of these words.</source>
+        <translation>没有页面包含所有这些词。</translation>
     </message>
 </context>
 <context>
@@ -7573,20 +7536,16 @@ Another process runs it.</source>
         <translation>第 %1 字节，共 %2 字节</translation>
     </message>
     <message>
-        <source>%1, inserting</source>
-        <translation>%1，插入</translation>
+        <source>%1, insert mode</source>
+        <translation>%1，插入模式</translation>
     </message>
     <message>
-        <source>%1, overwriting</source>
-        <translation>%1，改写</translation>
+        <source>%1, overwrite mode</source>
+        <translation>%1，改写模式</translation>
     </message>
 </context>
 <context>
     <name>viv::IdentitiesPage</name>
-    <message>
-        <source>All of them are sent to the server, and each opens the znodes whose ACL names it. Without any, this connection may do what everyone may.</source>
-        <translation>所有身份都会发送给服务器，各自可打开 ACL 中列出它的节点。不填身份时，此连接只能做任何人都能做的事。</translation>
-    </message>
     <message>
         <source>Without TLS or a tunnel, others on the network can read these passwords.</source>
         <translation>没有 TLS 或隧道时，网络上的其他人可以读到这些密码。</translation>
@@ -7627,20 +7586,24 @@ Another process runs it.</source>
         <source>%1 is listed twice.</source>
         <translation>%1 列出了两次。</translation>
     </message>
+    <message>
+        <source>The connection authenticates as every user listed here. Without an identity, it can access only znodes whose ACL requires no password.</source>
+        <translation>连接会以这里列出的所有用户进行认证。如果没有身份，则只能访问 ACL 不要求密码的节点。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ImageView</name>
     <message>
-        <source>Value as a picture</source>
+        <source>%1, %2 × %3</source>
+        <translation>%1，%2 × %3</translation>
+    </message>
+    <message>
+        <source>Value as an image</source>
         <translation>以图片显示的值</translation>
     </message>
     <message>
-        <source>This picture cannot be shown: %1.</source>
+        <source>This image cannot be shown: %1.</source>
         <translation>无法显示此图片：%1。</translation>
-    </message>
-    <message>
-        <source>%1, %2 × %3</source>
-        <translation>%1，%2 × %3</translation>
     </message>
 </context>
 <context>
@@ -7658,24 +7621,24 @@ Another process runs it.</source>
         <translation>被中断的操作</translation>
     </message>
     <message>
-        <source>Leave as it is</source>
-        <translation>保持现状</translation>
-    </message>
-    <message>
-        <source>Change nothing. The part that was done remains in the undo history.</source>
-        <translation>不做任何更改。已完成的部分仍保留在撤销历史中。</translation>
-    </message>
-    <message>
-        <source>Nothing was saved that could be restored.</source>
-        <translation>没有保存可供恢复的内容。</translation>
-    </message>
-    <message>
         <source>Znodes changed so far: %1.</source>
         <translation>已更改的节点：%1 个。</translation>
     </message>
     <message>
         <source>Unlock the connection to finish or roll back.</source>
         <translation>请先解锁连接，再完成或回滚。</translation>
+    </message>
+    <message>
+        <source>Leave as is</source>
+        <translation>保持现状</translation>
+    </message>
+    <message>
+        <source>Make no changes now. The completed part stays in the undo history.</source>
+        <translation>暂不做任何更改。已完成的部分仍保留在撤销历史中。</translation>
+    </message>
+    <message>
+        <source>It cannot be rolled back, because no previous state was saved.</source>
+        <translation>由于未保存之前的状态，无法回滚。</translation>
     </message>
 </context>
 <context>
@@ -7687,38 +7650,6 @@ Another process runs it.</source>
     <message>
         <source>%1 and %2 more</source>
         <translation>%1 及另外 %2 个</translation>
-    </message>
-    <message>
-        <source>value of</source>
-        <translation>值</translation>
-    </message>
-    <message>
-        <source>creation of</source>
-        <translation>创建</translation>
-    </message>
-    <message>
-        <source>ACL of</source>
-        <translation>ACL</translation>
-    </message>
-    <message>
-        <source>ACLs of and below</source>
-        <translation>自身及以下的 ACL</translation>
-    </message>
-    <message>
-        <source>deletion of</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>return of</source>
-        <translation>放回</translation>
-    </message>
-    <message>
-        <source>quota of</source>
-        <translation>配额</translation>
-    </message>
-    <message>
-        <source>writing of</source>
-        <translation>写入</translation>
     </message>
     <message>
         <source>value set, now version %1</source>
@@ -7733,10 +7664,6 @@ Another process runs it.</source>
         <translation>已设置 ACL</translation>
     </message>
     <message>
-        <source>ACL set: %1 znodes</source>
-        <translation>已设置 ACL：%1 个节点</translation>
-    </message>
-    <message>
         <source>moved to %1</source>
         <translation>已移动到 %1</translation>
     </message>
@@ -7745,20 +7672,8 @@ Another process runs it.</source>
         <translation>已删除</translation>
     </message>
     <message>
-        <source>deleted: %1 znodes</source>
-        <translation>已删除：%1 个节点</translation>
-    </message>
-    <message>
-        <source>put back: %1 znodes</source>
-        <translation>已放回：%1 个节点</translation>
-    </message>
-    <message>
         <source>written</source>
         <translation>已写入</translation>
-    </message>
-    <message>
-        <source>written: %1 znodes</source>
-        <translation>已写入：%1 个节点</translation>
     </message>
     <message>
         <source>quota removed</source>
@@ -7777,18 +7692,6 @@ Another process runs it.</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>was not there</source>
-        <translation>原本不存在</translation>
-    </message>
-    <message>
-        <source>not kept</source>
-        <translation>未保留</translation>
-    </message>
-    <message>
-        <source>%1 znodes, %2</source>
-        <translation>%1 个节点，%2</translation>
-    </message>
-    <message>
         <source>null</source>
         <translation>null</translation>
     </message>
@@ -7801,88 +7704,24 @@ Another process runs it.</source>
         <translation>已撤销</translation>
     </message>
     <message>
-        <source>undone in part</source>
-        <translation>部分撤销</translation>
-    </message>
-    <message>
-        <source>undid another</source>
-        <translation>撤销了另一项</translation>
-    </message>
-    <message>
-        <source>When</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>What was done</source>
-        <translation>做了什么</translation>
-    </message>
-    <message>
         <source>Path</source>
         <translation>路径</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>之前</translation>
-    </message>
-    <message>
-        <source>Undone</source>
-        <translation>撤销</translation>
-    </message>
-    <message>
-        <source>%1 is not as this change left it: it was changed or made anew since. It stays as it is; look at it, and change it by hand.</source>
-        <translation>%1 已不是这次更改之后的样子：之后又被修改或重新创建。它保持原样；请查看后手动修改。</translation>
-    </message>
-    <message>
-        <source>%1 has gone already.</source>
-        <translation>%1 已经不存在。</translation>
     </message>
     <message>
         <source>There is no change to undo.</source>
         <translation>没有可撤销的更改。</translation>
     </message>
     <message>
-        <source>This change has been undone already.</source>
-        <translation>这项更改已经撤销过。</translation>
-    </message>
-    <message>
-        <source>This connection is read-only: nothing can be undone on it.</source>
-        <translation>此连接是只读的：不能在其上撤销任何更改。</translation>
-    </message>
-    <message>
-        <source>What %1 was before has not been kept.</source>
-        <translation>没有保留 %1 之前的内容。</translation>
-    </message>
-    <message>
         <source>Another change is being undone. Try again in a moment.</source>
         <translation>正在撤销另一项更改。请稍后再试。</translation>
-    </message>
-    <message>
-        <source>Not undone. %1</source>
-        <translation>未撤销。%1</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>Undone in part: %1.</source>
-        <translation>部分撤销：%1。</translation>
     </message>
     <message>
         <source>Undone: %1.</source>
         <translation>已撤销：%1。</translation>
     </message>
     <message>
-        <source>The quota of %1 was changed since. It stays as it is.</source>
-        <translation>之后有人修改了 %1 的配额。它保持原样。</translation>
-    </message>
-    <message>
         <source>The undo history could not be saved, so changes can be undone only while this connection is open. Cause: %1</source>
         <translation>无法保存撤销历史，因此只能在此连接保持打开期间撤销更改。原因：%1</translation>
-    </message>
-    <message>
-        <source>Its progress could not be checked. Connect again to retry. Cause: %1</source>
-        <translation>无法检查其进度。请重新连接后再试。原因：%1</translation>
     </message>
     <message>
         <source>The deletion of %1 was interrupted.</source>
@@ -7908,13 +7747,139 @@ Another process runs it.</source>
         <source>The ACL change of %1 was interrupted.</source>
         <translation>修改 %1 的 ACL 的操作被中断。</translation>
     </message>
+    <message>
+        <source>value change of %1</source>
+        <translation>修改 %1 的值</translation>
+    </message>
+    <message>
+        <source>creation of %1</source>
+        <translation>创建 %1</translation>
+    </message>
+    <message>
+        <source>recursive ACL change of %1</source>
+        <translation>递归修改 %1 的 ACL</translation>
+    </message>
+    <message>
+        <source>ACL change of %1</source>
+        <translation>修改 %1 的 ACL</translation>
+    </message>
+    <message>
+        <source>deletion of %1</source>
+        <translation>删除 %1</translation>
+    </message>
+    <message>
+        <source>restoration of %1</source>
+        <translation>恢复 %1</translation>
+    </message>
+    <message>
+        <source>quota change of %1</source>
+        <translation>修改 %1 的配额</translation>
+    </message>
+    <message>
+        <source>write to %1</source>
+        <translation>写入 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>ACL set on %Ln znodes</source>
+        <translation>
+            <numerusform>已设置 %Ln 个节点的 ACL</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes deleted</source>
+        <translation>
+            <numerusform>已删除 %Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes restored</source>
+        <translation>
+            <numerusform>已恢复 %Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes written</source>
+        <translation>
+            <numerusform>已写入 %Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>did not exist</source>
+        <translation>原本不存在</translation>
+    </message>
+    <message>
+        <source>no copy kept</source>
+        <translation>未保留副本</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes, %1</source>
+        <translation>
+            <numerusform>%Ln 个节点，%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>partly undone</source>
+        <translation>部分撤销</translation>
+    </message>
+    <message>
+        <source>undo of an earlier change</source>
+        <translation>对先前更改的撤销</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Previous state</source>
+        <translation>之前的状态</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>The progress of the operation could not be checked. Reconnect to try again. Cause: %1</source>
+        <translation>无法检查该操作的进度。请重新连接后再试。原因：%1</translation>
+    </message>
+    <message>
+        <source>%1 was modified or recreated after this change, so it was not touched. Check the znode and edit it manually.</source>
+        <translation>%1 在此次更改之后已被修改或重新创建，因此未做改动。请检查该节点并手动编辑。</translation>
+    </message>
+    <message>
+        <source>%1 has already been deleted.</source>
+        <translation>%1 已被删除。</translation>
+    </message>
+    <message>
+        <source>This change has already been undone.</source>
+        <translation>此更改已撤销。</translation>
+    </message>
+    <message>
+        <source>Changes cannot be undone on a read-only connection.</source>
+        <translation>只读连接上无法撤销更改。</translation>
+    </message>
+    <message>
+        <source>No copy of the previous state of %1 was kept.</source>
+        <translation>未保留 %1 之前状态的副本。</translation>
+    </message>
+    <message>
+        <source>The change was not undone. %1</source>
+        <translation>未能撤销更改。%1</translation>
+    </message>
+    <message>
+        <source>Partly undone: %1.</source>
+        <translation>已部分撤销：%1。</translation>
+    </message>
+    <message>
+        <source>The quota of %1 has been changed again in the meantime, so it was not restored.</source>
+        <translation>%1 的配额在此期间再次被修改，因此未恢复。</translation>
+    </message>
 </context>
 <context>
     <name>viv::LabDesk</name>
-    <message>
-        <source>The ports from %1 on are in use, so the lab has %2.</source>
-        <translation>从 %1 开始的端口已被占用，因此实验集群使用 %2。</translation>
-    </message>
     <message>
         <source>The lab “%1” is still running.</source>
         <translation>实验集群“%1”仍在运行。</translation>
@@ -7924,40 +7889,42 @@ Another process runs it.</source>
         <translation>关闭实验集群</translation>
     </message>
     <message>
-        <source>Another client is connected to it, and would be disconnected.</source>
-        <translation>另有一个客户端连接着它，其连接会断开。</translation>
-    </message>
-    <message>
-        <source>%1 other clients are connected to it, and would be disconnected.</source>
-        <translation>另有 %1 个客户端连接着它，其连接会断开。</translation>
-    </message>
-    <message>
-        <source>Its data would be lost.</source>
-        <translation>它的数据会丢失。</translation>
-    </message>
-    <message>
-        <source>Unsaved edits and pending changes: %1.</source>
-        <translation>未保存的编辑和待提交的更改：%1。</translation>
-    </message>
-    <message>
         <source>Close the lab “%1”? %2</source>
         <translation>关闭实验集群“%1”？%2</translation>
     </message>
     <message>
-        <source>The lab is open: its servers stop for the copy, and start again.</source>
-        <translation>实验集群处于打开状态：它的服务器会为复制而停止，然后重新启动。</translation>
+        <source>The default client ports starting at %1 are in use, so the lab uses %2.</source>
+        <translation>从 %1 开始的默认客户端端口已被占用，因此实验集群改用 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln other clients will be disconnected.</source>
+        <translation>
+            <numerusform>另有 %Ln 个客户端将被断开连接。</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The lab is open: its servers stop for a moment, and start again.</source>
-        <translation>实验集群处于打开状态：它的服务器会短暂停止，然后重新启动。</translation>
+        <source>The lab&apos;s data will be lost.</source>
+        <translation>实验集群的数据将会丢失。</translation>
     </message>
     <message>
-        <source>no server answers.</source>
+        <source>Unsaved edits and pending changes that will be lost: %1.</source>
+        <translation>将丢失的未保存编辑和待提交更改：%1 项。</translation>
+    </message>
+    <message>
+        <source>This lab is open. Its servers will stop during the copy and then restart.</source>
+        <translation>此实验集群已打开。复制期间其服务器会停止，完成后重新启动。</translation>
+    </message>
+    <message>
+        <source>This lab is open. Renaming it restarts its servers.</source>
+        <translation>此实验集群已打开。重命名会重启其服务器。</translation>
+    </message>
+    <message>
+        <source>no server is responding.</source>
         <translation>没有服务器响应。</translation>
     </message>
     <message>
-        <source>This lab was not saved under a name. To remove its data, delete its folder yourself.</source>
-        <translation>此实验集群没有命名保存。要清除它的数据，请自行删除它的文件夹。</translation>
+        <source>Only labs listed in Saved labs can be wiped. To remove this lab&apos;s data, delete its directory manually.</source>
+        <translation>只能清除“已保存的实验集群”中列出的实验集群。要删除此实验集群的数据，请手动删除其目录。</translation>
     </message>
 </context>
 <context>
@@ -7967,28 +7934,12 @@ Another process runs it.</source>
         <translation>%1 的副本</translation>
     </message>
     <message>
-        <source>&amp;From</source>
-        <translation>起始于(&amp;F)</translation>
-    </message>
-    <message>
         <source>An&amp;y free ports</source>
         <translation>任意空闲端口(&amp;Y)</translation>
     </message>
     <message>
-        <source>Sample &amp;znodes of a small shop</source>
-        <translation>示例节点：一个小商店(&amp;Z)</translation>
-    </message>
-    <message>
         <source>New lab</source>
         <translation>新建实验集群</translation>
-    </message>
-    <message>
-        <source>Clone the lab %1</source>
-        <translation>克隆实验集群 %1</translation>
-    </message>
-    <message>
-        <source>Rename the lab %1</source>
-        <translation>重命名实验集群 %1</translation>
     </message>
     <message>
         <source>&amp;Name</source>
@@ -7997,10 +7948,6 @@ Another process runs it.</source>
     <message>
         <source> ms</source>
         <translation> ms</translation>
-    </message>
-    <message>
-        <source>The unit of ZooKeeper&apos;s timeouts: a session&apos;s is 2 to 20 ticks</source>
-        <translation>ZooKeeper 超时的单位：会话超时为 2 至 20 个 tick</translation>
     </message>
     <message>
         <source>Data</source>
@@ -8023,32 +7970,12 @@ Another process runs it.</source>
         <translation>内容</translation>
     </message>
     <message>
-        <source>Its configuration, the services that are up, locks and orders, below /shop</source>
-        <translation>在 /shop 下：商店的配置、在线的服务、锁和订单</translation>
-    </message>
-    <message>
-        <source>&amp;Kept under this name</source>
-        <translation>以此名称保留(&amp;K)</translation>
-    </message>
-    <message>
         <source>Tem&amp;porary: deleted when the lab is closed</source>
         <translation>临时：关闭实验集群时删除(&amp;P)</translation>
     </message>
     <message>
-        <source>In &amp;memory: no files at all</source>
-        <translation>在内存中：不写任何文件(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Servers that vote</source>
-        <translation>参与投票的服务器</translation>
-    </message>
-    <message>
         <source>Observers</source>
         <translation>观察者</translation>
-    </message>
-    <message>
-        <source>that &amp;vote, and</source>
-        <translation>台投票(&amp;V)，以及</translation>
     </message>
     <message>
         <source>&amp;observers</source>
@@ -8071,23 +7998,63 @@ Another process runs it.</source>
         <translation>重命名(&amp;R)</translation>
     </message>
     <message>
-        <source>Free ports are chosen when the lab is made, and kept.</source>
-        <translation>创建实验集群时会选择空闲端口，并一直保留。</translation>
+        <source>Starting &amp;from</source>
+        <translation>起始于(&amp;F)</translation>
     </message>
     <message>
-        <source>One port.</source>
-        <translation>一个端口。</translation>
+        <source>Add sample &amp;znodes</source>
+        <translation>添加示例节点(&amp;Z)</translation>
     </message>
     <message>
-        <source>%1 to %2, one for each server.</source>
-        <translation>%1 至 %2，每台服务器一个。</translation>
+        <source>Clone lab %1</source>
+        <translation>克隆实验集群 %1</translation>
     </message>
     <message>
-        <source>“%1” uses some of them, too, so only one of the two can run at a time.</source>
-        <translation>“%1”也用到其中一些端口，因此两者不能同时运行。</translation>
+        <source>Rename lab %1</source>
+        <translation>重命名实验集群 %1</translation>
     </message>
     <message>
-        <source>There is a lab of this name already.</source>
+        <source>ZooKeeper&apos;s basic time unit (tickTime). Session timeouts range from 2 to 20 ticks.</source>
+        <translation>ZooKeeper 的基本时间单位 (tickTime)。会话超时的范围是 2 至 20 个 tick。</translation>
+    </message>
+    <message>
+        <source>Creates example data under /shop: configuration, registered services, locks and orders</source>
+        <translation>在 /shop 下创建示例数据：配置、已注册的服务、锁和订单</translation>
+    </message>
+    <message>
+        <source>&amp;Keep on disk under this name</source>
+        <translation>以此名称保存到磁盘(&amp;K)</translation>
+    </message>
+    <message>
+        <source>In &amp;memory: no files are written</source>
+        <translation>在内存中：不写任何文件(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Voting servers</source>
+        <translation>参与投票的服务器</translation>
+    </message>
+    <message>
+        <source>&amp;voters and</source>
+        <translation>台投票(&amp;V)，以及</translation>
+    </message>
+    <message>
+        <source>Free ports are chosen when the lab is created, and do not change afterwards.</source>
+        <translation>创建实验集群时会选择空闲端口，之后保持不变。</translation>
+    </message>
+    <message>
+        <source>The lab uses one client port.</source>
+        <translation>实验集群使用一个客户端端口。</translation>
+    </message>
+    <message>
+        <source>Ports %1 to %2, one per server.</source>
+        <translation>端口 %1 至 %2，每台服务器一个。</translation>
+    </message>
+    <message>
+        <source>Lab “%1” also uses some of these ports, so the two labs cannot run at the same time.</source>
+        <translation>实验集群“%1”也使用其中的部分端口，因此两者不能同时运行。</translation>
+    </message>
+    <message>
+        <source>A lab with this name already exists.</source>
         <translation>已有同名的实验集群。</translation>
     </message>
 </context>
@@ -8114,10 +8081,6 @@ Another process runs it.</source>
         <translation>全部恢复</translation>
     </message>
     <message>
-        <source>Crash all, as kill -9 does</source>
-        <translation>使全部崩溃，如同 kill -9</translation>
-    </message>
-    <message>
         <source>Add a server…</source>
         <translation>添加服务器…</translation>
     </message>
@@ -8130,10 +8093,6 @@ Another process runs it.</source>
         <translation>移除服务器</translation>
     </message>
     <message>
-        <source>Browse its znodes</source>
-        <translation>浏览它的节点</translation>
-    </message>
-    <message>
         <source>Add sample znodes</source>
         <translation>添加示例节点</translation>
     </message>
@@ -8142,28 +8101,12 @@ Another process runs it.</source>
         <translation>复制连接字符串</translation>
     </message>
     <message>
-        <source>Open the folder</source>
-        <translation>打开文件夹</translation>
-    </message>
-    <message>
         <source>New lab…</source>
         <translation>新建实验集群…</translation>
     </message>
     <message>
         <source>Saved labs…</source>
         <translation>已保存的实验集群…</translation>
-    </message>
-    <message>
-        <source>Wipe its data…</source>
-        <translation>清除数据…</translation>
-    </message>
-    <message>
-        <source>Run it in this window</source>
-        <translation>改为在此窗口中运行</translation>
-    </message>
-    <message>
-        <source>Close it here; its servers keep running</source>
-        <translation>在此关闭；服务器继续运行</translation>
     </message>
     <message>
         <source>Close this lab</source>
@@ -8177,17 +8120,33 @@ Another process runs it.</source>
         <source>Server %1…</source>
         <translation>服务器 %1…</translation>
     </message>
+    <message>
+        <source>Crash all (like kill -9)</source>
+        <translation>全部崩溃（相当于 kill -9）</translation>
+    </message>
+    <message>
+        <source>Browse znodes</source>
+        <translation>浏览节点</translation>
+    </message>
+    <message>
+        <source>Open lab directory</source>
+        <translation>打开实验集群目录</translation>
+    </message>
+    <message>
+        <source>Wipe data…</source>
+        <translation>清除数据…</translation>
+    </message>
+    <message>
+        <source>Run lab in this window</source>
+        <translation>在此窗口中运行实验集群</translation>
+    </message>
+    <message>
+        <source>Close lab (servers keep running)</source>
+        <translation>关闭实验集群（服务器继续运行）</translation>
+    </message>
 </context>
 <context>
     <name>viv::LabRemovalDialog</name>
-    <message>
-        <source>Reading its contents…</source>
-        <translation>正在读取其中的内容…</translation>
-    </message>
-    <message>
-        <source>What is deleted</source>
-        <translation>将删除的内容</translation>
-    </message>
     <message>
         <source>Path</source>
         <translation>路径</translation>
@@ -8201,72 +8160,78 @@ Another process runs it.</source>
         <translation>大小</translation>
     </message>
     <message>
-        <source>What is kept</source>
-        <translation>将保留的内容</translation>
-    </message>
-    <message>
-        <source>Not the lab&apos;s: kept</source>
-        <translation>不属于实验集群：保留</translation>
-    </message>
-    <message>
-        <source>&amp;Wipe its data</source>
-        <translation>清除数据(&amp;W)</translation>
-    </message>
-    <message>
         <source>&amp;Delete the lab</source>
         <translation>删除实验集群(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Wipe the data of %1?</source>
-        <translation>清除 %1 的数据？</translation>
-    </message>
-    <message>
-        <source>Delete the lab %1?</source>
-        <translation>删除实验集群 %1？</translation>
     </message>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>Its servers start empty, with the same ports and settings.</source>
-        <translation>它的服务器会以空数据启动，端口和设置不变。</translation>
-    </message>
-    <message>
-        <source>Its servers and their settings are deleted, and the folder %1 if nothing else is in it.</source>
-        <translation>它的服务器及其设置会被删除；文件夹 %1 中若没有其他内容，也会一并删除。</translation>
-    </message>
-    <message>
-        <source>They are running: they stop for this, and start again.</source>
-        <translation>服务器正在运行：它们会为此停止，然后重新启动。</translation>
-    </message>
-    <message>
-        <source>They are running, and are stopped first.</source>
-        <translation>服务器正在运行，会先停止。</translation>
-    </message>
-    <message>
         <source>This cannot be undone.</source>
         <translation>此操作无法撤销。</translation>
     </message>
     <message>
-        <source>It has no znodes.</source>
-        <translation>其中没有节点。</translation>
+        <source>Reading the lab&apos;s contents…</source>
+        <translation>正在读取实验集群的内容…</translation>
     </message>
     <message>
-        <source>1 znode is deleted.</source>
-        <translation>将删除 1 个节点。</translation>
+        <source>Znodes to be deleted</source>
+        <translation>将删除的节点</translation>
     </message>
     <message>
-        <source>%1 znodes are deleted.</source>
-        <translation>将删除 %1 个节点。</translation>
+        <source>Files to be kept</source>
+        <translation>将保留的文件</translation>
     </message>
     <message>
-        <source>Their values: %1.</source>
-        <translation>它们的值：%1。</translation>
+        <source>Other files (will be kept)</source>
+        <translation>其他文件（将保留）</translation>
     </message>
     <message>
-        <source>Its contents cannot be read: %1</source>
-        <translation>无法读取其中的内容：%1</translation>
+        <source>&amp;Wipe data</source>
+        <translation>清除数据(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Wipe the data of lab %1?</source>
+        <translation>清除实验集群 %1 的数据？</translation>
+    </message>
+    <message>
+        <source>Delete lab %1?</source>
+        <translation>删除实验集群 %1？</translation>
+    </message>
+    <message>
+        <source>The servers keep their ports and settings, and will start with no data.</source>
+        <translation>服务器的端口和设置保持不变，启动后数据为空。</translation>
+    </message>
+    <message>
+        <source>The lab&apos;s servers and their settings will be deleted. The directory %1 will also be deleted unless it contains other files.</source>
+        <translation>将删除实验集群的服务器及其设置。目录 %1 中若没有其他文件，也会一并删除。</translation>
+    </message>
+    <message>
+        <source>The servers are running, and will be restarted.</source>
+        <translation>服务器正在运行，将被重启。</translation>
+    </message>
+    <message>
+        <source>The servers are running, and will be stopped first.</source>
+        <translation>服务器正在运行，会先停止。</translation>
+    </message>
+    <message>
+        <source>The lab has no znodes.</source>
+        <translation>实验集群中没有节点。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes will be deleted.</source>
+        <translation>
+            <numerusform>将删除 %Ln 个节点。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Total data size: %1.</source>
+        <translation>数据总大小：%1。</translation>
+    </message>
+    <message>
+        <source>Cannot read the lab&apos;s contents: %1</source>
+        <translation>无法读取实验集群的内容：%1</translation>
     </message>
 </context>
 <context>
@@ -8300,24 +8265,20 @@ Another process runs it.</source>
         <translation>删除(&amp;D)…</translation>
     </message>
     <message>
-        <source>Labs that you keep under a name appear here, with everything that was written to them.</source>
-        <translation>以名称保留的实验集群及其中写入的全部内容会显示在这里。</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Process %1 has it open. You can open it here too, and change it once it is closed there.</source>
-        <translation>进程 %1 已打开它。您也可以在这里打开它；在那边关闭之后才能更改它。</translation>
+        <source>Labs that you save under a name appear here. They keep their data between runs.</source>
+        <translation>命名保存的实验集群会显示在这里，其数据在关闭后仍会保留。</translation>
+    </message>
+    <message>
+        <source>This lab is open in process %1. You can also open it here, but you cannot clone, rename, wipe or delete it until that process closes it.</source>
+        <translation>此实验集群已在进程 %1 中打开。您也可以在这里打开它，但在该进程关闭它之前，无法克隆、重命名、清除或删除。</translation>
     </message>
 </context>
 <context>
     <name>viv::LabsModel</name>
-    <message>
-        <source>open here</source>
-        <translation>已在此打开</translation>
-    </message>
     <message>
         <source>open in process %1</source>
         <translation>已由进程 %1 打开</translation>
@@ -8325,10 +8286,6 @@ Another process runs it.</source>
     <message>
         <source>closed</source>
         <translation>已关闭</translation>
-    </message>
-    <message>
-        <source>none yet</source>
-        <translation>尚无</translation>
     </message>
     <message>
         <source>%1 ago</source>
@@ -8351,44 +8308,48 @@ Another process runs it.</source>
         <translation>数据</translation>
     </message>
     <message>
-        <source>Written</source>
-        <translation>写入时间</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>状态</translation>
-    </message>
-    <message>
-        <source>%1 and 1 observer</source>
-        <translation>%1 台和 1 个观察者</translation>
-    </message>
-    <message>
-        <source>%1 and %2 observers</source>
-        <translation>%1 台和 %2 个观察者</translation>
     </message>
     <message>
         <source>%1 to %2</source>
         <translation>%1 至 %2</translation>
     </message>
     <message>
-        <source>One server alone: when it fails, no other takes over.</source>
-        <translation>只有一台服务器：它出现故障时，没有别的服务器接替。</translation>
+        <source>open in this window</source>
+        <translation>已在此窗口打开</translation>
     </message>
     <message>
-        <source>A quorum needs both: when one fails, the lab stops serving. With three, one may fail.</source>
-        <translation>法定人数需要两台都在：有一台出现故障，实验集群就停止服务。三台则允许一台故障。</translation>
+        <source>empty</source>
+        <translation>空</translation>
     </message>
     <message>
-        <source>%1 of %2 make a quorum: one may fail.</source>
-        <translation>%2 台中的 %1 台即构成法定人数：允许一台故障。</translation>
+        <source>Last write</source>
+        <translation>最后写入</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 + %Ln observers</source>
+        <translation>
+            <numerusform>%1 台 + %Ln 个观察者</numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 of %2 make a quorum: %3 may fail.</source>
-        <translation>%2 台中的 %1 台即构成法定人数：允许 %3 台故障。</translation>
+        <source>A standalone server has no fault tolerance.</source>
+        <translation>单机服务器没有容错能力。</translation>
     </message>
     <message>
-        <source>%1 An even number gains nothing.</source>
-        <translation>%1 凑成偶数并无好处。</translation>
+        <source>With two servers, the quorum is 2, so the lab stops serving if either fails. Three servers tolerate one failure.</source>
+        <translation>两台服务器的法定人数为 2，任何一台故障都会使实验集群停止服务。三台服务器可容忍一台故障。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The quorum is %1 of %2, so the lab tolerates %Ln server failures.</source>
+        <translation>
+            <numerusform>%2 台服务器的法定人数为 %1，可容忍 %Ln 台故障。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 An even number of servers adds no fault tolerance.</source>
+        <translation>%1 服务器数量为偶数不会提高容错能力。</translation>
     </message>
 </context>
 <context>
@@ -8398,32 +8359,8 @@ Another process runs it.</source>
         <translation>实验集群正在运行</translation>
     </message>
     <message>
-        <source>If you stop them, their data is kept, and programs that use them are disconnected.</source>
-        <translation>如果停止，它们的数据会保留，正在使用它们的程序会断开连接。</translation>
-    </message>
-    <message>
-        <source>If you leave them running, each lab moves into a process of its own. Its servers restart at the same ports, so programs reconnect by themselves and keep their sessions. Vivarium shows the labs again at its next start.</source>
-        <translation>如果让它们继续运行，每个实验集群会移到自己的进程中。服务器在原来的端口上重启，因此程序会自动重连并保留会话。Vivarium 下次启动时会再次显示这些实验集群。</translation>
-    </message>
-    <message>
-        <source>They cannot be left running: this needs the program viv, which is not installed.</source>
-        <translation>无法让它们继续运行：这需要程序 viv，但它没有安装。</translation>
-    </message>
-    <message>
-        <source>These end in any case, and their data is lost: %1.</source>
-        <translation>以下实验集群无论如何都会结束，数据会丢失：%1。</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>&amp;Leave them running</source>
-        <translation>让它们继续运行(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop them</source>
-        <translation>停止它们(&amp;S)</translation>
     </message>
     <message>
         <source>Leave “%1” running</source>
@@ -8437,6 +8374,30 @@ Another process runs it.</source>
         <source>&amp;Stop all labs</source>
         <translation>停止所有实验集群(&amp;S)</translation>
     </message>
+    <message>
+        <source>If you stop the labs, their data is kept and their clients are disconnected.</source>
+        <translation>如果停止实验集群，其数据会保留，客户端会断开连接。</translation>
+    </message>
+    <message>
+        <source>If you leave the labs running, each moves to a background process. All servers restart on the same ports, including stopped ones, and cut links are restored. Clients reconnect and keep their sessions. The console reopens the labs at its next start.</source>
+        <translation>如果让实验集群继续运行，每个实验集群会移到一个后台进程中。所有服务器（包括已停止的）都会在原端口上重启，已切断的链路也会恢复。客户端会自动重连并保留会话。控制台下次启动时会重新打开这些实验集群。</translation>
+    </message>
+    <message>
+        <source>The labs cannot be left running, because the viv command-line program was not found.</source>
+        <translation>未找到命令行程序 viv，因此无法让实验集群继续运行。</translation>
+    </message>
+    <message>
+        <source>These labs cannot be left running, and their data will be lost: %1.</source>
+        <translation>以下实验集群无法继续运行，其数据将会丢失：%1。</translation>
+    </message>
+    <message>
+        <source>&amp;Leave running</source>
+        <translation>继续运行(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop labs</source>
+        <translation>停止实验集群(&amp;S)</translation>
+    </message>
 </context>
 <context>
     <name>viv::LessonMenu</name>
@@ -8445,20 +8406,8 @@ Another process runs it.</source>
         <translation>课程</translation>
     </message>
     <message>
-        <source>Choose a lesson, or play freely</source>
-        <translation>选择课程，或自由实验</translation>
-    </message>
-    <message>
-        <source>&amp;Free play</source>
-        <translation>自由实验(&amp;F)</translation>
-    </message>
-    <message>
         <source>%1. %2</source>
         <translation>%1. %2</translation>
-    </message>
-    <message>
-        <source>&amp;Open a lesson…</source>
-        <translation>打开课程(&amp;O)…</translation>
     </message>
     <message>
         <source>Lesson %1 of %2</source>
@@ -8469,20 +8418,34 @@ Another process runs it.</source>
         <translation>第 %1 行：%2</translation>
     </message>
     <message>
-        <source>and %1 more.</source>
-        <translation>另有 %1 处。</translation>
-    </message>
-    <message>
-        <source>%1 is no lesson yet. %2</source>
-        <translation>%1 中的课程还有错误。%2</translation>
-    </message>
-    <message>
-        <source>Open a lesson</source>
-        <translation>打开课程</translation>
-    </message>
-    <message>
         <source>Lessons (*.yaml *.yml)</source>
         <translation>课程 (*.yaml *.yml)</translation>
+    </message>
+    <message>
+        <source>Choose a lesson, or experiment without one</source>
+        <translation>选择课程，或自由实验</translation>
+    </message>
+    <message>
+        <source>&amp;Free experiment (no lesson)</source>
+        <translation>自由实验(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Open a lesson file…</source>
+        <translation>打开课程文件(&amp;O)…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more errors are not shown.</source>
+        <translation>
+            <numerusform>另有 %Ln 个错误未显示。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is not a valid lesson file. %2</source>
+        <translation>%1 不是有效的课程文件。%2</translation>
+    </message>
+    <message>
+        <source>Open a lesson file</source>
+        <translation>打开课程文件</translation>
     </message>
 </context>
 <context>
@@ -8498,10 +8461,6 @@ Another process runs it.</source>
     <message>
         <source>Answer %1</source>
         <translation>答案 %1</translation>
-    </message>
-    <message>
-        <source>You have gone your own way. Try whatever you like.</source>
-        <translation>您已离开课程，可以随意尝试。</translation>
     </message>
     <message>
         <source>&amp;Back to the lesson</source>
@@ -8520,51 +8479,55 @@ Another process runs it.</source>
         <translation>继续(&amp;C) →</translation>
     </message>
     <message>
-        <source>What the lesson says</source>
+        <source>Lesson text</source>
         <translation>课程内容</translation>
+    </message>
+    <message>
+        <source>You have left the lesson by changing the ensemble. You can keep experimenting or return to the lesson.</source>
+        <translation>您操作了集群，因此已离开课程。可以继续实验，也可以回到课程。</translation>
     </message>
 </context>
 <context>
     <name>viv::LessonQuestion</name>
     <message>
-        <source>Before you go on</source>
-        <translation>先想一想</translation>
-    </message>
-    <message>
         <source>Count hands</source>
         <translation>统计举手人数</translation>
     </message>
     <message>
-        <source>Count hands for each answer before it is shown</source>
-        <translation>显示答案之前，先统计每个答案的举手人数</translation>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
     </message>
     <message>
-        <source>Answer (%1)</source>
-        <translation>作答 (%1)</translation>
+        <source>Before you continue</source>
+        <translation>先想一想</translation>
     </message>
     <message>
-        <source>Hands for “%1”</source>
+        <source>Enter how many students raised their hands for each answer before you reveal the correct one</source>
+        <translation>公布答案之前，先输入每个选项的举手人数</translation>
+    </message>
+    <message>
+        <source>Choose this answer (%1)</source>
+        <translation>选择此答案 (%1)</translation>
+    </message>
+    <message>
+        <source>Hands raised for “%1”</source>
         <translation>选“%1”的举手人数</translation>
     </message>
     <message>
-        <source>Right. %1</source>
-        <translation>正确。%1</translation>
+        <source>Correct. %1</source>
+        <translation>回答正确。%1</translation>
     </message>
     <message>
-        <source>The answer is “%1”. %2</source>
-        <translation>答案是“%1”。%2</translation>
+        <source>The correct answer is “%1”. %2</source>
+        <translation>正确答案是“%1”。%2</translation>
     </message>
     <message>
-        <source>%1 has %2</source>
-        <translation>%1 得 %2</translation>
+        <source>%1 for “%2”</source>
+        <translation>%1 人选“%2”</translation>
     </message>
     <message>
-        <source>%1 hands up: %2</source>
-        <translation>%1 人举手：%2</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
+        <source>Hands raised: %1 (%2)</source>
+        <translation>举手人数：%1（%2）</translation>
     </message>
 </context>
 <context>
@@ -8598,10 +8561,6 @@ Another process runs it.</source>
         <translation>成员</translation>
     </message>
     <message>
-        <source>the list of all servers</source>
-        <translation>全部服务器的列表</translation>
-    </message>
-    <message>
         <source>type</source>
         <translation>类型</translation>
     </message>
@@ -8610,28 +8569,8 @@ Another process runs it.</source>
         <translation>数据</translation>
     </message>
     <message>
-        <source>what it carries</source>
-        <translation>消息携带的内容</translation>
-    </message>
-    <message>
-        <source>%1 to %2, %3</source>
-        <translation>%1 到 %2，%3</translation>
-    </message>
-    <message>
-        <source>A message</source>
-        <translation>消息</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Sent at %1, and never received.</source>
-        <translation>于 %1 发出，始终无人收到。</translation>
-    </message>
-    <message>
-        <source>Sent at %1, received %2 later.</source>
-        <translation>于 %1 发出，%2 后收到。</translation>
     </message>
     <message>
         <source>&amp;Caused by: %1</source>
@@ -8642,20 +8581,44 @@ Another process runs it.</source>
         <translation>后续：%1(&amp;L)</translation>
     </message>
     <message>
-        <source>No message made the server send it: its time had come, or a client asked.</source>
-        <translation>不是由别的消息引起的：到了发送时间，或是客户端提出了请求。</translation>
-    </message>
-    <message>
-        <source>It made the other server send %1 messages.</source>
-        <translation>它使对方发出了 %1 条消息。</translation>
-    </message>
-    <message>
-        <source>before: %1</source>
-        <translation>之前：%1</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
+    </message>
+    <message>
+        <source>list of all servers</source>
+        <translation>全部服务器的列表</translation>
+    </message>
+    <message>
+        <source>payload (not recorded)</source>
+        <translation>消息体（未录制）</translation>
+    </message>
+    <message>
+        <source>Server %1 to %2: %3</source>
+        <translation>服务器 %1 发往 %2：%3</translation>
+    </message>
+    <message>
+        <source>Message details</source>
+        <translation>消息详情</translation>
+    </message>
+    <message>
+        <source>Sent at %1 and never received.</source>
+        <translation>于 %1 发出，未送达。</translation>
+    </message>
+    <message>
+        <source>Sent at %1 and received %2 later.</source>
+        <translation>于 %1 发出，%2 后送达。</translation>
+    </message>
+    <message>
+        <source>This message was triggered by a timer or a client request, not by another message.</source>
+        <translation>这条消息由定时器或客户端请求触发，而不是由其他消息引起。</translation>
+    </message>
+    <message>
+        <source>The receiver sent %1 messages in response.</source>
+        <translation>接收方因此发出了 %1 条消息。</translation>
+    </message>
+    <message>
+        <source>previously %1</source>
+        <translation>上一条为 %1</translation>
     </message>
 </context>
 <context>
@@ -8681,56 +8644,56 @@ Another process runs it.</source>
         <translation>诊断(&amp;D)…</translation>
     </message>
     <message>
-        <source>State of the connection</source>
-        <translation>连接状态</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Close the message about the lost session</source>
-        <translation>关闭关于会话丢失的消息</translation>
+        <source>Connection status</source>
+        <translation>连接状态</translation>
     </message>
     <message>
-        <source>The server has refused an identity. %1. Open the connection again with another one.</source>
-        <translation>服务器拒绝了一个身份。%1。请用其他身份重新打开连接。</translation>
+        <source>Close the message about the expired session</source>
+        <translation>关闭会话过期的消息</translation>
     </message>
     <message>
-        <source>Disconnected for %1</source>
-        <translation>已断开 %1</translation>
+        <source>Authentication failed: %1. Reconnect with different credentials.</source>
+        <translation>认证失败：%1。请使用其他凭据重新连接。</translation>
     </message>
     <message>
-        <source>Not connected yet, for %1</source>
-        <translation>尚未连接，已等待 %1</translation>
+        <source>Disconnected for %1.</source>
+        <translation>连接已断开 %1。</translation>
     </message>
     <message>
-        <source>%1; %2.</source>
-        <translation>%1；%2。</translation>
+        <source>Unable to connect for %1.</source>
+        <translation>已有 %1无法连接。</translation>
     </message>
     <message>
-        <source>The session is kept until its timeout of %1 is over.</source>
-        <translation>会话会保留到它的超时 %1 结束。</translation>
+        <source>The session expires after %1 without a connection.</source>
+        <translation>断开连接满 %1后，会话将过期。</translation>
     </message>
     <message>
-        <source>The session may have expired; the next server will tell.</source>
-        <translation>会话可能已过期；连上下一台服务器后便知。</translation>
+        <source>The session may have expired. This will be known after reconnecting.</source>
+        <translation>会话可能已过期，重新连接后才能确定。</translation>
     </message>
     <message>
-        <source>Session %1 has expired. A new session has taken its place, with the same watches.</source>
-        <translation>会话 %1 已过期。新会话已取代它，监视保持不变。</translation>
+        <source>Session %1 has expired. A new session was opened, and the watches were restored.</source>
+        <translation>会话 %1 已过期。已建立新会话并恢复监听。</translation>
     </message>
     <message>
-        <source>No ephemerals were created in it here.</source>
-        <translation>此会话没有在这里创建过临时节点。</translation>
+        <source>The expired session had no ephemeral znodes.</source>
+        <translation>过期的会话没有临时节点。</translation>
     </message>
-    <message>
-        <source>Its ephemerals are gone (%1): %2</source>
-        <translation>它的临时节点已消失（%1）：%2</translation>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes were deleted, including %1.</source>
+        <translation>
+            <numerusform>%Ln 个临时节点已被删除，包括 %1。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source> and more</source>
-        <translation> 等</translation>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes were deleted: %1.</source>
+        <translation>
+            <numerusform>%Ln 个临时节点已被删除：%1。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8748,20 +8711,20 @@ Another process runs it.</source>
         <translation>只读</translation>
     </message>
     <message>
-        <source>Unlocked %1. Click to lock this connection again, or to keep it unlocked for longer.</source>
-        <translation>已解锁，%1。单击可重新锁定此连接，或延长解锁时间。</translation>
+        <source>Unlock for &amp;%1 minutes</source>
+        <translation>解锁 &amp;%1 分钟</translation>
     </message>
     <message>
-        <source>This connection is read-only. Click to unlock it for some minutes.</source>
+        <source>Unlocked %1. Click to make this connection read-only again, or to extend the time.</source>
+        <translation>已解锁，%1。单击可恢复只读，或延长解锁时间。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. Click to unlock it for a few minutes.</source>
         <translation>此连接是只读的。单击可解锁几分钟。</translation>
     </message>
     <message>
-        <source>&amp;Lock it again now</source>
-        <translation>立即重新锁定(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Unlock for &amp;%1 minutes</source>
-        <translation>解锁 &amp;%1 分钟</translation>
+        <source>&amp;Lock now</source>
+        <translation>立即锁定(&amp;L)</translation>
     </message>
 </context>
 <context>
@@ -8775,8 +8738,8 @@ Another process runs it.</source>
         <translation>服务器</translation>
     </message>
     <message>
-        <source>What it says</source>
-        <translation>内容</translation>
+        <source>Message</source>
+        <translation>消息</translation>
     </message>
 </context>
 <context>
@@ -8788,10 +8751,6 @@ Another process runs it.</source>
     <message>
         <source>Filter the log (Ctrl+F)</source>
         <translation>筛选日志 (Ctrl+F)</translation>
-    </message>
-    <message>
-        <source>Words to filter the log by</source>
-        <translation>用来筛选日志的词</translation>
     </message>
     <message>
         <source>All lines</source>
@@ -8810,28 +8769,12 @@ Another process runs it.</source>
         <translation>错误</translation>
     </message>
     <message>
-        <source>Lines to filter the log by</source>
-        <translation>用来筛选日志的行类别</translation>
-    </message>
-    <message>
-        <source>Server to filter the log by</source>
-        <translation>用来筛选日志的服务器</translation>
-    </message>
-    <message>
         <source>Clear the log</source>
         <translation>清空日志</translation>
     </message>
     <message>
         <source>Show all lines</source>
         <translation>显示所有行</translation>
-    </message>
-    <message>
-        <source>No line matches the filter.</source>
-        <translation>没有符合筛选条件的行。</translation>
-    </message>
-    <message>
-        <source>Messages of the lab&apos;s servers appear here.</source>
-        <translation>实验集群中服务器的消息会显示在这里。</translation>
     </message>
     <message>
         <source>All servers</source>
@@ -8841,6 +8784,26 @@ Another process runs it.</source>
         <source>Server %1</source>
         <translation>服务器 %1</translation>
     </message>
+    <message>
+        <source>Filter the log by text</source>
+        <translation>按文本筛选日志</translation>
+    </message>
+    <message>
+        <source>Filter the log by message type</source>
+        <translation>按消息类型筛选日志</translation>
+    </message>
+    <message>
+        <source>Filter the log by server</source>
+        <translation>按服务器筛选日志</translation>
+    </message>
+    <message>
+        <source>No lines match the filter.</source>
+        <translation>没有符合筛选条件的行。</translation>
+    </message>
+    <message>
+        <source>Log messages from the lab&apos;s servers appear here.</source>
+        <translation>实验集群中各服务器的日志会显示在这里。</translation>
+    </message>
 </context>
 <context>
     <name>viv::MainWindow</name>
@@ -8849,24 +8812,12 @@ Another process runs it.</source>
         <translation>Vivarium</translation>
     </message>
     <message>
-        <source>Under way</source>
-        <translation>正在进行</translation>
-    </message>
-    <message>
         <source>Start a lab</source>
         <translation>启动实验集群</translation>
     </message>
     <message>
-        <source>Start three servers on this machine (Ctrl+Shift+L)</source>
-        <translation>在这台机器上启动三台服务器 (Ctrl+Shift+L)</translation>
-    </message>
-    <message>
         <source>Connect</source>
         <translation>连接</translation>
-    </message>
-    <message>
-        <source>Connect to a ZooKeeper (Ctrl+O)</source>
-        <translation>连接到 ZooKeeper (Ctrl+O)</translation>
     </message>
     <message>
         <source>Next theme (Ctrl+Shift+D)</source>
@@ -8877,20 +8828,8 @@ Another process runs it.</source>
         <translation>菜单 (Alt+M)</translation>
     </message>
     <message>
-        <source>The saved connection %1 was removed.</source>
-        <translation>已移除保存的连接 %1。</translation>
-    </message>
-    <message>
-        <source>Put it back</source>
-        <translation>放回</translation>
-    </message>
-    <message>
         <source>%1 – Vivarium</source>
         <translation>%1 – Vivarium</translation>
-    </message>
-    <message>
-        <source>Unsaved edits and pending changes: %1. Save or commit them, or close the connection without saving.</source>
-        <translation>未保存的编辑和待提交的更改：%1。请保存或提交它们，或不保存而关闭连接。</translation>
     </message>
     <message>
         <source>Close without saving</source>
@@ -8899,10 +8838,6 @@ Another process runs it.</source>
     <message>
         <source>Search</source>
         <translation>搜索</translation>
-    </message>
-    <message>
-        <source>Unsaved edits and pending changes: %1. Save or commit them, or close without saving.</source>
-        <translation>未保存的编辑和待提交的更改：%1。请保存或提交它们，或不保存而关闭。</translation>
     </message>
     <message>
         <source>&amp;Labs</source>
@@ -8945,20 +8880,12 @@ Another process runs it.</source>
         <translation>Ctrl+Shift+T</translation>
     </message>
     <message>
-        <source>The shell needs a connection. Connect, or start a lab.</source>
-        <translation>Shell 需要一个连接。请连接，或启动实验集群。</translation>
-    </message>
-    <message>
         <source>&amp;Hide or show all panels</source>
         <translation>隐藏或显示所有面板(&amp;H)</translation>
     </message>
     <message>
         <source>Ctrl+Shift+H</source>
         <translation>Ctrl+Shift+H</translation>
-    </message>
-    <message>
-        <source>&amp;Reset the places of the panels</source>
-        <translation>重置面板的位置(&amp;R)</translation>
     </message>
     <message>
         <source>Co&amp;mmands…</source>
@@ -9025,10 +8952,6 @@ Another process runs it.</source>
         <translation>Ctrl+Shift+I</translation>
     </message>
     <message>
-        <source>Certificate of the &amp;server…</source>
-        <translation>服务器证书(&amp;S)…</translation>
-    </message>
-    <message>
         <source>Ctrl+Shift+R</source>
         <translation>Ctrl+Shift+R</translation>
     </message>
@@ -9057,10 +8980,6 @@ Another process runs it.</source>
         <translation>保存值(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;Look at the changes, then save…</source>
-        <translation>查看更改后保存(&amp;L)…</translation>
-    </message>
-    <message>
         <source>Ctrl+Shift+S</source>
         <translation>Ctrl+Shift+S</translation>
     </message>
@@ -9079,14 +8998,6 @@ Another process runs it.</source>
     <message>
         <source>&amp;Refresh</source>
         <translation>刷新(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Find and go</source>
-        <translation>查找和前往(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Find here</source>
-        <translation>在此查找(&amp;F)</translation>
     </message>
     <message>
         <source>&amp;Search znodes…</source>
@@ -9145,16 +9056,8 @@ Another process runs it.</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>open connection</source>
-        <translation>打开的连接</translation>
-    </message>
-    <message>
         <source>Open %1</source>
         <translation>打开 %1</translation>
-    </message>
-    <message>
-        <source>Open the lab %1</source>
-        <translation>打开实验集群 %1</translation>
     </message>
     <message>
         <source>bookmark</source>
@@ -9163,14 +9066,6 @@ Another process runs it.</source>
     <message>
         <source>Keyboard shortcuts</source>
         <translation>键盘快捷键</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>按键</translation>
-    </message>
-    <message>
-        <source>What they do</source>
-        <translation>作用</translation>
     </message>
     <message>
         <source>Find any action, connection, lab or znode</source>
@@ -9193,16 +9088,88 @@ Another process runs it.</source>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
     </message>
+    <message>
+        <source>In progress</source>
+        <translation>正在进行</translation>
+    </message>
+    <message>
+        <source>Start a lab: three ZooKeeper servers on this machine (Ctrl+Shift+L)</source>
+        <translation>启动实验集群：在本机运行三台 ZooKeeper 服务器 (Ctrl+Shift+L)</translation>
+    </message>
+    <message>
+        <source>Connect to ZooKeeper (Ctrl+O)</source>
+        <translation>连接到 ZooKeeper (Ctrl+O)</translation>
+    </message>
+    <message>
+        <source>The saved connection “%1” was removed.</source>
+        <translation>已移除保存的连接“%1”。</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>恢复</translation>
+    </message>
+    <message numerus="yes">
+        <source>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</source>
+        <translation>
+            <numerusform>此连接有 %Ln 项未保存的更改。请保存或提交，也可以不保存直接关闭连接。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
+        <translation>
+            <numerusform>您有 %Ln 项未保存的更改。请保存或提交，也可以不保存直接关闭。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The shell needs a connection. Connect to ZooKeeper or start a lab first.</source>
+        <translation>Shell 需要连接。请先连接到 ZooKeeper 或启动实验集群。</translation>
+    </message>
+    <message>
+        <source>&amp;Reset the panel layout</source>
+        <translation>重置面板布局(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Server certificate…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revie&amp;w changes and save…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Find and navigate</source>
+        <translation>查找和导航(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Find in the current view</source>
+        <translation>在当前视图中查找(&amp;F)</translation>
+    </message>
+    <message>
+        <source>switch to this tab</source>
+        <translation>切换到此标签页</translation>
+    </message>
+    <message>
+        <source>Open the lab “%1”</source>
+        <translation>打开实验集群“%1”</translation>
+    </message>
+    <message>
+        <source>Shortcuts</source>
+        <translation>快捷键</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
 </context>
 <context>
     <name>viv::ManualView</name>
     <message>
-        <source>Page of the manual</source>
-        <translation>手册页面</translation>
-    </message>
-    <message>
         <source>The manual has no page “%1”.</source>
         <translation>手册中没有页面“%1”。</translation>
+    </message>
+    <message>
+        <source>Manual page</source>
+        <translation>手册页面</translation>
     </message>
 </context>
 <context>
@@ -9216,10 +9183,6 @@ Another process runs it.</source>
         <translation>保存(&amp;S)</translation>
     </message>
     <message>
-        <source>Save this value over the version that was read (Ctrl+S)</source>
-        <translation>保存此值，覆盖所读取的版本 (Ctrl+S)</translation>
-    </message>
-    <message>
         <source>Dis&amp;card</source>
         <translation>放弃(&amp;C)</translation>
     </message>
@@ -9230,22 +9193,6 @@ Another process runs it.</source>
     <message>
         <source>Other ways to save</source>
         <translation>其他保存方式</translation>
-    </message>
-    <message>
-        <source>&amp;Look at the changes, then save…</source>
-        <translation>查看更改后保存(&amp;L)…</translation>
-    </message>
-    <message>
-        <source>&amp;Add it to the pending changes</source>
-        <translation>加入待提交的更改(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Add the &amp;deletion of this znode to the pending changes</source>
-        <translation>把删除此节点加入待提交的更改(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Save to a &amp;file…</source>
-        <translation>保存到文件(&amp;F)…</translation>
     </message>
     <message>
         <source>Load &amp;from a file…</source>
@@ -9280,28 +9227,8 @@ Another process runs it.</source>
         <translation>配额</translation>
     </message>
     <message>
-        <source>Parts of the znode</source>
-        <translation>节点的各部分</translation>
-    </message>
-    <message>
-        <source>Choose a znode in the tree to see its value, stat and ACL.</source>
-        <translation>在树中选择一个节点，即可查看它的值、Stat 和 ACL。</translation>
-    </message>
-    <message>
-        <source>%1 was deleted by somebody else. What you typed is still here; create the znode again to keep it.</source>
-        <translation>%1 已被他人删除。您输入的内容还在这里；要保留它，请重新创建该节点。</translation>
-    </message>
-    <message>
         <source>%1 has been deleted.</source>
         <translation>%1 已被删除。</translation>
-    </message>
-    <message>
-        <source>%1 is protected: its ACL lets only certain identities read it.</source>
-        <translation>%1 受保护：它的 ACL 只允许特定身份读取。</translation>
-    </message>
-    <message>
-        <source>%1 is protected: its ACL does not let %2 read it, or the password is wrong.</source>
-        <translation>%1 受保护：它的 ACL 不允许 %2 读取，或者密码有误。</translation>
     </message>
     <message>
         <source>changed on the server</source>
@@ -9332,28 +9259,8 @@ Another process runs it.</source>
         <translation>无法读取 %1：%2</translation>
     </message>
     <message>
-        <source>it is larger than any server takes</source>
-        <translation>它超过了任何服务器所能接受的大小</translation>
-    </message>
-    <message>
-        <source>Changes of %1, version %2</source>
-        <translation>%1 的更改，版本 %2</translation>
-    </message>
-    <message>
         <source>&amp;Save these changes</source>
         <translation>保存这些更改(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Another value of %1 is pending: what this one changes</source>
-        <translation>%1 已有另一个待提交的值：这个值与它的差别</translation>
-    </message>
-    <message>
-        <source>&amp;Keep this one instead</source>
-        <translation>改为保留这个(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Added. Pending changes: %1. Commit or discard them below, under Changes.</source>
-        <translation>已加入。待提交的更改：%1。请在下方的“更改”中提交或放弃。</translation>
     </message>
     <message>
         <source>S&amp;top</source>
@@ -9375,16 +9282,74 @@ Another process runs it.</source>
         <source>Save value</source>
         <translation>保存值</translation>
     </message>
+    <message>
+        <source>Save the value, unless another client has changed it (Ctrl+S)</source>
+        <translation>保存该值，除非它已被其他客户端修改 (Ctrl+S)</translation>
+    </message>
+    <message>
+        <source>&amp;Review changes and save…</source>
+        <translation>查看更改并保存(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>&amp;Add to pending changes</source>
+        <translation>加入待提交的更改(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Add this znode&apos;s &amp;deletion to pending changes</source>
+        <translation>将删除此节点加入待提交的更改(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Save to a file…</source>
+        <translation>保存到文件(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Znode pages</source>
+        <translation>节点页面</translation>
+    </message>
+    <message>
+        <source>Select a znode in the tree to see its value, stat and ACL.</source>
+        <translation>在节点树中选择一个节点，即可查看它的值、Stat 和 ACL。</translation>
+    </message>
+    <message>
+        <source>%1 was deleted by another client. Your edits are still in the editor; recreate the znode to save them.</source>
+        <translation>%1 已被其他客户端删除。你的编辑仍在编辑器中；重新创建该节点即可保存。</translation>
+    </message>
+    <message>
+        <source>%1 is protected: its ACL allows only certain users to read it.</source>
+        <translation>%1 受保护：它的 ACL 只允许特定用户读取。</translation>
+    </message>
+    <message>
+        <source>%1 is protected: its ACL does not allow %2 to read it, or the password is wrong.</source>
+        <translation>%1 受保护：它的 ACL 不允许 %2 读取，或者密码有误。</translation>
+    </message>
+    <message>
+        <source>the file is too large for a znode value</source>
+        <translation>文件过大，不能用作节点的值</translation>
+    </message>
+    <message>
+        <source>Changes to %1, version %2</source>
+        <translation>对 %1（版本 %2）的更改</translation>
+    </message>
+    <message>
+        <source>Replace the pending value of %1?</source>
+        <translation>替换 %1 的待提交值？</translation>
+    </message>
+    <message>
+        <source>&amp;Replace pending value</source>
+        <translation>替换待提交的值(&amp;R)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln changes are now pending. Commit or discard them in the Changes panel.</source>
+        <translation>
+            <numerusform>现有 %Ln 项待提交的更改。请在“更改”面板中提交或放弃。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::NodeTree</name>
     <message>
         <source>Znodes</source>
         <translation>节点</translation>
-    </message>
-    <message>
-        <source>Znodes appear here. Connect to a ZooKeeper, or start a lab.</source>
-        <translation>节点会显示在这里。请连接到 ZooKeeper，或启动实验集群。</translation>
     </message>
     <message>
         <source>%1 marked</source>
@@ -9395,10 +9360,6 @@ Another process runs it.</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>Filter the names of this branch (Ctrl+J)</source>
-        <translation>筛选子节点名称 (Ctrl+J)</translation>
-    </message>
-    <message>
         <source>Create a znode here (Ctrl+N)</source>
         <translation>在此创建节点 (Ctrl+N)</translation>
     </message>
@@ -9407,28 +9368,8 @@ Another process runs it.</source>
         <translation>删除此节点 (Del)</translation>
     </message>
     <message>
-        <source>Read this branch again (F5)</source>
-        <translation>重新读取此子树 (F5)</translation>
-    </message>
-    <message>
         <source>Connecting…</source>
         <translation>正在连接…</translation>
-    </message>
-    <message>
-        <source>The server has refused the identity. Connect again with another user or password.</source>
-        <translation>服务器拒绝了该身份。请用其他用户或密码重新连接。</translation>
-    </message>
-    <message>
-        <source>No server answers yet. %1
-
-Check the hosts and ports, and that a server is running there. Vivarium keeps trying.</source>
-        <translation>还没有服务器响应。%1
-
-请检查主机和端口，并确认那里有服务器在运行。Vivarium 会继续尝试。</translation>
-    </message>
-    <message>
-        <source>“%1” is not a path: %2</source>
-        <translation>“%1”不是路径：%2</translation>
     </message>
     <message>
         <source>Filter the children of %1</source>
@@ -9439,32 +9380,16 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>%1 has %2 children: about %3 would be fetched.</source>
-        <translation>%1 有 %2 个子节点：大约要获取 %3。</translation>
-    </message>
-    <message>
-        <source>&amp;Load %1 names</source>
-        <translation>载入 %1 个名称(&amp;L)</translation>
-    </message>
-    <message>
         <source>Not now</source>
         <translation>暂不</translation>
     </message>
     <message>
         <source>Loading the children of %1: %2</source>
-        <translation>正在载入 %1 的子节点：%2</translation>
-    </message>
-    <message>
-        <source>%1 is protected: its ACL does not let this connection list its children.</source>
-        <translation>%1 受保护：它的 ACL 不允许此连接列出子节点。</translation>
+        <translation>正在加载 %1 的子节点：%2</translation>
     </message>
     <message>
         <source>&amp;Authenticate…</source>
         <translation>认证(&amp;A)…</translation>
-    </message>
-    <message>
-        <source>Nothing is marked. Mark znodes with the space bar first, or with Ctrl and a click.</source>
-        <translation>没有已标记的节点。请先用空格键或 Ctrl+单击标记节点。</translation>
     </message>
     <message>
         <source>Create a znode here…</source>
@@ -9475,20 +9400,12 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>删除…</translation>
     </message>
     <message>
-        <source>Delete the %1 marked…</source>
-        <translation>删除已标记的 %1 个…</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>复制</translation>
     </message>
     <message>
         <source>Cut</source>
         <translation>剪切</translation>
-    </message>
-    <message>
-        <source>Paste below…</source>
-        <translation>粘贴到下面…</translation>
     </message>
     <message>
         <source>Duplicate…</source>
@@ -9523,56 +9440,12 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>认证…</translation>
     </message>
     <message>
-        <source>Text, easy to compare (*.txt);;JSON (*.json)</source>
-        <translation>文本，便于比较 (*.txt);;JSON (*.json)</translation>
-    </message>
-    <message>
-        <source>There are no znodes on the clipboard. Copy some first: Ctrl+C in a tree.</source>
-        <translation>剪贴板上没有节点。请先在树中用 Ctrl+C 复制。</translation>
-    </message>
-    <message>
-        <source>The connection that these znodes are of is closed. Open it, and copy them again.</source>
-        <translation>这些节点所属的连接已关闭。请打开它，然后重新复制。</translation>
-    </message>
-    <message>
         <source>Copy %1</source>
         <translation>复制 %1</translation>
     </message>
     <message>
-        <source>&amp;Show the plan</source>
-        <translation>显示计划(&amp;S)</translation>
-    </message>
-    <message>
-        <source>It is there already.</source>
-        <translation>它已经在那里。</translation>
-    </message>
-    <message>
         <source>Rename or move %1</source>
         <translation>重命名或移动 %1</translation>
-    </message>
-    <message>
-        <source>This is where it is now. Type another name or path.</source>
-        <translation>它现在就在这里。请输入别的名称或路径。</translation>
-    </message>
-    <message>
-        <source>A znode cannot be moved below itself.</source>
-        <translation>节点不能移动到自己下面。</translation>
-    </message>
-    <message>
-        <source>%1 was not moved: a znode cannot be moved below itself. Copy it instead.</source>
-        <translation>未移动 %1：节点不能移动到自己下面。请改用复制。</translation>
-    </message>
-    <message>
-        <source>Reading %1: %2 znodes so far.</source>
-        <translation>正在读取 %1：目前 %2 个节点。</translation>
-    </message>
-    <message>
-        <source>Deleting what was moved: %1 of %2.</source>
-        <translation>正在删除已移动的节点：%1 / %2。</translation>
-    </message>
-    <message>
-        <source>It was stopped.</source>
-        <translation>操作已被停止。</translation>
     </message>
     <message>
         <source>znodes</source>
@@ -9583,48 +9456,12 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>导出 %1</translation>
     </message>
     <message>
-        <source>Exported to %1: %2 znodes. %3</source>
-        <translation>已导出到 %1：%2 个节点。%3</translation>
-    </message>
-    <message>
-        <source>Import a branch</source>
-        <translation>导入子树</translation>
-    </message>
-    <message>
-        <source>Exported branches (*.txt *.json);;All files (*)</source>
-        <translation>导出的子树 (*.txt *.json);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Import %1 znodes</source>
-        <translation>导入 %1 个节点</translation>
-    </message>
-    <message>
-        <source>The file contains protected data, and only you can read it. Values that are not public: %1. ACLs with password digests: %2.</source>
-        <translation>该文件包含受保护的数据，只有你可以读取。非公开的值：%1 个。含密码摘要的 ACL：%2 个。</translation>
-    </message>
-    <message>
-        <source>The file now contains other subtrees. Import it again.</source>
-        <translation>该文件现在包含其他子树。请重新导入。</translation>
-    </message>
-    <message>
-        <source>Znodes may remain at %1, which could not be listed after the move. Cause: %2</source>
-        <translation>移动后无法列出 %1，其中可能仍有节点。原因：%2</translation>
-    </message>
-    <message>
-        <source>The source is on another connection and is not deleted. To delete it, repeat the move.</source>
-        <translation>源位于另一个连接上，不会被删除。要删除它，请再次移动。</translation>
-    </message>
-    <message>
         <source>Delete the source of the move?</source>
         <translation>删除此次移动的源节点？</translation>
     </message>
     <message>
         <source>&amp;Delete the source</source>
         <translation>删除源节点(&amp;D)</translation>
-    </message>
-    <message>
-        <source>The copy is on another connection and is not checked again.</source>
-        <translation>副本位于另一个连接上，不会再次检查。</translation>
     </message>
     <message>
         <source>The connection has been closed.</source>
@@ -9635,31 +9472,175 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>该操作此前已经完成。</translation>
     </message>
     <message>
-        <source>The plan of this operation was not saved. Start the operation again.</source>
-        <translation>此操作的计划未保存。请重新开始该操作。</translation>
+        <source>Znodes appear here. Connect to a ZooKeeper server, or start a lab.</source>
+        <translation>节点会显示在这里。请连接到 ZooKeeper 服务器，或启动实验集群。</translation>
+    </message>
+    <message>
+        <source>Filter children by name (Ctrl+J)</source>
+        <translation>按名称筛选子节点 (Ctrl+J)</translation>
+    </message>
+    <message>
+        <source>Refresh this subtree (F5)</source>
+        <translation>刷新此子树 (F5)</translation>
+    </message>
+    <message>
+        <source>Authentication failed. Reconnect with a different user or password.</source>
+        <translation>认证失败。请用其他用户名或密码重新连接。</translation>
+    </message>
+    <message>
+        <source>No server has responded yet. %1
+
+Check the hosts and ports, and make sure that a server is running. The console keeps trying to connect.</source>
+        <translation>还没有服务器响应。%1
+
+请检查主机和端口，并确认服务器正在运行。控制台会继续尝试连接。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid path: %2</source>
+        <translation>“%1”不是有效的路径：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has %Ln children. Listing them downloads about %2.</source>
+        <translation>
+            <numerusform>%1 有 %Ln 个子节点，列出它们需要下载约 %2。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Load %Ln names</source>
+        <translation>
+            <numerusform>加载 %Ln 个名称(&amp;L)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is protected: its ACL does not allow this connection to list its children.</source>
+        <translation>%1 受保护：它的 ACL 不允许此连接列出子节点。</translation>
+    </message>
+    <message>
+        <source>No znodes are marked. Mark some first with Space or Ctrl+click.</source>
+        <translation>没有已标记的节点。请先用空格键或 Ctrl+单击标记节点。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln marked znodes…</source>
+        <translation>
+            <numerusform>删除 %Ln 个已标记的节点…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Paste as child…</source>
+        <translation>粘贴为子节点…</translation>
+    </message>
+    <message>
+        <source>Diff-friendly text (*.txt);;JSON (*.json)</source>
+        <translation>便于比较的文本 (*.txt);;JSON (*.json)</translation>
+    </message>
+    <message>
+        <source>The file contains protected data, so it is readable only by you. Values with restricted read access: %1. ACLs with password digests: %2.</source>
+        <translation>该文件包含受保护的数据，因此只有你可以读取。读取受限的值：%1 个。含密码摘要的 ACL：%2 个。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln znodes</source>
+        <translation>
+            <numerusform>导入 %Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Show preview</source>
+        <translation>显示预览(&amp;S)</translation>
+    </message>
+    <message>
+        <source>The file has changed and now contains different subtrees. Start the import again.</source>
+        <translation>文件已更改，现在包含的子树与之前不同。请重新导入。</translation>
+    </message>
+    <message>
+        <source>There are no znodes on the clipboard. Select a znode and press Ctrl+C first.</source>
+        <translation>剪贴板中没有节点。请先选择节点并按 Ctrl+C。</translation>
+    </message>
+    <message>
+        <source>The connection that these znodes were copied from is closed. Reconnect and copy them again.</source>
+        <translation>这些节点的来源连接已关闭。请重新连接并再次复制。</translation>
+    </message>
+    <message>
+        <source>The destination must differ from the source.</source>
+        <translation>目标路径不能与源路径相同。</translation>
+    </message>
+    <message>
+        <source>This is the current path. Enter a different name or path.</source>
+        <translation>这是当前路径。请输入其他名称或路径。</translation>
+    </message>
+    <message>
+        <source>A znode cannot be moved into its own subtree.</source>
+        <translation>不能把节点移动到它自己的子树中。</translation>
+    </message>
+    <message>
+        <source>%1 was not moved: a znode cannot be moved into its own subtree. Copy it instead.</source>
+        <translation>未移动 %1：不能把节点移动到它自己的子树中。请改用复制。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading %1: %Ln znodes so far.</source>
+        <translation>
+            <numerusform>正在读取 %1：已读取 %Ln 个节点。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln znodes to %1. %2</source>
+        <translation>
+            <numerusform>已将 %Ln 个节点导出到 %1。%2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Import a subtree</source>
+        <translation>导入子树</translation>
+    </message>
+    <message>
+        <source>Exported subtrees (*.txt *.json);;All files (*)</source>
+        <translation>导出的子树 (*.txt *.json);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>The operation was stopped.</source>
+        <translation>操作已停止。</translation>
+    </message>
+    <message>
+        <source>Deleting the source znodes: %1 of %2.</source>
+        <translation>正在删除源节点：%1 / %2。</translation>
+    </message>
+    <message>
+        <source>The source %1 could not be listed after the move, so some znodes may remain there. Cause: %2</source>
+        <translation>移动后无法列出源 %1，其中可能仍有节点。原因：%2</translation>
+    </message>
+    <message>
+        <source>The source is on another connection and will not be deleted. To delete it, repeat the move.</source>
+        <translation>源位于另一个连接上，不会被删除。要删除它，请再次移动。</translation>
+    </message>
+    <message>
+        <source>The destination is on another connection, so the console does not verify that the copy still exists.</source>
+        <translation>目标位于另一个连接上，因此控制台不会验证副本是否仍然存在。</translation>
+    </message>
+    <message>
+        <source>This operation cannot be resumed, because its data was not saved. Start it again.</source>
+        <translation>此操作的数据未保存，无法继续。请重新执行该操作。</translation>
     </message>
 </context>
 <context>
     <name>viv::NoteLine</name>
     <message>
-        <source>To the note before (Alt+Page up)</source>
-        <translation>到上一条注释 (Alt+Page up)</translation>
-    </message>
-    <message>
-        <source>To the next note (Alt+Page down)</source>
-        <translation>到下一条注释 (Alt+Page down)</translation>
-    </message>
-    <message>
         <source>Note</source>
         <translation>注释</translation>
     </message>
     <message>
-        <source>What is to be seen here?</source>
-        <translation>这里该看什么？</translation>
+        <source>Previous note (Alt+Page up)</source>
+        <translation>上一条备注 (Alt+Page up)</translation>
     </message>
     <message>
-        <source>Remove this note</source>
-        <translation>删除此注释</translation>
+        <source>Next note (Alt+Page down)</source>
+        <translation>下一条备注 (Alt+Page down)</translation>
+    </message>
+    <message>
+        <source>Describe what happens at this point</source>
+        <translation>描述此刻发生的事</translation>
+    </message>
+    <message>
+        <source>Delete this note</source>
+        <translation>删除此备注</translation>
     </message>
 </context>
 <context>
@@ -9688,10 +9669,6 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>在内存中</translation>
     </message>
     <message>
-        <source>the new lab</source>
-        <translation>新的实验集群</translation>
-    </message>
-    <message>
         <source>&amp;Start all</source>
         <translation>全部启动(&amp;S)</translation>
     </message>
@@ -9699,87 +9676,73 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <source>Another program is using a client port of this lab.</source>
         <translation>另一个程序正在使用此实验集群的某个客户端端口。</translation>
     </message>
+    <message>
+        <source>new lab</source>
+        <translation>新实验集群</translation>
+    </message>
 </context>
 <context>
     <name>viv::OwnedDialog</name>
     <message>
-        <source>Ephemerals of the session</source>
-        <translation>会话的临时节点</translation>
-    </message>
-    <message>
         <source>&amp;Stop</source>
         <translation>停止(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Go to it</source>
-        <translation>前往该节点(&amp;G)</translation>
-    </message>
-    <message>
-        <source>Ephemerals of session %1</source>
-        <translation>会话 %1 的临时节点</translation>
     </message>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
     </message>
     <message>
-        <source>This window&apos;s own session. Asking the server…</source>
-        <translation>这是此窗口自己的会话。正在询问服务器…</translation>
+        <source>Ephemeral znodes of the session</source>
+        <translation>会话的临时节点</translation>
     </message>
     <message>
-        <source>This window&apos;s own session. Ephemerals: %1.</source>
-        <translation>这是此窗口自己的会话。临时节点：%1 个。</translation>
+        <source>&amp;Go to znode</source>
+        <translation>转到节点(&amp;G)</translation>
     </message>
     <message>
-        <source>Servers do not list the ephemerals of other sessions, so all znodes are searched: %1 so far.</source>
-        <translation>服务器不会列出其他会话的临时节点，因此要搜索所有节点：目前 %1 个。</translation>
+        <source>Ephemeral znodes of session %1</source>
+        <translation>会话 %1 的临时节点</translation>
     </message>
     <message>
-        <source>Stopped after %1 znodes, and there are more. These were found.</source>
-        <translation>搜索 %1 个节点后停止，还有更多。以下是已找到的。</translation>
+        <source>This is the console&apos;s own session. Querying the server…</source>
+        <translation>这是控制台自己的会话。正在查询服务器…</translation>
+    </message>
+    <message numerus="yes">
+        <source>This is the console&apos;s own session. It has %Ln ephemeral znodes.</source>
+        <translation>
+            <numerusform>这是控制台自己的会话，共有 %Ln 个临时节点。</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Stopped. These were found.</source>
-        <translation>已停止。以下是已找到的。</translation>
+        <source>Servers cannot list the ephemeral znodes of another session, so the whole tree is being searched. Znodes searched: %1.</source>
+        <translation>服务器无法列出其他会话的临时节点，因此正在搜索整棵树。已搜索节点：%1 个。</translation>
     </message>
     <message>
-        <source>%1 These were found before.</source>
-        <translation>%1 以下是此前找到的。</translation>
+        <source>The search stopped at the limit of %1 znodes. The list may be incomplete.</source>
+        <translation>搜索已达到 %1 个节点的上限，列表可能不完整。</translation>
     </message>
     <message>
-        <source>All %1 znodes were searched.</source>
-        <translation>已搜索全部 %1 个节点。</translation>
+        <source>The search was stopped. The list may be incomplete.</source>
+        <translation>搜索已停止，列表可能不完整。</translation>
     </message>
     <message>
-        <source>%1 znodes were searched; %2 could not be listed, and may hide more.</source>
-        <translation>已搜索 %1 个节点；有 %2 个无法列出，其中可能还有。</translation>
+        <source>%1 The list may be incomplete.</source>
+        <translation>%1 列表可能不完整。</translation>
+    </message>
+    <message>
+        <source>The search is complete. Znodes searched: %1.</source>
+        <translation>搜索完成。已搜索节点：%1 个。</translation>
+    </message>
+    <message>
+        <source>Znodes searched: %1. Protected znodes whose children could not be searched: %2.</source>
+        <translation>已搜索节点：%1 个。受保护而无法搜索其子节点的节点：%2 个。</translation>
     </message>
 </context>
 <context>
     <name>viv::PendingChanges</name>
     <message>
-        <source>This connection is read-only: nothing is kept to be written on it.</source>
-        <translation>此连接是只读的：不会保留任何要写入它的更改。</translation>
-    </message>
-    <message>
-        <source>The pending changes are being written. Try again in a moment.</source>
-        <translation>正在写入待提交的更改。请稍后再试。</translation>
-    </message>
-    <message>
-        <source>There are %1 pending changes already. Write or discard them first.</source>
-        <translation>已有 %1 项待提交的更改。请先写入或放弃它们。</translation>
-    </message>
-    <message>
-        <source>All pending values together would be larger than a server takes at once. Write or discard them first.</source>
-        <translation>所有待提交的值合计会超过服务器一次所能接受的大小。请先写入或放弃它们。</translation>
-    </message>
-    <message>
         <source>Nothing was written. %1</source>
         <translation>没有写入任何内容。%1</translation>
-    </message>
-    <message>
-        <source>set the value</source>
-        <translation>设置值</translation>
     </message>
     <message>
         <source>create</source>
@@ -9813,6 +9776,26 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <source>Problem</source>
         <translation>问题</translation>
     </message>
+    <message>
+        <source>Pending changes cannot be added on a read-only connection.</source>
+        <translation>只读连接上无法添加待提交的更改。</translation>
+    </message>
+    <message>
+        <source>The pending changes are being committed. Try again in a moment.</source>
+        <translation>正在提交更改。请稍后再试。</translation>
+    </message>
+    <message>
+        <source>The limit of %1 pending changes has been reached. Commit or discard them first.</source>
+        <translation>待提交的更改已达到 %1 项的上限。请先提交或放弃它们。</translation>
+    </message>
+    <message>
+        <source>The pending changes would exceed the server&apos;s request size limit. Commit or discard them first.</source>
+        <translation>待提交的更改将超过服务器的请求大小上限。请先提交或放弃它们。</translation>
+    </message>
+    <message>
+        <source>set value</source>
+        <translation>设置值</translation>
+    </message>
 </context>
 <context>
     <name>viv::PlaceDialog</name>
@@ -9821,12 +9804,12 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>路径</translation>
     </message>
     <message>
-        <source>Znodes there belong to the servers.</source>
-        <translation>那里的节点属于服务器自身。</translation>
-    </message>
-    <message>
         <source>Destination &amp;path:</source>
         <translation>目标路径(&amp;P)：</translation>
+    </message>
+    <message>
+        <source>This path is reserved for ZooKeeper.</source>
+        <translation>此路径是 ZooKeeper 的保留路径。</translation>
     </message>
 </context>
 <context>
@@ -9838,50 +9821,6 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
     <message>
         <source>protected: children unknown</source>
         <translation>受保护：子节点未知</translation>
-    </message>
-    <message>
-        <source>exists again: stays</source>
-        <translation>又存在了：保留</translation>
-    </message>
-    <message>
-        <source>changed since: stays</source>
-        <translation>之后有更改：保留</translation>
-    </message>
-    <message>
-        <source>gone</source>
-        <translation>已不存在</translation>
-    </message>
-    <message>
-        <source>ephemeral: cannot return</source>
-        <translation>临时：无法放回</translation>
-    </message>
-    <message>
-        <source>is the very same znode: stays</source>
-        <translation>是同一个节点：保留</translation>
-    </message>
-    <message>
-        <source>there already</source>
-        <translation>已在那里</translation>
-    </message>
-    <message>
-        <source>exists with another value</source>
-        <translation>已存在，值不同</translation>
-    </message>
-    <message>
-        <source>exists with another ACL</source>
-        <translation>已存在，ACL 不同</translation>
-    </message>
-    <message>
-        <source>exists with another value and ACL</source>
-        <translation>已存在，值和 ACL 不同</translation>
-    </message>
-    <message>
-        <source>exists, may not be read: stays</source>
-        <translation>已存在，无权读取：保留</translation>
-    </message>
-    <message>
-        <source>The first znodes</source>
-        <translation>前面的节点</translation>
     </message>
     <message>
         <source>&amp;Copy as a script</source>
@@ -9908,24 +9847,8 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>备注</translation>
     </message>
     <message>
-        <source>Type %1 to go on</source>
-        <translation>输入 %1 以继续</translation>
-    </message>
-    <message>
         <source>Progress</source>
         <translation>进度</translation>
-    </message>
-    <message>
-        <source>How the chosen one differs from what is to be written</source>
-        <translation>所选节点与将要写入的内容有何不同</translation>
-    </message>
-    <message>
-        <source>Counting what lies below: %1 so far.</source>
-        <translation>正在统计下级节点：目前 %1 个。</translation>
-    </message>
-    <message>
-        <source>Type %1 to delete that many znodes</source>
-        <translation>输入 %1，即要删除的节点数</translation>
     </message>
     <message>
         <source>Znodes: %1.</source>
@@ -9936,48 +9859,8 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>它没有子节点。</translation>
     </message>
     <message>
-        <source>%1 znodes lie below it.</source>
-        <translation>它下面有 %1 个节点。</translation>
-    </message>
-    <message>
-        <source>%1 znodes and %2 below them.</source>
-        <translation>%1 个节点，以及它们下面的 %2 个。</translation>
-    </message>
-    <message>
-        <source>Together %1.</source>
-        <translation>合计 %1。</translation>
-    </message>
-    <message>
-        <source>Ephemeral: %1.</source>
-        <translation>临时节点：%1 个。</translation>
-    </message>
-    <message>
-        <source>Protected, so that what lies below them is not known: %1.</source>
-        <translation>受保护，因而不知其下有什么：%1 个。</translation>
-    </message>
-    <message>
-        <source>The list shows the first %1.</source>
-        <translation>列表只显示前 %1 个。</translation>
-    </message>
-    <message>
-        <source>Cannot be fully restored: %1.</source>
-        <translation>无法完全恢复：%1 个。</translation>
-    </message>
-    <message>
         <source>new</source>
         <translation>新建</translation>
-    </message>
-    <message>
-        <source>There already: %1.</source>
-        <translation>已在那里：%1 个。</translation>
-    </message>
-    <message>
-        <source>Too large to be undone: keeping it takes %1 of memory, and there are %2. Copy first what you may need.</source>
-        <translation>太大，无法撤销：保留它需要 %1 内存，而现有 %2。请先复制可能需要的内容。</translation>
-    </message>
-    <message>
-        <source>&amp;Keep what was there, to undo this later: %1 of memory</source>
-        <translation>保留原有内容，以便日后撤销：占用内存 %1(&amp;K)</translation>
     </message>
     <message>
         <source>This cannot be undone.</source>
@@ -10000,26 +9883,6 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>关闭</translation>
     </message>
     <message>
-        <source>There are more than %1 znodes: choose a smaller branch.</source>
-        <translation>节点超过 %1 个：请选择较小的子树。</translation>
-    </message>
-    <message>
-        <source>Stopped; the rest is as it was.</source>
-        <translation>已停止；其余保持原样。</translation>
-    </message>
-    <message>
-        <source>Kept, because something below them stayed: %1.</source>
-        <translation>因下面有节点留下而保留：%1 个。</translation>
-    </message>
-    <message>
-        <source>What failed</source>
-        <translation>失败的节点</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>原因</translation>
-    </message>
-    <message>
         <source>&amp;Copy the report</source>
         <translation>复制报告(&amp;C)</translation>
     </message>
@@ -10036,24 +9899,156 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>将应用的 ACL</translation>
     </message>
     <message>
-        <source>Show a new plan for the znodes that remain</source>
-        <translation>为剩余的节点显示新的计划</translation>
-    </message>
-    <message>
-        <source>Over&amp;write 1 changed znode</source>
-        <translation>覆盖 1 个有差异的节点(&amp;W)</translation>
-    </message>
-    <message>
-        <source>Over&amp;write %1 changed znodes</source>
-        <translation>覆盖 %1 个有差异的节点(&amp;W)</translation>
-    </message>
-    <message>
         <source>The connection was lost. The operation resumes after reconnecting.</source>
         <translation>连接已断开。重新连接后操作将继续。</translation>
     </message>
     <message>
-        <source>Znodes that remain: %1.</source>
-        <translation>剩余节点：%1 个。</translation>
+        <source>already recreated: skipped</source>
+        <translation>已重新创建：跳过</translation>
+    </message>
+    <message>
+        <source>changed again: skipped</source>
+        <translation>再次被修改：跳过</translation>
+    </message>
+    <message>
+        <source>no longer exists</source>
+        <translation>已不存在</translation>
+    </message>
+    <message>
+        <source>ephemeral: cannot be restored</source>
+        <translation>临时节点：无法恢复</translation>
+    </message>
+    <message>
+        <source>is the source znode: skipped</source>
+        <translation>与源是同一节点：跳过</translation>
+    </message>
+    <message>
+        <source>already up to date</source>
+        <translation>已存在且相同</translation>
+    </message>
+    <message>
+        <source>exists with a different value</source>
+        <translation>已存在，值不同</translation>
+    </message>
+    <message>
+        <source>exists with a different ACL</source>
+        <translation>已存在，ACL 不同</translation>
+    </message>
+    <message>
+        <source>exists with a different value and ACL</source>
+        <translation>已存在，值和 ACL 不同</translation>
+    </message>
+    <message>
+        <source>exists, but is not readable: skipped</source>
+        <translation>已存在但无权读取：跳过</translation>
+    </message>
+    <message>
+        <source>Affected znodes</source>
+        <translation>受影响的节点</translation>
+    </message>
+    <message>
+        <source>Type &quot;%1&quot; to confirm</source>
+        <translation>输入“%1”以确认</translation>
+    </message>
+    <message>
+        <source>Preview the operation again for the remaining znodes</source>
+        <translation>针对剩余的节点重新预览此操作</translation>
+    </message>
+    <message>
+        <source>Compare the selected znode with the version to be written</source>
+        <translation>比较所选节点与将要写入的版本</translation>
+    </message>
+    <message>
+        <source>Counting znodes: %1 so far.</source>
+        <translation>正在统计节点：目前 %1 个。</translation>
+    </message>
+    <message>
+        <source>Type the number of znodes, %1, to confirm</source>
+        <translation>输入节点数 %1 以确认</translation>
+    </message>
+    <message numerus="yes">
+        <source>It has %Ln descendants.</source>
+        <translation>
+            <numerusform>它有 %Ln 个后代节点。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Selected znodes: %1. Descendants: %2.</source>
+        <translation>所选节点：%1 个。后代节点：%2 个。</translation>
+    </message>
+    <message>
+        <source>Total size: %1.</source>
+        <translation>总大小：%1。</translation>
+    </message>
+    <message>
+        <source>Ephemeral znodes: %1.</source>
+        <translation>临时节点：%1 个。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are protected, so their children could not be counted.</source>
+        <translation>
+            <numerusform>有 %Ln 个节点受保护，无法统计其子节点。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only %Ln znodes are listed.</source>
+        <translation>
+            <numerusform>列表只显示其中 %Ln 个节点。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes cannot be fully restored.</source>
+        <translation>
+            <numerusform>有 %Ln 个节点无法完全恢复。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Over&amp;write %Ln changed znodes</source>
+        <translation>
+            <numerusform>覆盖 %Ln 个有差异的节点(&amp;W)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes already exist and are skipped.</source>
+        <translation>
+            <numerusform>有 %Ln 个节点已存在，将跳过。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This operation is too large to undo: it needs %1 of undo memory, and the limit is %2. Back up any data that you need first.</source>
+        <translation>此操作过大，无法撤销：需要 %1 撤销内存，而上限为 %2。请先备份所需的数据。</translation>
+    </message>
+    <message>
+        <source>&amp;Keep a copy for undo (uses %1 of memory)</source>
+        <translation>保留副本以便撤销，占用 %1 内存(&amp;K)</translation>
+    </message>
+    <message>
+        <source>There are more than %1 znodes. Choose a smaller subtree.</source>
+        <translation>节点数超过 %1 个。请选择较小的子树。</translation>
+    </message>
+    <message>
+        <source>The operation was stopped. The remaining znodes were not changed.</source>
+        <translation>操作已停止，其余节点未做更改。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes were skipped, because their descendants failed.</source>
+        <translation>
+            <numerusform>有 %Ln 个节点因后代节点操作失败而被跳过。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Failed znodes</source>
+        <translation>失败的节点</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes remain.</source>
+        <translation>
+            <numerusform>还剩 %Ln 个节点。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10077,8 +10072,8 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>撤销(&amp;U)</translation>
     </message>
     <message>
-        <source>What was done</source>
-        <translation>刚才完成的操作</translation>
+        <source>Last completed operation</source>
+        <translation>最近完成的操作</translation>
     </message>
 </context>
 <context>
@@ -10094,26 +10089,6 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
     <message>
         <source>no limit</source>
         <translation>无限制</translation>
-    </message>
-    <message>
-        <source>Soft limit of znodes</source>
-        <translation>节点数软限制</translation>
-    </message>
-    <message>
-        <source>Hard limit of znodes</source>
-        <translation>节点数硬限制</translation>
-    </message>
-    <message>
-        <source>Soft limit of bytes</source>
-        <translation>字节数软限制</translation>
-    </message>
-    <message>
-        <source>Hard limit of bytes</source>
-        <translation>字节数硬限制</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>当前</translation>
     </message>
     <message>
         <source>Soft limit</source>
@@ -10191,16 +10166,32 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <source>Remove quota</source>
         <translation>移除配额</translation>
     </message>
+    <message>
+        <source>Soft limit on the number of znodes</source>
+        <translation>节点数软限制</translation>
+    </message>
+    <message>
+        <source>Hard limit on the number of znodes</source>
+        <translation>节点数硬限制</translation>
+    </message>
+    <message>
+        <source>Soft limit on the number of bytes</source>
+        <translation>字节数软限制</translation>
+    </message>
+    <message>
+        <source>Hard limit on the number of bytes</source>
+        <translation>字节数硬限制</translation>
+    </message>
+    <message>
+        <source>Used</source>
+        <translation>已用</translation>
+    </message>
 </context>
 <context>
     <name>viv::RecordMenu</name>
     <message>
         <source>&amp;Recording</source>
         <translation>录制(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Keep what happened, open it again, and show it to others</source>
-        <translation>保存整个过程，以便重新打开或给别人看</translation>
     </message>
     <message>
         <source>&amp;Open a recording…</source>
@@ -10211,28 +10202,8 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>另存为录制文件(&amp;S)…</translation>
     </message>
     <message>
-        <source>&amp;Compare with another…</source>
-        <translation>与另一个对照(&amp;C)…</translation>
-    </message>
-    <message>
         <source>Compare with another recording</source>
-        <translation>与另一个录制对照</translation>
-    </message>
-    <message>
-        <source>&amp;Export a picture, a film or a page…</source>
-        <translation>导出图片、动画或网页(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>Notes that no file has</source>
-        <translation>未保存的注释</translation>
-    </message>
-    <message>
-        <source>Notes on what is in the classroom would be lost. Save it as a recording to keep them.</source>
-        <translation>课堂中的注释将会丢失。要保留它们，请另存为录制文件。</translation>
-    </message>
-    <message>
-        <source>&amp;Go on without saving</source>
-        <translation>不保存并继续(&amp;G)</translation>
+        <translation>与另一个录制文件对比</translation>
     </message>
     <message>
         <source>Recordings (*.jsonl *.jsonl.gz);;All files (*)</source>
@@ -10247,56 +10218,80 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>另存为录制文件</translation>
     </message>
     <message>
-        <source>Recordings (*.jsonl);;Packed recordings (*.jsonl.gz)</source>
-        <translation>录制文件 (*.jsonl);;压缩的录制文件 (*.jsonl.gz)</translation>
-    </message>
-    <message>
         <source>election</source>
         <translation>选举</translation>
-    </message>
-    <message>
-        <source>Page that plays in a browser (*.html)</source>
-        <translation>在浏览器中播放的网页 (*.html)</translation>
-    </message>
-    <message>
-        <source>Picture of this moment (*.png)</source>
-        <translation>此刻的图片 (*.png)</translation>
-    </message>
-    <message>
-        <source>Drawing of this moment (*.svg)</source>
-        <translation>此刻的矢量图 (*.svg)</translation>
-    </message>
-    <message>
-        <source>Film (*.gif)</source>
-        <translation>动画 (*.gif)</translation>
     </message>
     <message>
         <source>Export</source>
         <translation>导出</translation>
     </message>
     <message>
-        <source>%1 was not written: its name says not as what. Let it end in .html, .gif, .png or .svg.</source>
-        <translation>未写入 %1：从文件名看不出格式。请让它以 .html、.gif、.png 或 .svg 结尾。</translation>
-    </message>
-    <message>
-        <source>A page holds %1 events, and this recording has %2. Record a shorter time.</source>
-        <translation>一个网页最多容纳 %1 个事件，而此录制有 %2 个。请录制较短的时间。</translation>
-    </message>
-    <message>
-        <source>An election</source>
-        <translation>一次选举</translation>
-    </message>
-    <message>
-        <source>This Vivarium was built without giflib, and makes no films.</source>
-        <translation>此 Vivarium 构建时没有 giflib，无法制作动画。</translation>
-    </message>
-    <message>
-        <source>Making the film…</source>
-        <translation>正在制作动画…</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>Save, open, compare or export a recording</source>
+        <translation>保存、打开、对比或导出录制文件</translation>
+    </message>
+    <message>
+        <source>&amp;Compare with another recording…</source>
+        <translation>与另一个录制文件对比(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>&amp;Export as image, GIF or HTML…</source>
+        <translation>导出为图片、GIF 或 HTML(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Unsaved notes</source>
+        <translation>未保存的备注</translation>
+    </message>
+    <message>
+        <source>The classroom has unsaved notes, which will be lost if you continue. To keep them, cancel and save the recording.</source>
+        <translation>课堂中有未保存的备注，继续操作将会丢失。如需保留，请取消并保存录制文件。</translation>
+    </message>
+    <message>
+        <source>&amp;Discard notes</source>
+        <translation>放弃备注(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Recordings (*.jsonl);;Compressed recordings (*.jsonl.gz)</source>
+        <translation>录制文件 (*.jsonl);;压缩的录制文件 (*.jsonl.gz)</translation>
+    </message>
+    <message>
+        <source>Interactive HTML page (*.html)</source>
+        <translation>可交互的 HTML 网页 (*.html)</translation>
+    </message>
+    <message>
+        <source>PNG image of the current view (*.png)</source>
+        <translation>当前画面的 PNG 图片 (*.png)</translation>
+    </message>
+    <message>
+        <source>SVG image of the current view (*.svg)</source>
+        <translation>当前画面的 SVG 图片 (*.svg)</translation>
+    </message>
+    <message>
+        <source>Animated GIF (*.gif)</source>
+        <translation>GIF 动画 (*.gif)</translation>
+    </message>
+    <message>
+        <source>Cannot export to %1: unknown file extension. Use .html, .gif, .png or .svg.</source>
+        <translation>无法导出到 %1：扩展名未知。请使用 .html、.gif、.png 或 .svg。</translation>
+    </message>
+    <message>
+        <source>An HTML export can contain at most %1 events, but this recording has %2. Make a shorter recording.</source>
+        <translation>导出的 HTML 最多包含 %1 个事件，而此录制有 %2 个。请缩短录制时间。</translation>
+    </message>
+    <message>
+        <source>Leader election</source>
+        <translation>Leader 选举</translation>
+    </message>
+    <message>
+        <source>GIF export is not supported because Vivarium was built without giflib.</source>
+        <translation>构建 Vivarium 时没有 giflib，因此不支持导出 GIF。</translation>
+    </message>
+    <message>
+        <source>Creating the animated GIF…</source>
+        <translation>正在生成 GIF 动画…</translation>
     </message>
 </context>
 <context>
@@ -10322,16 +10317,16 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>未复制</translation>
     </message>
     <message>
-        <source>Znodes that remain at %1: %2. Not copied: %3. Modified after they were copied: %4. Copied, but not deleted: %5.</source>
-        <translation>%1 中剩余的节点：%2 个。未复制：%3 个。复制后被修改：%4 个。已复制但未删除：%5 个。</translation>
-    </message>
-    <message>
         <source>To transfer the rest, repeat the move. Ephemeral znodes cannot be moved.</source>
         <translation>要转移其余节点，请再次移动。临时节点无法移动。</translation>
     </message>
     <message>
         <source>Znodes that differ from the destination</source>
         <translation>与目标不一致的节点</translation>
+    </message>
+    <message>
+        <source>Znodes remaining at %1: %2. Not copied: %3. Modified after copying: %4. Copied but not deleted: %5.</source>
+        <translation>%1 中剩余的节点：%2 个。未复制：%3 个。复制后被修改：%4 个。已复制但未删除：%5 个。</translation>
     </message>
 </context>
 <context>
@@ -10344,32 +10339,12 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
 <context>
     <name>viv::SearchPanel</name>
     <message>
-        <source>What was found</source>
-        <translation>搜索结果</translation>
-    </message>
-    <message>
-        <source>Under way</source>
-        <translation>正在进行</translation>
-    </message>
-    <message>
         <source>Znode</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>Where</source>
-        <translation>位置</translation>
-    </message>
-    <message>
-        <source>Results appear here. Enter opens one in the tree.</source>
-        <translation>结果会显示在这里。按 Enter 可在树中打开。</translation>
-    </message>
-    <message>
         <source>Search for</source>
         <translation>搜索内容</translation>
-    </message>
-    <message>
-        <source>Below this znode</source>
-        <translation>在此节点下</translation>
     </message>
     <message>
         <source>&amp;Names</source>
@@ -10388,16 +10363,8 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>区分大小写(&amp;C)</translation>
     </message>
     <message>
-        <source>How many znodes to search at most</source>
-        <translation>最多搜索多少个节点</translation>
-    </message>
-    <message>
         <source> znodes</source>
         <translation> 个节点</translation>
-    </message>
-    <message>
-        <source>How many megabytes of values to read at most</source>
-        <translation>最多读取多少兆字节的值</translation>
     </message>
     <message>
         <source> MB</source>
@@ -10416,10 +10383,6 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>没有可搜索的连接。请连接，或启动实验集群。</translation>
     </message>
     <message>
-        <source>“%1” is not a path: %2</source>
-        <translation>“%1”不是路径：%2</translation>
-    </message>
-    <message>
         <source>&amp;Stop</source>
         <translation>停止(&amp;S)</translation>
     </message>
@@ -10430,10 +10393,6 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
     <message>
         <source>%1 found</source>
         <translation>找到 %1 个</translation>
-    </message>
-    <message>
-        <source>%1 znodes searched</source>
-        <translation>已搜索 %1 个节点</translation>
     </message>
     <message>
         <source>%1 of values read</source>
@@ -10452,24 +10411,62 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>已完成</translation>
     </message>
     <message>
-        <source>stopped at the limit of znodes: raise the limit to find the rest</source>
-        <translation>达到节点数上限而停止：提高上限可找到其余的</translation>
-    </message>
-    <message>
-        <source>stopped at the limit of values: raise the limit to find the rest</source>
-        <translation>达到值大小上限而停止：提高上限可找到其余的</translation>
-    </message>
-    <message>
-        <source>too many to show them all: search for something more specific</source>
-        <translation>结果太多，无法全部显示：请搜索更具体的内容</translation>
-    </message>
-    <message>
         <source>No matches.</source>
         <translation>没有匹配项。</translation>
     </message>
     <message>
-        <source>No znode name matches. Select Values to search the values too.</source>
+        <source>Search results</source>
+        <translation>搜索结果</translation>
+    </message>
+    <message>
+        <source>Search progress</source>
+        <translation>搜索进度</translation>
+    </message>
+    <message>
+        <source>Match</source>
+        <translation>匹配内容</translation>
+    </message>
+    <message>
+        <source>Results appear here. Press Enter to open the selected result in the tree.</source>
+        <translation>结果会显示在这里。按 Enter 可在节点树中打开所选结果。</translation>
+    </message>
+    <message>
+        <source>Search under this path</source>
+        <translation>在此路径下搜索</translation>
+    </message>
+    <message>
+        <source>Maximum number of znodes to search</source>
+        <translation>最多搜索的节点数</translation>
+    </message>
+    <message>
+        <source>Maximum total size of the values to read, in megabytes</source>
+        <translation>最多读取的值的总大小（MB）</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid path: %2</source>
+        <translation>“%1”不是有效的路径：%2</translation>
+    </message>
+    <message>
+        <source>No znode name matches. Select “Values” to search the values too.</source>
         <translation>没有匹配的节点名称。选中“值”可同时搜索节点的值。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes searched</source>
+        <translation>
+            <numerusform>已搜索 %Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stopped at the znode limit; raise the limit to search further</source>
+        <translation>已达到节点数上限；提高上限可继续搜索</translation>
+    </message>
+    <message>
+        <source>stopped at the size limit; raise the limit to search further</source>
+        <translation>已达到数据量上限；提高上限可继续搜索</translation>
+    </message>
+    <message>
+        <source>too many results to show; narrow the search</source>
+        <translation>结果太多，无法全部显示；请缩小搜索范围</translation>
     </message>
 </context>
 <context>
@@ -10477,10 +10474,6 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
     <message>
         <source>Start</source>
         <translation>启动</translation>
-    </message>
-    <message>
-        <source>Pause, or resume</source>
-        <translation>暂停或恢复</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -10491,16 +10484,8 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>重启</translation>
     </message>
     <message>
-        <source>Crash, as kill -9 does</source>
-        <translation>使其崩溃，如同 kill -9</translation>
-    </message>
-    <message>
         <source>Copy this server&apos;s address</source>
         <translation>复制此服务器的地址</translation>
-    </message>
-    <message>
-        <source>Open this server&apos;s folder</source>
-        <translation>打开此服务器的文件夹</translation>
     </message>
     <message>
         <source>epoch %1   zxid %2</source>
@@ -10519,38 +10504,50 @@ Check the hosts and ports, and that a server is running there. Vivarium keeps tr
         <translation>服务器 %1：%2</translation>
     </message>
     <message>
-        <source>Server %1, %2
-%3
-Clients at %4
-Double click: its page</source>
-        <translation>服务器 %1，%2
-%3
-客户端连接 %4
-双击：打开它的页面</translation>
-    </message>
-    <message>
         <source>%1, server %2</source>
         <translation>%1，服务器 %2</translation>
     </message>
     <message>
-        <source>&amp;Open its page…</source>
-        <translation>打开它的页面(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>&amp;Copy its address</source>
-        <translation>复制它的地址(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Open its &amp;folder</source>
-        <translation>打开它的文件夹(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Remove it…</source>
-        <translation>移除它(&amp;R)…</translation>
-    </message>
-    <message>
         <source>port %1   zxid %2</source>
         <translation>端口 %1   zxid %2</translation>
+    </message>
+    <message>
+        <source>Pause or resume</source>
+        <translation>暂停或恢复</translation>
+    </message>
+    <message>
+        <source>Crash (like kill -9)</source>
+        <translation>崩溃（相当于 kill -9）</translation>
+    </message>
+    <message>
+        <source>Open this server&apos;s directory</source>
+        <translation>打开此服务器的目录</translation>
+    </message>
+    <message>
+        <source>Server %1, %2
+%3
+Client port %4
+Double-click for details</source>
+        <translation>服务器 %1，%2
+%3
+客户端端口 %4
+双击查看详情</translation>
+    </message>
+    <message>
+        <source>&amp;Open server details…</source>
+        <translation>打开服务器详情(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>&amp;Copy address</source>
+        <translation>复制地址(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Open &amp;directory</source>
+        <translation>打开目录(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Remove server…</source>
+        <translation>移除服务器(&amp;R)…</translation>
     </message>
 </context>
 <context>
@@ -10558,30 +10555,6 @@ Double click: its page</source>
     <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>Server %1 of %2</source>
-        <translation>服务器 %1，属于 %2</translation>
-    </message>
-    <message>
-        <source>What is known of the server</source>
-        <translation>关于此服务器的信息</translation>
-    </message>
-    <message>
-        <source>What it does</source>
-        <translation>它在做什么</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <translation>项目</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>当前</translation>
-    </message>
-    <message>
-        <source>Who is connected</source>
-        <translation>已连接的客户端</translation>
     </message>
     <message>
         <source>Address</source>
@@ -10612,10 +10585,6 @@ Double click: its page</source>
         <translation>配置</translation>
     </message>
     <message>
-        <source>&amp;Now</source>
-        <translation>当前(&amp;N)</translation>
-    </message>
-    <message>
         <source>&amp;Connections</source>
         <translation>连接(&amp;C)</translation>
     </message>
@@ -10632,32 +10601,12 @@ Double click: its page</source>
         <translation>服务器 %1 · %2</translation>
     </message>
     <message>
-        <source>The configuration appears here while the server runs.</source>
-        <translation>服务器运行时，配置会显示在这里。</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>状态</translation>
     </message>
     <message>
         <source>Clients</source>
         <translation>客户端</translation>
-    </message>
-    <message>
-        <source>served at %1:%2</source>
-        <translation>在 %1:%2 提供服务</translation>
-    </message>
-    <message>
-        <source>not served</source>
-        <translation>不提供服务</translation>
-    </message>
-    <message>
-        <source>Ports between servers</source>
-        <translation>服务器之间的端口</translation>
-    </message>
-    <message>
-        <source>quorum %1, election %2</source>
-        <translation>quorum %1，选举 %2</translation>
     </message>
     <message>
         <source>Epoch</source>
@@ -10672,10 +10621,6 @@ Double click: its page</source>
         <translation>问题</translation>
     </message>
     <message>
-        <source>Folder</source>
-        <translation>文件夹</translation>
-    </message>
-    <message>
         <source>Leader</source>
         <translation>Leader</translation>
     </message>
@@ -10684,44 +10629,96 @@ Double click: its page</source>
         <translation>服务器 %1</translation>
     </message>
     <message>
-        <source>Followers in step</source>
-        <translation>已同步的 Follower</translation>
-    </message>
-    <message>
-        <source>Running for</source>
-        <translation>已运行</translation>
-    </message>
-    <message>
-        <source>%1 ms on average, %2 to %3</source>
-        <translation>平均 %1 ms，%2 至 %3</translation>
-    </message>
-    <message>
-        <source>Requests waiting</source>
-        <translation>等待中的请求</translation>
-    </message>
-    <message>
-        <source>Sessions of the lab</source>
-        <translation>实验集群的会话</translation>
-    </message>
-    <message>
-        <source>Connections here</source>
-        <translation>此处的连接</translation>
-    </message>
-    <message>
         <source>Watches</source>
-        <translation>监视</translation>
+        <translation>监听器</translation>
     </message>
     <message>
         <source>Znodes</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>%1, of them %2 ephemeral</source>
-        <translation>%1 个，其中临时节点 %2 个</translation>
-    </message>
-    <message>
         <source>Data</source>
         <translation>数据</translation>
+    </message>
+    <message>
+        <source>Server %1 in lab %2</source>
+        <translation>服务器 %1（实验集群 %2）</translation>
+    </message>
+    <message>
+        <source>Server details</source>
+        <translation>服务器详情</translation>
+    </message>
+    <message>
+        <source>Server status</source>
+        <translation>服务器状态</translation>
+    </message>
+    <message>
+        <source>Property</source>
+        <translation>属性</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Connected clients</source>
+        <translation>已连接的客户端</translation>
+    </message>
+    <message>
+        <source>&amp;Status</source>
+        <translation>状态(&amp;S)</translation>
+    </message>
+    <message>
+        <source>The configuration appears here while the server is running.</source>
+        <translation>服务器运行时，配置会显示在这里。</translation>
+    </message>
+    <message>
+        <source>serving on %1:%2</source>
+        <translation>在 %1:%2 提供服务</translation>
+    </message>
+    <message>
+        <source>not serving</source>
+        <translation>未提供服务</translation>
+    </message>
+    <message>
+        <source>Peer ports</source>
+        <translation>集群内部端口</translation>
+    </message>
+    <message>
+        <source>quorum port %1, election port %2</source>
+        <translation>quorum 端口 %1，选举端口 %2</translation>
+    </message>
+    <message>
+        <source>Directory</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Synced followers</source>
+        <translation>已同步的 Follower</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>运行时间</translation>
+    </message>
+    <message>
+        <source>average %1 ms, min %2 ms, max %3 ms</source>
+        <translation>平均 %1 ms，最小 %2 ms，最大 %3 ms</translation>
+    </message>
+    <message>
+        <source>Outstanding requests</source>
+        <translation>未完成的请求</translation>
+    </message>
+    <message>
+        <source>Sessions (whole lab)</source>
+        <translation>会话（整个集群）</translation>
+    </message>
+    <message>
+        <source>Client connections</source>
+        <translation>客户端连接</translation>
+    </message>
+    <message>
+        <source>%1 (%2 ephemeral)</source>
+        <translation>%1 个（其中临时节点 %2 个）</translation>
     </message>
 </context>
 <context>
@@ -10734,10 +10731,6 @@ Double click: its page</source>
 <context>
     <name>viv::Session</name>
     <message>
-        <source>The znode /shop exists already, so nothing was added.</source>
-        <translation>节点 /shop 已存在，因此没有添加任何内容。</translation>
-    </message>
-    <message>
         <source>%1 (production): %2</source>
         <translation>%1（生产环境）：%2</translation>
     </message>
@@ -10745,32 +10738,36 @@ Double click: its page</source>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>No sample znodes were added, because /shop already exists.</source>
+        <translation>/shop 已存在，因此未添加示例节点。</translation>
+    </message>
 </context>
 <context>
     <name>viv::Settings</name>
-    <message>
-        <source>The settings in %1 cannot be written, so what you change now is not saved. Make the folder writable, or choose another one with --settings.</source>
-        <translation>无法写入 %1 中的设置，因此您现在所做的更改不会保存。请使该文件夹可写，或用 --settings 指定其他文件夹。</translation>
-    </message>
-    <message>
-        <source>The settings in %1 could not be written, so your last change holds only until you quit. Free some space on the disk, or make the file writable; then make the change again.</source>
-        <translation>无法写入 %1 中的设置，因此您最后一次更改只在退出之前有效。请释放一些磁盘空间，或使该文件可写，然后再更改一次。</translation>
-    </message>
     <message>
         <source>The settings file %1 has been corrected. Restart Vivarium to use it. Until then, your changes are not saved.</source>
         <translation>设置文件 %1 已改正。请重启 Vivarium 以使用它。在此之前，您的更改不会保存。</translation>
     </message>
     <message>
-        <source>The settings file is left unchanged, so your changes are not saved. Correct it and restart Vivarium, or choose another folder with --settings.</source>
-        <translation>设置文件保持原样，因此您的更改不会保存。请改正后重启 Vivarium，或用 --settings 选择其他文件夹。</translation>
-    </message>
-    <message>
-        <source>Until then, connections open read-only, because the file may mark them as production.</source>
-        <translation>在此之前，连接以只读方式打开，因为文件中可能将它们标记为生产环境。</translation>
-    </message>
-    <message>
         <source>This setting is ignored.</source>
         <translation>已忽略此设置。</translation>
+    </message>
+    <message>
+        <source>The settings file will not be overwritten, so your changes are not saved. Correct the file and restart Vivarium, or choose another directory with --settings.</source>
+        <translation>设置文件不会被覆盖，因此您的更改不会保存。请改正该文件后重启 Vivarium，或用 --settings 指定其他目录。</translation>
+    </message>
+    <message>
+        <source>Until the file is corrected, connections open read-only, because it may mark them as production.</source>
+        <translation>在改正该文件之前，连接将以只读方式打开，因为文件中可能将它们标记为生产环境。</translation>
+    </message>
+    <message>
+        <source>Cannot write the settings file %1, so your changes will not be saved. Make its directory writable, or choose another directory with --settings.</source>
+        <translation>无法写入设置文件 %1，因此您的更改不会保存。请将其所在目录设为可写，或用 --settings 指定其他目录。</translation>
+    </message>
+    <message>
+        <source>Could not write the settings file %1, so your last change will be lost when you quit. Free some disk space or make the file writable, then repeat the change.</source>
+        <translation>无法写入设置文件 %1，您最后一次更改将在退出后丢失。请释放磁盘空间或将该文件设为可写，然后重新更改。</translation>
     </message>
 </context>
 <context>
@@ -10784,16 +10781,8 @@ Double click: its page</source>
         <translation>设置</translation>
     </message>
     <message>
-        <source>LOOK</source>
-        <translation>外观</translation>
-    </message>
-    <message>
         <source>Lan&amp;guage</source>
         <translation>语言(&amp;G)</translation>
-    </message>
-    <message>
-        <source>as in the system</source>
-        <translation>与系统相同</translation>
     </message>
     <message>
         <source>&amp;Theme</source>
@@ -10812,18 +10801,6 @@ Double click: its page</source>
         <translation>高对比度</translation>
     </message>
     <message>
-        <source>Motion</source>
-        <translation>动效</translation>
-    </message>
-    <message>
-        <source>&amp;Animate what is in progress</source>
-        <translation>为进行中的操作显示动画(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Font size of &amp;values</source>
-        <translation>值的字号(&amp;V)</translation>
-    </message>
-    <message>
         <source> pt</source>
         <translation> pt</translation>
     </message>
@@ -10832,16 +10809,8 @@ Double click: its page</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>&amp;Watch for changes of</source>
-        <translation>监视更改的范围(&amp;W)</translation>
-    </message>
-    <message>
         <source>no znodes</source>
-        <translation>不监视</translation>
-    </message>
-    <message>
-        <source>znodes in sight</source>
-        <translation>可见的节点</translation>
+        <translation>不监听</translation>
     </message>
     <message>
         <source>pinned znodes</source>
@@ -10856,20 +10825,8 @@ Double click: its page</source>
         <translation> 个子节点</translation>
     </message>
     <message>
-        <source>Show only the &amp;beginning of values over</source>
-        <translation>值过大时只显示开头，超过(&amp;B)</translation>
-    </message>
-    <message>
         <source>Saving</source>
         <translation>保存</translation>
-    </message>
-    <message>
-        <source>Show the &amp;changes before a value is saved</source>
-        <translation>保存值之前显示更改(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Type the &amp;name to delete</source>
-        <translation>删除时要求输入名称(&amp;N)</translation>
     </message>
     <message>
         <source>on production connections</source>
@@ -10884,20 +10841,8 @@ Double click: its page</source>
         <translation>连接与实验集群</translation>
     </message>
     <message>
-        <source>&amp;Session timeout of new connections</source>
-        <translation>新连接的会话超时(&amp;S)</translation>
-    </message>
-    <message>
         <source> s</source>
         <translation> s</translation>
-    </message>
-    <message>
-        <source>F&amp;older of labs</source>
-        <translation>实验集群的文件夹(&amp;O)</translation>
-    </message>
-    <message>
-        <source>the default folder</source>
-        <translation>默认文件夹</translation>
     </message>
     <message>
         <source>These settings are saved in %1</source>
@@ -10908,48 +10853,68 @@ Double click: its page</source>
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Reset to the default: %1</source>
-        <translation>恢复默认值：%1</translation>
-    </message>
-    <message>
         <source> kB</source>
         <translation> kB</translation>
+    </message>
+    <message>
+        <source>APPEARANCE</source>
+        <translation>外观</translation>
+    </message>
+    <message>
+        <source>System default</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>Animation</source>
+        <translation>动画</translation>
+    </message>
+    <message>
+        <source>&amp;Animate progress indicators</source>
+        <translation>为进度指示显示动画(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Font size for &amp;values</source>
+        <translation>值的字号(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Watch for changes in</source>
+        <translation>监听更改的范围(&amp;W)</translation>
+    </message>
+    <message>
+        <source>visible znodes</source>
+        <translation>可见的节点</translation>
+    </message>
+    <message>
+        <source>Preview only the &amp;beginning of values over</source>
+        <translation>值过大时只显示开头，超过(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Review &amp;changes before saving a value</source>
+        <translation>保存值之前查看更改(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Type the &amp;name to confirm a deletion</source>
+        <translation>删除时输入名称以确认(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Session timeout for new connections</source>
+        <translation>新连接的会话超时(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Lab direct&amp;ory</source>
+        <translation>实验集群目录(&amp;O)</translation>
+    </message>
+    <message>
+        <source>default directory</source>
+        <translation>默认目录</translation>
+    </message>
+    <message>
+        <source>Reset “%1” to its default</source>
+        <translation>将“%1”恢复为默认值</translation>
     </message>
 </context>
 <context>
     <name>viv::Shell</name>
-    <message>
-        <source>A session has expired, and another one was opened: watches and ephemerals that it had from here are gone.</source>
-        <translation>有一个会话已过期，并已建立新的会话：它在这里的监视和临时节点都已消失。</translation>
-    </message>
-    <message>
-        <source>The session has ended. Nobody knows whether the command was carried out.</source>
-        <translation>会话已结束。无法得知命令是否已执行。</translation>
-    </message>
-    <message>
-        <source>There is no connection. connect HOST:PORT opens one, and so does Ctrl+O.</source>
-        <translation>没有连接。可用 connect HOST:PORT 或 Ctrl+O 打开一个。</translation>
-    </message>
-    <message>
-        <source>This changes the members of %1. Enter the same line again to do it.</source>
-        <translation>这会更改 %1 的成员。再次输入同一行即执行。</translation>
-    </message>
-    <message>
-        <source>Cancelled before it began.</source>
-        <translation>尚未开始就已取消。</translation>
-    </message>
-    <message>
-        <source>This is the ACL of %1, version %2, which you had not seen. Enter the same line again to overwrite it.</source>
-        <translation>这是 %1 的 ACL，版本 %2，您此前没有看过。再次输入同一行即覆盖它。</translation>
-    </message>
-    <message>
-        <source>This is the value of %1, version %2, which you had not seen. Enter the same line again to overwrite it.</source>
-        <translation>这是 %1 的值，版本 %2，您此前没有看过。再次输入同一行即覆盖它。</translation>
-    </message>
-    <message>
-        <source>%1 Enter the same line again to do that.</source>
-        <translation>%1 再次输入同一行即执行。</translation>
-    </message>
     <message>
         <source>Cancelled: nothing was changed.</source>
         <translation>已取消：没有任何更改。</translation>
@@ -10959,24 +10924,56 @@ Double click: its page</source>
         <translation>没有可删除的内容。</translation>
     </message>
     <message>
-        <source>Another connection has come to the front: nothing was deleted.</source>
-        <translation>另一个连接已切换到前面：没有删除任何内容。</translation>
-    </message>
-    <message>
-        <source>-R shows here what it will change, each znode in the version that it has then: leave -v out.</source>
-        <translation>-R 会在这里列出将要更改的内容，各节点以当时的版本为准：请去掉 -v。</translation>
-    </message>
-    <message>
-        <source>and more than can be shown</source>
-        <translation>以及无法全部显示的更多内容</translation>
-    </message>
-    <message>
-        <source>%1 children: too many to search</source>
-        <translation>%1 个子节点：太多，无法搜索</translation>
-    </message>
-    <message>
         <source>and %1 more</source>
         <translation>另有 %1 个</translation>
+    </message>
+    <message>
+        <source>The session expired and a new one was opened. The watches and ephemeral znodes that you created in this shell no longer exist.</source>
+        <translation>会话已过期，已建立新会话。您在此 Shell 中创建的监听和临时节点已不存在。</translation>
+    </message>
+    <message>
+        <source>The session has ended. The command may or may not have been executed.</source>
+        <translation>会话已结束。无法确定命令是否已执行。</translation>
+    </message>
+    <message>
+        <source>Not connected. Type connect HOST:PORT or press Ctrl+O to connect.</source>
+        <translation>未连接。请输入 connect HOST:PORT 或按 Ctrl+O 进行连接。</translation>
+    </message>
+    <message>
+        <source>This command changes the ensemble membership of %1. Enter it again to confirm.</source>
+        <translation>此命令会更改 %1 的集群成员。再次输入该命令以确认。</translation>
+    </message>
+    <message>
+        <source>The command was cancelled before it started.</source>
+        <translation>命令尚未开始就已取消。</translation>
+    </message>
+    <message>
+        <source>The current ACL of %1 (version %2) is shown above. Review it, then enter the command again to overwrite it.</source>
+        <translation>上面是 %1 当前的 ACL（版本 %2）。请核对，再次输入该命令即可覆盖。</translation>
+    </message>
+    <message>
+        <source>The current value of %1 (version %2) is shown above. Review it, then enter the command again to overwrite it.</source>
+        <translation>上面是 %1 当前的值（版本 %2）。请核对，再次输入该命令即可覆盖。</translation>
+    </message>
+    <message>
+        <source>%1 To delete the znode permanently, without undo, enter the command again.</source>
+        <translation>%1 如需永久删除该节点（无法撤销），请再次输入该命令。</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted, because you switched to another connection.</source>
+        <translation>您已切换到其他连接，因此没有删除任何内容。</translation>
+    </message>
+    <message>
+        <source>-v cannot be combined with -R in the console. -R shows a preview and checks the version of each znode itself.</source>
+        <translation>在控制台中，-v 不能与 -R 同时使用。-R 会先显示预览，并自行检查每个节点的版本。</translation>
+    </message>
+    <message>
+        <source>Further events were omitted because too many arrived at once.</source>
+        <translation>同时到达的事件过多，其余事件已省略。</translation>
+    </message>
+    <message>
+        <source>Too many children for Tab completion (%1)</source>
+        <translation>子节点过多（%1 个），无法用 Tab 补全</translation>
     </message>
 </context>
 <context>
@@ -10984,22 +10981,6 @@ Double click: its page</source>
     <message>
         <source>Command</source>
         <translation>命令</translation>
-    </message>
-    <message>
-        <source>Under way</source>
-        <translation>正在进行</translation>
-    </message>
-    <message>
-        <source>Leave the command (Esc)</source>
-        <translation>中止命令 (Esc)</translation>
-    </message>
-    <message>
-        <source>Copy what is selected, or everything</source>
-        <translation>复制所选内容；未选择时复制全部</translation>
-    </message>
-    <message>
-        <source>Clear what was printed</source>
-        <translation>清空输出</translation>
     </message>
     <message>
         <source>No connection ›</source>
@@ -11018,79 +10999,75 @@ Double click: its page</source>
         <translation>%1 ›</translation>
     </message>
     <message>
-        <source>connect HOST:PORT opens a connection</source>
-        <translation>connect HOST:PORT 可打开连接</translation>
-    </message>
-    <message>
-        <source>A command, as in ls /</source>
-        <translation>输入命令，例如 ls /</translation>
-    </message>
-    <message>
-        <source>Pasted lines left: %1. Enter runs one and shows the next; Escape discards them.</source>
-        <translation>剩余的粘贴行：%1。Enter 执行一行并显示下一行；Esc 放弃它们。</translation>
-    </message>
-    <message>
         <source>Nothing was deleted.</source>
         <translation>没有删除任何内容。</translation>
-    </message>
-    <message>
-        <source>Deleted: %1.</source>
-        <translation>已删除：%1 个。</translation>
     </message>
     <message>
         <source>No ACL was changed.</source>
         <translation>没有更改任何 ACL。</translation>
     </message>
     <message>
-        <source>ACLs changed: %1.</source>
-        <translation>已更改 ACL：%1 个。</translation>
+        <source>In progress</source>
+        <translation>正在进行</translation>
+    </message>
+    <message>
+        <source>Cancel the command (Esc)</source>
+        <translation>取消命令 (Esc)</translation>
+    </message>
+    <message>
+        <source>Copy the selection, or all output if nothing is selected</source>
+        <translation>复制所选内容；未选择时复制全部输出</translation>
+    </message>
+    <message>
+        <source>Clear the output</source>
+        <translation>清空输出</translation>
+    </message>
+    <message>
+        <source>Type connect HOST:PORT to connect</source>
+        <translation>输入 connect HOST:PORT 进行连接</translation>
+    </message>
+    <message>
+        <source>Type a command, such as ls /</source>
+        <translation>输入命令，例如 ls /</translation>
+    </message>
+    <message>
+        <source>Pasted lines remaining: %1. Press Enter to run them one at a time, or Esc to discard them.</source>
+        <translation>剩余的粘贴行：%1。按 Enter 逐行执行，按 Esc 放弃。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deleted %Ln znodes.</source>
+        <translation>
+            <numerusform>已删除 %Ln 个节点。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Changed the ACL of %Ln znodes.</source>
+        <translation>
+            <numerusform>已更改 %Ln 个节点的 ACL。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>viv::StageActs</name>
     <message>
-        <source>&amp;Start it</source>
-        <translation>启动(&amp;S)</translation>
-    </message>
-    <message>
         <source>Alt+S</source>
         <translation>Alt+S</translation>
-    </message>
-    <message>
-        <source>S&amp;top it</source>
-        <translation>停止(&amp;T)</translation>
     </message>
     <message>
         <source>Alt+T</source>
         <translation>Alt+T</translation>
     </message>
     <message>
-        <source>&amp;Crash it, as kill -9 does</source>
-        <translation>使其崩溃，如同 kill -9(&amp;C)</translation>
-    </message>
-    <message>
         <source>Alt+X</source>
         <translation>Alt+X</translation>
-    </message>
-    <message>
-        <source>&amp;Pause it, or let it go on</source>
-        <translation>暂停或恢复(&amp;P)</translation>
     </message>
     <message>
         <source>Alt+P</source>
         <translation>Alt+P</translation>
     </message>
     <message>
-        <source>Cut it &amp;off from all others, or join it again</source>
-        <translation>与其他服务器隔离，或重新连接(&amp;O)</translation>
-    </message>
-    <message>
         <source>Alt+O</source>
         <translation>Alt+O</translation>
-    </message>
-    <message>
-        <source>&amp;Join all links again</source>
-        <translation>恢复全部连接(&amp;J)</translation>
     </message>
     <message>
         <source>Alt+J</source>
@@ -11117,52 +11094,72 @@ Double click: its page</source>
         <translation>%1 (%2)</translation>
     </message>
     <message>
-        <source>Cut the link to %1</source>
-        <translation>切断与 %1 的连接</translation>
-    </message>
-    <message>
-        <source>Join the link to %1 again</source>
-        <translation>恢复与 %1 的连接</translation>
-    </message>
-    <message>
         <source>&amp;Links</source>
         <translation>连接(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Wipe its disk</source>
-        <translation>清空其磁盘(&amp;W)</translation>
     </message>
     <message>
         <source>Alt+W</source>
         <translation>Alt+W</translation>
     </message>
     <message>
-        <source>Give it a n&amp;ewer zxid than all others</source>
-        <translation>让它的 zxid 比所有服务器都新(&amp;E)</translation>
-    </message>
-    <message>
         <source>Alt+E</source>
         <translation>Alt+E</translation>
-    </message>
-    <message>
-        <source>Wipe the disk of server %1? What the others have it takes from them when it starts; what only it has is lost.</source>
-        <translation>清空服务器 %1 的磁盘吗？其他服务器上有的内容，启动时会从它们那里取回；只有它才有的内容将会丢失。</translation>
-    </message>
-    <message>
-        <source>W&amp;ipe it</source>
-        <translation>清空(&amp;I)</translation>
     </message>
     <message>
         <source>What is t&amp;his?</source>
         <translation>这是什么？(&amp;H)</translation>
     </message>
+    <message>
+        <source>&amp;Start server</source>
+        <translation>启动服务器(&amp;S)</translation>
+    </message>
+    <message>
+        <source>S&amp;top server</source>
+        <translation>停止服务器(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Crash server, like kill -9</source>
+        <translation>使服务器崩溃，如同 kill -9(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Pause or resume server</source>
+        <translation>暂停或恢复服务器(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Is&amp;olate or reconnect server</source>
+        <translation>隔离或重新连接服务器(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Wipe the server&apos;s disk</source>
+        <translation>清空服务器的磁盘(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Give this server the n&amp;ewest zxid</source>
+        <translation>让此服务器拥有最新的 zxid(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Restore all lin&amp;ks</source>
+        <translation>恢复全部连接(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Wipe the disk of server %1? On its next start, it copies the data from the other servers. Data that exists only on this server will be lost.</source>
+        <translation>要清空服务器 %1 的磁盘吗？它下次启动时会从其他服务器复制数据。只存在于这台服务器上的数据将会丢失。</translation>
+    </message>
+    <message>
+        <source>W&amp;ipe disk</source>
+        <translation>清空磁盘(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Cut the link to server %1</source>
+        <translation>切断与服务器 %1 的连接</translation>
+    </message>
+    <message>
+        <source>Restore the link to server %1</source>
+        <translation>恢复与服务器 %1 的连接</translation>
+    </message>
 </context>
 <context>
     <name>viv::StageView</name>
-    <message>
-        <source>Stage</source>
-        <translation>舞台</translation>
-    </message>
     <message>
         <source>%1 %2</source>
         <translation>%1 %2</translation>
@@ -11180,28 +11177,12 @@ Double click: its page</source>
         <translation>没有 Leader</translation>
     </message>
     <message>
-        <source>Discovery: a new epoch</source>
-        <translation>发现：新的纪元</translation>
-    </message>
-    <message>
         <source>Synchronisation, epoch %1</source>
         <translation>同步，纪元 %1</translation>
     </message>
     <message>
         <source>Broadcast, epoch %1</source>
         <translation>广播，纪元 %1</translation>
-    </message>
-    <message>
-        <source>simulated time, %1</source>
-        <translation>虚拟时间，%1</translation>
-    </message>
-    <message>
-        <source>live, %1 behind</source>
-        <translation>实时，延后 %1</translation>
-    </message>
-    <message>
-        <source>live, %1</source>
-        <translation>实时，%1</translation>
     </message>
     <message>
         <source>Server %1, %2</source>
@@ -11212,20 +11193,40 @@ Double click: its page</source>
         <translation>纪元 %1   zxid %2</translation>
     </message>
     <message>
-        <source>asked once a second: votes and messages are not known</source>
-        <translation>每秒询问一次：看不到选票和消息</translation>
+        <source>Ensemble view</source>
+        <translation>集群视图</translation>
     </message>
     <message>
-        <source>%1 to %2</source>
-        <translation>%1 至 %2</translation>
+        <source>Discovery, new epoch</source>
+        <translation>发现，新纪元</translation>
     </message>
     <message>
-        <source>It sends its vote again in %1, and then after twice as long.</source>
-        <translation>%1 后它会重发选票，之后每次间隔加倍。</translation>
+        <source>Polled every second; votes and messages not visible</source>
+        <translation>每秒轮询一次，看不到选票和消息</translation>
     </message>
     <message>
-        <source>recorded, %1</source>
-        <translation>录制，%1</translation>
+        <source>Simulated, speed %1</source>
+        <translation>模拟，速度 %1</translation>
+    </message>
+    <message>
+        <source>Recorded, speed %1</source>
+        <translation>回放，速度 %1</translation>
+    </message>
+    <message>
+        <source>Live, delayed by %1</source>
+        <translation>实时，延后 %1</translation>
+    </message>
+    <message>
+        <source>Live, speed %1</source>
+        <translation>实时，速度 %1</translation>
+    </message>
+    <message>
+        <source>This server resends its vote in %1. The interval doubles each time.</source>
+        <translation>这台服务器将在 %1 后重发选票，之后每次间隔加倍。</translation>
+    </message>
+    <message>
+        <source>From server %1 to server %2</source>
+        <translation>服务器 %1 发往服务器 %2</translation>
     </message>
 </context>
 <context>
@@ -11235,36 +11236,8 @@ Double click: its page</source>
         <translation>%1 B</translation>
     </message>
     <message>
-        <source>a moment</source>
-        <translation>片刻</translation>
-    </message>
-    <message>
-        <source>%1 seconds</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>%1 minutes</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message>
-        <source>%1 hours</source>
-        <translation>%1 小时</translation>
-    </message>
-    <message>
-        <source>%1 days</source>
-        <translation>%1 天</translation>
-    </message>
-    <message>
         <source>epoch %1, counter %2</source>
         <translation>纪元 %1，计数 %2</translation>
-    </message>
-    <message>
-        <source>never (made with the ensemble)</source>
-        <translation>从未（随集群创建）</translation>
-    </message>
-    <message>
-        <source>%1, %2 ago</source>
-        <translation>%1，%2前</translation>
     </message>
     <message>
         <source>none: persistent</source>
@@ -11275,64 +11248,100 @@ Double click: its page</source>
         <translation>无：容器节点</translation>
     </message>
     <message>
-        <source>none: expires with its time to live</source>
-        <translation>无：存活时间结束后过期</translation>
-    </message>
-    <message>
         <source>session %1</source>
         <translation>会话 %1</translation>
-    </message>
-    <message>
-        <source>the transaction that created it</source>
-        <translation>创建它的事务</translation>
-    </message>
-    <message>
-        <source>the last one that changed its value</source>
-        <translation>最后一次修改其值的事务</translation>
-    </message>
-    <message>
-        <source>the last one that added or deleted a child</source>
-        <translation>最后一次添加或删除子节点的事务</translation>
-    </message>
-    <message>
-        <source>when it was created</source>
-        <translation>创建时间</translation>
-    </message>
-    <message>
-        <source>when its value last changed</source>
-        <translation>值的最后修改时间</translation>
-    </message>
-    <message>
-        <source>changes of the value: %1</source>
-        <translation>值的更改次数：%1</translation>
-    </message>
-    <message>
-        <source>changes of the children: %1</source>
-        <translation>子节点的更改次数：%1</translation>
-    </message>
-    <message>
-        <source>changes of the ACL: %1</source>
-        <translation>ACL 的更改次数：%1</translation>
-    </message>
-    <message>
-        <source>the session it goes with</source>
-        <translation>它所跟随的会话</translation>
-    </message>
-    <message>
-        <source>bytes of the value</source>
-        <translation>值的字节数</translation>
     </message>
     <message>
         <source>Field</source>
         <translation>字段</translation>
     </message>
     <message>
-        <source>Readable</source>
-        <translation>可读形式</translation>
-    </message>
-    <message>
         <source>Raw</source>
         <translation>原始值</translation>
+    </message>
+    <message>
+        <source>just now</source>
+        <translation>刚刚</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln seconds ago</source>
+        <translation>
+            <numerusform>%Ln 秒前</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln minutes ago</source>
+        <translation>
+            <numerusform>%Ln 分钟前</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln hours ago</source>
+        <translation>
+            <numerusform>%Ln 小时前</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln days ago</source>
+        <translation>
+            <numerusform>%Ln 天前</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not set (built-in znode)</source>
+        <translation>未设置（内置节点）</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1：%2 {1,?}</translation>
+    </message>
+    <message>
+        <source>none: TTL znode</source>
+        <translation>无：TTL 节点</translation>
+    </message>
+    <message>
+        <source>the transaction that created the znode</source>
+        <translation>创建该节点的事务</translation>
+    </message>
+    <message>
+        <source>the last transaction that changed the value</source>
+        <translation>最后一次修改值的事务</translation>
+    </message>
+    <message>
+        <source>the last transaction that added or deleted a child</source>
+        <translation>最后一次添加或删除子节点的事务</translation>
+    </message>
+    <message>
+        <source>when the znode was created</source>
+        <translation>节点的创建时间</translation>
+    </message>
+    <message>
+        <source>when the value last changed</source>
+        <translation>值的最后修改时间</translation>
+    </message>
+    <message>
+        <source>value changes: %1</source>
+        <translation>值的更改次数：%1</translation>
+    </message>
+    <message>
+        <source>child list changes: %1</source>
+        <translation>子节点列表的更改次数：%1</translation>
+    </message>
+    <message>
+        <source>ACL changes: %1</source>
+        <translation>ACL 的更改次数：%1</translation>
+    </message>
+    <message>
+        <source>the session that owns the znode, if it is ephemeral</source>
+        <translation>临时节点所属的会话</translation>
+    </message>
+    <message>
+        <source>the size of the value in bytes</source>
+        <translation>值的字节数</translation>
+    </message>
+    <message>
+        <source>Formatted</source>
+        <translation>格式化的值</translation>
     </message>
 </context>
 <context>
@@ -11350,8 +11359,8 @@ Double click: its page</source>
         <translation>复制所有字段(&amp;C)</translation>
     </message>
     <message>
-        <source>Copy every field, readable and raw. Ctrl+C in the table copies one.</source>
-        <translation>复制每个字段的可读形式和原始值。在表格中按 Ctrl+C 只复制一个。</translation>
+        <source>Copy all fields, formatted and raw. To copy one field, select it and press Ctrl+C.</source>
+        <translation>复制所有字段的格式化值和原始值。要复制单个字段，请选中它并按 Ctrl+C。</translation>
     </message>
 </context>
 <context>
@@ -11381,14 +11390,6 @@ Double click: its page</source>
         <translation>正在连接…</translation>
     </message>
     <message>
-        <source>no connection for %1, attempt %2</source>
-        <translation>已断开 %1，第 %2 次尝试</translation>
-    </message>
-    <message>
-        <source>the server has refused the identity: connect again with another one</source>
-        <translation>服务器拒绝了该身份：请用其他身份重新连接</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
     </message>
@@ -11397,32 +11398,40 @@ Double click: its page</source>
         <translation>超时 %1</translation>
     </message>
     <message>
-        <source>The session&apos;s timeout, as the server has granted it; %1 were asked for</source>
-        <translation>服务器准予的会话超时；请求的是 %1</translation>
-    </message>
-    <message>
         <source>zxid %1</source>
         <translation>zxid %1</translation>
     </message>
     <message>
-        <source>1 watch</source>
-        <translation>1 个监视</translation>
-    </message>
-    <message>
-        <source>%1 watches</source>
-        <translation>%1 个监视</translation>
-    </message>
-    <message>
-        <source>Znodes watched for the tree: %1</source>
-        <translation>树所监视的节点：%1 个</translation>
-    </message>
-    <message>
-        <source>%1 pending</source>
-        <translation>%1 个未完成</translation>
-    </message>
-    <message>
         <source>Session %1, timeout %2 ms</source>
         <translation>会话 %1，超时 %2 ms</translation>
+    </message>
+    <message>
+        <source>disconnected for %1 (attempt %2)</source>
+        <translation>已断开 %1（第 %2 次尝试）</translation>
+    </message>
+    <message>
+        <source>authentication failed: reconnect with different credentials</source>
+        <translation>认证失败：请使用其他凭据重新连接</translation>
+    </message>
+    <message>
+        <source>The session timeout granted by the server (requested: %1)</source>
+        <translation>服务器协商后的会话超时（请求值：%1）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln watches</source>
+        <translation>
+            <numerusform>%Ln 个监听</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Znodes watched to keep the tree up to date: %1</source>
+        <translation>为更新树而监听的节点：%1 个</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln pending requests</source>
+        <translation>
+            <numerusform>%Ln 个未完成请求</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11432,36 +11441,12 @@ Double click: its page</source>
         <translation>复制“%1”</translation>
     </message>
     <message>
-        <source>Copy the row</source>
+        <source>Copy row</source>
         <translation>复制整行</translation>
     </message>
 </context>
 <context>
     <name>viv::Theatre</name>
-    <message>
-        <source>On the stage</source>
-        <translation>舞台上的集群</translation>
-    </message>
-    <message>
-        <source>Servers that vote</source>
-        <translation>参与投票的服务器</translation>
-    </message>
-    <message>
-        <source> servers</source>
-        <translation> 台服务器</translation>
-    </message>
-    <message>
-        <source>Servers without a vote</source>
-        <translation>没有投票权的服务器</translation>
-    </message>
-    <message>
-        <source> observers</source>
-        <translation> 个观察者</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>过程</translation>
-    </message>
     <message>
         <source>Votes</source>
         <translation>选票</translation>
@@ -11479,10 +11464,6 @@ Double click: its page</source>
         <translation>事务</translation>
     </message>
     <message>
-        <source>A simulated ensemble</source>
-        <translation>模拟集群</translation>
-    </message>
-    <message>
         <source>Lab: %1</source>
         <translation>实验集群：%1</translation>
     </message>
@@ -11491,95 +11472,79 @@ Double click: its page</source>
         <translation>该实验集群尚未打开。</translation>
     </message>
     <message>
-        <source>Show it to an audience (F5); Escape ends that</source>
-        <translation>演示 (F5)，按 Esc 结束</translation>
-    </message>
-    <message>
         <source>Servers</source>
         <translation>服务器</translation>
-    </message>
-    <message>
-        <source>Whose lines are shown</source>
-        <translation>显示哪些服务器</translation>
     </message>
     <message>
         <source>Connection: %1</source>
         <translation>连接：%1</translation>
     </message>
     <message>
-        <source>It has been closed. Choose what comes on the stage now.</source>
-        <translation>它已关闭。请选择接下来显示什么。</translation>
-    </message>
-    <message>
-        <source>The note was removed.</source>
-        <translation>已删除注释。</translation>
-    </message>
-    <message>
-        <source>Written to %1</source>
-        <translation>已写入 %1</translation>
-    </message>
-    <message>
         <source>Recording: %1</source>
         <translation>录制：%1</translation>
     </message>
     <message>
-        <source>what was on the stage</source>
-        <translation>舞台上的内容</translation>
+        <source>Simulated ensemble</source>
+        <translation>模拟集群</translation>
+    </message>
+    <message>
+        <source>The lab or connection was closed. Choose another ensemble from the list above.</source>
+        <translation>实验集群或连接已关闭。请在上方的列表中选择其他集群。</translation>
+    </message>
+    <message>
+        <source>current run</source>
+        <translation>当前过程</translation>
+    </message>
+    <message>
+        <source>The note was deleted.</source>
+        <translation>已删除备注。</translation>
+    </message>
+    <message>
+        <source>Ensemble to show</source>
+        <translation>要显示的集群</translation>
+    </message>
+    <message>
+        <source>Number of voting servers</source>
+        <translation>参与投票的服务器数量</translation>
+    </message>
+    <message>
+        <source>Voters:</source>
+        <translation>投票者：</translation>
+    </message>
+    <message>
+        <source>Number of observers</source>
+        <translation>观察者数量</translation>
+    </message>
+    <message>
+        <source>Observers:</source>
+        <translation>观察者：</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>已保存到 %1</translation>
+    </message>
+    <message>
+        <source>Start presentation mode (F5); press Esc to leave it</source>
+        <translation>进入演示模式 (F5)，按 Esc 退出</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Choose which servers the timeline shows</source>
+        <translation>选择时间线显示哪些服务器</translation>
     </message>
 </context>
 <context>
     <name>viv::TimeBar</name>
     <message>
-        <source>To the start (Home)</source>
-        <translation>回到开头 (Home)</translation>
-    </message>
-    <message>
-        <source>A step back (Page up)</source>
-        <translation>后退一步 (Page up)</translation>
-    </message>
-    <message>
-        <source>Play, or pause (Space)</source>
-        <translation>播放或暂停 (Space)</translation>
-    </message>
-    <message>
-        <source>A step forwards (Page down)</source>
-        <translation>前进一步 (Page down)</translation>
-    </message>
-    <message>
-        <source>What a step is</source>
-        <translation>每一步的单位</translation>
-    </message>
-    <message>
-        <source>Step: message</source>
-        <translation>每步一条消息</translation>
-    </message>
-    <message>
-        <source>Step: state</source>
-        <translation>每步一个状态</translation>
-    </message>
-    <message>
-        <source>Step: round</source>
-        <translation>每步一轮</translation>
-    </message>
-    <message>
         <source>Speed</source>
         <translation>速度</translation>
     </message>
     <message>
-        <source>How much slower than it was: 1:100 makes a second of a hundredth</source>
-        <translation>比实际慢多少：1:100 把百分之一秒放慢为一秒</translation>
-    </message>
-    <message>
-        <source>Follow what happens now</source>
-        <translation>跟随当前的进展</translation>
-    </message>
-    <message>
         <source>Live</source>
         <translation>实时</translation>
-    </message>
-    <message>
-        <source>A note about this moment (Alt+N)</source>
-        <translation>为此刻写注释 (Alt+N)</translation>
     </message>
     <message>
         <source>Alt+N</source>
@@ -11593,24 +11558,56 @@ Double click: its page</source>
         <source>Alt+PgUp</source>
         <translation>Alt+PgUp</translation>
     </message>
+    <message>
+        <source>Go to the start (Home)</source>
+        <translation>回到开头 (Home)</translation>
+    </message>
+    <message>
+        <source>Step back (Page up)</source>
+        <translation>后退一步 (Page up)</translation>
+    </message>
+    <message>
+        <source>Play or pause (Space)</source>
+        <translation>播放或暂停 (Space)</translation>
+    </message>
+    <message>
+        <source>Step forward (Page down)</source>
+        <translation>前进一步 (Page down)</translation>
+    </message>
+    <message>
+        <source>How far one step moves</source>
+        <translation>每一步的单位</translation>
+    </message>
+    <message>
+        <source>Step by message</source>
+        <translation>按消息步进</translation>
+    </message>
+    <message>
+        <source>Step by state</source>
+        <translation>按状态步进</translation>
+    </message>
+    <message>
+        <source>Step by round</source>
+        <translation>按轮次步进</translation>
+    </message>
+    <message>
+        <source>Playback speed: 1:100 is 100 times slower than real time</source>
+        <translation>播放速度：1:100 表示比实际慢 100 倍</translation>
+    </message>
+    <message>
+        <source>Jump to the present and follow live events</source>
+        <translation>跳到当前时刻并跟随实时事件</translation>
+    </message>
+    <message>
+        <source>Add a note at the playback position (Alt+N)</source>
+        <translation>在播放位置添加备注 (Alt+N)</translation>
+    </message>
 </context>
 <context>
     <name>viv::TlsPage</name>
     <message>
         <source>Use T&amp;LS</source>
         <translation>使用 T&amp;LS</translation>
-    </message>
-    <message>
-        <source>Check that the certificate is for this &amp;host</source>
-        <translation>检查证书是否属于此主机(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Trusted authorities</source>
-        <translation>受信任的颁发机构</translation>
-    </message>
-    <message>
-        <source>the authorities that this system trusts</source>
-        <translation>此系统信任的颁发机构</translation>
     </message>
     <message>
         <source>Certificates (*.pem *.crt *.cer *.p12)</source>
@@ -11621,44 +11618,8 @@ Double click: its page</source>
         <translation>客户端证书</translation>
     </message>
     <message>
-        <source>none: the server does not ask for one</source>
-        <translation>无：服务器不要求证书</translation>
-    </message>
-    <message>
-        <source>Its key</source>
-        <translation>它的密钥</translation>
-    </message>
-    <message>
-        <source>in the certificate&apos;s file</source>
-        <translation>在证书文件中</translation>
-    </message>
-    <message>
         <source>Keys (*.pem *.key)</source>
         <translation>密钥 (*.pem *.key)</translation>
-    </message>
-    <message>
-        <source>Certificates in the &amp;files…</source>
-        <translation>文件中的证书(&amp;F)…</translation>
-    </message>
-    <message>
-        <source>Certificate of the ser&amp;ver…</source>
-        <translation>服务器的证书(&amp;V)…</translation>
-    </message>
-    <message>
-        <source>none: the key is not encrypted</source>
-        <translation>无：密钥未加密</translation>
-    </message>
-    <message>
-        <source>Password of the key</source>
-        <translation>密钥的密码</translation>
-    </message>
-    <message>
-        <source>Without this check, anyone with a certificate of the same authority can pose as the server and read what you send, passwords included.</source>
-        <translation>不做此检查时，任何持有同一颁发机构所发证书的人都能冒充服务器，读取您发送的内容，包括密码。</translation>
-    </message>
-    <message>
-        <source>T&amp;rusted (PEM)</source>
-        <translation>受信任的机构 (PEM)(&amp;R)</translation>
     </message>
     <message>
         <source>C&amp;ertificate (PEM)</source>
@@ -11669,16 +11630,60 @@ Double click: its page</source>
         <translation>密钥 (PEM)(&amp;K)</translation>
     </message>
     <message>
-        <source>Key&apos;s &amp;password</source>
-        <translation>密钥的密码(&amp;P)</translation>
+        <source>Verify that the certificate matches the &amp;host name</source>
+        <translation>验证证书与主机名是否匹配(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Trusted CA certificates</source>
+        <translation>受信任的 CA 证书</translation>
+    </message>
+    <message>
+        <source>default: the system&apos;s trusted CAs</source>
+        <translation>默认：系统信任的 CA</translation>
+    </message>
+    <message>
+        <source>only if the server requires one</source>
+        <translation>仅在服务器要求时需要</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>客户端密钥</translation>
+    </message>
+    <message>
+        <source>default: read from the certificate file</source>
+        <translation>默认：从证书文件中读取</translation>
+    </message>
+    <message>
+        <source>View certificate &amp;files…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>View ser&amp;ver certificate…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>only if the key is encrypted</source>
+        <translation>仅在密钥已加密时需要</translation>
+    </message>
+    <message>
+        <source>Key password</source>
+        <translation>密钥密码</translation>
+    </message>
+    <message>
+        <source>Without host name verification, anyone with a certificate from the same authority can impersonate the server and read what you send, including passwords.</source>
+        <translation>如果不验证主机名，任何持有同一颁发机构所签证书的人都能冒充服务器，读取您发送的内容，包括密码。</translation>
+    </message>
+    <message>
+        <source>T&amp;rusted CAs (PEM)</source>
+        <translation>受信任的 CA (PEM)(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Key &amp;password</source>
+        <translation>密钥密码(&amp;P)</translation>
     </message>
 </context>
 <context>
     <name>viv::Transcript</name>
-    <message>
-        <source>Output of the shell</source>
-        <translation>Shell 的输出</translation>
-    </message>
     <message>
         <source>The output of commands appears here. Type help to list them; Tab completes commands and paths.</source>
         <translation>命令的输出会显示在这里。输入 help 可列出命令；Tab 可补全命令和路径。</translation>
@@ -11691,20 +11696,24 @@ Double click: its page</source>
         <source>event: %1</source>
         <translation>事件：%1</translation>
     </message>
+    <message>
+        <source>Shell output</source>
+        <translation>Shell 的输出</translation>
+    </message>
 </context>
 <context>
     <name>viv::TreeBar</name>
     <message>
-        <source>About a branch</source>
-        <translation>关于某个子树</translation>
-    </message>
-    <message>
-        <source>Under way</source>
-        <translation>正在进行</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>停止</translation>
+    </message>
+    <message>
+        <source>Subtree status</source>
+        <translation>子树状态</translation>
+    </message>
+    <message>
+        <source>Search progress</source>
+        <translation>搜索进度</translation>
     </message>
 </context>
 <context>
@@ -11742,32 +11751,12 @@ Double click: its page</source>
         <translation>已标记</translation>
     </message>
     <message>
-        <source>pinned: watched</source>
-        <translation>已固定：受监视</translation>
-    </message>
-    <message>
         <source>ephemeral: deleted when its session ends</source>
         <translation>临时：会话结束时删除</translation>
     </message>
     <message>
-        <source>container: deleted after its last child</source>
-        <translation>容器：最后一个子节点删除后自动删除</translation>
-    </message>
-    <message>
-        <source>TTL: deleted when it has not changed for some time</source>
-        <translation>TTL：一段时间没有更改后删除</translation>
-    </message>
-    <message>
         <source>sequential: its name ends in ten digits</source>
         <translation>顺序：名称以十位数字结尾</translation>
-    </message>
-    <message>
-        <source>it has a quota</source>
-        <translation>有配额</translation>
-    </message>
-    <message>
-        <source>protected: its ACL does not let this connection in. Click the padlock, or press Enter, to authenticate</source>
-        <translation>受保护：它的 ACL 不允许此连接访问。单击挂锁或按 Enter 进行认证</translation>
     </message>
     <message>
         <source>waiting for the server</source>
@@ -11778,16 +11767,36 @@ Double click: its page</source>
         <translation>正在排序</translation>
     </message>
     <message>
-        <source>There is no %1: %2 has no child named “%3”. Check the spelling, or create it.</source>
-        <translation>%1 不存在：%2 没有名为“%3”的子节点。请检查拼写，或创建它。</translation>
-    </message>
-    <message>
-        <source>%1 is still ordered by name: it has more than %2 children, too many for this order.</source>
-        <translation>%1 仍按名称排序：它有超过 %2 个子节点，无法采用此顺序。</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>pinned for live updates</source>
+        <translation>已固定，用于实时更新</translation>
+    </message>
+    <message>
+        <source>container: deleted after its last child is deleted</source>
+        <translation>容器：最后一个子节点删除后自动删除</translation>
+    </message>
+    <message>
+        <source>TTL: deleted if it has no children and is not modified within its time to live</source>
+        <translation>TTL：没有子节点且在存活时间内未被修改时自动删除</translation>
+    </message>
+    <message>
+        <source>has a quota</source>
+        <translation>有配额</translation>
+    </message>
+    <message>
+        <source>protected: its ACL denies access to this connection. To authenticate, click the padlock or press Enter</source>
+        <translation>受保护：它的 ACL 拒绝此连接访问。单击挂锁图标或按 Enter 进行认证</translation>
+    </message>
+    <message>
+        <source>%1 does not exist: %2 has no child named “%3”. Check the spelling, or create the znode.</source>
+        <translation>%1 不存在：%2 没有名为“%3”的子节点。请检查拼写，或创建该节点。</translation>
+    </message>
+    <message>
+        <source>The children of %1 are sorted by name, because the selected sort order supports at most %2 children.</source>
+        <translation>%1 的子节点仍按名称排序，因为所选的排序方式最多支持 %2 个子节点。</translation>
     </message>
 </context>
 <context>
@@ -11800,79 +11809,39 @@ Double click: its page</source>
 <context>
     <name>viv::TunnelDialog</name>
     <message>
-        <source>Unknown machine</source>
-        <translation>未知的机器</translation>
-    </message>
-    <message>
         <source>SSH to %1</source>
         <translation>SSH 到 %1</translation>
-    </message>
-    <message>
-        <source>The key of %1 is not known yet. Ask whoever runs that machine for its fingerprint, and trust the key only if both are the same. It is then added to known_hosts.</source>
-        <translation>%1 的密钥尚未记录。请向该机器的管理员询问密钥指纹，只有两者一致时才信任该密钥。之后它会加入 known_hosts。</translation>
     </message>
     <message>
         <source>&amp;Trust this key</source>
         <translation>信任此密钥(&amp;T)</translation>
     </message>
     <message>
-        <source>Answer</source>
-        <translation>回答</translation>
+        <source>Unknown SSH host</source>
+        <translation>未知的 SSH 主机</translation>
     </message>
     <message>
-        <source>Fingerprint of the key</source>
-        <translation>密钥的指纹</translation>
+        <source>The host key of %1 is not in known_hosts. Ask the host&apos;s administrator for the key&apos;s fingerprint, and trust the key only if it matches the one below. Trusting the key adds it to known_hosts.</source>
+        <translation>%1 的主机密钥不在 known_hosts 中。请向该主机的管理员索取密钥指纹，只有与下方指纹一致时才信任该密钥。信任后，密钥会加入 known_hosts。</translation>
+    </message>
+    <message>
+        <source>Submit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>Host key fingerprint</source>
+        <translation>主机密钥指纹</translation>
     </message>
 </context>
 <context>
     <name>viv::TunnelPage</name>
     <message>
-        <source>Go through an &amp;SSH tunnel</source>
-        <translation>经由 SSH 隧道(&amp;S)</translation>
-    </message>
-    <message>
         <source>Private key</source>
         <translation>私钥</translation>
     </message>
     <message>
-        <source>those of ssh-agent and ~/.ssh</source>
-        <translation>ssh-agent 和 ~/.ssh 中的私钥</translation>
-    </message>
-    <message>
         <source>Private keys (id_* *.pem *.key)</source>
         <translation>私钥 (id_* *.pem *.key)</translation>
-    </message>
-    <message>
-        <source>a name, an address, or a Host of ~/.ssh/config</source>
-        <translation>名称、地址，或 ~/.ssh/config 中的 Host</translation>
-    </message>
-    <message>
-        <source>Machine of the tunnel</source>
-        <translation>隧道经过的机器</translation>
-    </message>
-    <message>
-        <source>as ssh&apos;s configuration says, or your own name</source>
-        <translation>按 ssh 的配置，或您自己的用户名</translation>
-    </message>
-    <message>
-        <source>User on that machine</source>
-        <translation>该机器上的用户</translation>
-    </message>
-    <message>
-        <source>as ssh&apos;s configuration says</source>
-        <translation>按 ssh 的配置</translation>
-    </message>
-    <message>
-        <source>Its SSH port</source>
-        <translation>它的 SSH 端口</translation>
-    </message>
-    <message>
-        <source>The system&apos;s ssh opens it, with your configuration, agent and known_hosts. A key that is not known is shown and asked about; one that has changed is refused. Hosts are looked up on that machine.</source>
-        <translation>隧道由系统的 ssh 打开，使用您的配置、agent 和 known_hosts。遇到未知密钥时会显示并询问；密钥有变化则拒绝。主机名在那台机器上解析。</translation>
-    </message>
-    <message>
-        <source>&amp;Machine</source>
-        <translation>机器(&amp;M)</translation>
     </message>
     <message>
         <source>&amp;User</source>
@@ -11886,69 +11855,93 @@ Double click: its page</source>
         <source>Private &amp;key</source>
         <translation>私钥(&amp;K)</translation>
     </message>
+    <message>
+        <source>Connect through an &amp;SSH tunnel</source>
+        <translation>通过 SSH 隧道连接(&amp;S)</translation>
+    </message>
+    <message>
+        <source>default: keys from ssh-agent and ~/.ssh</source>
+        <translation>默认：ssh-agent 和 ~/.ssh 中的私钥</translation>
+    </message>
+    <message>
+        <source>host name, IP address, or alias from ~/.ssh/config</source>
+        <translation>主机名、IP 地址或 ~/.ssh/config 中的别名</translation>
+    </message>
+    <message>
+        <source>SSH host</source>
+        <translation>SSH 主机</translation>
+    </message>
+    <message>
+        <source>default: from ~/.ssh/config, or your user name</source>
+        <translation>默认：取自 ~/.ssh/config，或您的用户名</translation>
+    </message>
+    <message>
+        <source>SSH user</source>
+        <translation>SSH 用户</translation>
+    </message>
+    <message>
+        <source>from ~/.ssh/config</source>
+        <translation>取自 ~/.ssh/config</translation>
+    </message>
+    <message>
+        <source>SSH port</source>
+        <translation>SSH 端口</translation>
+    </message>
+    <message>
+        <source>The tunnel uses the system&apos;s ssh with your configuration, agent and known_hosts. You are asked to confirm an unknown host key, and a changed key is rejected. The SSH host resolves the ZooKeeper host names.</source>
+        <translation>隧道使用系统的 ssh，以及您的配置、agent 和 known_hosts。未知的主机密钥需要您确认，已变更的密钥会被拒绝。ZooKeeper 的主机名由 SSH 主机解析。</translation>
+    </message>
+    <message>
+        <source>SSH &amp;host</source>
+        <translation>SSH 主机(&amp;H)</translation>
+    </message>
 </context>
 <context>
     <name>viv::UndoDialog</name>
     <message>
-        <source>Undo what was written at %1?</source>
-        <translation>撤销在 %1 写入的内容？</translation>
+        <source>Undo the changes to %1?</source>
+        <translation>撤销对 %1 的更改？</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Undo for %Ln znodes</source>
+        <translation>
+            <numerusform>撤销对 %Ln 个节点的写入(&amp;U)</numerusform>
+        </translation>
     </message>
     <message>
-        <source>&amp;Undo it for 1 znode</source>
-        <translation>撤销 1 个节点的写入(&amp;U)</translation>
+        <source>Created znodes will be deleted. Overwritten znodes will get their previous value and ACL back.</source>
+        <translation>新建的节点将被删除，被覆盖的节点将恢复之前的值和 ACL。</translation>
     </message>
     <message>
-        <source>&amp;Undo it for %1 znodes</source>
-        <translation>撤销 %1 个节点的写入(&amp;U)</translation>
+        <source>Restore the previous ACLs of %1?</source>
+        <translation>恢复 %1 之前的 ACL？</translation>
     </message>
     <message>
-        <source>Znodes that were created are deleted; those that were overwritten get back their former value and ACL.</source>
-        <translation>新创建的节点会被删除；被覆盖的节点会恢复原来的值和 ACL。</translation>
+        <source>Restore %1?</source>
+        <translation>恢复 %1？</translation>
+    </message>
+    <message numerus="yes">
+        <source>Re&amp;store %Ln ACLs</source>
+        <translation>
+            <numerusform>恢复 %Ln 个 ACL(&amp;S)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Re&amp;store %Ln znodes</source>
+        <translation>
+            <numerusform>恢复 %Ln 个节点(&amp;S)</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Give %1 the former ACLs?</source>
-        <translation>把 %1 的 ACL 恢复原样？</translation>
-    </message>
-    <message>
-        <source>Put %1 back?</source>
-        <translation>放回 %1？</translation>
-    </message>
-    <message>
-        <source>&amp;Give back 1 ACL</source>
-        <translation>恢复 1 个 ACL(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Give back %1 ACLs</source>
-        <translation>恢复 %1 个 ACL(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Put back 1 znode</source>
-        <translation>放回 1 个节点(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Put back %1 znodes</source>
-        <translation>放回 %1 个节点(&amp;P)</translation>
-    </message>
-    <message>
-        <source>They are created again: versions, times and the numbers of sequential names start anew. Containers and znodes with a time to live come back as persistent ones, because servers do not tell which they are.</source>
-        <translation>它们会重新创建：版本、时间和顺序名称的编号都重新开始。容器节点和带存活时间的节点会变成持久节点，因为服务器不会告知它们原来的类型。</translation>
+        <source>The znodes will be recreated, so their versions, timestamps and sequence counters are reset. Container and TTL znodes become persistent, because servers do not report these types to clients.</source>
+        <translation>这些节点将被重新创建，因此版本、时间戳和顺序计数器都会重置。容器节点和 TTL 节点会变成持久节点，因为服务器不向客户端报告这两种类型。</translation>
     </message>
 </context>
 <context>
     <name>viv::ValueEditor</name>
     <message>
-        <source>
-The rest cannot be read. %1</source>
-        <translation>
-其余部分无法读取。%1</translation>
-    </message>
-    <message>
         <source>Value as text</source>
         <translation>以文本显示的值</translation>
-    </message>
-    <message>
-        <source>Show &amp;all of it</source>
-        <translation>显示全部(&amp;A)</translation>
     </message>
     <message>
         <source>Value as an outline of Java objects</source>
@@ -11957,18 +11950,6 @@ The rest cannot be read. %1</source>
     <message>
         <source>Reading %1…</source>
         <translation>正在读取 %1…</translation>
-    </message>
-    <message>
-        <source>%1, with a line too long to be shown whole: here is the beginning. Edit it in hex, or in a file.</source>
-        <translation>%1，其中有一行太长，无法完整显示：这里是开头。请以十六进制或在文件中编辑。</translation>
-    </message>
-    <message>
-        <source>%1: the beginning is shown. Show all of it to edit it.</source>
-        <translation>%1：只显示了开头。要编辑它，请显示全部。</translation>
-    </message>
-    <message>
-        <source>An outline: it cannot be edited.</source>
-        <translation>大纲：不能编辑。</translation>
     </message>
     <message>
         <source>Text</source>
@@ -11991,10 +11972,6 @@ The rest cannot be read. %1</source>
         <translation>图片</translation>
     </message>
     <message>
-        <source>Show the value as a picture (Alt+3)</source>
-        <translation>以图片显示值 (Alt+3)</translation>
-    </message>
-    <message>
         <source>Java</source>
         <translation>Java</translation>
     </message>
@@ -12003,24 +11980,8 @@ The rest cannot be read. %1</source>
         <translation>显示值中的 Java 对象 (Alt+4)</translation>
     </message>
     <message>
-        <source>How the bytes are read: syntax, encoding, compression (Alt+R)</source>
-        <translation>如何读取这些字节：语法、编码、压缩 (Alt+R)</translation>
-    </message>
-    <message>
-        <source>How the bytes are read</source>
-        <translation>如何读取这些字节</translation>
-    </message>
-    <message>
         <source>Format</source>
         <translation>格式</translation>
-    </message>
-    <message>
-        <source>Format the text, or check it (Alt+F)</source>
-        <translation>整理文本格式，或检查它 (Alt+F)</translation>
-    </message>
-    <message>
-        <source>Format the text, or check it</source>
-        <translation>整理文本格式，或检查它</translation>
     </message>
     <message>
         <source>&amp;Indent</source>
@@ -12035,10 +11996,6 @@ The rest cannot be read. %1</source>
         <translation>检查错误(&amp;H)</translation>
     </message>
     <message>
-        <source>Show it as it is &amp;stored</source>
-        <translation>按存储的原样显示(&amp;S)</translation>
-    </message>
-    <message>
         <source>&amp;Syntax</source>
         <translation>语法(&amp;S)</translation>
     </message>
@@ -12051,28 +12008,74 @@ The rest cannot be read. %1</source>
         <translation>压缩(&amp;C)</translation>
     </message>
     <message>
-        <source>&amp;Forget the choice for %1</source>
-        <translation>忘记对 %1 的选择(&amp;F)</translation>
-    </message>
-    <message>
-        <source>A choice is remembered for %1</source>
-        <translation>已为 %1 记住一种选择</translation>
-    </message>
-    <message>
         <source>Read as</source>
         <translation>读取为</translation>
-    </message>
-    <message>
-        <source>Left as it is: it would have a line of %1, too long to be shown.</source>
-        <translation>保持原样：否则会有一行长达 %1，无法显示。</translation>
     </message>
     <message>
         <source>No errors: this is valid %1.</source>
         <translation>没有错误：这是有效的 %1。</translation>
     </message>
     <message>
-        <source>Not saved: this was valid %1, and your edit makes it invalid. %2 Save again to write it anyway.</source>
-        <translation>未保存：这原本是有效的 %1，您的编辑使其无效。%2 再次保存将强制写入。</translation>
+        <source>
+The rest of the value cannot be shown. %1</source>
+        <translation>
+无法显示值的其余部分。%1</translation>
+    </message>
+    <message>
+        <source>Show &amp;all</source>
+        <translation>显示全部(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.</source>
+        <translation>未保存：你的编辑使此 %1 无效。%2 再次保存将强制写入。</translation>
+    </message>
+    <message>
+        <source>This value (%1) has a line that is too long to display, so only the beginning is shown. Edit it in the hex view or in a file.</source>
+        <translation>该值（%1）中有一行过长，因此只显示开头部分。请在十六进制视图或文件中编辑。</translation>
+    </message>
+    <message>
+        <source>Only the beginning of this value (%1) is shown. To edit it, click “Show all”.</source>
+        <translation>只显示了该值（%1）的开头部分。如需编辑，请单击“显示全部”。</translation>
+    </message>
+    <message>
+        <source>The outline of Java objects is read-only.</source>
+        <translation>Java 对象大纲是只读的。</translation>
+    </message>
+    <message>
+        <source>Show the value as an image (Alt+3)</source>
+        <translation>以图片显示值 (Alt+3)</translation>
+    </message>
+    <message>
+        <source>Choose the syntax, encoding and compression of the value (Alt+R)</source>
+        <translation>选择值的语法、编码和压缩方式 (Alt+R)</translation>
+    </message>
+    <message>
+        <source>Syntax, encoding and compression</source>
+        <translation>语法、编码和压缩方式</translation>
+    </message>
+    <message>
+        <source>Format the text or check its syntax (Alt+F)</source>
+        <translation>格式化文本或检查语法 (Alt+F)</translation>
+    </message>
+    <message>
+        <source>Format the text or check its syntax</source>
+        <translation>格式化文本或检查语法</translation>
+    </message>
+    <message>
+        <source>Show as &amp;stored</source>
+        <translation>按存储的原样显示(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Forget the settings for %1</source>
+        <translation>清除 %1 的设置(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Your choice will be remembered for %1</source>
+        <translation>你的选择将应用于 %1 并被记住</translation>
+    </message>
+    <message>
+        <source>The text was not reformatted, because it would have a line of %1, which is too long to display.</source>
+        <translation>未格式化文本，否则会产生长达 %1 的行，无法显示。</translation>
     </message>
 </context>
 <context>
@@ -12082,40 +12085,12 @@ The rest cannot be read. %1</source>
         <translation>选票</translation>
     </message>
     <message>
-        <source>%1 votes for %2</source>
-        <translation>%1 投给 %2</translation>
-    </message>
-    <message>
-        <source>no vote: an observer</source>
-        <translation>观察者，不投票</translation>
-    </message>
-    <message>
         <source>Each</source>
         <translation>各得</translation>
     </message>
     <message>
         <source>For %1</source>
         <translation>投给 %1</translation>
-    </message>
-    <message>
-        <source>a majority</source>
-        <translation>已过半</translation>
-    </message>
-    <message>
-        <source>%1 of %2 needed</source>
-        <translation>%1 票，需要 %2 票</translation>
-    </message>
-    <message>
-        <source>Elected</source>
-        <translation>选举结果</translation>
-    </message>
-    <message>
-        <source>Predicted</source>
-        <translation>预测</translation>
-    </message>
-    <message>
-        <source>Votes, as each server has them</source>
-        <translation>各服务器的选票</translation>
     </message>
     <message>
         <source>voter</source>
@@ -12142,12 +12117,40 @@ The rest cannot be read. %1</source>
         <translation>第 %1 组同意</translation>
     </message>
     <message>
-        <source>%1 of %2 groups: a majority</source>
+        <source>Server %1 votes for server %2</source>
+        <translation>服务器 %1 投给服务器 %2</translation>
+    </message>
+    <message>
+        <source>observer, does not vote</source>
+        <translation>观察者，不投票</translation>
+    </message>
+    <message>
+        <source>quorum reached</source>
+        <translation>已过半</translation>
+    </message>
+    <message>
+        <source>has %1, needs %2</source>
+        <translation>已得 %1 票，需 %2 票</translation>
+    </message>
+    <message>
+        <source>%1 of %2 groups: quorum reached</source>
         <translation>%2 组中有 %1 组：已过半</translation>
     </message>
     <message>
-        <source>%1 of %2 groups, %3 are needed</source>
+        <source>%1 of %2 groups, quorum %3</source>
         <translation>%2 组中有 %1 组，需要 %3 组</translation>
+    </message>
+    <message>
+        <source>Election result</source>
+        <translation>选举结果</translation>
+    </message>
+    <message>
+        <source>Prediction</source>
+        <translation>预测</translation>
+    </message>
+    <message>
+        <source>Current vote of each server</source>
+        <translation>各服务器当前的选票</translation>
     </message>
 </context>
 <context>
@@ -12155,10 +12158,6 @@ The rest cannot be read. %1</source>
     <message>
         <source>Vivarium</source>
         <translation>Vivarium</translation>
-    </message>
-    <message>
-        <source>A console for ZooKeeper, with the server inside.</source>
-        <translation>ZooKeeper 控制台，内置服务器。</translation>
     </message>
     <message>
         <source>Start a &amp;lab</source>
@@ -12177,24 +12176,8 @@ The rest cannot be read. %1</source>
         <translation>连接(&amp;C)…</translation>
     </message>
     <message>
-        <source>To any ZooKeeper, by its hosts and ports</source>
-        <translation>按主机和端口连接到任意 ZooKeeper</translation>
-    </message>
-    <message>
         <source>%1 (production)</source>
         <translation>%1（生产环境）</translation>
-    </message>
-    <message>
-        <source>and %1 more, by Ctrl+K</source>
-        <translation>另有 %1 个，按 Ctrl+K 查找</translation>
-    </message>
-    <message>
-        <source>Three servers on this machine, at 2181, 2182 and 2183</source>
-        <translation>在本机运行三台服务器，端口 2181、2182 和 2183</translation>
-    </message>
-    <message>
-        <source>“%1”, as you left it</source>
-        <translation>“%1”，与您离开时一样</translation>
     </message>
     <message>
         <source>&amp;Open a recording…</source>
@@ -12205,36 +12188,32 @@ The rest cannot be read. %1</source>
         <translation>观看选举(&amp;W)</translation>
     </message>
     <message>
-        <source>Lessons and simulated servers, in the classroom</source>
-        <translation>课堂里有课程和模拟服务器</translation>
+        <source>A ZooKeeper console with a built-in server.</source>
+        <translation>ZooKeeper 控制台，内置服务器。</translation>
+    </message>
+    <message>
+        <source>Browse and edit an existing ZooKeeper ensemble</source>
+        <translation>浏览和编辑现有的 ZooKeeper 集群</translation>
+    </message>
+    <message>
+        <source>Open the classroom, with lessons and simulated servers</source>
+        <translation>打开课堂，使用课程和模拟服务器</translation>
+    </message>
+    <message>
+        <source>and %1 more (press Ctrl+K to search)</source>
+        <translation>另有 %1 个，按 Ctrl+K 查找</translation>
+    </message>
+    <message>
+        <source>Three servers on this machine, on ports 2181, 2182 and 2183</source>
+        <translation>在本机运行三台服务器，端口 2181、2182 和 2183</translation>
+    </message>
+    <message>
+        <source>Reopen your last lab, “%1”</source>
+        <translation>重新打开上次的实验集群“%1”</translation>
     </message>
 </context>
 <context>
     <name>viv::WriteDialog</name>
-    <message>
-        <source>C&amp;opy 1 znode</source>
-        <translation>复制 1 个节点(&amp;O)</translation>
-    </message>
-    <message>
-        <source>C&amp;opy %1 znodes</source>
-        <translation>复制 %1 个节点(&amp;O)</translation>
-    </message>
-    <message>
-        <source>M&amp;ove 1 znode</source>
-        <translation>移动 1 个节点(&amp;O)</translation>
-    </message>
-    <message>
-        <source>M&amp;ove %1 znodes</source>
-        <translation>移动 %1 个节点(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Imp&amp;ort 1 znode</source>
-        <translation>导入 1 个节点(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Imp&amp;ort %1 znodes</source>
-        <translation>导入 %1 个节点(&amp;O)</translation>
-    </message>
     <message>
         <source>Copy to %1?</source>
         <translation>复制到 %1？</translation>
@@ -12248,32 +12227,12 @@ The rest cannot be read. %1</source>
         <translation>导入到 %1？</translation>
     </message>
     <message>
-        <source>%1 as it is there, and as it is to be written</source>
-        <translation>%1：现有内容与将要写入的内容</translation>
-    </message>
-    <message>
         <source>Finish the m&amp;ove</source>
         <translation>完成移动(&amp;O)</translation>
     </message>
     <message>
-        <source>The source changed, so nothing was written and this plan was updated. Changed: %1.</source>
-        <translation>源已发生变化，因此未写入任何内容，计划已更新。发生变化的节点：%1。</translation>
-    </message>
-    <message>
-        <source>The ACLs of the source are applied. Znodes with a restricted ACL: %1.</source>
-        <translation>将应用源的 ACL。ACL 受限的节点：%1 个。</translation>
-    </message>
-    <message>
-        <source>Without an identity that these ACLs name, you may be unable to read the znodes or to undo this.</source>
-        <translation>如果没有这些 ACL 中指定的身份，你可能无法读取这些节点，也无法撤销此操作。</translation>
-    </message>
-    <message>
         <source>The source is deleted after it has been copied.</source>
         <translation>复制完成后将删除源节点。</translation>
-    </message>
-    <message>
-        <source>The znodes that are left out remain at the source, and so do their ancestors. The rest of the source is deleted after it has been copied.</source>
-        <translation>被略过的节点及其祖先节点将保留在源位置。其余源节点将在复制完成后删除。</translation>
     </message>
     <message>
         <source>Continue even if the &amp;source changes again</source>
@@ -12287,6 +12246,46 @@ The rest cannot be read. %1</source>
         <source>Nothing was written, because the source could not be read again. %1</source>
         <translation>无法重新读取源，因此未写入任何内容。%1</translation>
     </message>
+    <message numerus="yes">
+        <source>C&amp;opy %Ln znodes</source>
+        <translation>
+            <numerusform>复制 %Ln 个节点(&amp;O)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>M&amp;ove %Ln znodes</source>
+        <translation>
+            <numerusform>移动 %Ln 个节点(&amp;O)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Imp&amp;ort %Ln znodes</source>
+        <translation>
+            <numerusform>导入 %Ln 个节点(&amp;O)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The source has changed, so nothing was written and this preview was updated. Changed znodes: %1.</source>
+        <translation>源已发生变化，因此未写入任何内容，预览已更新。发生变化的节点：%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The ACLs are copied from the source, and %Ln znodes have a restricted ACL.</source>
+        <translation>
+            <numerusform>将沿用源节点的 ACL，其中 %Ln 个节点的 ACL 有访问限制。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unless you authenticate as a user listed in these ACLs, you may be unable to read the znodes or undo this operation.</source>
+        <translation>如果不以这些 ACL 中列出的用户身份认证，可能无法读取这些节点或撤销此操作。</translation>
+    </message>
+    <message>
+        <source>Skipped znodes and their ancestors remain at the source. The rest of the source is deleted after it has been copied.</source>
+        <translation>被跳过的节点及其祖先节点将保留在源位置。其余源节点将在复制完成后删除。</translation>
+    </message>
+    <message>
+        <source>%1: existing and new version</source>
+        <translation>%1：现有版本与新版本</translation>
+    </message>
 </context>
 <context>
     <name>viv::ZnodeEdit</name>
@@ -12295,8 +12294,8 @@ The rest cannot be read. %1</source>
         <translation>未保存 %1。%2</translation>
     </message>
     <message>
-        <source>%1 was not saved: another client changed it during each of %2 attempts.</source>
-        <translation>%1 未保存：%2 次尝试期间，它每次都被其他客户端修改。</translation>
+        <source>%1 was not saved after %2 attempts, because another client keeps changing it.</source>
+        <translation>尝试 %2 次后仍未能保存 %1，因为其他客户端在不断修改它。</translation>
     </message>
 </context>
 <context>
@@ -12306,36 +12305,34 @@ The rest cannot be read. %1</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>not there</source>
-        <translation>不存在</translation>
-    </message>
-    <message>
         <source>ephemeral</source>
         <translation>临时</translation>
     </message>
     <message>
-        <source>ephemeral: %1</source>
-        <translation>临时：%1</translation>
+        <source>does not exist</source>
+        <translation>不存在</translation>
     </message>
     <message>
-        <source>watch: %1</source>
-        <translation>监视：%1</translation>
+        <source>ephemeral, owner %1</source>
+        <translation>临时，属于 %1</translation>
     </message>
     <message>
-        <source>There are none now.</source>
-        <translation>现在没有节点。</translation>
+        <source>watched by %1</source>
+        <translation>监听：%1</translation>
     </message>
     <message>
-        <source>and %1 more</source>
-        <translation>还有 %1 个</translation>
+        <source>There are no znodes at this point.</source>
+        <translation>此刻没有节点。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more znodes</source>
+        <translation>
+            <numerusform>还有 %Ln 个节点</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>viv::ZxidChart</name>
-    <message>
-        <source>The progress of each server appears here once the lab runs.</source>
-        <translation>实验集群运行后，这里会显示各服务器的进度。</translation>
-    </message>
     <message>
         <source>epoch %1</source>
         <translation>纪元 %1</translation>
@@ -12367,6 +12364,10 @@ The rest cannot be read. %1</source>
     <message>
         <source>%1 s</source>
         <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>Each server&apos;s lag behind the leader appears here while the lab is running.</source>
+        <translation>实验集群运行时，这里会显示各服务器落后 Leader 的程度。</translation>
     </message>
 </context>
 </TS>
