@@ -120,7 +120,7 @@ class Files(unittest.TestCase):
             with self.subTest(editor):
                 identities = self.write("identities", "digest:jo:密码\ndigest:ann:other\n", save)
                 self.assertEqual(self.expect("", *self.shell(), "--auth-file", identities, "get", "/private"), "secret\n")
-        self.expect("contains no identities", *self.shell(), "--auth-file", self.write("identities", ""), "ls", "/")
+        self.expect("contains no credentials", *self.shell(), "--auth-file", self.write("identities", ""), "ls", "/")
         spaced = self.write("identities", "digest:jo:密码 \n")
         self.assertIn("ends with a space", self.viv(*self.shell(), "--auth-file", spaced, "get", "/private").stdout)
 
@@ -170,8 +170,8 @@ class Files(unittest.TestCase):
 
     def test_a_gzip_bomb_is_refused(self):
         bomb = self.write("bomb.gz", "", lambda _: gzip.compress(bytes(16 << 20)) * 192)  # It expands to 3 GiB.
-        self.expect_refusals(bomb, r"is larger than the limit|is not (a )?text|zero byte|nothing but the number"
-                                   r"|^--(trust|cert) \S+ is neither a PEM")
+        self.expect_refusals(bomb, r"is larger than the limit|is not (a )?text|zero byte|only this server's id"
+                                   r"|^--(trust|cert) \S+ .*not in PEM or PKCS12 format")
 
 
 if __name__ == "__main__":

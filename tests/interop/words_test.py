@@ -216,7 +216,7 @@ class Words(unittest.TestCase):
 
     def test_what_apache_has_measured_we_have_measured(self):
         """A summary with values in Apache after this traffic has values in ours, unless its row says it has none."""
-        absent = set(re.findall(r"^\| `(\w+)` \|[^|]*\| no \|", MANUAL, re.M))
+        absent = set(re.findall(r"`(\w+)`", MANUAL.split("<!-- always zero -->")[1].split("<!--")[0]))
         self.assertGreater(len(absent), 20)
         # Apache counts each answer of its caches, queues and threads; what depends on how fast the disk is may be 0.
         # So may what ours counts only of requests that had to wait.

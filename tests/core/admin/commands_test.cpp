@@ -172,7 +172,7 @@ TEST(Commands, UnknownOnesAndAServerThatDoesNotServeAnswerWithASentence) {
     EXPECT_EQ(answer(get("gtmk"), status).json, theirAnswer("standalone.get_trace_mask.json"));
     const CommandResponse restore = answer(get("restore"), standalone());
     EXPECT_EQ(restore.status, 501);
-    EXPECT_NE(restore.json.find("is not built"), std::string::npos);
+    EXPECT_NE(restore.json.find("is not supported"), std::string::npos);
 }
 
 TEST(Commands, SetTraceMaskAsksForANumber) {

@@ -28,12 +28,12 @@ TEST(ConnectStringOf, AFileWithoutServersIsOneOnThisMachine) {
 
 TEST(ConnectStringOf, WhatIsWrongIsNamedWithItsPlace) {
     EXPECT_EQ(of("# none\nclientPort=many\n"),
-              "error: zoo.cfg:2: clientPort is \"many\"; write a port, such as 2181");
-    EXPECT_NE(of("clientPort=2181\nserver.1=zk1\n").find("zoo.cfg:2: server.1 "), std::string::npos);
-    EXPECT_NE(of("server.1=zk1:2888:3888\n").find("no clientPort is named"), std::string::npos);
+              "error: zoo.cfg:2: clientPort: \"many\" is not a valid port; use a number such as 2181");
+    EXPECT_NE(of("clientPort=2181\nserver.1=zk1\n").find("zoo.cfg:2: server.1: "), std::string::npos);
+    EXPECT_NE(of("server.1=zk1:2888:3888\n").find("no client port is set"), std::string::npos);
     EXPECT_EQ(of("clientPort=2181\ndynamicConfigFile=/conf/zoo.cfg.dynamic\n"),
-              "error: zoo.cfg: its servers stand in /conf/zoo.cfg.dynamic; choose that file");
-    EXPECT_EQ(of("clientPort＝2181\n"), "error: zoo.cfg:1: ＝ is a full-width character; write =");
+              "error: zoo.cfg: the servers are listed in /conf/zoo.cfg.dynamic; choose that file instead");
+    EXPECT_EQ(of("clientPort＝2181\n"), "error: zoo.cfg:1: ＝ is a full-width character; replace it with =");
 }
 
 TEST(ConnectStringOf, ReadsUtf16) {
@@ -46,7 +46,8 @@ TEST(ConnectStringOf, ReadsUtf16) {
 TEST(ConnectStringOf, AnotherKindOfFileIsSaidToBeNone) {
     for (const std::string_view text : {std::string_view(), std::string_view("Dear Ann,\nall is well.\n"),
                                         std::string_view("\x89PNG\r\n\0\0", 8)})
-        EXPECT_EQ(of(text).find("error: zoo.cfg is not a zoo.cfg: it names neither"), 0U) << of(text);
+        EXPECT_EQ(of(text).find("error: zoo.cfg is not a zoo.cfg file: it has no server.N lines"), 0U)
+            << of(text);
 }
 
 } // namespace

@@ -63,9 +63,10 @@ TEST_F(ServerEnvironment, PropertiesThatApacheReadsWithoutAPrefixApply) {
 
 TEST_F(ServerEnvironment, AMissingPrefixIsReported) {
     EXPECT_EQ(parsed({{"JVMFLAGS", "-DsnapCount=5"}})->warnings.at(0),
-              "JVMFLAGS: unknown key snapCount; write zookeeper.snapCount. The setting is ignored");
-    EXPECT_NE(refusal({{"JVMFLAGS", "-DsecureClientPort=2281"}}).find("write zookeeper.secureClientPort"),
-              std::string::npos);
+              "JVMFLAGS: unknown key snapCount (did you mean zookeeper.snapCount?). The setting is ignored");
+    EXPECT_NE(
+        refusal({{"JVMFLAGS", "-DsecureClientPort=2281"}}).find("did you mean zookeeper.secureClientPort?"),
+        std::string::npos);
 }
 
 TEST_F(ServerEnvironment, OptionsOfClientsAndOfJavaDoNotConcernTheServer) {

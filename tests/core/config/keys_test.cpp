@@ -83,7 +83,7 @@ std::string refusal(const std::string& name, const std::string& value) {
     return result ? "" : result.error().message();
 }
 
-const std::string kUnprotected = ". The server does not start without the protection that was requested";
+const std::string kUnprotected = ". The server will not start, because it cannot apply this security setting";
 
 // Checks that an invalid value is reported with `problem`. It prevents the start only if Apache ZooKeeper
 // would not start either, or if it protects something. Otherwise the warning names the value in effect.
@@ -136,14 +136,14 @@ std::vector<Key> rowsOf() {
     return rows;
 }
 
-TEST(Keys, ANumberIsTakenWithinItsBoundsAndReportedBeyondThem) {
+TEST(Keys, ANumberIsAcceptedInRangeAndReportedOutOfRange) {
     for (const Key& key : rowsOf<Number>()) {
         const std::string name(key.name);
         SCOPED_TRACE(name);
         const Number& row = std::get<Number>(key.value);
         const Bounds& bounds = row.bounds;
-        const std::string range = " is not possible; give " + bounds.unit.english() + " from " +
-                                  std::to_string(bounds.least) + " to " + std::to_string(bounds.most);
+        const std::string range = ": the value must be an integer from " + std::to_string(bounds.least) +
+                                  " to " + std::to_string(bounds.most) + " (" + bounds.unit.english() + ")";
         const std::string least = std::to_string(bounds.least), most = std::to_string(bounds.most);
         const std::string below = std::to_string(bounds.least - 1), above = std::to_string(bounds.most + 1);
         for (const std::string& value : {above, std::string("x"), std::string()})
@@ -154,12 +154,12 @@ TEST(Keys, ANumberIsTakenWithinItsBoundsAndReportedBeyondThem) {
             const auto raised = parsed(fileWith(name, below));
             ASSERT_TRUE(raised) << raised.error().message();
             EXPECT_EQ(row.write(raised->config), least);
-            const std::string says = name + "=" + below + " is below " + least + ", and counts as " + least;
+            const std::string says = name + "=" + below + " is below the minimum; using " + least;
             const bool isSaid = !raised->warnings.empty() && raised->warnings.front() == "zoo.cfg:1: " + says;
-            EXPECT_EQ(isSaid, bounds.least > 0) << "0 and -1 say what was meant";
+            EXPECT_EQ(isSaid, bounds.least > 0) << "raising a value to 0 or -1 needs no warning";
         }
         if (bounds.zero) {
-            expectInvalid(key, "0", " " + bounds.zero.english());
+            expectInvalid(key, "0", ": " + bounds.zero.english());
         }
         if (name.ends_with("SessionTimeout")) continue; // These two are also validated against each other.
         ServerConfig config;
@@ -174,7 +174,7 @@ TEST(Keys, ANumberIsTakenWithinItsBoundsAndReportedBeyondThem) {
     }
 }
 
-TEST(Keys, ASwitchTakesItsOwnWords) {
+TEST(Keys, ASwitchAcceptsItsOwnValues) {
     for (const Key& key : rowsOf<Switch>()) {
         const std::string name(key.name);
         SCOPED_TRACE(name);
@@ -192,8 +192,7 @@ TEST(Keys, ASwitchTakesItsOwnWords) {
         }
         const auto other = parsed(fileWith(name, "17"));
         if (words == Switch::Words::TrueOrFalse) {
-            EXPECT_EQ(refusal(name, "17"),
-                      "zoo.cfg:1: " + name + "=17 is neither true nor false; write one of them");
+            EXPECT_EQ(refusal(name, "17"), "zoo.cfg:1: " + name + "=17: the value must be true or false");
         } else {
             ASSERT_TRUE(other) << other.error().message();
             EXPECT_EQ(other->warnings.size(), 1U);
@@ -201,7 +200,7 @@ TEST(Keys, ASwitchTakesItsOwnWords) {
     }
 }
 
-TEST(Keys, WordsAreReadRefusedAndWritten) {
+TEST(Keys, TextValuesAreReadRefusedAndWritten) {
     std::size_t tried = 0;
     for (const Key& key : keys()) {
         if (std::holds_alternative<Number>(key.value) || std::holds_alternative<Switch>(key.value) ||
@@ -211,7 +210,7 @@ TEST(Keys, WordsAreReadRefusedAndWritten) {
         SCOPED_TRACE(name);
         if (const auto* only = std::get_if<Only>(&key.value)) {
             comesBack(name, std::string(only->value), "");
-            expectInvalid(key, "17", " " + only->otherwise.english());
+            expectInvalid(key, "17", ": " + only->otherwise.english());
             continue;
         }
         const auto example = kExamples.find(key.name);
@@ -226,10 +225,10 @@ TEST(Keys, WordsAreReadRefusedAndWritten) {
         }
         ++tried;
     }
-    EXPECT_EQ(tried, kExamples.size()) << "an example is of no key";
+    EXPECT_EQ(tried, kExamples.size()) << "an example has no key";
 }
 
-TEST(Keys, TheDefaultThatIsToldIsTheFields) {
+TEST(Keys, TheDocumentedDefaultMatchesTheField) {
     for (const Key& key : keys()) {
         std::optional<std::string> ours;
         if (const auto* number = std::get_if<Number>(&key.value)) ours = number->write(ServerConfig());
@@ -245,7 +244,7 @@ TEST(Keys, TheDefaultThatIsToldIsTheFields) {
     }
 }
 
-TEST(Keys, OneWithoutEffectIsWarnedOfOnceWithTheReason) {
+TEST(Keys, AKeyWithoutEffectGivesOneWarningWithTheReason) {
     for (const Key& key : rowsOf<Unused>()) {
         const Unused& row = std::get<Unused>(key.value);
         if (row.refused) continue;
@@ -257,7 +256,7 @@ TEST(Keys, OneWithoutEffectIsWarnedOfOnceWithTheReason) {
     }
 }
 
-TEST(Keys, OneThatWouldBeUnsafeToPassOverIsRefused) {
+TEST(Keys, AKeyThatIsUnsafeToIgnoreIsRefused) {
     for (const Key& key : rowsOf<Unused>()) {
         const Unused& row = std::get<Unused>(key.value);
         if (!row.refused) continue;
@@ -266,18 +265,18 @@ TEST(Keys, OneThatWouldBeUnsafeToPassOverIsRefused) {
             parsed(fileWith(name, value) + "admin.enableServer=true\nmetricsProvider.className=" +
                    kExamples.at("metricsProvider.className").good + "\n");
         ASSERT_FALSE(result) << name;
-        EXPECT_EQ(result.error().message(), "zoo.cfg:1: " + name + "=" + value +
-                                                " cannot be honoured: " + key.help.english() + kUnprotected);
+        EXPECT_EQ(result.error().message(),
+                  "zoo.cfg:1: " + name + "=" + value + ": " + key.help.english() + kUnprotected);
         if (key.usual.empty()) continue;
         const auto usual = parsed(fileWith(name, std::string(key.usual)));
-        EXPECT_TRUE(usual && usual->warnings.empty()) << "it says what this server does anyway: " << name;
+        EXPECT_TRUE(usual && usual->warnings.empty()) << "the default must be accepted: " << name;
     }
 }
 
-TEST(Keys, EachHasOneRowAndASentence) {
+TEST(Keys, EachKeyHasOneRowAndADescription) {
     std::set<std::string_view> names;
     for (const Key& key : keys()) {
-        EXPECT_TRUE(names.insert(key.name).second) << key.name << " stands there twice";
+        EXPECT_TRUE(names.insert(key.name).second) << key.name << " is listed twice";
         EXPECT_FALSE(key.help.empty()) << key.name;
     }
     EXPECT_GT(names.size(), 200U);

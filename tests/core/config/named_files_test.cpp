@@ -62,21 +62,21 @@ TEST(DynamicFile, ServersStandInOneOfTheTwoFiles) {
         EXPECT_NE(refusal(kStatic + line + "\n", {{kName, kServers}}).find("zoo.cfg:6: " + line.substr(0, 6)),
                   std::string::npos);
     EXPECT_NE(refusal(kStatic, {{kName, kServers + "\nclientPort=2181\n"}})
-                  .find(kName + ":5: clientPort=2181 cannot stand here"),
+                  .find(kName + ":5: clientPort=2181: a dynamic configuration file can contain only"),
               std::string::npos);
-    EXPECT_NE(refusal(kStatic, {{kName, "version=5\n" + kServers}}).find("the ending of this file's name"),
+    EXPECT_NE(refusal(kStatic, {{kName, "version=5\n" + kServers}}).find("the suffix of the file's name"),
               std::string::npos);
 }
 
 TEST(DynamicFile, WhatIsWrongInItIsNamedWithItsPlace) {
-    EXPECT_EQ(refusal(kStatic, {}),
-              "zoo.cfg:5: there is no file " + kName +
-                  "; correct dynamicConfigFile, or remove it and write the servers into "
-                  "this file");
-    EXPECT_NE(
-        refusal("dataDir=/data\ndynamicConfigFile=d\n", {}).find("counts from where the server is started"),
-        std::string::npos);
-    EXPECT_EQ(refusal(kStatic, {{kName, "server.1=a:1\n"}}).find(kName + ":1: server.1=a:1 "), 0U);
+    EXPECT_EQ(
+        refusal(kStatic, {}),
+        "zoo.cfg:5: the file " + kName +
+            " does not exist; correct dynamicConfigFile, or remove it and list the servers in this file");
+    EXPECT_NE(refusal("dataDir=/data\ndynamicConfigFile=d\n", {})
+                  .find("starts from the server's working directory"),
+              std::string::npos);
+    EXPECT_EQ(refusal(kStatic, {{kName, "server.1=a:1\n"}}).find(kName + ":1: server.1=a:1: "), 0U);
 }
 
 TEST(DynamicFile, TheClientPortMayStandInBoth) {
@@ -86,7 +86,7 @@ TEST(DynamicFile, TheClientPortMayStandInBoth) {
     const auto result = read(kStatic + "clientPort=2181\n", files);
     ASSERT_TRUE(result) << result.error().message();
     EXPECT_EQ(result->config.client, (Endpoint{"10.0.0.1", 2181}));
-    EXPECT_NE(refusal(kStatic + "clientPort=2182\n", files).find("server 1"), std::string::npos);
+    EXPECT_NE(refusal(kStatic + "clientPort=2182\n", files).find("the server.1 line"), std::string::npos);
 }
 
 // Apache reads the file in Latin-1.
@@ -100,9 +100,8 @@ TEST(Directories, DataThatApacheLeftUnderAnotherNameIsUsed) {
     ASSERT_TRUE(apaches);
     EXPECT_EQ(apaches->config.dataDir, "/srv/donnÃ©es");
     EXPECT_EQ(test::english(apaches->warnings),
-              std::vector<std::string>{"zoo.cfg:2: Apache ZooKeeper reads this name as "
-                                       "/srv/donnÃ©es, and there is data there, which this "
-                                       "server uses"});
+              std::vector<std::string>{"zoo.cfg:2: Apache ZooKeeper reads this path as /srv/donnÃ©es. That "
+                                       "directory contains data, so this server uses it"});
     const auto both = read(text, {{"/srv/donnÃ©es/version-2", ""}, {"/srv/données/version-2", ""}});
     ASSERT_TRUE(both);
     EXPECT_EQ(both->config.dataDir, "/srv/données");

@@ -165,7 +165,7 @@ TEST(Parse, ValuesOnWhichApacheStartsGiveAWarningAndTheDefault) {
              {"minSessionTimeout=-2", "Using the default: minSessionTimeout=-1"},
              {"zookeeper.tickTime=2s", "Using the default: tickTime=3000"},
              {"dataLogDir=", "Using the default: dataLogDir=dataDir"},
-             {"initLimit=0", "The setting is ignored"},
+             {"initLimit=0", "Using the default: initLimit=10"},
              {"zookeeper.server.principal=zk/host", "The setting is ignored"}})
         EXPECT_EQ(write(warned(kAlone + line + "\n", {"zoo.cfg:3: " + line, inEffect}).config), defaults);
     refused(kThree + "initLimit=0\n", Errc::BadValue, {"zoo.cfg:9: initLimit=0"});
@@ -215,12 +215,12 @@ TEST(Parse, MyId) {
     refused(kThree, Errc::Missing, {"/data/myid"}, std::nullopt);
     for (const std::string text : {"", "one", "1 2", "-1", "1x"})
         refused(kThree, Errc::BadValue, {"/data/myid"}, text);
-    refused(kThree, Errc::Contradiction, {"/data/myid", "server 4", "server.4"}, "4");
+    refused(kThree, Errc::Contradiction, {"/data/myid", "server id 4", "server.4"}, "4");
 }
 
 TEST(Parse, MyIdIsNotAskedForAlone) {
     const auto result = parse(kAlone, "zoo.cfg", [](const std::string&) -> std::optional<std::string> {
-        ADD_FAILURE() << "a server that stands alone needs no myid";
+        ADD_FAILURE() << "a standalone server needs no myid";
         return {};
     });
     EXPECT_TRUE(result);
@@ -230,8 +230,8 @@ TEST(Parse, TheServerLineSaysWhoObserves) {
     const Parsed result = good(kThree + "peerType=observer\n");
     EXPECT_EQ(result.config.role(), Role::Participant);
     EXPECT_EQ(test::english(result.warnings),
-              std::vector<std::string>{"zoo.cfg:9: peerType does not count: the line of server 1 "
-                                       "makes it a participant"});
+              std::vector<std::string>{
+                  "zoo.cfg:9: peerType is ignored, because the server.1 line sets the role to participant"});
     warned(kAlone + "peerType=observer\n", {"zoo.cfg:3:", "runs standalone"});
     const std::string observed = kThree + "server.4=d:2888:3888:observer\n";
     EXPECT_EQ(good(observed + "peerType=participant\n", "4").config.role(), Role::Observer);
@@ -250,7 +250,7 @@ TEST(Parse, TimeoutsMustLeaveRoom) {
 TEST(Parse, PortsMustDiffer) {
     const std::string limits = kAlone + "initLimit=1\nsyncLimit=1\n";
     warned(limits + "server.1=h:1:2\nserver.2=h:2:3\nserver.3=h:4:5\n",
-           {"zoo.cfg:6:", "port 2 of h", "election port of server 1", "quorum port of server 2"});
+           {"zoo.cfg:6:", "port 2 on h", "election port of server 1", "quorum port of server 2"});
     refused(limits + "server.1=h:1:1\nserver.2=i:1:2\nserver.3=j:1:2\n", Errc::Contradiction,
             {"zoo.cfg:5:", "server 1"});
     warned(limits + "server.1=localhost:1:2\nserver.2=127.0.0.1:1:3\nserver.3=j:1:2\n", {"zoo.cfg:6:"});
@@ -265,7 +265,7 @@ TEST(Parse, OwnClientPortMustAgree) {
         "server.3=c:1:2;2181\n";
     EXPECT_EQ(good(text + "clientPort=2181\n").config.client, (Endpoint{"", 2181}));
     EXPECT_EQ(good(text + "clientPort=2181\nclientPortAddress=0.0.0.0\n").config.client.port, 2181);
-    refused(text + "clientPort=2182\n", Errc::Contradiction, {"zoo.cfg:7:", "server 1"});
+    refused(text + "clientPort=2182\n", Errc::Contradiction, {"zoo.cfg:7:", "server.1"});
     refused(text + "clientPort=2181\nclientPortAddress=10.0.0.1\n", Errc::Contradiction, {"zoo.cfg:7:"});
 }
 
@@ -313,17 +313,17 @@ TEST(Parse, OfTwoEqualKeysTheLastCounts) {
     EXPECT_EQ(result.config.client.port, 2182);
     EXPECT_EQ(test::english(result.warnings),
               (std::vector<std::string>{
-                  "zoo.cfg:2: dataDir stands in line 1 too, with another value; the last one counts",
-                  "zoo.cfg:5: clientPort stands in line 3 too, with another value; the last one counts",
-                  "zoo.cfg:6: ssl.keyStore.password stands in line 4 too, with another value; the last one "
-                  "counts"}));
+                  "zoo.cfg:2: dataDir is also set on line 1, to a different value; the last value applies",
+                  "zoo.cfg:5: clientPort is also set on line 3, to a different value; the last value applies",
+                  "zoo.cfg:6: ssl.keyStore.password is also set on line 4, to a different value; the last "
+                  "value applies"}));
     // What a line said that does not count cannot be wrong.
     EXPECT_EQ(good(kAlone + "tickTime=none\ntickTime=500\n").config.tickTime.count(), 500);
 }
 
 TEST(Parse, TwoServersWithOneNumberAreASlip) {
     refused(kAlone + "server.1=a:1:2\nserver.1=b:1:2\nserver.1=c:1:2\n", Errc::Contradiction,
-            {"zoo.cfg:4:", "server.1", "line 3", "a number of its own"});
+            {"zoo.cfg:4:", "server.1", "line 3", "its own id"});
     EXPECT_EQ(warned(kThree + "server.3=d:1:2\n", {"zoo.cfg:9:", "line 8"}).config.servers.at(3).quorum.host,
               "d");
     refused(kThree + "server.01=z:1:2\n", Errc::Contradiction, {"zoo.cfg:9:", "server 1"});
@@ -349,20 +349,21 @@ TEST(Parse, PropertiesOfTheCommandLine) {
     ASSERT_TRUE(result);
     EXPECT_EQ(result->config.snapCount, 600u);
     ASSERT_EQ(result->warnings.size(), 2u);
-    EXPECT_EQ(result->warnings[0], "-Dzookeeper.snapCount=500 does not count: zoo.cfg:3 says 600");
+    EXPECT_EQ(result->warnings[0],
+              "-Dzookeeper.snapCount=500 is ignored, because zoo.cfg:3 sets the value to 600");
     EXPECT_NE(result->warnings[1].english().find("user.name"), std::string::npos);
     result = with(kAlone + "ssl.keyStore.password=one\n", {"zookeeper.ssl.keyStore.password=two"});
     ASSERT_TRUE(result);
     EXPECT_EQ(test::english(result->warnings),
-              std::vector<std::string>{"-Dzookeeper.ssl.keyStore.password does not count: zoo.cfg:3 "
-                                       "has it too"});
+              std::vector<std::string>{
+                  "-Dzookeeper.ssl.keyStore.password is ignored, because zoo.cfg:3 overrides it"});
     result = with(kAlone, {"zookeeper.snapCount=1000", "zookeeper.snapCount=2000"});
     ASSERT_TRUE(result);
     EXPECT_EQ(result->config.snapCount, 2000u);
     result = with(kAlone, {"zookeeper.snapCount=1000", "zookeeper.snapCount=none"});
     ASSERT_TRUE(result);
     EXPECT_EQ(result->config.snapCount, 100000u);
-    EXPECT_TRUE(result->warnings.at(0).english().starts_with("-D: zookeeper.snapCount=none "));
+    EXPECT_TRUE(result->warnings.at(0).english().starts_with("-D: zookeeper.snapCount=none: "));
     result = with(kAlone + "jute.maxbuffer=4M\n", {"jute.maxbuffer=4194304"});
     ASSERT_TRUE(result);
     EXPECT_EQ(result->config.jutemaxbuffer, 4194304u);
@@ -375,11 +376,11 @@ TEST(Parse, UnknownKeysAreWarnedOfWithTheNearestKey) {
     for (const std::string key : {"tickTme", "TickTime", "tick_time", "Zookeeper.tickTime"})
         EXPECT_EQ(test::english(good(kAlone + "\n" + key + "=2000\n").warnings),
                   std::vector<std::string>{"zoo.cfg:4: unknown key " + key +
-                                           "; write tickTime. The setting is ignored"});
+                                           " (did you mean tickTime?). The setting is ignored"});
     EXPECT_EQ(good(kAlone + "colour=red\n").warnings.at(0),
               "zoo.cfg:3: unknown key colour. The setting is ignored");
     refused("clientPort=2181\ndatadir=/data\n", Errc::Contradiction,
-            {"zoo.cfg:2: unknown key datadir", "write dataDir"});
+            {"zoo.cfg:2: unknown key datadir", "did you mean dataDir?"});
 }
 
 TEST(Parse, WordsThatAreNoneAreWarnedOf) {
@@ -416,7 +417,7 @@ TEST(Parse, ExtendedTypesLeaveNoRoomForServer255) {
     EXPECT_TRUE(parsed(many + "server.255=c:2888:3888\n", "255"));
     EXPECT_TRUE(parsed(many + "server.254=c:2888:3888\n" + extended, "254"));
     refused(many + "server.255=c:2888:3888\n" + extended, Errc::Contradiction,
-            {"zoo.cfg:8", "up to 254", "server 255"}, "255");
+            {"zoo.cfg:8", "at most 254", "server 255"}, "255");
 }
 
 } // namespace

@@ -63,7 +63,8 @@ TEST(PlainText, MyIdMayHaveAByteOrderMark) {
                                      "2\r\n");
     ASSERT_TRUE(result) << result.error().message();
     EXPECT_EQ(result->config.self, 2);
-    EXPECT_NE(refusal(kThree, "２").find("２ is a full-width character; write 2"), std::string::npos);
+    EXPECT_NE(refusal(kThree, "２").find("２ is a full-width character; replace it with 2"),
+              std::string::npos);
 }
 
 TEST(PlainText, FullWidthSignsAreNamedWithWhatToWrite) {
@@ -71,29 +72,29 @@ TEST(PlainText, FullWidthSignsAreNamedWithWhatToWrite) {
     const std::string space =
         "the text contains a full-width space (U+3000); remove it or type a normal space";
     EXPECT_EQ(warning(kAlone + "tickTime＝2000\n"),
-              unknown + ": ＝ is a full-width character; write =" + ignored);
+              unknown + ": ＝ is a full-width character; replace it with =" + ignored);
     EXPECT_EQ(warning(kAlone + "tickTime：2000\n"),
-              unknown + ": ： is a full-width character; write :" + ignored);
+              unknown + ": ： is a full-width character; replace it with :" + ignored);
     EXPECT_EQ(warning(kAlone + "tickTime　= 2000\n"), unknown + "　: " + space + ignored);
     EXPECT_NE(warning(kAlone + "\u00A0tickTime=2000\n").find("a no-break space (U+00A0)"), std::string::npos);
     EXPECT_EQ(refusal(kAlone + "tickTime=2000　\n"), "zoo.cfg:3: tickTime=2000　: " + space);
     EXPECT_EQ(refusal(kAlone + "tickTime=“2000”\n"),
               "zoo.cfg:3: tickTime=“2000”: “ is a typographic quotation mark; remove it");
     EXPECT_EQ(refusal(kAlone + "tickTime=\"2000\"\n"),
-              "zoo.cfg:3: tickTime=\"2000\": write the value without quotation marks");
+              "zoo.cfg:3: tickTime=\"2000\": remove the quotation marks around the value");
     EXPECT_EQ(refusal("dataDir＝/data\n"),
-              "zoo.cfg:1: unknown key dataDir: ＝ is a full-width character; write =");
+              "zoo.cfg:1: unknown key dataDir: ＝ is a full-width character; replace it with =");
 }
 
 TEST(PlainText, ADirectoryNameThatLooksLikeAMistakeIsUsedWithAWarning) {
-    for (const auto& [name, cause] :
-         std::initializer_list<std::pair<std::string, std::string>>{{"~/zk/data", "are not expanded"},
-                                                                    {"$HOME/zk/data", "are not expanded"},
-                                                                    {"/srv/${USER}", "are not expanded"},
-                                                                    {"%APPDATA%/zk", "are not expanded"},
-                                                                    {"“/data”", "typographic quotation mark"},
-                                                                    {"\"/data\"", "without quotation marks"},
-                                                                    {"/data  # old", "a line of its own"}}) {
+    for (const auto& [name, cause] : std::initializer_list<std::pair<std::string, std::string>>{
+             {"~/zk/data", "are not expanded"},
+             {"$HOME/zk/data", "are not expanded"},
+             {"/srv/${USER}", "are not expanded"},
+             {"%APPDATA%/zk", "are not expanded"},
+             {"“/data”", "typographic quotation mark"},
+             {"\"/data\"", "remove the quotation marks"},
+             {"/data  # old", "on its own line"}}) {
         const std::string text = "dataDir=" + name + "\nclientPort=2181\n", printed = warning(text);
         EXPECT_NE(printed.find(cause), std::string::npos) << printed;
         EXPECT_TRUE(printed.ends_with("Using a directory with the literal name \"" + name + "\"")) << printed;
@@ -111,15 +112,15 @@ TEST(PlainText, ARemarkBehindAFullWidthSignIsPassedOver) {
     const auto result = read("＃ 端口：2181\n＃ 目录\n" + kAlone);
     ASSERT_TRUE(result) << result.error().message();
     ASSERT_EQ(result->warnings.size(), 1U);
-    EXPECT_NE(result->warnings[0].english().find("＃ is a full-width character; write #"), std::string::npos);
+    EXPECT_NE(result->warnings[0].english().find("＃ is a full-width character; replace it with #"),
+              std::string::npos);
     EXPECT_EQ(result->config.client.port, 2181);
 }
 
-TEST(PlainText, RemarksBehindValuesAreNamed) {
+TEST(PlainText, ACommentAfterAValueIsReported) {
     for (const std::string line : {"tickTime=2000 # ms", "server.1=a:2888:3888 (主机名,心跳端口、数据端口)"})
-        EXPECT_TRUE(refusal(kAlone + line + "\n")
-                        .ends_with("; a remark stands on a line of its own, which begins "
-                                   "with #"))
+        EXPECT_TRUE(
+            refusal(kAlone + line + "\n").ends_with(". A comment must be on its own line, starting with #"))
             << refusal(kAlone + line + "\n");
 }
 

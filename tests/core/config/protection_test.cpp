@@ -22,7 +22,7 @@ void expectRefused(const std::string& base, const std::string& line) {
     const auto result = parsed(line + "\n" + base);
     ASSERT_FALSE(result) << line;
     const std::string message = result.error().message();
-    EXPECT_TRUE(message.starts_with("zoo.cfg:1: ") && message.ends_with("protection that was requested"))
+    EXPECT_TRUE(message.starts_with("zoo.cfg:1: ") && message.ends_with("cannot apply this security setting"))
         << message;
     const auto toStop = parsed(line + "\n" + base, {.starts = false});
     EXPECT_TRUE(toStop) << "stop and status still find the server: " << line;
@@ -42,8 +42,9 @@ TEST(Protection, AMisspeltRequestIsRefused) {
           "client.portunification=true", "sessionRequireClientSaslAuth=true", "enforce.auth.enable=true",
           "enforce.auth.enabled=yes", "requireClientAuthScheme=sasl"})
         expectRefused(kAlone, line);
-    EXPECT_NE(parsed(kAlone + "secureclientport=2281\n").error().message().find("write secureClientPort"),
-              std::string::npos);
+    EXPECT_NE(
+        parsed(kAlone + "secureclientport=2281\n").error().message().find("did you mean secureClientPort?"),
+        std::string::npos);
 }
 
 TEST(Protection, AGeneralRequestForTlsIsRefusedUnlessAPortUsesTls) {

@@ -30,15 +30,20 @@ TEST(Values, ASwitchThatSaysAnotherWordHasItsUsualValue) {
         const char* says;
     };
     for (const Row& row : std::initializer_list<Row>{
-             {"skipACL=true", &ServerConfig::skipAcl, false, "counts as no: only yes turns it on"},
-             {"skipACL=YES", &ServerConfig::skipAcl, false, "counts as no: only yes turns it on"},
-             {"forceSync=true", &ServerConfig::forceSync, true, "counts as yes: only no turns it off"},
-             {"forceSync=false", &ServerConfig::forceSync, true, "counts as yes: only no turns it off"},
-             {"leaderServes=true", &ServerConfig::leaderServes, true, "counts as yes: only no turns it off"},
+             {"skipACL=true", &ServerConfig::skipAcl, false,
+              "is treated as no, because only the value yes enables this setting"},
+             {"skipACL=YES", &ServerConfig::skipAcl, false,
+              "is treated as no, because only the value yes enables this setting"},
+             {"forceSync=true", &ServerConfig::forceSync, true,
+              "is treated as yes, because only the value no disables this setting"},
+             {"forceSync=false", &ServerConfig::forceSync, true,
+              "is treated as yes, because only the value no disables this setting"},
+             {"leaderServes=true", &ServerConfig::leaderServes, true,
+              "is treated as yes, because only the value no disables this setting"},
              {"digest.enabled=yes", &ServerConfig::digestEnabled, false,
-              "counts as false: only true turns it on"},
+              "is treated as false, because only the value true enables this setting"},
              {"tcpKeepAlive=1", &ServerConfig::tcpKeepAlive, false,
-              "counts as false: only true turns it on"}}) {
+              "is treated as false, because only the value true enables this setting"}}) {
         const Parsed result = withLine(row.line);
         EXPECT_EQ(result.config.*row.field, row.on) << row.line;
         EXPECT_EQ(test::english(result.warnings),
@@ -57,7 +62,7 @@ TEST(Values, ASwitchThatSaysItsOwnWordIsNotWarnedOf) {
 
 TEST(Values, SwitchesOfTheFileItselfAreTrueOrFalse) {
     for (const std::string line : {"quorumListenOnAllIPs=yes", "standaloneEnabled=no", "syncEnabled=1"})
-        EXPECT_EQ(refusal(line), "zoo.cfg:3: " + line + " is neither true nor false; write one of them");
+        EXPECT_EQ(refusal(line), "zoo.cfg:3: " + line + ": the value must be true or false");
 }
 
 TEST(Values, TheLongerNameOfSyncEnabledGoesFirst) {
@@ -71,9 +76,11 @@ TEST(Values, SystemPropertiesMayBeHexadecimal) {
     EXPECT_EQ(withLine("snapCount=010").config.snapCount, 8U);
     EXPECT_EQ(withLine("tickTime=010").config.tickTime.count(), 10);
     EXPECT_EQ(withLine("tickTime=+500").config.tickTime.count(), 500);
-    EXPECT_NE(refusal("tickTime=0x10").find("tickTime=0x10 is not possible"), std::string::npos);
-    EXPECT_NE(withLine("snapCount=0x").warnings.at(0).english().find("snapCount=0x is not possible"),
+    EXPECT_NE(refusal("tickTime=0x10").find("tickTime=0x10: the value must be an integer"),
               std::string::npos);
+    EXPECT_NE(
+        withLine("snapCount=0x").warnings.at(0).english().find("snapCount=0x: the value must be an integer"),
+        std::string::npos);
 }
 
 TEST(Values, NumbersAreDecodedAsJavaDoes) {
@@ -94,7 +101,7 @@ TEST(Values, NumbersThatAreTooSmallAreRaised) {
     const Parsed snapCount = withLine("snapCount=1");
     EXPECT_EQ(snapCount.config.snapCount, 2U);
     EXPECT_EQ(test::english(snapCount.warnings),
-              std::vector<std::string>{"zoo.cfg:3: snapCount=1 is below 2, and counts as 2"});
+              std::vector<std::string>{"zoo.cfg:3: snapCount=1 is below the minimum; using 2"});
     const Parsed kept = withLine("autopurge.snapRetainCount=1");
     EXPECT_EQ(kept.config.snapRetainCount, 3);
     EXPECT_EQ(kept.warnings.size(), 1U);

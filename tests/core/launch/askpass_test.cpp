@@ -91,8 +91,8 @@ TEST(Tunnels, CarryALargestNumberOfServers) {
     std::string last, beyond;
     tunnel->find(servers[kForwardsMax - 1], [&](auto found) { last = found.error().message(); });
     tunnel->find(servers[kForwardsMax], [&](auto found) { beyond = found.error().message(); });
-    EXPECT_NE(last.find("there is no program ssh"), std::string::npos) << last;
-    EXPECT_NE(beyond.find("64 servers at most"), std::string::npos) << beyond;
+    EXPECT_NE(last.find("the ssh program was not found"), std::string::npos) << last;
+    EXPECT_NE(beyond.find("at most 64 servers"), std::string::npos) << beyond;
 }
 
 } // namespace

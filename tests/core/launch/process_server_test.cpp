@@ -68,7 +68,7 @@ TEST_F(ProcessLab, AProcessThatSomebodyElseKillsIsSeenAndStartsAgain) {
     ASSERT_TRUE(write("/kept", "value"));
     ::kill(static_cast<pid_t>(process(1)), SIGKILL);
     EXPECT_TRUE(eventually([&] { return state() == ServerState::Crashed; }));
-    EXPECT_EQ(lab->view().servers.front().problem, "The process of server 1 has ended.");
+    EXPECT_EQ(lab->view().servers.front().problem, "The process of server 1 exited unexpectedly.");
     ASSERT_EQ(one(*lab, Verb::Start, 1), "");
     EXPECT_EQ(read("/kept"), "value");
 }
@@ -79,12 +79,12 @@ TEST_F(ProcessLab, PausesResumesAndStopsInOrder) {
     EXPECT_EQ(state(), ServerState::Paused);
     ASSERT_EQ(one(*lab, Verb::Resume, 1), "");
     EXPECT_EQ(state(), ServerState::Standalone);
-    EXPECT_EQ(one(*lab, Verb::Start, 1), "Server 1 runs already.");
+    EXPECT_EQ(one(*lab, Verb::Start, 1), "Server 1 is already running.");
     ASSERT_EQ(one(*lab, Verb::Stop, 1), "");
     EXPECT_EQ(state(), ServerState::Stopped);
     EXPECT_EQ(process(1), 0);
     EXPECT_FALSE(watching.record.toldOf(ServerState::Crashed)) << watching.record.text();
-    EXPECT_EQ(one(*lab, Verb::Pause, 1), "Server 1 does not run.");
+    EXPECT_EQ(one(*lab, Verb::Pause, 1), "Server 1 is not running.");
 }
 
 TEST_F(ProcessLab, TellsOfTransactionsWheneverSomebodyBeginsToListen) {
@@ -129,7 +129,7 @@ TEST_F(ProcessLab, AProcessThatEndsWithoutAWordIsSeenWhileOthersStart) {
     EXPECT_TRUE(outcomes.front().wait_for(host::kPatience / 2) == std::future_status::ready);
     std::ofstream(end).close();
     for (auto& outcome : outcomes)
-        EXPECT_NE(outcome.get().find("it says nothing"), std::string::npos);
+        EXPECT_NE(outcome.get().find("the process produced no output"), std::string::npos);
 }
 
 TEST_F(ProcessLab, AnotherLeadsWhereTheLeaderIsKilledOrCutOff) {

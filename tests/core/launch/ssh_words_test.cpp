@@ -90,7 +90,9 @@ TEST(SshWords, AForwardOfTheUsersOwnIsNamedWhereSshEndsForIt) {
                               "channel_setup_fwd_listener_tcpip: cannot listen to port: 5432\r\n";
     const std::string said =
         endingOf(taken + "Could not request local forwarding.\r\n", options()).sentence.english();
-    EXPECT_NE(said.find("port 5432 here. Where a LocalForward for jo@jump.example"), std::string::npos)
+    EXPECT_NE(said.find("port 5432. If your SSH configuration has a LocalForward line with this port for "
+                        "jo@jump.example"),
+              std::string::npos)
         << said;
     EXPECT_NE(int(endingOf(taken + "Connection to jump.example closed by remote host.\r\n", options()).kind),
               int(Ending::Kind::Port));
@@ -127,7 +129,7 @@ TEST(SshWords, AnUnreadableKeyFileIsNamed) {
 TEST(SshWords, ARefusedForwardIsSaidOnce) {
     EXPECT_NE(refusedForward("channel 2: open failed: connect failed: Connection refused\r", options())
                   .english()
-                  .find("nobody listens"),
+                  .find("to the ZooKeeper server was refused"),
               std::string::npos);
     EXPECT_NE(refusedForward("channel 2: open failed: administratively prohibited: open failed", options())
                   .english()

@@ -164,7 +164,7 @@ TEST_F(TunnelTest, AnUnknownKeyThatIsRefusedIsNotAskedAboutAgain) {
     client::Options asks = options();
     asks.tunnel->ask = answering(std::nullopt);
     dial(asks);
-    expectTrouble("is not known, and nobody has accepted it");
+    expectTrouble("is unknown and was not accepted");
     EXPECT_TRUE(host::eventually([this] { return last().failedAttempts >= 3; }));
     EXPECT_EQ(asked(), 1u);
     EXPECT_EQ(known(), "");
@@ -173,7 +173,7 @@ TEST_F(TunnelTest, AnUnknownKeyThatIsRefusedIsNotAskedAboutAgain) {
 TEST_F(TunnelTest, WithNobodyToAskAnUnknownKeyIsRefused) {
     std::filesystem::remove(sshd.knownHosts());
     dial(options());
-    expectTrouble("is not known");
+    expectTrouble("is unknown and was not accepted");
     EXPECT_EQ(known(), "");
 }
 
@@ -193,7 +193,7 @@ TEST_F(TunnelTest, AKeyThatIsNotLetIn) {
     client::Options wrong = options();
     wrong.tunnel->keyFile = sshd.makeKey("stranger");
     dial(wrong);
-    expectTrouble("does not let " + Sshd::user() + " in");
+    expectTrouble("SSH authentication to " + Sshd::user() + "@");
 }
 
 TEST_F(TunnelTest, APassphraseIsAskedForAndAWrongOneIsSaid) {
@@ -211,7 +211,7 @@ TEST_F(TunnelTest, APassphraseIsAskedForAndAWrongOneIsSaid) {
     connection.reset();
     status = {};
     dial(wrong);
-    expectTrouble("does not let");
+    expectTrouble("SSH authentication to");
     const std::size_t all = asked();
     EXPECT_TRUE(host::eventually([this] { return last().failedAttempts >= 4; }));
     EXPECT_EQ(asked(), all) << "it does not ask for ever";
@@ -221,26 +221,26 @@ TEST_F(TunnelTest, WhatStandsInTheWayIsASentence) {
     client::Options one = options();
     one.tunnel->host = "no-such-host.invalid";
     dial(one);
-    expectTrouble("name of the tunnel's machine is not known");
+    expectTrouble("cannot resolve the name of the SSH host");
     one = options();
     one.tunnel->port = 1;
     status = {};
     dial(one);
-    expectTrouble("nobody listens for SSH");
+    expectTrouble("was refused: start sshd");
     ssh.program = "no-such-ssh";
     dialer = net::makeDialer(makeTunnels(ssh));
     status = {};
     dial(options());
-    expectTrouble("there is no program ssh");
+    expectTrouble("the ssh program was not found");
     dialer = net::makeDialer();
     status = {};
     dial(options());
-    expectTrouble("opens no tunnels");
+    expectTrouble("does not support SSH tunnels");
 }
 
 TEST_F(TunnelTest, AForwardThatEndsNowhereIsSaid) {
     dial(options({1}));
-    expectTrouble("nobody listens there on that port");
+    expectTrouble("to the ZooKeeper server was refused");
 }
 
 TEST_F(TunnelTest, AForwardThatIsNotAllowedIsSaid) {
@@ -319,7 +319,7 @@ TEST_F(TunnelTest, ItComesBackWithTheSameSessionOnceSshdDoes) {
     ASSERT_TRUE(connects());
     const auto session = last().session;
     sshd.stop();
-    expectTrouble("nobody listens for SSH");
+    expectTrouble("was refused: start sshd");
     ASSERT_EQ(sshd.start(), "");
     ASSERT_TRUE(connects());
     EXPECT_EQ(last().session, session);
