@@ -76,6 +76,14 @@ void ownFirst(Store& store) {
     ERR_clear_error();
 }
 
+Sentence unreadableKey(const std::string& purpose) {
+    if (purpose.empty())
+        return Core::tr("the private key cannot be read (%1); check its password", takeOpensslError());
+    return Core::tr(
+        "the private key cannot be read (%1); if it is encrypted, set %2.password or %2.passwordPath",
+        takeOpensslError(), purpose);
+}
+
 Result<Store> readPem(const KeyStore& from, const std::string& bytes, std::string password,
                       const std::string& purpose) {
     Store store;
@@ -90,11 +98,8 @@ Result<Store> readPem(const KeyStore& from, const std::string& bytes, std::strin
     const Owned<BIO> in = reader(*apart);
     store.key.reset(PEM_read_bio_PrivateKey(in.get(), nullptr, givePassword, &password));
     if (!store.key && apart->find("PRIVATE KEY-----") != std::string::npos)
-        return refusal(
-            purpose, from.keyLocation.empty() ? from.location : from.keyLocation,
-            Core::tr(
-                "the private key cannot be read (%1); if it is encrypted, set %2.password or %2.passwordPath",
-                takeOpensslError(), purpose));
+        return refusal(purpose, from.keyLocation.empty() ? from.location : from.keyLocation,
+                       unreadableKey(purpose));
     ERR_clear_error();
     return store;
 }

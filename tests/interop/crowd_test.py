@@ -152,7 +152,7 @@ class Crowd(unittest.TestCase):
         for number in range(200):  # a hundred megabytes of events
             self.assertEqual(self.other.request(5, text(path) + struct.pack(">ii", 0, -1))[0], 0)
             peak = max(peak, memory(self.process) - before)
-            if "does not read its answers; closed" in ensemble.servers[0].log_text():
+            if "it is not reading its responses" in ensemble.servers[0].log_text():
                 break
         else:
             self.fail("it is kept for ever")

@@ -1,10 +1,10 @@
-"""Real servers under real faults, while clients write and read; what the clients saw is judged by order.py.
+"""Injects faults into real servers while clients write and read, then checks the history with order.py.
 
     histories.py [--servers vivarium,vivarium,apache] [--faults N] [--seed N]
 
-One fault after the other, each as the seed has it: a server is killed (kill -9), stands still for a while, hears nothing of
-another one, or has a full disk; now and then all are killed at once. How long a fault lasts is counted in the clients' work,
-not in seconds. The seed decides what is asked and what goes wrong; how the servers take it is their own affair.
+The seed selects one fault at a time: kill -9, a pause, a one-way network cut, a full disk, or killing all servers at once.
+A fault lasts for a number of client operations, not a fixed time. The seed determines the requests and faults, but not the
+servers' timing.
 """
 import argparse
 import contextlib
@@ -23,13 +23,13 @@ from raw import RawClient, session_at, text
 GET_DATA, SET_DATA = 4, 5
 BAD_VERSION = -103
 REGISTERS = ["/left", "/right"]
-PATIENCE = 2.0  # seconds that a client waits for an answer before it tries another server
+PATIENCE = 2.0  # Seconds that a client waits for a response before it tries another server.
 SESSION_MS = 6000
 
 
 class Client:
-    """Writes and reads in a thread of its own until stopped. Where its connection ends, it moves to another server with its
-    session and with what it has seen."""
+    """Writes and reads on its own thread until stopped. After a lost connection it moves to another server, keeping its
+    session and last zxid."""
 
     def __init__(self, number, servers, count, seed):
         self.servers, self.count, self.chance = servers, count, random.Random(seed * 100 + number)
@@ -55,7 +55,7 @@ class Client:
     def connect(self):
         server = self.chance.choice(self.servers)
         raw = RawClient(server.client_port, SESSION_MS, self.session, self.password, self.zxid, patience=PATIENCE)
-        self.session, self.password = raw.session, raw.password  # 0: it has expired, and the next attempt begins anew
+        self.session, self.password = raw.session, raw.password  # 0 means expired; the next attempt opens a new session.
         if raw.timeout_ms <= 0:
             self.session, self.password = 0, bytes(16)
             raw.vanish()
@@ -94,7 +94,7 @@ class Client:
 
 
 class Faults:
-    """What goes wrong, one fault at a time; each is over when its call returns."""
+    """The faults. Each method injects one, and undoes it before it returns."""
 
     def __init__(self, ensemble, links, go_on, seed):
         self.ensemble, self.links, self.go_on, self.chance = ensemble, links, go_on, random.Random(seed)
@@ -125,14 +125,14 @@ class Faults:
         server.thaw()
 
     def cut(self, server):
-        """It hears nothing of another one, which hears it."""
+        """Cuts the link from another server in one direction."""
         peer = self.chance.choice([one for one in self.ensemble.servers if one is not server])
         self.links[server.sid, peer.sid].clear()
         self.go_on()
         self.links[server.sid, peer.sid].set()
 
     def fill_disk(self, server):
-        """Its files cannot grow any more; a server may end itself then, and is started again."""
+        """Prevents the server's files from growing. If the server exits, it is restarted."""
         resource.prlimit(server.process.pid, resource.RLIMIT_FSIZE, (0, resource.RLIM_INFINITY))
         self.go_on()
         server.kill()
@@ -140,7 +140,7 @@ class Faults:
 
 
 def link(ensemble):
-    """Leads all that the servers say to each other through gates: (who hears, who speaks) -> an Event, set where it is open."""
+    """Routes all server traffic through gates. Returns {(receiver, sender): Event}; the Event is set while the gate is open."""
     pairs = list(itertools.permutations([server.sid for server in ensemble.servers], 2))
     gates = {pair: threading.Event() for pair in pairs}
     for gate in gates.values():
@@ -153,16 +153,16 @@ def link(ensemble):
                 yield piece
         return hold
     for server, peer in pairs:
-        for port, patience in (("quorum", 1), ("election", 0)):  # a leader listens a moment after it is elected
+        for port, patience in (("quorum", 1), ("election", 0)):  # A leader listens only after its election.
             between(ensemble[server], ensemble[peer], port, through(gates[server, peer]), asked=through(gates[peer, server]),
                     patience=patience)
     return gates
 
 
 def play(kinds, faults, seed, clients=4):
-    """The clients, stopped, after so many faults."""
+    """Injects the faults, then stops the clients and returns them."""
     with peers.Ensemble(kinds, tick_ms=200, init_limit=50, sync_limit=10) as ensemble:
-        for server in ensemble.servers:  # a full disk is an error to it, and not its end
+        for server in ensemble.servers:  # A full disk must cause an error, not a signal.
             server.command = lambda plain=server.command: ["env", "--ignore-signal=XFSZ", *plain()]
         links = link(ensemble)
         ensemble.start()
@@ -192,7 +192,7 @@ def play(kinds, faults, seed, clients=4):
 
 
 def judge(crowd):
-    """Raises order.Disorder; says how much there was to judge."""
+    """Raises order.Disorder for an invalid history. Otherwise returns a summary of what was checked."""
     for register in REGISTERS:
         order.check_writes([write for client in crowd for write in client.writes[register]])
     order.check_views([client.view for client in crowd])

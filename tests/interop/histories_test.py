@@ -1,4 +1,4 @@
-"""Histories of real servers under faults, and the judge of them, who is shown wrong ones."""
+"""Checks histories of real servers under faults, and checks that the checker rejects invalid histories."""
 import math
 import random
 import unittest
@@ -11,9 +11,9 @@ OURS = histories.peers.OURS
 
 
 def right_history(seed, writes=1000, clients=6):
-    """As a register that does one thing after the other answers; some answers are lost."""
+    """Generates the history of a sequential register, with some responses lost."""
     chance, version, history = random.Random(seed), 0, []
-    asked = [None] * clients  # begun, expected, the answer once there is one
+    asked = [None] * clients  # Start, expected version, and the response once there is one.
     for now in range(writes * 3):
         number = chance.randrange(clients)
         if asked[number] is None:

@@ -1,10 +1,9 @@
-"""Ensembles of ours and Apache's servers: who leads, how a server is brought to the leader's history, and servers of one kind
-replaced by the other's while clients write. Prints the table of resources/help/figures.md; the exit status is 1 where a cell
-is not yes.
+"""Tests mixed ensembles of Vivarium and Apache servers: each kind as leader, each synchronisation method, and rolling
+replacement while clients write. Prints the table in resources/help/performance.md. Exits with 1 if any case fails.
 
     /usr/bin/python3 tests/interop/matrix.py [CLASSPATH ...]
 
-The system's Apache ZooKeeper is always played; each class path, as INTEROP_CLASSPATH takes it, adds a version."""
+The system's Apache ZooKeeper is always tested. Each class path, in the format of INTEROP_CLASSPATH, adds a version."""
 import os
 import sys
 import time
@@ -19,7 +18,7 @@ SIZES = (3, 5)
 
 
 def synchronised(leader, size):
-    """Plays SNAP and DIFF under this kind of leader, then the way back of a deposed leader under the other kind."""
+    """Tests SNAP and DIFF under this kind of leader, then lets the old leader rejoin under the other kind."""
     other = APACHE if leader == OURS else OURS
     kinds = [other, other, leader] if size == 3 else [other, leader, leader, other, leader]
     play = Mixed()
@@ -30,7 +29,7 @@ def synchronised(leader, size):
 
 
 def replaced(size):
-    """Apache's servers make way for ours one by one, and ours for Apache's, the leader last, under clients that write."""
+    """Replaces the Apache servers with ours one by one, leader last, and then back again, while clients write."""
     with peers.Ensemble([APACHE] * size) as ensemble:
         ensemble.start()
         load = Load(ensemble.servers)
@@ -55,7 +54,7 @@ def replaced(size):
                 client.close()
 
 
-# What a play shows where it ends well: a row each.
+# The table rows that each scenario confirms if it passes.
 PLAYS = [
     (lambda size: synchronised(OURS, size),
      ["Vivarium leads: an empty Apache server joins (SNAP)",
@@ -85,7 +84,7 @@ def main():
                 try:
                     play(size)
                     cell = "yes"
-                except Exception:  # the others are played all the same
+                except Exception:  # The remaining scenarios still run.
                     traceback.print_exc()
                     cell = "no"
                 print(f"{columns[-1]}: {cell} in {time.monotonic() - begun:.0f} s: {rows[0]} ...", flush=True)

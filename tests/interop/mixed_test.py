@@ -37,11 +37,11 @@ APACHES_OWN = "nothing is written while an Apache server returns to another: und
 
 # What a server's log says when it brings a learner up to date, and when it is the learner.
 SENT = {
-    "vivarium": {"SNAP": r"by SNAP to", "DIFF": r"by DIFF to", "TRUNC": r"by TRUNC to"},
+    "vivarium": {"SNAP": r"using SNAP, up to", "DIFF": r"using DIFF, up to", "TRUNC": r"by TRUNC to"},
     "apache": {"SNAP": r"Sending snapshot last zxid of peer is", "DIFF": r"Sending DIFF|Sending diff", "TRUNC": r"Sending TRUNC"},
 }
 RECEIVED = {
-    "vivarium": {"SNAP": r"by SNAP to", "DIFF": r"by DIFF to", "TRUNC": r"log truncated after"},
+    "vivarium": {"SNAP": r"using SNAP, up to", "DIFF": r"using DIFF, up to", "TRUNC": r"log truncated after"},
     "apache": {"SNAP": r"Getting a snapshot from leader", "DIFF": r"Getting a diff from the leader",
                "TRUNC": r"Truncating log to get in sync with the leader"},
 }

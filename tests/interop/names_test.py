@@ -1,6 +1,6 @@
-"""Names with several addresses, as `localhost` and the names of a cluster have them: servers that stand together by such
-names, a client whose first address serves nobody, a name server that is silent, and a name that comes late. It plays with an
-/etc/hosts, a name server and a network of its own, where the system allows that."""
+"""Tests host names with several addresses: an ensemble that uses them, a client whose first address does not serve, a DNS
+server that does not respond, and a name that only resolves later. The test uses its own /etc/hosts, DNS server and network
+namespace if the system allows it."""
 import os
 import re
 import select
@@ -49,7 +49,7 @@ class Names(unittest.TestCase):
             port = ensemble.start().client_port
             silent.bind(("127.0.0.1", 53))
 
-            def listed_though_it_was_asked():  # chance says which name comes first
+            def listed_though_it_was_asked():  # The order of the names is random.
                 shell = subprocess.run([peers.VIV, "shell", "-timeout", "4000", "-server", f"slow.test:{port},twofold:{port}",
                                         "ls", "/"], capture_output=True, text=True, timeout=60)
                 self.assertIn("zookeeper", shell.stdout, shell.stderr)
@@ -62,14 +62,14 @@ class Names(unittest.TestCase):
             late.config.write_text(late.config.read_text().replace("server.1=127.0.0.1", "server.1=late"))
             for server in ensemble.servers:
                 server.start()
-            peers.wait_for("it to look for its name", lambda: "is not known here yet" in late.log_text(), 60)
+            peers.wait_for("it to look for its name", lambda: "Cannot resolve this server's host name" in late.log_text(), 60)
             with open(os.environ["NAMES_HOSTS"], "a", encoding="ascii") as hosts:
                 print("127.0.0.1 late", file=hosts)
             ensemble.wait_serving(seconds=60)
 
     @staticmethod
     def close_all(listener):
-        """As a server does that has no quorum."""
+        """Behaves like a server without a quorum."""
         try:
             while True:
                 listener.accept()[0].close()
@@ -78,7 +78,7 @@ class Names(unittest.TestCase):
 
 
 def inside():
-    """Plays the tests again where names are ours."""
+    """Runs the tests again in a private namespace."""
     with tempfile.NamedTemporaryFile("w") as hosts, tempfile.NamedTemporaryFile("w") as resolver:
         print(HOSTS, file=hosts, flush=True)
         print(RESOLVER, file=resolver, flush=True)

@@ -1,5 +1,5 @@
-"""Our shell on servers that are older than what it asks. Apache's server stands in for them, behind a proxy that turns what they
-do not know yet into a number that no server knows: then it answers and hangs up as they do."""
+"""Tests the shell against older servers. A proxy in front of an Apache server replaces the operations that an old release
+lacks with an unknown operation code, so the server responds and disconnects as that release would."""
 import struct
 import subprocess
 import unittest
@@ -12,14 +12,14 @@ UNKNOWN = {"3.6": {107}, "3.5": {22, *range(103, 108)}, "3.4": {*range(15, 23), 
 
 
 def as_to(release):
-    """What a client says, as a server of this release understands it."""
+    """Rewrites a client's requests as a server of this release would understand them."""
     def change(pieces):
         stream, greeted = b"", False
         for piece in pieces:
             stream += piece
             while len(stream) >= 4 and len(stream) >= (end := 4 + struct.unpack_from(">i", stream)[0]):
                 frame, stream = bytearray(stream[:end]), stream[end:]
-                at = 12 if struct.unpack_from(">i", frame, 8)[0] == MULTI else 8  # of a multi its first part
+                at = 12 if struct.unpack_from(">i", frame, 8)[0] == MULTI else 8  # In a multi, use the first operation.
                 if greeted and struct.unpack_from(">i", frame, at)[0] in UNKNOWN[release]:
                     struct.pack_into(">i", frame, at, NOBODYS)
                 greeted = True
@@ -35,7 +35,7 @@ class Older(unittest.TestCase):
         cls.server = cls.ensemble.start()
 
     def shell(self, release, *lines):
-        """What it prints, and how many connections it has needed."""
+        """Returns the shell's output and the number of connections that it opened."""
         proxy = Proxy(self.server.client_port, asked=as_to(release))
         ran = subprocess.run([peers.VIV, "shell", "-server", f"127.0.0.1:{proxy.port}"], input="\n".join(lines) + "\n",
                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=120)

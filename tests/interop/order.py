@@ -1,19 +1,19 @@
-"""Judges what clients saw of registers: znodes that several of them write and read.
+"""Checks what clients observed on registers, which are znodes that several clients write and read.
 
-ZooKeeper promises that writes are linearizable, and that each client sees the states of all znodes in their one order,
-though perhaps late. `begun` and `ended` are places in one common count, no times.
+ZooKeeper guarantees that writes are linearizable, and that each client sees the states of all znodes in one global order,
+possibly with a delay. `begun` and `ended` are values of a shared counter, not times.
 """
 import bisect
 import collections
 import math
 
-REFUSED = "refused"  # for another version than the register's
-UNKNOWN = None       # the connection went before the answer
+REFUSED = "refused"  # The expected version did not match.
+UNKNOWN = None       # The connection was lost before the response.
 
-# A write, by any client, of one register. `expected`: the version that it was to replace, or None. `version`: the one that
-# it made, REFUSED or UNKNOWN.
+# A write to one register. `expected` is the version that it required, or None. `version` is the version that it
+# created, REFUSED or UNKNOWN.
 Write = collections.namedtuple("Write", "begun ended expected version")
-# What a client learned of a register, by a read or by its own write that was done: (version, zxid) and the data.
+# What a client learned from a read or from its own successful write: version, zxid and data.
 Seen = collections.namedtuple("Seen", "register version zxid data")
 
 
@@ -22,12 +22,12 @@ class Disorder(AssertionError):
 
 
 def check_writes(writes, version=0):
-    """Finds an order of all writes of one register in which each answer is right, and in which none comes before another
-    that had ended when it began. `version`: the register's before the first. Raises Disorder where there is none.
+    """Finds an order of one register's writes that explains every response and respects real time. `version` is the
+    initial version. Raises Disorder if there is no such order.
 
-    The algorithm is Wing and Gong's: try whatever may come next, go back where that leads nowhere, and remember what has
-    been tried. A write without an answer may come at any time after its begin, or never. All such are alike, so the
-    earliest is tried for all."""
+    This is Wing and Gong's algorithm: a backtracking search that remembers the states it has visited. A write without a
+    response may take effect at any time after it began, or never. Such writes are interchangeable, so only the earliest
+    is tried."""
     known = sorted(write for write in writes if write.version is not UNKNOWN)
     lost = sorted(write.begun for write in writes if write.version is UNKNOWN and write.expected is None)
     lost_for = {}  # an expected version -> the earliest begin; only one of them can succeed
@@ -35,8 +35,8 @@ def check_writes(writes, version=0):
         if write.version is UNKNOWN and write.expected is not None:
             lost_for[write.expected] = min(write.begun, lost_for.get(write.expected, math.inf))
 
-    # Where a search stands: the first of the known ones that has no place yet, those behind it that have one, how many of
-    # the lost ones have one, and the register's version.
+    # A search state: the first known write that is not placed yet, the later ones that are placed, the number of lost
+    # writes that are placed, and the version of the register.
     tried, stack, farthest = set(), [(0, frozenset(), 0, version)], 0
     while stack:
         state = stack.pop()
@@ -47,7 +47,7 @@ def check_writes(writes, version=0):
         farthest = max(farthest, first)
         if first == len(known):
             return
-        open_writes, limit = [], math.inf  # whoever begins after another's end comes after it
+        open_writes, limit = [], math.inf  # A write that begins after another has ended comes after it.
         for index in range(first, len(known)):
             if known[index].begun > limit:
                 break
@@ -78,8 +78,8 @@ def check_writes(writes, version=0):
 
 
 def check_views(views):
-    """`views`: what each client saw, in its order. Raises Disorder where two saw one version differently, or where a client
-    saw an older state behind a newer one, of whatever registers."""
+    """`views` lists each client's observations in order. Raises Disorder if two clients saw different data for one
+    version, or if a client saw an older state after a newer one, on any registers."""
     versions = collections.defaultdict(dict)  # register -> version -> (zxid, data)
     for view in views:
         for seen in view:

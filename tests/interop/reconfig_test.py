@@ -1,4 +1,4 @@
-"""Ensembles whose members change while ours are among them: by `reconfig` at an Apache server, and by rolling restart."""
+"""Tests membership changes in ensembles with Vivarium servers: `reconfig` on an Apache server, and rolling restarts."""
 import collections
 import re
 import threading
@@ -14,7 +14,7 @@ OURS = peers.OURS
 
 
 class Reconfigured(unittest.TestCase):
-    """An Apache server has reconfigEnabled=true, and somebody uses it. The zoo.cfg files of ours stay as they were."""
+    """A client reconfigures the ensemble through an Apache server. Vivarium's zoo.cfg files are not changed."""
 
     def lines(self, ensemble):
         """sid -> the value of its line, as `reconfig` wants it."""
@@ -44,12 +44,12 @@ class Reconfigured(unittest.TestCase):
         return [int(sid) for sid in re.findall(r"(?m)^server\.(\d+)=", "\n".join(config_node(server)))]
 
     def wait_for_vain_votes(self, one, two):
-        """Until each has told the other the same vote three times. Who sends it again has not been elected with it, nor
-        found a leader, in the 200 ms that an election takes."""
+        """Waits until each server has sent the other the same vote three times. A repeated vote shows that the sender
+        found no leader within the 200 ms that an election takes."""
         marks = {server: server.log_size() for server in (one, two)}
 
         def heard(server, other):
-            votes = re.findall(rf"vote from {other.sid} \(LOOKING\): (.*)", server.log_since(marks[server]))
+            votes = re.findall(rf"vote from server {other.sid} \(LOOKING\): (.*)", server.log_since(marks[server]))
             return max(collections.Counter(votes).values(), default=0)
         peers.wait_for("two servers to vote in vain", lambda: min(heard(one, two), heard(two, one)) >= 3)
 
@@ -61,7 +61,7 @@ class Reconfigured(unittest.TestCase):
             for server in (four, five):
                 server.start()
             ensemble.wait_serving()
-            for server, sid in ((three, 4), (one, 5)):  # one of ours has its leader do it
+            for server, sid in ((three, 4), (one, 5)):  # A Vivarium server forwards it to the leader.
                 text, stat = self.client(server).reconfig(joining=f"server.{sid}={lines[sid]}", leaving=None,
                                                           new_members=None)
                 self.assertIn(f"server.{sid}=".encode(), text)
@@ -106,13 +106,13 @@ class Reconfigured(unittest.TestCase):
             try:
                 client.reconfig_async(joining=None, leaving="3", new_members=None, from_config=-1).get(timeout=10)
             except KazooException:
-                pass  # the connection may go with the leader
+                pass  # The connection may be lost when the leader is removed.
             peers.wait_for("a leader among the other two", lambda: "leader" in (one.mode(), two.mode()), 20)
             self.client(one, two).create("/after", b"x")
 
 
 class Load:
-    """Clients that write all the time: what was acknowledged, and whether a session was lost."""
+    """Clients that write continuously, and record acknowledged writes and lost sessions."""
 
     def __init__(self, servers, clients=3):
         self.stopping = threading.Event()
@@ -136,11 +136,11 @@ class Load:
             try:
                 client.create(path, b"x")
                 self.acknowledged.append(path)
-            except KazooException:  # the connection went: nobody knows whether it was written
+            except KazooException:  # The connection was lost, so the outcome is unknown.
                 self.stopping.wait(0.05)
 
     def go_on(self):
-        """Until each client has written more."""
+        """Waits until each client has made progress."""
         enough = len(self.acknowledged) + 50
         peers.wait_for("more writes", lambda: len(self.acknowledged) >= enough, 60)
 
@@ -151,15 +151,15 @@ class Load:
 
 
 class Growing(unittest.TestCase):
-    """From one server to three to five and back, by new zoo.cfg files and restarts, as operators for Kubernetes do it."""
+    """Grows from one server to three to five and back with new zoo.cfg files and restarts, as Kubernetes operators do."""
 
     def configure(self, server, sids):
-        """Lists these servers; one alone runs alone."""
+        """Configures these servers. A single server runs standalone."""
         text = re.sub(r"(?m)^server\..*\n", "", server.config.read_text())
         server.config.write_text(text + "".join(f"server.{sid}={self.lines[sid]}\n" for sid in sids))
 
     def restart(self, ensemble, sids, members):
-        """One by one, the leader last."""
+        """Restarts the servers one by one, the leader last."""
         leader = ensemble.leader()
         for server in sorted((ensemble[sid] for sid in sids), key=lambda server: server is leader):
             server.stop()
@@ -192,14 +192,14 @@ class Growing(unittest.TestCase):
             self.addCleanup(load.stopping.set)
             load.go_on()
 
-            ensemble[1].stop()  # it has the data, so no two others may begin without it
+            ensemble[1].stop()  # It has the data, so the others must not form a quorum without it.
             self.configure(ensemble[1], [1, 2, 3])
             ensemble[1].start()
             self.add(ensemble, [2, 3], [1, 2, 3])
-            self.add(ensemble, [4, 5], range(1, 6))  # whom the leader does not list yet
+            self.add(ensemble, [4, 5], range(1, 6))  # The leader does not list them yet.
             self.restart(ensemble, [1, 2, 3], range(1, 6))
 
-            self.remove(ensemble, [5, 4])  # whoever leads then is one of those that stay
+            self.remove(ensemble, [5, 4])  # The leader is now one of the servers that stay.
             self.restart(ensemble, [1, 2, 3], [1, 2, 3])
             self.remove(ensemble, [3])
             ensemble[2].stop()

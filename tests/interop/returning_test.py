@@ -1,6 +1,5 @@
-"""Servers that come back, or come new, where the usual way of joining does not lead: with a transaction that nobody else has,
-to an epoch in which nothing was written, unlisted, or beside Apache's servers with unusual settings; and data that is
-not as it should be."""
+"""Tests unusual ways of joining an ensemble: with a transaction that no other server has, into an empty epoch, without
+being listed, with Apache servers that have unusual settings, and with inconsistent data."""
 import re
 import shutil
 import struct
@@ -18,7 +17,7 @@ EPHEMERAL = 1
 
 
 def ensemble_of(kinds, **more):
-    """No leader gives up on a follower that stands still, and no session ends by itself: that would be a transaction."""
+    """Uses long timeouts, so that no paused follower is dropped and no session expiry adds a transaction."""
     return peers.Ensemble(kinds, sync_limit=120, max_timeout_ms=SESSION_MS, **more)
 
 
@@ -27,12 +26,12 @@ def in_log(server, data):
 
 
 def resume(server, session):
-    """The same session at this server, which is no transaction."""
+    """Resumes the session on this server, which needs no transaction."""
     return RawClient(server.client_port, SESSION_MS, session.session, session.password, patience=60)
 
 
 def create_on_all(ensemble, path):
-    """The session that has done it."""
+    """Returns the session that made the write."""
     session = session_at(ensemble.leader(), SESSION_MS)
     assert session.create(path, path.encode())[0] == 0
     peers.wait_for(f"{path} in every log", lambda: all(in_log(server, path.encode()) for server in ensemble.running()))
@@ -40,14 +39,14 @@ def create_on_all(ensemble, path):
 
 
 def restart_all(ensemble, servers):
-    """Into a new epoch, which the last of them leads."""
+    """Starts a new epoch, led by the last of the servers."""
     for server in ensemble.servers:
         server.kill()
     return ensemble.start_led_by_last(servers)
 
 
 def lose_a_write(ensemble, session, holders):
-    """Only these servers log it, and then all are killed."""
+    """Makes a write that only these servers log, then kills all servers."""
     for server in ensemble.running():
         if server not in holders:
             server.freeze()
@@ -60,7 +59,7 @@ def lose_a_write(ensemble, session, holders):
 
 class WithAWriteThatNobodyElseHas(unittest.TestCase):
     def assertGoneForGood(self, ensemble, holder):
-        """Its next start plays its log, and finds nothing of it there."""
+        """Checks that the lost write does not reappear when the server replays its log at the next start."""
         for _ in range(2):
             holder.kill()
             holder.start()
@@ -98,12 +97,12 @@ class WithAWriteThatNobodyElseHas(unittest.TestCase):
             ensemble.start_led_by_last([*others, leader])
             session = create_on_all(ensemble, "/before")
             self.assertEqual(restart_all(ensemble, [*others, leader]), leader)
-            late.start()  # it is sent a snapshot that is numbered as the new epoch begins
+            late.start()  # It receives a snapshot with the new epoch's first zxid.
             ensemble.wait_serving()
             lose_a_write(ensemble, resume(leader, session), [leader, late])
             self.assertEqual(ensemble.start_led_by_last(others).kind, "apache")
             self.assertGoneForGood(ensemble, late)
-            self.assertIn("cannot go back to transaction", late.log_text())
+            self.assertIn("cannot roll back to zxid", late.log_text())
 
     def test_ours_that_cannot_be_elected_costs_the_others_no_leader(self):
         weights = "group.1=1:2:3:4\nweight.1=1\nweight.2=1\nweight.3=1\nweight.4=0\n"

@@ -94,10 +94,10 @@ class Tls(unittest.TestCase):
         self.assertIn("value", self.shell(port, "get", "/by-localhost", configuration=self.configuration()).stdout)
         wrong = self.shell(port, "ls", "/", configuration=self.configuration(ssl_trustStore_location=self.stranger.certificate))
         self.assertEqual(wrong.returncode, 3, wrong)
-        self.assertIn("was not made by an authority that ssl.trustStore.location", wrong.stderr)
+        self.assertIn("was not issued by a certificate authority in ssl.trustStore.location", wrong.stderr)
         unknown = self.shell(port, "ls", "/", configuration=self.configuration(ssl_keyStore_location=self.stranger.issue("unknown")))
         self.assertEqual(unknown.returncode, 3, unknown)
-        self.assertIn("does not accept our certificate", unknown.stderr)
+        self.assertIn("rejected our certificate", unknown.stderr)
 
     def test_our_shell_and_apaches_server(self):
         _, port = self.server("apache")

@@ -54,8 +54,8 @@ TEST(Text, ControlsAreWrittenAsNumbersButForThoseThatStay) {
 
 TEST(Text, IsCutBetweenLettersAndSaysSo) {
     EXPECT_EQ(shortened("short", 5), "short");
-    EXPECT_EQ(shortened("longer", 4), "long... (2 bytes more)");
-    EXPECT_EQ(shortened("gr\xC3\xBC\xC3\x9F", 3), "gr... (4 bytes more)");
+    EXPECT_EQ(shortened("longer", 4), "long... (2 more bytes)");
+    EXPECT_EQ(shortened("gr\xC3\xBC\xC3\x9F", 3), "gr... (4 more bytes)");
 }
 
 TEST(Zxid, HoldsEpochAndCounter) {

@@ -22,8 +22,8 @@ TEST(Characters, Utf8IsValidatedStrictly) {
 }
 
 TEST(Characters, LookAlikesAreNamed) {
-    EXPECT_EQ(descriptionOf(lookAlike("a＝b")), "＝ is a full-width character; write =");
-    EXPECT_EQ(descriptionOf(lookAlike("a。b")), "。 is a full-width character; write .");
+    EXPECT_EQ(descriptionOf(lookAlike("a＝b")), "＝ is a full-width character; replace it with =");
+    EXPECT_EQ(descriptionOf(lookAlike("a。b")), "。 is a full-width character; replace it with .");
     EXPECT_EQ(descriptionOf(lookAlike("“a”")), "“ is a typographic quotation mark; remove it");
     EXPECT_TRUE(
         descriptionOf(lookAlike("a\u00A0b")).starts_with("the text contains a no-break space (U+00A0)"));

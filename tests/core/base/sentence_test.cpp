@@ -37,7 +37,7 @@ TEST(Sentence, SaysNothingByItself) {
 
 TEST(Sentence, OfAnErrorIsItsDetailOrElseWhatItsCodeSays) {
     const Error plain{Errc::Malformed, {}};
-    EXPECT_EQ(plain.sentence(), "the bytes do not follow their format");
+    EXPECT_EQ(plain.sentence(), "the data is malformed");
     EXPECT_FALSE(plain.sentence().isData()) << "it can be translated";
     EXPECT_EQ((Error{Errc::Malformed, Core::tr("byte %1", 3)}).message(), "byte 3");
 }

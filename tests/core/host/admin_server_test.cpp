@@ -84,7 +84,7 @@ TEST_F(AdminServerTest, WhatIsNoCommandGetsItsStatus) {
         ask("POST /zk/restore HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: ip\r\n"
             "Content-Length: 3\r\n\r\nabc");
     EXPECT_EQ(statusLine(restore), "HTTP/1.1 501 Not Implemented");
-    EXPECT_NE(body(restore).find("put the snapshot into dataDir"), std::string::npos);
+    EXPECT_NE(body(restore).find("copy the snapshot into dataDir"), std::string::npos);
     EXPECT_EQ(statusLine(ask("nonsense\r\n\r\n")), "HTTP/1.1 400 Bad Request");
 }
 
@@ -203,7 +203,7 @@ TEST_F(AdminServerTest, APortThatIsTakenIsWarnedOfAndTheServerRuns) {
     ASSERT_TRUE(taken);
     start([&](config::ServerConfig& config) { config.admin.at.port = (*taken)->port(); });
     EXPECT_TRUE(host_.view().serving);
-    EXPECT_TRUE(record_.says<trace::Log>("AdminServer's port cannot be opened")) << record_.text();
+    EXPECT_TRUE(record_.says<trace::Log>("AdminServer port cannot be opened")) << record_.text();
 }
 
 TEST_F(AdminServerTest, WithoutBeingAskedForNothingListens) {

@@ -28,7 +28,7 @@ TEST(Host, GoesOnWhenFileHandlesHaveRunOut) {
     };
     free(4); // enough for the test's own side of one connection
     Raw late(server.port());
-    EXPECT_TRUE(server.record.says<trace::Log>("could not be accepted"));
+    EXPECT_TRUE(server.record.says<trace::Log>("cannot accept a connection"));
     free(handles.size());
     late.send("ruok");
     early.send("ruok");

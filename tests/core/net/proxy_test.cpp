@@ -86,17 +86,17 @@ TEST(Proxy, IsAskedForTheServerByItsName) {
 TEST(Proxy, WhatGoesWrongThereIsSaid) {
     const std::pair<std::deque<std::string>, const char*> cases[] = {
         {{}, "closed the connection"},
-        {{"HTTP/1.1 400 Bad Request\r\n"}, "does not speak SOCKS 5"},
-        {{"\5\xff"}, "wants a login"},
-        {{"\5\0"s, "\5\2"}, "may not reach it"},
+        {{"HTTP/1.1 400 Bad Request\r\n"}, "does not support SOCKS 5"},
+        {{"\5\xff"}, "requires authentication"},
+        {{"\5\0"s, "\5\2"}, "does not allow the connection"},
         {{"\5\0"s, "\5\5"}, "connection refused"}};
     for (const auto& [answers, reason] : cases) {
         const std::string told = ScriptedProxy(answers).call("zk.test");
-        EXPECT_TRUE(told.starts_with("cannot connect to zk.test:2181 through the system's proxy")) << told;
+        EXPECT_TRUE(told.starts_with("cannot connect to zk.test:2181 through the system proxy")) << told;
         EXPECT_NE(told.find(reason), std::string::npos) << told;
     }
     const std::string half = ScriptedProxy({"\5\0"s, "\5\0\0\1\0\0"s}).call("zk.test", 50ms);
-    EXPECT_NE(half.find("no answer in time"), std::string::npos) << half;
+    EXPECT_NE(half.find("timed out waiting for a response"), std::string::npos) << half;
 }
 
 } // namespace

@@ -85,7 +85,7 @@ TEST_F(Tls, EachProtocolIsSpokenAlone) {
         EXPECT_EQ(refusal(known), "") << protocol;
         TlsOptions other = known;
         other.protocols = {protocol == "TLSv1.2" ? "TLSv1.3" : "TLSv1.2"};
-        expectIn(refusal(other), "none of our protocols");
+        expectIn(refusal(other), "none of the enabled TLS versions");
         EXPECT_EQ(outcome([&](auto done) { host.stop(done); }), "");
     }
 }
@@ -101,7 +101,7 @@ TEST_F(Tls, CipherSuitesGoByEitherName) {
     known.ciphersuites = {"ECDHE-ECDSA-AES256-GCM-SHA384"};
     EXPECT_EQ(refusal(known), "");
     known.ciphersuites = {"ECDHE-ECDSA-AES128-GCM-SHA256"};
-    expectIn(refusal(known), "no protocol and cipher");
+    expectIn(refusal(known), "no common protocol version and cipher suite");
 }
 
 TEST_F(Tls, LargeAnswersAndRequestsPass) {
@@ -125,7 +125,7 @@ TEST_F(Tls, NeedAsksForACertificateAndWantTakesEither) {
     nameless.keyStore = {};
     ASSERT_EQ(start(), "");
     expectIn(refusal(nameless), "certificate");
-    EXPECT_TRUE(record.says<trace::Log>("ssl.clientAuth=need asks for one")) << record.text();
+    EXPECT_TRUE(record.says<trace::Log>("ssl.clientAuth=need requires one")) << record.text();
     for (const ClientAuth asked : {ClientAuth::Want, ClientAuth::None}) {
         EXPECT_EQ(outcome([&](auto done) { host.stop(done); }), "");
         server.tls.clientAuth = asked;
@@ -140,14 +140,13 @@ TEST_F(Tls, ACertificateOfAnotherAuthorityIsRefusedByEitherSide) {
     TlsOptions doubtful = known;
     doubtful.trustStore.location = file("other.pem", stranger.certificate());
     const std::string why = refusal(doubtful);
-    expectIn(
-        why,
-        "the server's certificate (CN=localhost) was not made by an authority that ssl.trustStore.location");
+    expectIn(why, "the server's certificate (CN=localhost) was not issued by a certificate authority in "
+                  "ssl.trustStore.location");
     expectIn(why, "other.pem");
     TlsOptions unknown = known;
     unknown.keyStore.location = file("unknown.pem", stranger.issue().both());
-    expectIn(refusal(unknown), "does not trust the authority that made it");
-    EXPECT_TRUE(record.says<trace::Log>("the client's certificate (CN=localhost) was not made by"))
+    expectIn(refusal(unknown), "does not trust the issuer");
+    EXPECT_TRUE(record.says<trace::Log>("the client's certificate (CN=localhost) was not issued by"))
         << record.text();
 }
 
@@ -166,17 +165,17 @@ TEST_F(Tls, WhatHasExpiredOrIsNotYetValidIsRefused) {
     server.tls.keyStore.location = file("server.pem", authority.issue().both());
     ASSERT_EQ(start(), "");
     known.keyStore.location = file("old-client.pem", authority.issue(old).both());
-    expectIn(refusal(known), "it has expired");
+    expectIn(refusal(known), "because the certificate has expired");
 }
 
 TEST_F(Tls, TheCertificateMustBeMadeOutToTheHost) {
     server.tls.keyStore.location =
         file("elsewhere.pem", authority.issue({{{"CN", "x"}}, "DNS:elsewhere.example,IP:127.0.0.2"}).both());
     ASSERT_EQ(start(), "");
-    expectIn(refusal(known), "is not made out to 127.0.0.1");
+    expectIn(refusal(known), "does not match the host name 127.0.0.1");
     client::Options byName = options(known);
     byName.connect.servers[0].host = "localhost";
-    expectIn(refusal(byName), "is not made out to localhost");
+    expectIn(refusal(byName), "does not match the host name localhost");
     known.hostnameVerification = false;
     EXPECT_EQ(refusal(known), "");
 }
@@ -202,28 +201,27 @@ TEST_F(Tls, AStoreThatCannotBeUsedKeepsTheServerDownAndSaysWhy) {
     fails({files / "none.pem", "", "", ""}, "Check the path");
     fails({file("a.jks", std::string("\xFE\xED\xFE\xED\0\0\0\2", 8)), "", "", ""},
           "keytool -importkeystore -srckeystore");
-    fails({file("a.p12", pkcs12(own, "secret")), "wrong", "", ""}, "does not open with this password");
-    fails({file("b.p12", "no store"), "", "", ""}, "neither a PEM nor a PKCS12 file");
-    fails({file("c.pem", encryptedPem(own, "pass")), "wrong", "", ""},
-          "holds a private key that cannot be read");
-    fails({file("d.pem", own.certificate), "", "", ""}, "holds no private key");
-    fails({file("e.pem", own.key), "", "", ""}, "holds no certificate of its private key");
+    fails({file("a.p12", pkcs12(own, "secret")), "wrong", "", ""}, "the password is wrong");
+    fails({file("b.p12", "no store"), "", "", ""}, "not in PEM or PKCS12 format");
+    fails({file("c.pem", encryptedPem(own, "pass")), "wrong", "", ""}, "the private key cannot be read");
+    fails({file("d.pem", own.certificate), "", "", ""}, "contains no private key");
+    fails({file("e.pem", own.key), "", "", ""}, "contains no certificate that matches its private key");
     fails({file("f.pem", own.key + authority.issue().certificate), "", "", ""},
-          "holds no certificate of its private key");
+          "contains no certificate that matches its private key");
     fails({file("a.p12", pkcs12(own, "secret")), "", files / "no-password", ""}, "ssl.keyStore.passwordPath");
     CertificateWishes weak;
     weak.rsaBits = 1024;
     fails({file("g.pem", authority.issue(weak).both()), "", "", ""},
-          "too short: make a new one with an RSA key of 2048 bits or more");
+          "too short; create a new certificate with an RSA key of at least 2048 bits");
     server.tls.keyStore = {file("server.pem", own.both()), "", "", ""};
     server.tls.trustStore = {file("empty.pem", "-----BEGIN NOTHING-----\n"), "", "", ""};
-    expectIn(start(), "holds no certificates");
+    expectIn(start(), "contains no certificates");
     server.tls.trustStore = known.trustStore;
     server.tls.ciphersuites = {"TLS_NONE_SUCH"};
-    expectIn(start(), "TLS_NONE_SUCH is not known");
+    expectIn(start(), "unknown cipher suite TLS_NONE_SUCH");
     server.tls.ciphersuites = {"TLS_AES_128_GCM_SHA256"};
     server.tls.protocols = {"TLSv1.2"};
-    expectIn(start(), "leave nothing to speak");
+    expectIn(start(), "no cipher suite in ssl.ciphersuites works with");
 }
 
 TEST_F(Tls, AClientWhoseStoreCannotBeReadSaysSo) {
@@ -234,13 +232,12 @@ TEST_F(Tls, AClientWhoseStoreCannotBeReadSaysSo) {
 
 TEST_F(Tls, EachSideSaysThatTheOtherDoesNotSpeakTls) {
     ASSERT_EQ(start(), "");
-    expectIn(refusal(options(known, host.view().clientPort)), "does it speak TLS on this port");
+    expectIn(refusal(options(known, host.view().clientPort)), "check that the port uses TLS");
     Raw plain(host.view().secureClientPort);
     plain.send("ruok");
     plain.send(std::string(20, 'x'));
     EXPECT_TRUE(plain.closed());
-    EXPECT_TRUE(record.says<trace::Log>("gets no TLS connection: the other side does not speak TLS"))
-        << record.text();
+    EXPECT_TRUE(record.says<trace::Log>("failed: the peer is not using TLS")) << record.text();
 }
 
 TEST_F(Tls, OnePortMayServeBoth) {
@@ -268,7 +265,7 @@ TEST_F(Tls, AHandshakeThatDoesNotComeIsNotAwaitedForLong) {
     ASSERT_EQ(start(), "");
     Raw mute(host.view().secureClientPort);
     EXPECT_TRUE(mute.closed());
-    EXPECT_TRUE(record.says<trace::Log>("the TLS handshake was not over in time")) << record.text();
+    EXPECT_TRUE(record.says<trace::Log>("the TLS handshake timed out")) << record.text();
 }
 
 TEST_F(Tls, SoManyHandshakesAtOnceAndNoMore) {
@@ -292,8 +289,8 @@ TEST_F(Tls, NewFilesCountForTheConnectionsThatFollow) {
     later.trustStore.location = file("later.pem", stranger.certificate());
     EXPECT_NE(refusal(later), "");
     file("server.pem", "half a fi");
-    EXPECT_EQ(refusal(known), "") << "what was read before counts on";
-    EXPECT_TRUE(record.says<trace::Log>("what was read before counts on")) << record.text();
+    EXPECT_EQ(refusal(known), "") << "previously loaded certificates remain in use";
+    EXPECT_TRUE(record.says<trace::Log>("previously loaded certificates remain in use")) << record.text();
     file("server.pem", stranger.issue().both());
     EXPECT_EQ(refusal(later), "");
     EXPECT_NE(refusal(known), "");

@@ -159,12 +159,12 @@ TEST_F(AccessControl, ALongSchemeIsCutInTheLog) {
     stranger.auth(std::string(100'000, 'k'), "x");
     const auto& events = world.trace().events;
     const auto refusal = std::find_if(events.begin(), events.end(), [](const trace::Event& event) {
-        return sentence(event).english().find("authentication failed") != std::string::npos;
+        return sentence(event).english().find("authentication with the scheme") != std::string::npos;
     });
     ASSERT_NE(refusal, events.end());
     const std::string text = sentence(*refusal).english();
     EXPECT_NE(text.find("kkk"), std::string::npos);
-    EXPECT_NE(text.find("99900 bytes more"), std::string::npos) << text;
+    EXPECT_NE(text.find("99900 more bytes"), std::string::npos) << text;
     EXPECT_LT(text.size(), 300U);
 }
 

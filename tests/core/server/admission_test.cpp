@@ -54,7 +54,7 @@ TEST(Admission, AFrameTooLargeIsNamedInTheLog) {
     world.settle();
     EXPECT_FALSE(client.open);
     EXPECT_TRUE(world.trace().says<trace::Log>(
-        "a frame claims 427 bytes, jute.maxbuffer is 200 (setData of /a/path)"))
+        "packet length 427 is out of range; jute.maxbuffer is 200 (request: setData /a/path)"))
         << sentence(world.trace().events.back());
 }
 

@@ -326,7 +326,7 @@ TEST_F(Ensemble, ABrokenTransactionOfTheLeaderNeverGetsIntoTheLog) {
     });
     EXPECT_EQ(client.create("/victim").err, ErrorCode::Ok) << "the other two go on";
     EXPECT_FALSE(world.node(follower).serving());
-    EXPECT_TRUE(world.trace(follower).says<trace::StateChanged>("cannot be read"));
+    EXPECT_TRUE(world.trace(follower).says<trace::StateChanged>("cannot decode transaction"));
     world.pass(std::chrono::seconds(3));
     EXPECT_LT(world.trace(follower).count<trace::ElectionDecided>(), 30U) << "it does not try without rest";
     world.network().tamperWith(nullptr);

@@ -120,7 +120,7 @@ TEST_F(Members, ThatAreAgreedOnMakeTheQuorumAlsoAfterARestart) {
         EXPECT_TRUE(elects({2, 4}));
         loseLeader();
     }
-    EXPECT_TRUE(trace.says<trace::Log>("write them there (server.1=127.0.0.1:2888"));
+    EXPECT_TRUE(trace.says<trace::Log>("update it to the list in use (server.1=127.0.0.1:2888"));
 }
 
 TEST_F(Members, ThatMayNotBeAgreedOnCountBesideThoseBefore) {
@@ -192,8 +192,8 @@ TEST_F(Members, ThatAreLookedForElsewhereSayWhatToWrite) {
     moved.replace(moved.find(":2888"), 5, ":4888");
     hear(proposalOf(moved) + activation(3));
     EXPECT_FALSE(world.isUp(1));
-    EXPECT_TRUE(trace.says<trace::Log>("looks for this server at 127.0.0.1:4888:3888:participant: write that "
-                                       "into the line server.1"));
+    EXPECT_TRUE(trace.says<trace::Log>("address to 127.0.0.1:4888:3888:participant; "
+                                       "update server.1 in zoo.cfg"));
 }
 
 // The server has an empty log and a snapshot of transaction 5.

@@ -35,7 +35,7 @@ TEST_F(Quotas, AHardCountIsKept) {
     EXPECT_EQ(client.set("/a/1", "any number of bytes").err, ErrorCode::Ok);
     EXPECT_EQ(client.remove("/a/2").err, ErrorCode::Ok);
     EXPECT_EQ(client.create("/a/3").err, ErrorCode::Ok);
-    EXPECT_TRUE(warned("the quota of /a is exceeded: 4 znodes, the hard limit is 3"));
+    EXPECT_TRUE(warned("quota exceeded on /a: znode count 4, hard limit 3"));
     EXPECT_EQ(world.node().status(admin::kUsualParts).quotaRefusals.at("a"), 2);
 }
 
@@ -55,10 +55,10 @@ TEST_F(Quotas, HardBytesAreKept) {
 TEST_F(Quotas, ASoftOneIsOnlyTold) {
     setQuota("count=1,bytes=1");
     EXPECT_EQ(client.create("/a/1", "").err, ErrorCode::Ok);
-    EXPECT_TRUE(warned("the quota of /a is exceeded: 2 znodes, the soft limit is 1"));
+    EXPECT_TRUE(warned("quota exceeded on /a: znode count 2, soft limit 1"));
     world.pass(std::chrono::seconds(2));
     EXPECT_EQ(client.set("/a/1", "xyz").err, ErrorCode::Ok);
-    EXPECT_TRUE(warned("the quota of /a is exceeded: 4 bytes, the soft limit is 1"));
+    EXPECT_TRUE(warned("quota exceeded on /a: byte count 4, soft limit 1"));
     EXPECT_TRUE(world.node().status(admin::kUsualParts).quotaRefusals.empty());
 }
 

@@ -103,7 +103,7 @@ TEST_F(ReadOnlyMode, ASessionOfTheEnsembleIsNeitherRenewedNorDeclaredDead) {
     EXPECT_FALSE(back.connect(10000, session, password, {}, true));
     EXPECT_FALSE(back.open);
     EXPECT_EQ(back.response.timeoutMs, 0);
-    EXPECT_TRUE(world.trace(1).says<trace::Log>("its session belongs to the whole ensemble"));
+    EXPECT_TRUE(world.trace(1).says<trace::Log>("session cannot be validated"));
 }
 
 TEST_F(ReadOnlyMode, ItsOwnSessionsAreRenewedAndExpire) {

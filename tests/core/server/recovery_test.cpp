@@ -77,7 +77,7 @@ TEST(Recovery, AFailingDiskStopsTheServerAndIsNamed) {
     world.settle();
     EXPECT_FALSE(client.take(xid));
     EXPECT_FALSE(client.open);
-    EXPECT_TRUE(world.trace().says<trace::Log>("the disk failed"));
+    EXPECT_TRUE(world.trace().says<trace::Log>("because of a disk error"));
     TestClient late{world, 1};
     EXPECT_FALSE(late.open);
 }
@@ -216,7 +216,7 @@ TEST(Recovery, EpochsThatContradictTheLogAreRefused) {
     }
     const auto contradicting = world.boot(1);
     ASSERT_FALSE(contradicting);
-    EXPECT_NE(contradicting.error().message().find("accepted epoch, 4"), std::string::npos);
+    EXPECT_NE(contradicting.error().message().find("accepted epoch (4)"), std::string::npos);
 }
 
 TEST(Recovery, ACrashBetweenAnEpochsHistoryAndItsNumberDoesNotBarTheNextStart) {

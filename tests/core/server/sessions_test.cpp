@@ -164,7 +164,7 @@ TEST_F(SessionsTest, AClientFromTheFutureIsSentAway) {
     EXPECT_FALSE(client.connect(10000, 0, std::string(16, '\0'), Zxid(1000)));
     EXPECT_FALSE(client.open);
     EXPECT_EQ(client.response.sessionId, 0);
-    EXPECT_TRUE(world.trace().says<trace::Log>("it has seen 0x3e8"));
+    EXPECT_TRUE(world.trace().says<trace::Log>("the client has seen zxid 0x3e8"));
 }
 
 TEST_F(SessionsTest, SessionsOutliveTheServer) {

@@ -59,7 +59,7 @@ TEST(Compression, DamageIsSaidWithTheFile) {
             const auto plain = unpacked(method, bytes, 64, "snapshot.7");
             ASSERT_FALSE(plain) << bytes.size();
             EXPECT_EQ(plain.error().code, make_error_code(Errc::Corrupt));
-            EXPECT_EQ(plain.error().message().substr(0, 21), "snapshot.7 is damaged");
+            EXPECT_EQ(plain.error().message().substr(0, 21), "snapshot.7 is corrupt");
         }
     }
 }

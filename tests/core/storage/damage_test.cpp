@@ -51,7 +51,7 @@ class Damage : public testing::Test {
         ASSERT_FALSE(found) << "accepted " << found->size() << " records";
         EXPECT_EQ(found.error().code, make_error_code(Errc::Corrupt));
         EXPECT_NE(
-            found.error().message().find(kLog + " is damaged at offset " + std::to_string(offset) + ":"),
+            found.error().message().find(kLog + " is corrupt at offset " + std::to_string(offset) + ":"),
             std::string::npos)
             << found.error().message();
     }
@@ -243,7 +243,7 @@ TEST_F(SnapshotDamage, CutAtEveryByte) {
         const auto snapshot = read(whole_.substr(0, size));
         ASSERT_FALSE(snapshot) << size;
         EXPECT_EQ(snapshot.error().code, make_error_code(Errc::Corrupt));
-        EXPECT_NE(snapshot.error().message().find(kFile + " is damaged at offset "), std::string::npos);
+        EXPECT_NE(snapshot.error().message().find(kFile + " is corrupt at offset "), std::string::npos);
     }
 }
 

@@ -205,7 +205,7 @@ TEST(Fault, FailedSyncIsFinal) {
     const auto operations = disk.operations();
     const auto again = store->sync();
     ASSERT_FALSE(again);
-    EXPECT_NE(again.error().message().find("nothing more is written"), std::string::npos);
+    EXPECT_NE(again.error().message().find("no more data will be written"), std::string::npos);
     EXPECT_FALSE(store->append(Zxid(5), txnBytes(Zxid(5))));
     EXPECT_FALSE(store->setCurrentEpoch(1));
     EXPECT_FALSE(store->setAcceptedEpoch(1));

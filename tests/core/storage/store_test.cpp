@@ -340,7 +340,7 @@ TEST_F(StoreTest, OlderSnapshotStandsInWhereTheLogsLeadAsFar) {
     EXPECT_EQ(readNewest(*store)->value().zxid, Zxid(0));
     const auto warnings = store->takeWarnings();
     ASSERT_EQ(warnings.size(), 1u);
-    EXPECT_NE(warnings[0].english().find("snapshot.5 is damaged at offset "), std::string::npos)
+    EXPECT_NE(warnings[0].english().find("snapshot.5 is corrupt at offset "), std::string::npos)
         << warnings[0];
     EXPECT_TRUE(store->takeWarnings().empty());
     EXPECT_EQ(replayed(*store), zxids(1, 5));
@@ -366,7 +366,7 @@ TEST_F(StoreTest, OlderSnapshotCannotStandInForOneThatALeaderSent) {
     ASSERT_EQ(readNewest(*store)->value().zxid, Zxid(0));
     const auto done = store->replay(Zxid(0), [](Zxid, std::string_view) { return Result<void>(); });
     ASSERT_FALSE(done);
-    EXPECT_NE(done.error().message().find("0x300000001 follows 0x5, those between them are missing"),
+    EXPECT_NE(done.error().message().find("between zxid 0x5 and zxid 0x300000001 are missing"),
               std::string::npos)
         << done.error().message();
 }
@@ -383,7 +383,7 @@ TEST_F(StoreTest, DamagedSnapshotBeyondTheLogsIsAnError) {
     const auto snapshot = readNewest(*store);
     ASSERT_FALSE(snapshot);
     EXPECT_EQ(snapshot.error().code, make_error_code(Errc::Corrupt));
-    EXPECT_NE(snapshot.error().message().find("snapshot.200000007 is damaged at offset"), std::string::npos);
+    EXPECT_NE(snapshot.error().message().find("snapshot.200000007 is corrupt at offset"), std::string::npos);
     EXPECT_FALSE(store->lastLogged());
 }
 

@@ -31,7 +31,7 @@ TEST(Tracer, CutsWhatIsTooLongForALog) {
     tracer.tell(ClientConnected{7, std::string(1'000'000, 'x')});
     const std::string logged = std::get<Log>(kept.events.at(0).what).text.english();
     EXPECT_LT(logged.size(), kTextLimit + 50);
-    EXPECT_TRUE(logged.ends_with("bytes more)"));
+    EXPECT_TRUE(logged.ends_with("more bytes)"));
     EXPECT_EQ(std::get<ClientConnected>(kept.events.at(1).what).address, logged);
 }
 

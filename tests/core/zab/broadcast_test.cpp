@@ -110,7 +110,8 @@ TEST_F(Broadcast, ACommitThatIsNotTheHeadFailsTheLearner) {
     appendPacket(bytes, jute::PacketType::Proposal, Zxid(1, 2), *txnOf(Zxid(1, 2)));
     appendPacket(bytes, jute::PacketType::Commit, Zxid(1, 2));
     world[1].learner->received(world.now, bytes);
-    EXPECT_NE(world[1].learner->take().failed.english().find("0x100000001 is due"), std::string::npos);
+    EXPECT_NE(world[1].learner->take().failed.english().find("next pending proposal is 0x100000001"),
+              std::string::npos);
 }
 
 TEST_F(Broadcast, AGapInTheProposalsFailsTheLearner) {

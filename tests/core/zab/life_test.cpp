@@ -41,7 +41,7 @@ TEST(Life, WithoutAQuorumTheLeaderGivesUpAfterInitLimit) {
     world.pass(kTick * 9);
     EXPECT_EQ(world[3].ended, "");
     world.pass(kTick * 2);
-    EXPECT_NE(world[3].ended.english().find("announce itself"), std::string::npos);
+    EXPECT_NE(world[3].ended.english().find("a quorum of servers to connect"), std::string::npos);
     EXPECT_FALSE(world[3].established);
 }
 
@@ -58,7 +58,7 @@ TEST(Life, ALeaderThatLosesItsQuorumStepsDown) {
     EXPECT_EQ(world[3].ended, "") << "two of three are a quorum";
     world.crash(2);
     world.pass(kTick * 2);
-    EXPECT_NE(world[3].ended.english().find("no quorum"), std::string::npos);
+    EXPECT_NE(world[3].ended.english().find("lost its quorum"), std::string::npos);
 }
 
 TEST(Life, ASilentLearnerIsDroppedAfterSyncLimitAndASilentLeaderLeft) {
@@ -75,7 +75,7 @@ TEST(Life, ASilentLearnerIsDroppedAfterSyncLimitAndASilentLeaderLeft) {
     EXPECT_TRUE(world.closedByLeader.contains(link));
     EXPECT_EQ(world[3].ended, "");
     mute->tick(world.now);
-    EXPECT_NE(mute->take().failed.english().find("silent"), std::string::npos);
+    EXPECT_NE(mute->take().failed.english().find("timed out waiting for a packet"), std::string::npos);
 }
 
 TEST(Life, AnAckOfNewLeaderIsKnownByItsZxidAndTheLearnersSecondOneIsIgnored) {
@@ -115,7 +115,7 @@ TEST(Life, AServerThatTheLeaderDoesNotKnowYetFollowsWithoutAVote) {
     EXPECT_EQ(world[4].applied, std::vector<Zxid>{Zxid(1, 1)});
     world.crash(1);
     world.pass(kTick * 3);
-    EXPECT_NE(world[3].ended.english().find("no quorum"), std::string::npos);
+    EXPECT_NE(world[3].ended.english().find("lost its quorum"), std::string::npos);
 }
 
 TEST(Life, NewerConfigurationsAndGarbageAreRefused) {
@@ -180,7 +180,7 @@ TEST(Life, ALearnerThatIsAheadIsSentAwayWhileTheOthersAreEnough) {
         world.join(2);
         world.settle();
         EXPECT_EQ(world[3].established, !othersToo);
-        EXPECT_EQ(world[3].ended.english().find("ahead of us") != std::string::npos, othersToo)
+        EXPECT_EQ(world[3].ended.english().find("ahead of the leader") != std::string::npos, othersToo)
             << world[3].ended;
     }
 }
@@ -218,7 +218,7 @@ TEST(Life, ALearnerRefusesAnEpochThatIsOlderThanItsPromise) {
     world[2].acceptedEpoch = 7;
     world.join(2);
     world.settle();
-    EXPECT_NE(world[2].ended.english().find("we have accepted 7"), std::string::npos);
+    EXPECT_NE(world[2].ended.english().find("already accepted epoch 7"), std::string::npos);
     EXPECT_EQ(world[3].ended, "");
 }
 
