@@ -131,7 +131,7 @@ void addNodes(CLI::App& bench, Action& chosen) {
         ->check(CLI::Range(1, 100000))
         ->capture_default_str();
     nodes->add_option("--pid", arguments->pid,
-                      "Process ID of a local server whose resident memory to report");
+                      "Report the resident memory of the local server with this process ID");
     nodes->add_flag("--keep", arguments->keep, "Do not delete the znodes at the end");
     nodes->add_flag("--json", arguments->json, "Print the result as one line of JSON");
     nodes->footer("The benchmark creates its znodes under /viv-nodes and deletes them at the end, unless you "

@@ -264,14 +264,14 @@ void addUpOptions(CLI::App& command, EnsembleArguments& arguments) {
         ->check(CLI::Range(0, 98))
         ->capture_default_str();
     command.add_option("--client-port", arguments.lab.clientPort,
-                       "Client port of the first server; the others use the following ports. 0 picks free "
+                       "Client port of the first server; the others use consecutive ports. 0 picks free "
                        "ports. By default, an existing lab keeps its ports, and a new lab starts at 2181 (or "
                        "at 2281, 2381 and so on, if the ports are in use)");
     command.add_option("--quorum-port", arguments.lab.quorumPort,
-                       "Quorum port of the first server in a new lab; the others use the following ports. "
+                       "Quorum port of the first server in a new lab; the others use consecutive ports. "
                        "Default: 2888, if free");
     command.add_option("--election-port", arguments.lab.electionPort,
-                       "Election port of the first server in a new lab; the others use the following ports. "
+                       "Election port of the first server in a new lab; the others use consecutive ports. "
                        "Default: 3888, if free");
     command.add_option("--tick-time", arguments.lab.tickTimeMs, "The servers' tickTime, in milliseconds")
         ->check(CLI::Range(10, 60000))
@@ -362,7 +362,7 @@ void addReshaping(const Add& add, const std::shared_ptr<EnsembleArguments>& argu
             });
         })
         ->add_option("PORT", arguments->firstPort,
-                     "New client port of the first server; the others use the following ports")
+                     "New client port of the first server; the others use consecutive ports")
         ->required()
         ->check(CLI::Range(1, 65535));
 }

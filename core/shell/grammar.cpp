@@ -11,8 +11,8 @@ namespace {
 
 constexpr Spec kSpecs[] = {
     {Verb::AddWatch, "addWatch", "[-m mode] path",
-     "Add a persistent watch. The mode is PERSISTENT or PERSISTENT_RECURSIVE (the default).", "m=text", 1, 1,
-     true},
+     "Add a persistent watch. -m sets the mode: PERSISTENT or PERSISTENT_RECURSIVE (the default).", "m=text",
+     1, 1, true},
     {Verb::AddAuth, "addauth", "scheme auth",
      "Authenticate the session, for example: addauth digest user:password", "", 2, 2, false},
     {Verb::Close, "close", "", "Close the session.", "", 0, 0, false},

@@ -134,7 +134,7 @@ void Nemesis::cutOneWay() {
 void Nemesis::loseVotes() {
     const bool lossy = rng_.chance(0.5);
     tell(lossy ? "the network starts dropping 30% of election messages"
-               : "the network stops dropping election messages");
+               : "election messages are now delivered without loss");
     world_.network().setElectionLoss(lossy ? 0.3 : 0.0);
 }
 

@@ -222,21 +222,21 @@ void acknowledgeWhatIsRefused(RunOptions& options) {
 }
 
 constexpr Bug kBugs[] = {
-    {"LieAboutSyncs", "nothing acknowledged is lost", lieAboutSyncs},
-    {"BreakAPromise", "no server fails by itself", breakAPromise},
-    {"ChangeProposals", "all commit the same", changeProposals},
-    {"ChangeData", "equal zxids, equal trees", changeProposals},
-    {"CountOneVoter", "one leader an epoch", countOneVoter},
-    {"CountEveryVote", "a leader has a quorum", countEveryVote},
-    {"SpoilVotes", "peace brings calm", spoilVotes},
-    {"AnswerFromACache", "reads never go back", answerFromACache},
-    {"HoldWatchesBack", "a watch comes before the reply", holdWatchesBack},
-    {"LoseWatches", "a watch comes before the reply", loseWatches},
-    {"SwapRequests", "a session is served in order", swapRequests},
-    {"SwapAnswers", "a session is served in order", swapAnswers},
-    {"ForgetThatItIsEphemeral", "ephemerals live as long as their session", forgetThatItIsEphemeral},
-    {"SetPoorAcls", "nothing is refused without a reason", setPoorAcls},
-    {"AcknowledgeWhatIsRefused", "a server without a quorum writes nothing", acknowledgeWhatIsRefused},
+    {"LieAboutSyncs", "acknowledged writes are never lost", lieAboutSyncs},
+    {"BreakAPromise", "servers never fail on their own", breakAPromise},
+    {"ChangeProposals", "all servers commit the same transactions", changeProposals},
+    {"ChangeData", "servers at the same zxid have the same tree", changeProposals},
+    {"CountOneVoter", "one leader per epoch", countOneVoter},
+    {"CountEveryVote", "every leader has a quorum", countEveryVote},
+    {"SpoilVotes", "the ensemble recovers after faults", spoilVotes},
+    {"AnswerFromACache", "reads never go back in time", answerFromACache},
+    {"HoldWatchesBack", "watch events arrive before the changed data", holdWatchesBack},
+    {"LoseWatches", "watch events arrive before the changed data", loseWatches},
+    {"SwapRequests", "a session's requests are processed in order", swapRequests},
+    {"SwapAnswers", "a session's requests are processed in order", swapAnswers},
+    {"ForgetThatItIsEphemeral", "ephemeral znodes last as long as their session", forgetThatItIsEphemeral},
+    {"SetPoorAcls", "valid requests are not rejected", setPoorAcls},
+    {"AcknowledgeWhatIsRefused", "read-only servers never write", acknowledgeWhatIsRefused},
 };
 
 class Planted : public testing::TestWithParam<Bug> {};

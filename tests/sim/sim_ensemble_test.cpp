@@ -122,7 +122,7 @@ TEST(SimEnsemble, TheOlderElectionFindsALeaderToo) {
     EXPECT_EQ(theatre.in(ServerState::Leading), std::vector<Sid>{3});
     EXPECT_TRUE(theatre.serves(1));
     EXPECT_TRUE(std::any_of(theatre.events.begin(), theatre.events.end(), [](const std::string& event) {
-        return event.find("vote to 2: leader -") != std::string::npos;
+        return event.find("vote sent to server 2: leader -") != std::string::npos;
     })) << "it asks instead of telling";
 }
 
@@ -210,7 +210,7 @@ TEST(SimEnsemble, ALargerZxidBeatsALargerId) {
     Theatre theatre;
     theatre.runTo(10s);
     EXPECT_EQ(theatre.in(ServerState::Leading), std::vector<Sid>{3});
-    EXPECT_EQ(theatre.act(Verb::Advance, 1), "Server 1 runs. Stop it first.");
+    EXPECT_EQ(theatre.act(Verb::Advance, 1), "Server 1 is running. Stop it first.");
     theatre.all(Verb::Stop);
     EXPECT_EQ(theatre.act(Verb::Advance, 1), "");
     EXPECT_EQ(theatre.act(Verb::Advance, 1), "") << "twice: the same znode, written again";
@@ -244,7 +244,7 @@ TEST(SimEnsemble, AServerThatIsWipedStartsAsANewOne) {
     EXPECT_EQ(Visitor(theatre).create("/a"), true);
     theatre.runTo(20s);
     const Zxid before = theatre->view().servers[0].zxid;
-    EXPECT_EQ(theatre.act(Verb::Wipe, 1), "Server 1 runs. Stop it first.");
+    EXPECT_EQ(theatre.act(Verb::Wipe, 1), "Server 1 is running. Stop it first.");
     theatre.all(Verb::Stop);
     EXPECT_EQ(theatre.act(Verb::Wipe, 1), "");
     EXPECT_EQ(theatre->view().servers[0].zxid, Zxid());

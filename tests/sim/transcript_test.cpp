@@ -36,7 +36,7 @@ INSTANTIATE_TEST_SUITE_P(Ensemble, Transcript, testing::ValuesIn(zk::test::trans
 
 TEST(Script, WhatIsNoCommandIsSaidWithWhatToWrite) {
     Script script([](const trace::Event&) {});
-    EXPECT_NE(script.play("start all").error().message().find("begin with a line such as servers 3"),
+    EXPECT_NE(script.play("start all").error().message().find("must start with a line such as \"servers 3\""),
               std::string::npos);
     for (const char* command : {"servers", "servers 0", "servers 3 -1", "servers 1000", "servers three"})
         EXPECT_FALSE(script.play(command)) << command;

@@ -18,11 +18,11 @@ TEST(BenchReport, MedianAndSpread) {
 TEST(BenchReport, TextAndJson) {
     const BenchRound round{1000, 5000, 0, 1500us, 3ms, 10ms};
     EXPECT_EQ(roundText(1, round),
-              "round 1: 1000/s, 5000 operations, median 1.50 ms, 99 % 3.00 ms, longest 10.00 ms\n");
+              "Round 1: 1000 ops/s, 5000 operations; latency: median 1.50 ms, p99 3.00 ms, max 10.00 ms\n");
     BenchRound refused = round;
     refused.refused = 3;
-    EXPECT_TRUE(roundText(2, refused).ends_with(", 3 REFUSED\n"));
-    EXPECT_EQ(summaryText({round, round}), "median 1000/s, from 1000 to 1000 in 2 rounds\n");
+    EXPECT_TRUE(roundText(2, refused).ends_with("; FAILED operations: 3\n"));
+    EXPECT_EQ(summaryText({round, round}), "Throughput: median 1000 ops/s, min 1000, max 1000 (rounds: 2)\n");
     const auto json = roundsJson({round});
     EXPECT_EQ(json.at("median").as_double(), 1000);
     EXPECT_EQ(json.at("rounds").at(0).at("p99Ms").as_double(), 3);

@@ -25,7 +25,7 @@ TEST(Identities, APasswordThatIsLeftOutIsAskedFor) {
     EXPECT_EQ(authOf(parseIdentity("ip:10.0.0.1", answer)), "ip 10.0.0.1");
     EXPECT_EQ(asked, "");
     EXPECT_EQ(authOf(parseIdentity("digest:ops", answer)), "digest ops:sec:ret");
-    EXPECT_EQ(asked, "Password of ops: ");
+    EXPECT_EQ(asked, "Password for ops: ");
 }
 
 TEST(Identities, WithNobodyToAskAFileIsNamed) {

@@ -32,24 +32,24 @@ TEST_F(LessonCommand, ChecksAFile) {
     EXPECT_EQ(good.status, 0) << good.err;
     const Ran bad = runViv({"lesson", "check", write(kTwo + "end: 3 is LEADING\n")});
     EXPECT_EQ(bad.status, 1);
-    EXPECT_EQ(bad.err,
-              file + ":5: “3 is LEADING”: There is no server 3. The lesson has the servers 1 to 2.\n");
+    EXPECT_EQ(bad.err, file + ":5: “3 is LEADING”: Server 3 does not exist. The server IDs in this lesson "
+                              "range from 1 to 2.\n");
 }
 
 TEST_F(LessonCommand, PlaysALessonAndSaysWhatDidNotComeTrue) {
     const Ran good = runViv({"lesson", "run", "--times", "3", write(kTwo + "end: 2 is LEADING\n")});
     EXPECT_EQ(good.status, 0) << good.err;
-    EXPECT_EQ(good.out, "true 3 times of 3\n");
+    EXPECT_EQ(good.out, "3 of 3 runs passed\n");
     const Ran bad = runViv({"lesson", "run", write(kTwo + "end: 1 is LEADING\n")});
     EXPECT_EQ(bad.status, 1);
-    EXPECT_EQ(bad.err, "At the end this does not hold: 1 is LEADING.\n");
+    EXPECT_EQ(bad.err, "The final check of the lesson failed. Unmet conditions: 1 is LEADING.\n");
 }
 
 TEST_F(LessonCommand, PointsToTheListWhereANameIsWrong) {
     const Ran ran = runViv({"lesson", "run", "tree-together"});
     EXPECT_EQ(ran.status, 1);
-    EXPECT_EQ(ran.err,
-              "tree-together is neither a file nor one of the lessons that `viv lesson list` names.\n");
+    EXPECT_EQ(ran.err, "No file or built-in lesson is named \"tree-together\". To list the built-in lessons, "
+                       "run: viv lesson list\n");
 }
 
 TEST_F(LessonCommand, TellsProgramsInJson) {

@@ -4,12 +4,44 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/json/parse.hpp>
+#include <boost/json/value.hpp>
+#include <gtest/gtest.h>
 
+#include <fstream>
 #include <future>
+#include <sstream>
 
 namespace zk::viv {
 
 namespace process = zk::launch::process;
+
+namespace {
+
+void expectFieldsInPage(const boost::json::value& value, const std::string& page) {
+    if (const auto* const array = value.if_array()) {
+        for (const auto& element : *array)
+            expectFieldsInPage(element, page);
+    } else if (const auto* const object = value.if_object()) {
+        for (const auto& field : *object) {
+            const std::string name(field.key_c_str());
+            EXPECT_NE(page.find("`" + name + "`"), std::string::npos) << "json.md does not describe " << name;
+            expectFieldsInPage(field.value(), page);
+        }
+    }
+}
+
+} // namespace
+
+void expectDocumentedFields(const std::string& output) {
+    EXPECT_FALSE(output.empty());
+    const std::ifstream file(std::string(VIV_TESTS_DIR) + "/../resources/help/json.md");
+    std::ostringstream page;
+    page << file.rdbuf();
+    std::istringstream lines(output);
+    for (std::string line; std::getline(lines, line);)
+        expectFieldsInPage(boost::json::parse(line), page.str());
+}
 
 Ran runViv(const std::vector<std::string>& arguments, const std::string& input) {
     boost::asio::io_context context;

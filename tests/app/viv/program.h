@@ -13,6 +13,9 @@ struct Ran {
 // Runs viv with these arguments, `input` as its standard input, to its end.
 Ran runViv(const std::vector<std::string>& arguments, const std::string& input = {});
 
+// Expects one or more lines of JSON, and that the manual's json.md names each field in them, at any depth.
+void expectDocumentedFields(const std::string& output);
+
 // A port on 127.0.0.1 that nobody has at the moment.
 int freePort();
 

@@ -10,6 +10,17 @@
 #include <fstream>
 #include <unistd.h>
 
+#ifdef __linux__
+#include <net/if.h>
+#include <sched.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+
+#include <cstring>
+#include <iterator>
+#endif
+
 namespace zk::viv {
 
 namespace fs = std::filesystem;
@@ -46,7 +57,8 @@ TEST_F(Program, APropertyOfTheCommandLineIsAKeyOfTheFile) {
     const Ran ran = runViv({"server", "check", "-Dzookeeper.snapCount=none", "-Djute.maxbuffer=5", config()});
     EXPECT_EQ(ran.status, 0);
     EXPECT_NE(ran.out.find("jute.maxbuffer=5\n"), std::string::npos) << ran.out;
-    EXPECT_NE(ran.err.find("-D: zookeeper.snapCount=none is not possible"), std::string::npos) << ran.err;
+    EXPECT_NE(ran.err.find("-D: zookeeper.snapCount=none: the value must be an integer"), std::string::npos)
+        << ran.err;
 }
 
 // A background server for as long as the test runs.
@@ -166,6 +178,25 @@ TEST_F(RunningServer, JsonIsOneLineEach) {
     EXPECT_EQ(boost::json::parse(missing.out).at("error").as_string(), "NoNode");
 }
 
+TEST_F(RunningServer, TheManualDescribesEveryJsonField) {
+    const Ran script = shell({"--json"}, "help ls\nversion\nprintwatches\naddauth digest ann:secret\nwhoami\n"
+                                         "create /a x\ncreate -e /a/b\naddWatch /a\nset -b /a /w==\nget /a\n"
+                                         "ls /a\nls -R /a\ngetAcl /a\nsetAcl -R /a world:anyone:cdrwa\n"
+                                         "removewatches /a\nsync /a\ngetEphemerals\ngetAllChildrenNumber /a\n"
+                                         "config\nsetquota -n 5 /a\nlistquota /a\ndelquota /a\ndeleteall /a\n"
+                                         "history\nclose\nconnect\n");
+    EXPECT_EQ(script.status, 0) << script.out;
+    expectDocumentedFields(script.out);
+    expectDocumentedFields(shell({"--json", "get", "/none"}).out);
+    expectDocumentedFields(runViv({"server", "list", "--json"}).out);
+    const std::string server = "127.0.0.1:" + std::to_string(port);
+    expectDocumentedFields(runViv({"bench", "nodes", "--server", server, "--count", "10", "--json"}).out);
+    const fs::path lesson = folder / "lesson.yaml";
+    std::ofstream(lesson)
+        << "title: One\nservers: 3\nsteps:\n- {title: Start, do: start all, until: all serve}\n";
+    expectDocumentedFields(runViv({"lesson", "run", "--json", lesson.string()}).out);
+}
+
 TEST_F(RunningServer, AScriptComesFromStandardInput) {
     const Ran ran = shell({}, "create /s one\nget -w /s\nset /s two\nget /s\nquit\nget /none\n");
     EXPECT_EQ(ran.status, 0) << ran.err;
@@ -190,6 +221,7 @@ TEST_F(RunningServer, BenchMeasuresIt) {
                     "--rounds", "2", "--keys", "10", "--sessions", "2", "--json"});
         ASSERT_EQ(ran.status, 0) << ran.err;
         const auto value = boost::json::parse(ran.out);
+        expectDocumentedFields(ran.out);
         EXPECT_EQ(value.at("rounds").as_array().size(), 2u);
         EXPECT_GT(value.at("median").as_double(), 0);
         EXPECT_EQ(value.at("rounds").at(0).at("refused").as_int64(), 0);
@@ -198,11 +230,13 @@ TEST_F(RunningServer, BenchMeasuresIt) {
     const Ran outage = runViv({"bench", "outage", "--server", server, "--seconds", "2", "--json"});
     ASSERT_EQ(outage.status, 0) << outage.err;
     EXPECT_GT(boost::json::parse(outage.out).at("writes").as_int64(), 0);
+    expectDocumentedFields(outage.out);
 }
 
 TEST_F(Program, AnOutageIsTakenApartOnServersOfItsOwn) {
     const Ran ran = runViv({"bench", "outage", "--steps", "--seconds", "2", "--json"});
     ASSERT_EQ(ran.status, 0) << ran.err;
+    expectDocumentedFields(ran.out);
     const auto told = boost::json::parse(ran.out);
     double last = 0;
     for (const char* const step :
@@ -228,10 +262,10 @@ TEST_F(Program, ACommandThatDoesNotExistIsNamed) {
         EXPECT_EQ(ran.status, 2);
         return ran.err;
     };
-    EXPECT_EQ(fault({"shel", "ls", "/"}), "viv has no command shel. viv --help lists them.\n");
+    EXPECT_EQ(fault({"shel", "ls", "/"}), "viv: unknown command shel. Run viv --help for usage.\n");
     EXPECT_EQ(fault({"server", "strat", "zoo.cfg"}),
-              "viv server has no command strat. viv server --help lists them.\n");
-    EXPECT_EQ(fault({"--bogus"}), "viv has no option --bogus. viv --help lists them.\n");
+              "viv server: unknown command strat. Run viv server --help for usage.\n");
+    EXPECT_EQ(fault({"--bogus"}), "viv: unknown option --bogus. Run viv --help for usage.\n");
     EXPECT_EQ(fault({"server"}), "A subcommand is required\nRun with --help for more information.\n");
     EXPECT_NE(fault({"ensemble", "kill"}).find("SID is required"), std::string::npos);
 }
@@ -243,17 +277,19 @@ TEST_F(Program, LabsAreWorkedWithByName) {
         words.insert(words.begin(), "ensemble");
         return runViv(words);
     };
-    EXPECT_NE(ask({"list"}).out.find("No lab"), std::string::npos);
+    EXPECT_NE(ask({"list"}).out.find("no saved labs"), std::string::npos);
     const Ran up = ask({"up", "--name", "demo 1", "--servers", "1", "--client-port", "0", "--detach"});
     ASSERT_EQ(up.status, 0) << up.err;
     EXPECT_TRUE(fs::exists(folder / "vivarium/labs/demo 1/server1/zoo.cfg"));
     const Ran listed = ask({"list"});
-    EXPECT_TRUE(listed.out.starts_with("demo 1  1 server, clients at ")) << listed.out;
-    EXPECT_NE(listed.out.find("open in process"), std::string::npos) << listed.out;
+    EXPECT_TRUE(listed.out.starts_with("demo 1  1 server, client ports ")) << listed.out;
+    EXPECT_NE(listed.out.find("in use by process"), std::string::npos) << listed.out;
     EXPECT_EQ(ask({"status", "--name", "demo 1"}).status, 0);
     EXPECT_EQ(ask({"status"}).status, 1) << "the first one is another";
     EXPECT_EQ(ask({"down", "--name", "demo 1"}).status, 0);
-    const auto closed = boost::json::parse(ask({"list", "--json"}).out);
+    const std::string labs = ask({"list", "--json"}).out;
+    expectDocumentedFields(labs);
+    const auto closed = boost::json::parse(labs);
     ASSERT_EQ(closed.as_array().size(), 1U);
     EXPECT_EQ(closed.at(0).at("name").as_string(), "demo 1");
     EXPECT_EQ(closed.at(0).at("process").as_int64(), 0);
@@ -274,6 +310,7 @@ TEST_F(Program, AnEnsembleInTheBackgroundIsWorkedWithFromOutside) {
     EXPECT_EQ(ask({"status"}).status, 1);
     const Ran up = ask({"up", "--detach", "--client-port", "0", "--json", "--tick-time", "200"});
     ASSERT_EQ(up.status, 0) << up.err;
+    expectDocumentedFields(up.out);
     const auto view = boost::json::parse(up.out);
     ASSERT_EQ(view.at("servers").as_array().size(), 3u);
     for (const auto& server : view.at("servers").as_array())
@@ -289,9 +326,9 @@ TEST_F(Program, AnEnsembleInTheBackgroundIsWorkedWithFromOutside) {
     EXPECT_EQ(ask({"restart", "1"}).status, 0);
     EXPECT_EQ(runViv({"shell", "-server", servers, "set", "/a", "y"}).status, 0);
     EXPECT_EQ(ask({"cut", "1", "2"}).status, 0);
-    EXPECT_NE(ask({"status"}).out.find("hears nothing of server 1"), std::string::npos);
+    EXPECT_NE(ask({"status"}).out.find("messages from server 1 are blocked"), std::string::npos);
     EXPECT_EQ(ask({"heal", "1", "2"}).status, 0);
-    EXPECT_EQ(ask({"status"}).out.find("hears nothing"), std::string::npos);
+    EXPECT_EQ(ask({"status"}).out.find("are blocked"), std::string::npos);
     const Ran noLink = ask({"cut", "1", "7"});
     EXPECT_EQ(noLink.status, 1);
     EXPECT_NE(noLink.err.find("no link from server 1 to server 7"), std::string::npos) << noLink.err;
@@ -304,7 +341,8 @@ TEST_F(Program, AnEnsembleInTheBackgroundIsWorkedWithFromOutside) {
     EXPECT_EQ(ask({"status"}).status, 1);
     const Ran again = ask({"up", "--detach", "--servers", "5"});
     EXPECT_EQ(again.status, 0) << again.err;
-    EXPECT_NE(again.err.find("keeps its 3 servers"), std::string::npos) << again.err;
+    EXPECT_NE(again.err.find("keeps its size (voting servers: 3, observers: 0)"), std::string::npos)
+        << again.err;
     EXPECT_EQ(ask({"down"}).status, 0);
 }
 
@@ -333,6 +371,56 @@ TEST_F(Program, ALabGrowsShrinksAndMovesWhetherItRunsOrNot) {
         EXPECT_EQ(ask({"down"}).status, hosted ? 0 : 1);
     }
 }
+
+#ifdef __linux__
+namespace {
+
+// Moves this process into a new network namespace with only a loopback interface. Returns false if the system
+// does not allow that.
+bool enterPrivateNetwork() {
+    if (::unshare(CLONE_NEWNET) != 0 && ::unshare(CLONE_NEWUSER | CLONE_NEWNET) != 0) return false;
+    ifreq request{};
+    std::memcpy(request.ifr_name, "lo", sizeof "lo");
+    request.ifr_flags = IFF_UP | IFF_RUNNING;
+    const int control = ::socket(AF_INET, SOCK_DGRAM, 0);
+    const bool isUp = ::ioctl(control, SIOCSIFFLAGS, &request) == 0;
+    ::close(control);
+    return isUp;
+}
+
+} // namespace
+
+// The labs run in a private network, so the test neither needs nor occupies this machine's port 2181.
+TEST_F(Program, ANewLabReportsThatTheDefaultPortsAreInUse) {
+    const pid_t child = ::fork();
+    ASSERT_GE(child, 0);
+    if (child == 0) {
+        if (!enterPrivateNetwork()) ::_exit(1);
+        for (const char* name : {"first", "second"}) {
+            const std::string lab = (folder / name).string();
+            const Ran up = runViv({"ensemble", "up", "--dir", lab, "--servers", "1", "--detach", "--json"});
+            std::ofstream(lab + ".out") << up.out;
+            std::ofstream(lab + ".err") << up.err;
+        }
+        for (const char* name : {"first", "second"})
+            runViv({"ensemble", "down", "--dir", (folder / name).string()});
+        ::_exit(0);
+    }
+    int status = 0;
+    ASSERT_EQ(::waitpid(child, &status, 0), child);
+    ASSERT_TRUE(WIFEXITED(status));
+    if (WEXITSTATUS(status) != 0) GTEST_SKIP() << "This system does not allow a private network.";
+    const auto printed = [this](const char* name) {
+        std::ifstream file(folder / name);
+        return std::string(std::istreambuf_iterator<char>(file), {});
+    };
+    EXPECT_EQ(printed("first.err"), "");
+    EXPECT_EQ(printed("second.err"),
+              "The default client ports, starting at 2181, are in use, so this lab uses "
+              "127.0.0.1:2281 instead. Use --client-port to choose the ports.\n");
+    EXPECT_EQ(boost::json::parse(printed("second.out")).at("connectString").as_string(), "127.0.0.1:2281");
+}
+#endif
 
 TEST_F(RunningServer, AnEnsembleOfWhichNoServerStartsEnds) {
     const Ran up = runViv({"ensemble", "up", "--dir", (folder / "lab").string(), "--servers", "1",

@@ -180,7 +180,7 @@ TEST_F(ServerCommands, TheShellDoesNotConnectInPlainTextIfTlsWasRequested) {
     };
     const Ran misspelt =
         create("-client-configuration", write("c.properties", "zookeeper.client.secur=true\n"));
-    EXPECT_TRUE(has(misspelt.err, "write zookeeper.client.secure")) << misspelt.err;
+    EXPECT_TRUE(has(misspelt.err, "did you mean zookeeper.client.secure?")) << misspelt.err;
     const Ran directory = create("-client-configuration", folder.string());
     EXPECT_TRUE(has(directory.err, "--client-configuration: ")) << directory.err;
     const Ran missing = create("--trust", data("none.pem"));
@@ -190,7 +190,7 @@ TEST_F(ServerCommands, TheShellDoesNotConnectInPlainTextIfTlsWasRequested) {
 }
 
 TEST_F(ServerCommands, ListTellsWhoRunsAndForgetsWhoCrashed) {
-    EXPECT_TRUE(has(runViv({"server", "list"}).out, "No server")) << "none yet";
+    EXPECT_TRUE(has(runViv({"server", "list"}).out, "None of your Vivarium servers")) << "none yet";
     const std::string file = alone("a");
     ASSERT_EQ(start(file).status, 0);
     const int first = port;
@@ -225,13 +225,13 @@ TEST_F(ServerCommands, StatusSaysWhoIsMissingAndFindsThePortInTheServerLine) {
     EXPECT_EQ(looking.status, 1) << "as zkServer.sh";
     EXPECT_EQ(looking.out, "Client port found: " + std::to_string(ports[6]) +
                                ". Client address: 127.0.0.1. Client SSL: false.\nMode: looking\n");
-    EXPECT_EQ(looking.err, "No leader yet: 1 of 3 servers is there, 2 are needed. Not there: server 2 "
+    EXPECT_EQ(looking.err, "No leader yet: 1 of 3 voting servers reachable, quorum 2. Unreachable: server 2 "
                            "(127.0.0.1), server 3 (127.0.0.1).\n");
     const Ran shell = runViv({"shell", "-server", "127.0.0.1:" + std::to_string(ports[6]), "ls", "/"});
     EXPECT_EQ(shell.status, 3);
-    EXPECT_EQ(shell.err,
-              "Not connected to 127.0.0.1:" + std::to_string(ports[6]) +
-                  ": the server runs, but its ensemble has no leader. Start more of its servers\n");
+    EXPECT_EQ(shell.err, "Not connected to 127.0.0.1:" + std::to_string(ports[6]) +
+                             ". Last error: the server is running, but its ensemble has no leader. Start "
+                             "more servers to reach a quorum\n");
     ASSERT_EQ(start(member(2)).status, 0);
     Ran serving;
     for (int tries = 0; tries < 10000 && serving.status != 0; ++tries)
@@ -246,8 +246,9 @@ TEST_F(ServerCommands, StatusSaysWhoIsMissingAndFindsThePortInTheServerLine) {
 TEST_F(ServerCommands, AnAddressThatIsNotOfThisMachineIsTheMyidsFault) {
     const Ran elsewhere = runViv({"server", "start", member(1, "192.0.2.1")});
     EXPECT_EQ(elsewhere.status, 1);
-    EXPECT_TRUE(has(elsewhere.err, "Server 1 is 192.0.2.1, which is not this machine. Is the number in " +
-                                       data("1") + "/myid right?"))
+    EXPECT_TRUE(has(elsewhere.err, "Server 1 is configured with the address 192.0.2.1, which does not belong "
+                                   "to this machine. Check the server ID in " +
+                                       data("1") + "/myid."))
         << elsewhere.err;
     const Ran unknown = runViv({"server", "start", member(1, "none.invalid", "electionPortBindRetry=1\n")});
     EXPECT_EQ(unknown.status, 1);
@@ -266,7 +267,7 @@ TEST_F(ServerCommands, ADataDirIsForOneServerOnly) {
         EXPECT_EQ(second.status, 1) << how;
         const std::string said = second.err + second.out;
         EXPECT_TRUE(has(said, data("a") + " is in use by process ")) << said;
-        EXPECT_TRUE(has(said, "Each server needs a dataDir of its own")) << said;
+        EXPECT_TRUE(has(said, "Each server needs its own dataDir")) << said;
     }
     EXPECT_TRUE(has(runViv({"server", "start", file}).err, "already running as process"));
 }
@@ -306,10 +307,10 @@ TEST(ShellTells, WhichOtherProgramHasThePort) {
         EXPECT_EQ(ran.status, 3);
         return ran.err;
     };
-    EXPECT_TRUE(has(said("HTTP/1.1 400 Bad Request\r\n\r\n"), "HTTP, not ZooKeeper, answers there"));
-    EXPECT_TRUE(has(said("220 mail.example.org ESMTP\r\n"), "what answers there is not ZooKeeper"));
+    EXPECT_TRUE(has(said("HTTP/1.1 400 Bad Request\r\n\r\n"), "belongs to an HTTP server"));
+    EXPECT_TRUE(has(said("220 mail.example.org ESMTP\r\n"), "belongs to another service"));
     const std::string silent = said("");
-    EXPECT_TRUE(has(silent, "takes the connection and says nothing")) << silent;
+    EXPECT_TRUE(has(silent, "accepted the connection but did not respond")) << silent;
 }
 
 TEST_F(ServerCommands, AChrootThatIsMissingIsNamed) {
@@ -317,11 +318,11 @@ TEST_F(ServerCommands, AChrootThatIsMissingIsNamed) {
     const std::string server = "127.0.0.1:" + std::to_string(port);
     const Ran missing = runViv({"shell", "-server", server + "/kafka", "ls", "/"});
     EXPECT_EQ(missing.status, 1);
-    EXPECT_EQ(missing.err,
-              "The chroot /kafka does not exist on this ensemble. Create it without the chroot: connect " +
-                  server + ", then create /kafka\n");
+    EXPECT_EQ(missing.err, "The chroot /kafka does not exist on this ensemble. To create it, connect without "
+                           "the chroot (\"connect " +
+                               server + "\") and run \"create /kafka\".\n");
     const Ran twice = runViv({"shell", "-server", server + "/ch," + server + "/ch", "ls", "/"});
-    EXPECT_TRUE(has(twice.err, "Write a chroot once, behind the last host")) << twice.err;
+    EXPECT_TRUE(has(twice.err, "Specify the chroot only once, after the last host")) << twice.err;
     EXPECT_EQ(runViv({"shell", "-server", server, "create", "/kafka"}).status, 0);
     EXPECT_EQ(runViv({"shell", "-server", server + "/kafka", "get", "/none"}).err,
               "Node does not exist: /none\n");

@@ -114,7 +114,7 @@ TEST(ShellLoop, IdentitiesStayWithTheirServers) {
     EXPECT_EQ(dialer.dialled[2].identities.size(), 1u);
     EXPECT_TRUE(dialer.dialled[3].identities.empty());
     EXPECT_TRUE(dialer.dialled[4].identities.empty()) << "forgotten is forgotten";
-    EXPECT_NE(out.str().find("identities of the previous session are not sent"), std::string::npos);
+    EXPECT_NE(out.str().find("credentials of the previous session are not sent"), std::string::npos);
 }
 
 TEST(ShellLoop, ATerminalIsNotCommandedByAValue) {
@@ -145,7 +145,7 @@ TEST(ShellLoop, ThePromptTellsServerStateAndNumber) {
 TEST(ShellLoop, WithoutAServerACommandGivesUpAndSaysWhy) {
     Room room(false);
     EXPECT_EQ(room.loop->runWords({"ls", "/"}), shell::kStatusNoConnection);
-    EXPECT_EQ(room.err.str(), "Not connected to one:2181,two:2182: connection refused\n");
+    EXPECT_EQ(room.err.str(), "Not connected to one:2181,two:2182. Last error: connection refused\n");
     Room json(false, true);
     EXPECT_EQ(json.loop->runWords({"ls", "/"}), shell::kStatusNoConnection);
     EXPECT_TRUE(json.out.str().starts_with("{\"error\":\"NotConnected\""));

@@ -59,7 +59,7 @@ TEST_P(Foreground, AServerStopsCleanly) {
     const fs::path file = folder / "zoo.cfg";
     std::ofstream(file) << "dataDir=" << (folder / "data").string()
                         << "\nclientPort=0\nclientPortAddress=127.0.0.1\n";
-    const Ran ran = signalAt({"server", "run", file.string()}, "takes clients on port");
+    const Ran ran = signalAt({"server", "run", file.string()}, "is listening for clients on port");
     EXPECT_EQ(ran.status, 0);
     EXPECT_NE(ran.out.find("Stopped"), std::string::npos) << ran.out;
 }
@@ -105,7 +105,7 @@ TEST_P(Foreground, ALabIsRecordedWhileItElectsAnotherLeader) {
             second = leader();
     });
     EXPECT_EQ(ran.status, 0);
-    EXPECT_NE(ran.out.find("events written to " + file), std::string::npos) << ran.out;
+    EXPECT_NE(ran.out.find("Saved the recording to " + file), std::string::npos) << ran.out;
     const auto recorded = recording::open(file);
     ASSERT_TRUE(recorded) << recorded.error().message();
     EXPECT_EQ(recorded->servers.at(std::size_t(first - 1)).state, trace::ServerState::Leading);

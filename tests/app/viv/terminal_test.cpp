@@ -116,12 +116,12 @@ TEST(Terminal, APasswordIsAskedForAndNotShown) {
                                           "--auth", "digest:ops"},
                          environment, process::std_in<end, process::std_out> end,
                          process::std_err > process::null);
-    EXPECT_TRUE(showsUntil(terminal, "Password of ops: ").ends_with("Password of ops: "));
+    EXPECT_TRUE(showsUntil(terminal, "Password for ops: ").ends_with("Password for ops: "));
     const auto type = [terminal](const std::string& text) {
         EXPECT_EQ(::write(terminal, text.data(), text.size()), ssize_t(text.size()));
     };
     type("s3cret\n");
-    const std::string after = showsUntil(terminal, "lists the commands");
+    const std::string after = showsUntil(terminal, "to list the commands");
     EXPECT_NE(after.find("Connecting to"), std::string::npos) << after;
     EXPECT_EQ(after.find("s3cret"), std::string::npos) << after;
     type("quit\n");

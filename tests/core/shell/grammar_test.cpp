@@ -122,12 +122,13 @@ TEST(ShellGrammar, FormsOfOldAreAnsweredWithTheNewOnes) {
         const std::string said = answer(std::move(words));
         EXPECT_TRUE(said.starts_with(text)) << said;
     };
-    begins({"ls", "/", "watch"}, "Since ZooKeeper 3.5 it is ls -w /\n");
-    begins({"get", "/a", "true"}, "Since ZooKeeper 3.5 it is get -w /a\n");
-    begins({"delete", "/a", "3"}, "Since ZooKeeper 3.5 it is delete -v version path");
+    begins({"ls", "/", "watch"}, "Since ZooKeeper 3.5, the syntax is: ls -w /\n");
+    begins({"get", "/a", "true"}, "Since ZooKeeper 3.5, the syntax is: get -w /a\n");
+    begins({"delete", "/a", "3"}, "Since ZooKeeper 3.5, the syntax is: delete -v version path");
     begins({"set", "/a", "secret", "secret"}, "set ");
-    EXPECT_EQ(answer({"ls2", "/"}), "Command not found: ls2. Since ZooKeeper 3.5 it is ls -s");
-    EXPECT_EQ(answer({"rmr", "/"}), "Command not found: rmr. Since ZooKeeper 3.5 it is deleteall");
+    EXPECT_EQ(answer({"ls2", "/"}), "Command not found: ls2. Since ZooKeeper 3.5, use \"ls -s\" instead.");
+    EXPECT_EQ(answer({"rmr", "/"}),
+              "Command not found: rmr. Since ZooKeeper 3.5, use \"deleteall\" instead.");
 }
 
 } // namespace zk::shell

@@ -13,8 +13,9 @@ TEST(ShellHelp, TheReferenceListsEveryCommandAsHelpDoes) {
     std::stringstream text;
     text << file.rdbuf();
     const std::string whole = text.str();
-    const std::string reference = whole.substr(0, whole.find("\n## ")); // the commands' table
-    ASSERT_FALSE(reference.empty());
+    const std::size_t section = whole.find("\n## Commands\n");
+    ASSERT_NE(section, std::string::npos);
+    const std::string reference = whole.substr(section, whole.find("\n## ", section + 1) - section);
     std::size_t last = 0;
     for (const Spec& spec : specs()) {
         std::string usage = usageLine(spec);
@@ -22,7 +23,7 @@ TEST(ShellHelp, TheReferenceListsEveryCommandAsHelpDoes) {
             usage.insert(at, "\\"); // within a table
         const std::size_t found = reference.find("| `" + usage + "` | " + std::string(spec.summary) + " |");
         EXPECT_NE(found, std::string::npos) << spec.name;
-        EXPECT_GT(found, last) << spec.name << " stands in another order";
+        EXPECT_GT(found, last) << spec.name << " is out of order";
         last = found;
         // Each of its options has a word of its own.
         for (const Option& option : optionsOf(spec))
@@ -32,7 +33,7 @@ TEST(ShellHelp, TheReferenceListsEveryCommandAsHelpDoes) {
     std::size_t rows = 0;
     for (std::size_t at = 0; (at = reference.find("\n| `", at)) != std::string::npos; ++at)
         ++rows;
-    EXPECT_EQ(rows, specs().size()) << "a row for nothing";
+    EXPECT_EQ(rows, specs().size()) << "the table lists a command that does not exist";
 }
 
 } // namespace zk::shell

@@ -169,7 +169,7 @@ TEST(ShellRun, WhatIsGivenUpStopsAndSaysHowFarItGot) {
     bench.stopped = [&] { return deletions() >= 3; };
     const Outcome outcome = bench.run({"deleteall", "-b", "1", "/a"});
     EXPECT_EQ(outcome.status, kStatusFailed);
-    EXPECT_EQ(outcome.err, "Stopped: 3 znodes had been deleted\n");
+    EXPECT_EQ(outcome.err, "Stopped: 3 znodes were deleted\n");
     EXPECT_EQ(bench.client.childrenOf("/a").size(), 7U);
     bench.stopped = [] { return true; };
     EXPECT_TRUE(bench.run({"ls", "-R", "/a"}).err.starts_with("Stopped: "));
