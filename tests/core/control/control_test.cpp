@@ -86,8 +86,8 @@ TEST(Control, ALostLinkIsMadeAnewAndTheLabIsNotSaidToHaveEnded) {
     EXPECT_EQ(lab.view().servers.front().problem, "");
     host.end();
     EXPECT_TRUE(eventually([&] { return lab.view().servers.front().state == ServerState::Stopped; }));
-    EXPECT_NE(lab.view().servers.front().problem.english().find("has ended"), std::string::npos);
-    EXPECT_NE(one(lab, Verb::Start, 1).find("has ended"), std::string::npos);
+    EXPECT_NE(lab.view().servers.front().problem.english().find("has exited"), std::string::npos);
+    EXPECT_NE(one(lab, Verb::Start, 1).find("has exited"), std::string::npos);
 }
 
 std::string framed(const auto& record) {

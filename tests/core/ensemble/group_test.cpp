@@ -144,12 +144,14 @@ TEST(Group, AdvancesOnlyAServerWhoseNextZxidNobodyElseUses) {
                follows = ServerState::Following;
     EXPECT_EQ(advance({down, crashed}, {Zxid(1, 5), Zxid(1, 5)}), "advanced");
     EXPECT_EQ(advance({down, crashed}, {Zxid(1, 5), Zxid(1, 6)}),
-              "Server 2 has got further than server 1, whose next zxid is taken");
+              "Server 2 has a higher zxid than server 1, so the next zxid of server 1 is already in use");
     EXPECT_EQ(advance({crashed, follows}, {Zxid(1, 5), Zxid(1, 5)}), "advanced") << "it has led them";
-    EXPECT_EQ(advance({down, leads}, {Zxid(1, 5), Zxid(1, 5)}),
-              "Server 2 may still write what comes next in the epoch of server 1's log");
-    EXPECT_EQ(advance({down, ServerState::Paused}, {Zxid(1, 5), Zxid(1, 4)}),
-              "Server 2 may still write what comes next in the epoch of server 1's log");
+    EXPECT_EQ(
+        advance({down, leads}, {Zxid(1, 5), Zxid(1, 5)}),
+        "Cannot add a transaction to the log of server 1, because server 2 may still use the same zxid");
+    EXPECT_EQ(
+        advance({down, ServerState::Paused}, {Zxid(1, 5), Zxid(1, 4)}),
+        "Cannot add a transaction to the log of server 1, because server 2 may still use the same zxid");
     EXPECT_EQ(advance({leads, follows}, {Zxid(1, 5), Zxid(1, 5)}), "advanced")
         << "which is the member's to refuse";
 }

@@ -232,7 +232,7 @@ class FullDisk : public GatedDisk {
     Result<std::unique_ptr<storage::File>> create(const std::string& path) override {
         if (left-- == 0)
             return Error{storage::Errc::Io,
-                         Core::tr("cannot create %1: No space left on device; make room on the disk", path)};
+                         Core::tr("cannot create %1: No space left on device; free some disk space", path)};
         return GatedDisk::create(path);
     }
     int left;
@@ -244,7 +244,7 @@ TEST_F(SavedLabsTest, ACopyThatDoesNotFitLeavesNothing) {
     const auto before = filesIn(home);
     for (const int files : {0, 2}) {
         const SavedLabs full(portIsFree, home, std::make_unique<FullDisk>(files));
-        EXPECT_NE(sentence(full.clone("a", named("b"))).find("ake room on"), std::string::npos);
+        EXPECT_NE(sentence(full.clone("a", named("b"))).find("ree some"), std::string::npos);
         EXPECT_EQ(filesIn(home), before);
     }
 }

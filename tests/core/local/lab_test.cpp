@@ -110,7 +110,7 @@ TEST(Lab, WipesAndAdvancesServersThatAreDown) {
         ASSERT_TRUE(isUp(*lab->ensemble, 2));
         BlockingSession session(clientOf(*lab->ensemble));
         ASSERT_TRUE(createSoon(session, "/kept", "yes"));
-        EXPECT_EQ(one(*lab->ensemble, Verb::Wipe, 1), "Server 1 runs. Stop it first.");
+        EXPECT_EQ(one(*lab->ensemble, Verb::Wipe, 1), "Server 1 is running. Stop it first.");
     }
     const auto lab = openLab(options(directory));
     ensemble::Ensemble& ensemble = *lab->ensemble;

@@ -88,7 +88,7 @@ TEST(Links, AreNoneToOlderPrograms) {
     appendFrame(asked, ControlRequest{1, 1000, 0, 0, false}); // A request from a future version.
     newer.send(asked);
     EXPECT_TRUE(newer.waitFor([](const std::string& in) {
-        return in.find("the programs are of different versions") != std::string::npos;
+        return in.find("a different version of Vivarium") != std::string::npos;
     }));
 }
 

@@ -77,7 +77,7 @@ TEST_F(PeerPorts, GarbageOnTheElectionPortIsClosedWithAReason) {
         raw.send(garbage);
         EXPECT_TRUE(raw.closed());
     }
-    EXPECT_TRUE(record.says<trace::Log>("election port: closed 127.0.0.1:")) << record.text();
+    EXPECT_TRUE(record.says<trace::Log>("closed the election connection from 127.0.0.1:")) << record.text();
     servesOn();
 }
 
@@ -85,7 +85,7 @@ TEST_F(PeerPorts, HalfAHandshakeTimesOut) {
     Raw raw(leader().electionPort);
     raw.send(handshake(9).substr(0, 11));
     EXPECT_TRUE(raw.closed()); // after syncLimit ticks
-    EXPECT_TRUE(record.says<trace::Log>("did not say who it is in time"));
+    EXPECT_TRUE(record.says<trace::Log>("timed out waiting for the peer's server ID"));
     servesOn();
 }
 
@@ -97,9 +97,11 @@ TEST_F(PeerPorts, WhoOnlyLooksWhetherTheServerIsThereIsNoTrouble) {
     Raw raw(leader().electionPort); // is taken after the first
     raw.send(std::string(64, '\xff'));
     EXPECT_TRUE(raw.closed());
-    ASSERT_TRUE(record.says<trace::Log>("election port: closed")) << record.text();
+    ASSERT_TRUE(record.says<trace::Log>("closed the election connection from")) << record.text();
     const std::string text = record.text();
-    EXPECT_EQ(text.find("election port: closed"), text.rfind("election port: closed")) << text;
+    EXPECT_EQ(text.find("closed the election connection from"),
+              text.rfind("closed the election connection from"))
+        << text;
 }
 
 TEST_F(PeerPorts, AMessageTooLongClosesTheElectionConnection) {
@@ -109,7 +111,7 @@ TEST_F(PeerPorts, AMessageTooLongClosesTheElectionConnection) {
         raw.send(handshake(9) + length + std::string(100, 'x'));
         EXPECT_TRUE(raw.closed());
     }
-    EXPECT_TRUE(record.says<trace::Log>("server 9 sent a message of 524289 bytes"));
+    EXPECT_TRUE(record.says<trace::Log>("to server 9: invalid message length 524289"));
     servesOn();
 }
 
@@ -184,7 +186,7 @@ TEST_F(PeerPorts, ManyConnectionsThatSayNothingDoNotKeepOthersOut) {
     // Those beyond the bound go at once, the others in time; then there is room again.
     for (Raw& one : silent)
         EXPECT_TRUE(one.closed());
-    EXPECT_TRUE(record.says<trace::Log>("too many connections"));
+    EXPECT_TRUE(record.says<trace::Log>("too many handshakes"));
     Sid follower = -1;
     for (const auto& server : lab->view().servers)
         if (server.state == ServerState::Following) follower = server.sid;
@@ -223,7 +225,7 @@ TEST(ElectionPort, WhoCallsWhileOurCallIsAboutToFailIsCalledAgain) {
     Record record;
     Host host{2, record};
     ASSERT_EQ(outcome([&](auto done) { host.start(config, done); }), "");
-    ASSERT_TRUE(record.says<trace::Log>("server 3: cannot connect")) << record.text();
+    ASSERT_TRUE(record.says<trace::Log>("election port of server 3: cannot connect")) << record.text();
 
     waiting.clear();
     full.value().reset();
@@ -241,7 +243,7 @@ TEST(ElectionPort, AServerThatWasRemovedIsCalledWhereItSaysThatItIs) {
     Record record;
     Host host{2, record};
     ASSERT_EQ(outcome([&](auto done) { host.start(config, done); }), "");
-    ASSERT_TRUE(record.says<trace::Log>("server 1: cannot connect")) << record.text();
+    ASSERT_TRUE(record.says<trace::Log>("election port of server 1: cannot connect")) << record.text();
 
     config::Members left;
     left.servers = config.servers;

@@ -210,7 +210,7 @@ TEST(SocketOptions, CnxTimeoutEndsAnAttemptThatNobodyAnswers) {
     config.self = 1;
     config.cnxTimeout = 200ms; // Apache's and ours without the key: five seconds
     EXPECT_EQ(outcome([&](auto done) { host.start(config, std::move(done)); }), "");
-    EXPECT_TRUE(record.says<trace::Log>("no answer in time", 3s)) << record.text();
+    EXPECT_TRUE(record.says<trace::Log>("timed out waiting for a response", 3s)) << record.text();
     for (const int one : waiting)
         ::close(one);
 }

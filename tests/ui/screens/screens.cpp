@@ -72,9 +72,9 @@ void tree(Tour& tour) {
     for (const int column : {int(TreeModel::Children), int(TreeModel::Size), int(TreeModel::Modified)})
         tour.tree().toggleColumn(column);
     model.clearMarks();
-    tour.tree().findChild<TreeBar*>()->ask("/",
-                                           NodeTree::tr("Deleting what was moved: %1 of %2.").arg(3).arg(7),
-                                           NodeTree::tr("Refresh"), {}, NodeTree::tr("Not now"), {});
+    tour.tree().findChild<TreeBar*>()->ask(
+        "/", NodeTree::tr("Deleting the source znodes: %1 of %2.").arg(3).arg(7), NodeTree::tr("Refresh"), {},
+        NodeTree::tr("Not now"), {});
     tour.look("tree-question", tour.tree());
     tour.tree().findChild<TreeBar*>()->end();
 }
@@ -211,8 +211,8 @@ void menus(Tour& tour) {
 
 void notices(Tour& tour) {
     tour.window().notices().offer(
-        MainWindow::tr("The saved connection %1 was removed.").arg(tour.text("payments")),
-        MainWindow::tr("Put it back"), [] {});
+        MainWindow::tr("The saved connection “%1” was removed.").arg(tour.text("payments")),
+        MainWindow::tr("Restore"), [] {});
     tour.look("notice", tour.window());
 }
 

@@ -135,7 +135,7 @@ void windowShortcuts(Typist& user) {
     user.expectWindow<SettingsDialog>("Ctrl+,");
     user.expectWindow<CommandPalette>("Ctrl+K");
     user.expectWindow<HelpWindow>("F1");
-    EXPECT_EQ(window.findChild<HelpWindow*>()->view().page()->title, QStringLiteral("The tree"));
+    EXPECT_EQ(window.findChild<HelpWindow*>()->view().page()->file, QStringLiteral("tree.md"));
     user.expectWindow<HelpWindow>("Ctrl+F1");
     EXPECT_EQ(window.findChild<HelpWindow*>()->view().page()->title, QStringLiteral("Keyboard shortcuts"));
     user.expectMenu("Alt+M");

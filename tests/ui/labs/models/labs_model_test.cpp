@@ -35,8 +35,8 @@ TEST(Labs, AreRowsThatSayWhatTheyHoldAndWhoHasThem) {
     EXPECT_TRUE(cell(0, LabsModel::Data).startsWith(QStringLiteral("3")))
         << cell(0, LabsModel::Data).toStdString();
     EXPECT_EQ(cell(0, LabsModel::Written), QStringLiteral("3 hours ago"));
-    EXPECT_EQ(cell(0, LabsModel::State), QStringLiteral("open here"));
-    EXPECT_EQ(cell(1, LabsModel::Servers), QStringLiteral("1 and 1 observer"));
+    EXPECT_EQ(cell(0, LabsModel::State), QStringLiteral("open in this window"));
+    EXPECT_EQ(cell(1, LabsModel::Servers), QStringLiteral("1 + 1 observer"));
     EXPECT_EQ(cell(1, LabsModel::Ports), QStringLiteral("2281, 2300"));
     EXPECT_TRUE(cell(1, LabsModel::State).contains(QStringLiteral("4711")));
     EXPECT_TRUE(cell(2, LabsModel::State).contains(QStringLiteral("tickTime")));
@@ -58,10 +58,10 @@ TEST(Labs, ANewOneGetsANameAndPortsThatNoneHas) {
 }
 
 TEST(Labs, TheQuorumIsPutIntoWords) {
-    EXPECT_TRUE(quorumText(3).startsWith(QStringLiteral("2 of 3")));
+    EXPECT_TRUE(quorumText(3).startsWith(QStringLiteral("The quorum is 2 of 3")));
     EXPECT_FALSE(quorumText(3).contains(QStringLiteral("even")));
-    EXPECT_TRUE(quorumText(4).contains(QStringLiteral("even number gains nothing")));
-    EXPECT_TRUE(quorumText(9).contains(QStringLiteral("4 may fail")));
+    EXPECT_TRUE(quorumText(4).contains(QStringLiteral("even number of servers adds no fault tolerance")));
+    EXPECT_TRUE(quorumText(9).contains(QStringLiteral("tolerates 4 server failures")));
 }
 
 } // namespace

@@ -38,7 +38,7 @@ TEST_F(OpenLabs, StandSideBySideAndAreClosedOneByOne) {
     other.open();
     ASSERT_TRUE(wait([&] { return serves(one) && serves(other); }));
     EXPECT_EQ(one.servers().rowCount(), 3);
-    EXPECT_EQ(other.standing().summary(), QStringLiteral("5 of 5 run, 3 are needed"));
+    EXPECT_EQ(other.standing().summary(), QStringLiteral("5 of 5 running, quorum 3"));
     bool closed = false;
     one.close([&closed] { closed = true; });
     ASSERT_TRUE(wait([&closed] { return closed; }));

@@ -35,12 +35,12 @@ TEST(Standing, CountsThoseThatRunAndThoseThatAreNeeded) {
         const char* summary;
     };
     const Row rows[] = {
-        {{kFollowing, kFollowing, kLeading}, State::Serving, "3 of 3 run, 2 are needed"},
-        {{kLooking, kLooking, kStopped, kStopped}, State::Lacking, "2 of 4 run, 3 are needed"},
-        {{kLooking, kLooking, kStopped}, State::Electing, "2 of 3 run, 2 are needed"},
+        {{kFollowing, kFollowing, kLeading}, State::Serving, "3 of 3 running, quorum 2"},
+        {{kLooking, kLooking, kStopped, kStopped}, State::Lacking, "2 of 4 running, quorum 3"},
+        {{kLooking, kLooking, kStopped}, State::Electing, "2 of 3 running, quorum 2"},
         {{kStopped, kStopped, kStopped}, State::Stopped, "Stopped"},
-        {{ServerState::Paused, ServerState::Paused, kFollowing}, State::Lacking, "1 of 3 run, 2 are needed"},
-        {{ServerState::Standalone}, State::Serving, "One server, alone"},
+        {{ServerState::Paused, ServerState::Paused, kFollowing}, State::Lacking, "1 of 3 running, quorum 2"},
+        {{ServerState::Standalone}, State::Serving, "Standalone server"},
     };
     for (const Row& row : rows) {
         Standing standing;
@@ -54,7 +54,7 @@ TEST(Standing, CountsThoseThatRunAndThoseThatAreNeeded) {
 TEST(Standing, ObserversHaveNoPartInAMajority) {
     Standing standing;
     standing.setServers(servers({kFollowing, kLeading, kStopped, ServerState::Observing}, 1));
-    EXPECT_EQ(standing.summary().toStdString(), "2 of 3 run, 2 are needed");
+    EXPECT_EQ(standing.summary().toStdString(), "2 of 3 running, quorum 2");
 }
 
 TEST(Standing, SaysThatServersStartWhileTheyAreOnTheirWay) {
@@ -94,28 +94,28 @@ class Election {
 
 TEST(Standing, SaysWhyTheLeaderLeads) {
     EXPECT_EQ(Election(3).comes(1, 1, 5).comes(2, 1, 5).comes(3, 1, 5).wins(3, {1, 2}, 3),
-              "3 leads: same epoch, same zxid, largest id");
+              "Leader: server 3 (same epoch, same zxid, largest id)");
     EXPECT_EQ(Election(3).comes(1, 1, 7).comes(2, 1, 5).comes(3, 1, 5).wins(1, {2, 3}, 3),
-              "1 leads: same epoch, latest zxid");
+              "Leader: server 1 (same epoch, latest zxid)");
     EXPECT_EQ(Election(3).comes(1, 2, 1).comes(2, 1, 9).comes(3, 1, 9).wins(1, {2, 3}, 3),
-              "1 leads: latest epoch");
+              "Leader: server 1 (latest epoch)");
     EXPECT_EQ(Election(3).comes(1, 1, 9).comes(2, 1, 9).comes(3, 1, 5).wins(2, {1, 3}, 3),
-              "2 leads: same epoch, latest zxid, larger id than 1");
+              "Leader: server 2 (same epoch, latest zxid, larger id than 1)");
     EXPECT_EQ(Election(3).comes(1, 2, 5).comes(2, 2, 5).comes(3, 1, 5).wins(2, {1, 3}, 3),
-              "2 leads: latest epoch, same zxid, larger id than 1");
+              "Leader: server 2 (latest epoch, same zxid, larger id than 1)");
 }
 
 TEST(Standing, OneThatCameTooLateHadNoPartInIt) {
     EXPECT_EQ(Election(3).comes(1, 1, 5).comes(2, 1, 5).wins(2, {1}, 3),
-              "2 leads: same epoch, same zxid, larger id than 1");
+              "Leader: server 2 (same epoch, same zxid, larger id than 1)");
 }
 
 TEST(Standing, SaysOnlyWhatIsKnown) {
     Standing seenLater; // by a window that was opened when the election was over
     seenLater.setServers(servers({kFollowing, kFollowing, kLeading}));
-    EXPECT_EQ(seenLater.leader().toStdString(), "3 leads");
+    EXPECT_EQ(seenLater.leader().toStdString(), "Leader: server 3");
     // One voter's start of the election was not observed.
-    EXPECT_EQ(Election(3).comes(3, 1, 5).comes(2, 1, 5).wins(3, {1, 2}, 3), "3 leads");
+    EXPECT_EQ(Election(3).comes(3, 1, 5).comes(2, 1, 5).wins(3, {1, 2}, 3), "Leader: server 3");
 }
 
 } // namespace

@@ -38,7 +38,7 @@ class Classroom : public LabWindow {
     // The ensembles that the classroom offers.
     QComboBox* which() const {
         for (auto* each : theatre->findChildren<QComboBox*>())
-            if (each->accessibleName() == QLatin1String("On the stage")) return each;
+            if (each->accessibleName() == QLatin1String("Ensemble to show")) return each;
         return nullptr;
     }
     // Returns the leader that the classroom shows, or 0.

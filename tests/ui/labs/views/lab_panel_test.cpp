@@ -56,11 +56,12 @@ class LabPanel : public FakeWindow {
 };
 
 TEST_F(LabPanel, SaysHowManyRunAndHowManyAreNeeded) {
-    EXPECT_EQ(text("standing"), QStringLiteral("3 of 3 run, 2 are needed"));
-    EXPECT_TRUE(text("leader").endsWith(QStringLiteral(" leads"))) << text("leader").toStdString();
+    EXPECT_EQ(text("standing"), QStringLiteral("3 of 3 running, quorum 2"));
+    EXPECT_TRUE(text("leader").chopped(1) == QStringLiteral("Leader: server "))
+        << text("leader").toStdString();
     console->ensemble()->act(Verb::Stop, 3);
     console->ensemble()->act(Verb::Stop, 2);
-    ASSERT_TRUE(wait([this] { return text("standing") == QStringLiteral("1 of 3 run, 2 are needed"); }));
+    ASSERT_TRUE(wait([this] { return text("standing") == QStringLiteral("1 of 3 running, quorum 2"); }));
     EXPECT_EQ(text("leader"), QString());
 }
 
@@ -92,7 +93,9 @@ TEST_F(LabPanel, NoButtonTakesThePlaceOfAnother) {
 
 TEST_F(LabPanel, WhatAServerMoreMeansIsSaidBefore) {
     Q_EMIT panel().menu().addAsked(false);
-    EXPECT_TRUE(text("questionText").startsWith(QStringLiteral("3 of 4 make a quorum: one may fail.")))
+    EXPECT_TRUE(
+        text("questionText")
+            .startsWith(QStringLiteral("The quorum is 3 of 4, so the lab tolerates 1 server failure.")))
         << text("questionText").toStdString();
     press("questionNo");
     EXPECT_EQ(console->servers().rowCount(), 3);
@@ -100,7 +103,8 @@ TEST_F(LabPanel, WhatAServerMoreMeansIsSaidBefore) {
     press("questionYes");
     ASSERT_TRUE(wait([this] { return cards().size() == 4; }));
     Q_EMIT panel().menu().removeAsked(2);
-    EXPECT_TRUE(text("questionText").startsWith(QStringLiteral("Server 2 and its folder are removed")));
+    EXPECT_TRUE(
+        text("questionText").startsWith(QStringLiteral("Server 2 and its directory will be deleted")));
     press("questionYes");
     ASSERT_TRUE(wait([this] { return cards().size() == 3; }));
     EXPECT_EQ(console->servers().at(1).sid, 3);

@@ -172,7 +172,7 @@ TEST_F(Labs, WhoElseIsConnectedIsSaidBeforeALabIsClosed) {
     ASSERT_TRUE(isOpen("a"));
     make("/a"); // by the second client, which stays
     console->labs().close();
-    ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("Another client")); }));
+    ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("1 other client will")); }));
     EXPECT_EQ(console->ensemble()->view().name, "a");
     EXPECT_TRUE(exists("/a"));
     pressNotice(QStringLiteral("Close the lab"));
@@ -201,13 +201,13 @@ TEST_F(Labs, GoOnWithoutTheWindowAndAreFoundByTheNext) {
     EXPECT_TRUE(console->ensemble()->attached());
     EXPECT_EQ(console->ensemble()->view().connectString, at.connectString);
     EXPECT_EQ(bytesOf("/a"), "one");
-    EXPECT_TRUE(notice().contains(QStringLiteral("Another process")));
+    EXPECT_TRUE(notice().contains(QStringLiteral("runs in another process")));
     // Taken back, it is this window's again.
     Q_EMIT console->window().ensemblePanel().menu().takeBackAsked();
     ASSERT_TRUE(wait([this] { return console->lab() != nullptr && console->lab()->isHostedHere(); }));
     ASSERT_TRUE(isOpen("a"));
     EXPECT_EQ(bytesOf("/a"), "one");
-    EXPECT_FALSE(notice().contains(QStringLiteral("Another process")));
+    EXPECT_FALSE(notice().contains(QStringLiteral("runs in another process")));
 }
 
 TEST_F(Labs, OnlyRunningLabsThatAreSelectedAreLeftRunning) {
@@ -258,7 +258,7 @@ TEST_F(Labs, OneThatCannotGoOnStaysAndSaysWhy) {
     console->window().close();
     shown<LeaveDialog>();
     press("runOn");
-    ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("could not be left running")); }));
+    ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("Could not keep lab")); }));
     EXPECT_TRUE(isOpen("a"));
 }
 
@@ -308,8 +308,9 @@ TEST_F(Labs, TheOpenOneIsWipedAndStartsEmptyAtItsPorts) {
     };
     wipe();
     ASSERT_TRUE(wait([this] { return child<QPushButton>("removeLab", &console->window())->isEnabled(); }));
-    EXPECT_TRUE(
-        child<QLabel>("detail", &console->window())->text().startsWith(QStringLiteral("1 znode is deleted")));
+    EXPECT_TRUE(child<QLabel>("detail", &console->window())
+                    ->text()
+                    .startsWith(QStringLiteral("1 znode will be deleted")));
     console->window().findChild<QDialog*>()->reject();
     EXPECT_TRUE(exists("/gone")) << "nothing goes before the button is pressed";
     ASSERT_TRUE(wait([this] { return child<QPushButton>("removeLab", &console->window()) == nullptr; }));
@@ -399,7 +400,7 @@ TEST_F(Labs, OneInMemoryIsNoFileAndIsNotLostUnasked) {
     EXPECT_TRUE(saved().empty());
     EXPECT_EQ(console->ensemble()->view().directory, "");
     console->labs().close();
-    ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("would be lost")); }));
+    ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("data will be lost")); }));
     EXPECT_NE(console->ensemble(), nullptr);
     pressNotice(QStringLiteral("Close the lab"));
     EXPECT_TRUE(wait([this] { return console->openLabs().empty(); }));
