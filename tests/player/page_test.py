@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""The page that a recording is exported as plays in a browser: headless Chromium opens it, without a network.
+"""Tests the HTML export of a recording in headless Chromium, without a network.
 
-VIV_PICTURES names a folder into which pictures of it go, for a person to look at.
+If VIV_PICTURES names a directory, screenshots are saved there for review.
 """
 import html
 import json
@@ -20,10 +20,10 @@ FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--d
          "--disable-component-update", "--disable-sync", "--hide-scrollbars", "--enable-logging=stderr"]
 PICTURES = os.environ.get("VIV_PICTURES")
 
-# What a person does, and what the page says then: one list, which a test reads.
+# Simulates user input, and collects what the page shows after each action.
 ACTS = """
 <script>
-// Timers run by the browser's virtual time, and frames by the real one, of which none need pass meanwhile.
+// Timers follow the browser's virtual time but animation frames follow real time, so frames are replaced by timers.
 window.requestAnimationFrame = (frame) => setTimeout(() => frame(performance.now()), 16);
 window.cancelAnimationFrame = (frame) => clearTimeout(frame);
 const told = [];
@@ -62,7 +62,7 @@ setTimeout(() => {
 
 
 def browse(address, *flags):
-    """Gives the page as it stands in the end. An error of its script fails the test."""
+    """Returns Chromium's output. Any script error in the page fails the test."""
     with tempfile.TemporaryDirectory() as profile:
         command = [CHROMIUM, *FLAGS, f"--user-data-dir={profile}", *flags, address]
         if os.geteuid() == 0:
@@ -92,10 +92,10 @@ class Page(unittest.TestCase):
 
     def test_it_shows_any_moment_in_both_languages(self):
         english = self.dom("at=400&language=en")
-        for text in ("LEADING", "3 leads", "What happened", "4 and 5 are larger, but 3 leads already"):
+        for text in ("LEADING", "Leader: server 3", "Timeline", "4 and 5 are larger, but 3 leads already"):
             self.assertIn(text, english)
         chinese = self.dom("at=130&language=zh_CN&theme=dark")
-        for text in ("LOOKING", "3 将成为 Leader", "过程", 'data-theme="dark"'):
+        for text in ("LOOKING", "服务器 3 将当选", "时间线", 'data-theme="dark"'):
             self.assertIn(text, chinese)
 
     def test_it_plays_and_steps(self):
@@ -103,14 +103,14 @@ class Page(unittest.TestCase):
         acted.write_text(self.page.read_text(encoding="utf-8").replace("</body>", ACTS + "</body>"), encoding="utf-8")
         dom = browse(f"file://{acted}#language=en&theme=light", "--dump-dom", "--virtual-time-budget=3000")
         said = {name: rest for name, *rest in json.loads(html.unescape(re.search(r'<pre id="told">(.*?)</pre>', dom, re.S).group(1)))}
-        self.assertEqual(said["first"][:2], ["0.0 ms", "Nobody can lead"])
+        self.assertEqual(said["first"][:2], ["0.0 ms", "No leader possible"])
         self.assertIn("Five fresh servers", said["first"][2])
         self.assertLess(self.ms(said["first"]), self.ms(said["step"]))
         self.assertLess(self.ms(said["step"]), self.ms(said["key"]))
         self.assertEqual(said["back"], said["step"])
         self.assertEqual(said["key on a button"], said["key"])
         self.assertEqual(said["arrow"], said["step"])
-        self.assertEqual(said["end"][:2], ["420.0 ms", "3 leads"])
+        self.assertEqual(said["end"][:2], ["420.0 ms", "Leader: server 3"])
         self.assertEqual(said["other language"][0], said["end"][0])
         self.assertNotEqual(said["other language"][1], said["end"][1])
         self.assertEqual(said["theme"], ["dark"])
@@ -121,7 +121,7 @@ class Page(unittest.TestCase):
     def ms(said):
         return float(said[0].removesuffix(" ms"))
 
-    # A phone is narrower than any window of Chromium's: the page stands in a frame.
+    # Chromium's windows cannot be as narrow as a phone, so the page is loaded in an iframe.
     def test_it_fits_a_phone(self):
         measured = self.page.with_name("measured.html")
         measure = "<script>parent.postMessage(document.documentElement.scrollWidth - innerWidth, '*');</script>"

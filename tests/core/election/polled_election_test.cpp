@@ -8,7 +8,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-// A server among five that are played.
+// One real server in an ensemble of five. The test acts as the other four.
 class Polled : public testing::Test, private trace::Sink {
   protected:
     Polled() {
@@ -18,7 +18,7 @@ class Polled : public testing::Test, private trace::Sink {
         election = std::make_unique<PolledElection>(options, tracer_);
         election->start(now, Zxid(5), 1);
     }
-    // Whom it asks now; 0: nobody.
+    // Returns the server that is being polled, or 0.
     Sid asks() {
         last = election->take();
         Sid asked = 0;
@@ -45,7 +45,7 @@ TEST_F(Polled, AsksOneAfterAnotherAndWaitsForEachAnswer) {
     EXPECT_EQ(asks(), 0);
     says(2, 2, Zxid(5));
     EXPECT_EQ(asks(), 3);
-    election->tick(now += milliseconds(200)); // 3 is silent
+    election->tick(now += milliseconds(200)); // Server 3 does not respond.
     EXPECT_EQ(asks(), 4);
     election->unreachable(now, 4);
     EXPECT_EQ(asks(), 5);

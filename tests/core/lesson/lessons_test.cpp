@@ -1,4 +1,4 @@
-// The lessons that come with the program are true: on a simulated ensemble, and on real servers.
+// Checks that every built-in lesson passes, both on a simulated ensemble and on real servers.
 #include "election/election.h"
 #include "lesson/player.h"
 #include "lesson/reader.h"
@@ -42,7 +42,7 @@ TEST_P(Lessons, AreTrueInVirtualTime) {
 
 void expectBoth(const Text& text) {
     EXPECT_EQ(text.en.empty(), text.zh.empty()) << text.en << text.zh;
-    const bool isWord = text.en.find(' ') == std::string::npos; // such as an id
+    const bool isWord = text.en.find(' ') == std::string::npos; // For example, a server ID.
     EXPECT_TRUE(isWord || text.en != text.zh) << text.en;
 }
 

@@ -1,5 +1,4 @@
-// The short lines of a lesson: each form is understood as its table says, and what is wrong in a line is
-// named.
+// Tests the parsing of actions and conditions, and the errors for invalid lines.
 #include "lesson/acts.h"
 #include "lesson/conditions.h"
 
@@ -31,15 +30,17 @@ TEST(Phrases, EveryExampleIsUnderstood) {
 }
 
 TEST(Phrases, SayWhatIsWrong) {
-    EXPECT_EQ(problemOfAct("start 7"), "There is no server 7. The lesson has the servers 1 to 6.");
-    EXPECT_EQ(problemOfAct("jump 1"), "This is no act. Write one such as start 1, cut 1 3 or A: ls /.");
+    EXPECT_EQ(problemOfAct("start 7"),
+              "Server 7 does not exist. The server IDs in this lesson range from 1 to 6.");
+    EXPECT_EQ(problemOfAct("jump 1"),
+              "Unknown action. Examples of valid actions are “start 1”, “cut 1 3” and “A: ls /”.");
     EXPECT_EQ(problemOfAct("A: create"), "create [-s] [-e] [-c] [-t ttl] path [data] [acl]");
-    EXPECT_EQ(problemOfAct("A: history"), "history is for people at a keyboard.");
-    EXPECT_EQ(problemOfCondition("1 is SLEEPING"),
-              "SLEEPING is no state of a server. There are LOOKING, FOLLOWING, "
-              "LEADING, OBSERVING, STOPPED, CRASHED and PAUSED.");
+    EXPECT_EQ(problemOfAct("A: history"),
+              "The command “history” is available only in the interactive shell, not in a lesson.");
+    EXPECT_EQ(problemOfCondition("1 is SLEEPING"), "Unknown server state SLEEPING. Use LOOKING, FOLLOWING, "
+                                                   "LEADING, OBSERVING, STOPPED, CRASHED or PAUSED.");
     EXPECT_EQ(problemOfCondition("1 is happy"),
-              "This is no condition. Write one such as 3 is LEADING or 1 and 2 vote for 3.");
+              "Unknown condition. Examples of valid conditions are “3 is LEADING” and “1 and 2 vote for 3”.");
 }
 
 TEST(Phrases, ASplitCutsTheLinksBetweenTheTwoSides) {
@@ -49,7 +50,7 @@ TEST(Phrases, ASplitCutsTheLinksBetweenTheTwoSides) {
     EXPECT_EQ(std::get<Act::OnLinks>(act->what).links, expected);
 }
 
-// Three of five vote for 3, with the same log but for 5's.
+// Three of five servers vote for server 3. They have the same log, and server 5 has a longer one.
 class Conditions : public testing::Test {
   protected:
     Conditions() {

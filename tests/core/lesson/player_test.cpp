@@ -1,4 +1,4 @@
-// A lesson on a simulated ensemble: what it says is done, and what does not come true is named.
+// Tests that Player performs a lesson's actions on a simulated ensemble and reports unmet conditions.
 #include "lesson/player.h"
 #include "lesson/reader.h"
 #include "sim/sim_ensemble.h"
@@ -40,12 +40,12 @@ std::vector<std::string> toldTo(const std::string& client, const Played& step) {
 TEST(Player, SaysWhichConditionDoesNotHold) {
     const Story story =
         storyOf("- {title: One, do: start 1, until: [1 is LOOKING, 1 is LEADING], within: 2 s}\n");
-    EXPECT_EQ(story.problem, "Step 1, “One”: After 2 s this does not hold: 1 is LEADING.");
+    EXPECT_EQ(story.problem, "Step 1, “One”: Timed out after 2 s. Unmet conditions: 1 is LEADING.");
 }
 
 TEST(Player, SaysWhatWasRefused) {
     const Story story = storyOf(kStart + "- {title: Again, do: start 2}\n");
-    EXPECT_EQ(story.problem, "Step 2, “Again”: “start 2”: Server 2 runs already.");
+    EXPECT_EQ(story.problem, "Step 2, “Again”: “start 2”: Server 2 is already running.");
 }
 
 TEST(Player, AStepEndsAtTheMomentThatItWaitsFor) {
@@ -93,7 +93,7 @@ TEST(Player, SeesNoZnodeThatIsNotCommitted) {
     EXPECT_EQ(znodesAfter(story, 1), Znodes());
 }
 
-// The stage shows the same, and a class is asked who will lead with it.
+// The classroom shows this zxid, and a lesson asks which server it will make the leader.
 TEST(Player, ACrashedServerKeepsWhatItHasLoggedAndNotApplied) {
     const Story story = storyOf(
         kStart + "- {title: W, do: [A@3: ls /, split 3, A: create /half], until: 3 is ahead of 1 and 2}\n"
@@ -108,7 +108,7 @@ TEST(Player, AnEphemeralGoesWithItsSession) {
     EXPECT_FALSE(story.problem) << story.problem;
 }
 
-// Who asks where there is no majority is left waiting, and told later.
+// Without a quorum, a request stays pending and its response arrives later.
 TEST(Player, AnAnswerMayComeInALaterStep) {
     const Story story =
         storyOf(kStart + "- {title: A, do: [crash 1 2, A: create /x], until: A is told nothing}\n"
@@ -129,7 +129,7 @@ TEST(Player, CanBeGivenUp) {
     const Lesson lesson = lessonOf("- {title: S, until: 1 is LEADING, within: 60 min}\n");
     Player player(lesson.seats, 1, *sim::openSimulation({}));
     player.giveUp();
-    EXPECT_EQ(player.play(lesson.steps[0]).problem, "The lesson was given up.");
+    EXPECT_EQ(player.play(lesson.steps[0]).problem, "The lesson was cancelled.");
 }
 
 TEST(Player, DoesNothingMoreOnceItIsGivenUp) {
@@ -137,7 +137,7 @@ TEST(Player, DoesNothingMoreOnceItIsGivenUp) {
     const auto on = *sim::openSimulation({});
     Player player(lesson.seats, 1, on);
     player.giveUp();
-    EXPECT_EQ(player.play(lesson.steps[0]).problem, "The lesson was given up.");
+    EXPECT_EQ(player.play(lesson.steps[0]).problem, "The lesson was cancelled.");
     EXPECT_EQ(on.ensemble->view().servers.at(0).state, trace::ServerState::Stopped);
 }
 

@@ -1,4 +1,4 @@
-// A lesson's file: what is read from it, and what is said of one that is wrong.
+// Tests reading lesson files, and the errors for invalid ones.
 #include "lesson/reader.h"
 
 #include <gtest/gtest.h>
@@ -18,7 +18,7 @@ const std::string kGood = "title: {en: Two, zh: 两台}\n"
                           "    question: {ask: Who?, answers: [1, 2], right: 2, why: It is larger.}\n"
                           "end: [A is told Created]\n";
 
-// "4: It is wrong."
+// Returns each error in the form "4: message".
 std::vector<std::string> faultsOf(const std::string& text) {
     std::vector<std::string> all;
     for (const Fault& fault : read(text).faults)
@@ -62,25 +62,28 @@ TEST(Reader, TakesFilesAsEditorsSaveThem) {
 }
 
 TEST(Reader, FindsEverythingThatIsWrong) {
-    EXPECT_EQ(faultsOf(with("start all", "start 3").replace(0, 5, "titel")),
-              (Faults{"1: A lesson has no “titel”. It has: title, about, servers, observers, seed, election, "
-                      "steps, end.",
-                      "1: “title” is missing here.",
-                      "6: “start 3”: There is no server 3. The lesson has the servers 1 to 2."}));
-    EXPECT_EQ(faultsOf(with("servers: 2", "servers: 20")), (Faults{"2: Write a number from 1 to 9 here."}));
-    EXPECT_EQ(faultsOf(with("5 s", "soon")), (Faults{"9: Write a time such as 5 s, 200 ms or 2 min here."}));
-    EXPECT_EQ(faultsOf(with("right: 2", "right: 3")), (Faults{"10: Write a number from 1 to 2 here."}));
     EXPECT_EQ(
-        faultsOf(with("end: [A", "end: [B")),
-        (Faults{
-            "11: “B is told Created”: Client B has done nothing so far. Let it begin with an act such as B: "
-            "ls /."}));
+        faultsOf(with("start all", "start 3").replace(0, 5, "titel")),
+        (Faults{"1: Unknown key “titel”. Valid keys: title, about, servers, observers, seed, election, "
+                "steps, end.",
+                "1: The required key “title” is missing.",
+                "6: “start 3”: Server 3 does not exist. The server IDs in this lesson range from 1 to 2."}));
+    EXPECT_EQ(faultsOf(with("servers: 2", "servers: 20")),
+              (Faults{"2: The value must be an integer from 1 to 9."}));
+    EXPECT_EQ(faultsOf(with("5 s", "soon")), (Faults{"9: The value of “within” must be a duration of at most "
+                                                     "one hour, such as 200 ms, 5 s or 2 min."}));
+    EXPECT_EQ(faultsOf(with("right: 2", "right: 3")),
+              (Faults{"10: The value must be an integer from 1 to 2."}));
+    EXPECT_EQ(faultsOf(with("end: [A", "end: [B")),
+              (Faults{"11: “B is told Created”: Client B has not run any command yet. First add an action "
+                      "such as “B: ls /”."}));
     EXPECT_EQ(faultsOf(with("- start all", "- A: ls /\n      - A@2: ls /")),
-              (Faults{"6: “A@2: ls /”: Client A is connected already. Name server 2 in its first act."}));
+              (Faults{"6: “A@2: ls /”: Client A is already connected. To use server 2, specify it in the "
+                      "client's first command."}));
     EXPECT_EQ(faultsOf(with("- start all", "- A: quit\n      - A@2: ls /")), Faults());
     EXPECT_EQ(faultsOf(kGood + "servers: 2\n"),
-              (Faults{"12: “servers” stands there twice. Remove one of the two."}));
-    EXPECT_EQ(faultsOf("a word").at(0).substr(0, 32), "1: A lesson is written as lines ");
+              (Faults{"12: Duplicate key “servers”. Remove one of the two entries."}));
+    EXPECT_TRUE(faultsOf("a word").at(0).starts_with("1: Expected “key: value” pairs. "));
 }
 
 TEST(Reader, ReadsHowTheServersElect) {
@@ -90,24 +93,27 @@ TEST(Reader, ReadsHowTheServersElect) {
     EXPECT_TRUE(older.faults.empty());
     EXPECT_TRUE(older.lesson.simulation().olderElection);
     EXPECT_EQ(older.lesson.simulation().servers, 2);
-    EXPECT_EQ(faultsOf("election: paxos\n" + kGood), (Faults{"1: Write fast or older here."}));
+    EXPECT_EQ(faultsOf("election: paxos\n" + kGood),
+              (Faults{"1: The value of “election” must be “fast” or “older”."}));
 }
 
 TEST(Reader, SaysWhereATextIsNoYaml) {
     EXPECT_EQ(faultsOf(with("servers: 2", "servers：2")),
-              (Faults{"2: This is not YAML: ： is a full-width character; write :."}));
+              (Faults{"2: Invalid YAML: ： is a full-width character; replace it with :."}));
     for (const char* text : {"title:\u00a0T\nservers: 2\n", "servers: 2\ntitle:\u00a0T\nsteps: []\n"})
         EXPECT_NE(faultsOf(text).at(0).find("no-break space"), std::string::npos) << faultsOf(text).at(0);
-    EXPECT_EQ(faultsOf(with("[1, 2]", "[1, 2")).at(0).substr(0, 22), "10: This is not YAML: ");
+    EXPECT_EQ(faultsOf(with("[1, 2]", "[1, 2")).at(0).substr(0, 18), "10: Invalid YAML: ");
     EXPECT_EQ(faultsOf("title: \xC4\xE3\xBA\xC3\n"),
-              (Faults{"0: This is no text in UTF-8. Save the file as UTF-8."}));
-    EXPECT_EQ(faultsOf(std::string(20'000, '[')), (Faults{"0: This has more brackets than a lesson needs."}));
+              (Faults{"0: The file is not valid UTF-8 text. Save it as UTF-8."}));
+    EXPECT_EQ(faultsOf(std::string(20'000, '[')),
+              (Faults{"0: The file contains too many brackets. The limit is 10000."}));
     EXPECT_EQ(faultsOf("title: T\nsteps: [&a {title: S}, *a]\n"),
-              (Faults{"0: A lesson cannot repeat a part of itself with & and *. Write it out."}));
-    EXPECT_EQ(faultsOf(""),
-              (Faults{"0: A lesson is written as lines such as title: ... It has: title, about, servers, "
-                      "observers, seed, election, steps, end.",
-                      "0: “title” is missing here.", "0: A lesson needs steps."}));
+              (Faults{"0: YAML anchors and aliases (& and *) are not supported in lessons. Write out the "
+                      "repeated content."}));
+    EXPECT_EQ(faultsOf(""), (Faults{"0: Expected “key: value” pairs. Valid keys: title, about, servers, "
+                                    "observers, seed, election, steps, end.",
+                                    "0: The required key “title” is missing.",
+                                    "0: The lesson has no steps. Add at least one step under “steps”."}));
 }
 
 TEST(Reader, SaysWhatIsWrongWithAFile) {

@@ -1,4 +1,4 @@
-// The schema for editors has the same words as the reader.
+// Checks that the JSON schema for editors has the same keys as the reader.
 #include "lesson/reader.h"
 
 #include <boost/json/parse.hpp>
@@ -17,11 +17,11 @@ boost::json::value schema() {
     return boost::json::parse(std::string(std::istreambuf_iterator<char>(in), {}));
 }
 
-// "It has: title, text ...": what the reader says of a word that it does not know.
+// Returns the list of valid keys from the reader's error about an unknown key.
 std::string wordsAt(const std::string& lesson) {
     for (const Fault& fault : read(lesson).faults) {
         const std::string said = fault.what.english();
-        if (const auto at = said.find("It has: "); at != std::string::npos) return said.substr(at + 8);
+        if (const auto at = said.find("Valid keys: "); at != std::string::npos) return said.substr(at + 12);
     }
     return {};
 }

@@ -1,5 +1,4 @@
-// A recording's file holds all of it, and one that is damaged is refused with a sentence that says what to
-// do.
+// Tests that recordings survive a round trip through a file, and that corrupt files give useful errors.
 #include "recording/file.h"
 #include "storage/compression.h"
 #include "tests/core/recording/sample.h"
@@ -16,7 +15,7 @@ namespace zk::recording {
 namespace {
 
 void expectSame(const Recorded& read, Recorded saved) {
-    shift(saved, Instant() - saved.start); // as a file has it
+    shift(saved, Instant() - saved.start); // In a file, the recording starts at 0.
     EXPECT_EQ(read.start, saved.start);
     EXPECT_EQ(read.end, saved.end);
     EXPECT_EQ(read.servers, saved.servers);
@@ -42,7 +41,7 @@ TEST(RecordingFile, HoldsEverythingThatIsRecorded) {
     expectSame(*made, sample());
 }
 
-TEST(RecordingFile, IsPackedWhereItsNameSaysSo) {
+TEST(RecordingFile, IsCompressedIfItsNameEndsInGz) {
     const std::string plain = testing::TempDir() + "recording_test.jsonl";
     for (const std::string& file : {plain, plain + ".gz", plain + ".snappy"}) {
         const auto saved = save(sample(), file);
@@ -76,30 +75,31 @@ TEST(RecordingFile, HasALineForEachEventInOrderOfTime) {
 
 TEST(RecordingFile, SaysWhatIsWrongWithOneThatCannotBeRead) {
     const std::string whole = write(sample());
-    const std::string none =
-        "class.jsonl is no recording. Vivarium makes them in the classroom, and with viv ensemble record.";
+    const std::string none = "class.jsonl is not a Vivarium recording. To create a recording, use the "
+                             "classroom or “viv ensemble record”.";
     EXPECT_EQ(sentenceFor(""), none);
     EXPECT_EQ(sentenceFor("GIF89a"), none);
     EXPECT_EQ(sentenceFor("{\"znodes\": []}\n"), none);
     EXPECT_EQ(sentenceFor("{\"vivarium\":\"recording\",\"version\":2}\n"),
-              "class.jsonl has version 2 of its form, and this program reads version 1. Open it with a newer "
-              "Vivarium.");
+              "The recording class.jsonl has format version 2, but this program supports only version 1. "
+              "Open it with a newer version of Vivarium.");
     const std::size_t last = whole.rfind("{\"ns\"");
     EXPECT_EQ(sentenceFor(whole.substr(0, last)),
-              "class.jsonl is cut short: it has " +
+              "The recording class.jsonl is truncated: it stops at line " +
                   std::to_string(std::ranges::count(whole.substr(0, last), '\n')) +
-                  " lines, and no last one. Copy it again from where it was whole.");
+                  " without an End record. Copy the original file again.");
     const std::string head = whole.substr(0, whole.find('\n') + 1);
     const auto damaged = [](const std::string& how) {
-        return "class.jsonl is damaged in line 2: " + how + ". Take another copy of it.";
+        return "The recording class.jsonl is corrupt at line 2: " + how + ". Use another copy of the file.";
     };
-    EXPECT_EQ(sentenceFor(head + "{\"ns\":1,\"wh"), damaged("it is no JSON object"));
-    EXPECT_EQ(sentenceFor(head + "{\"what\":\"End\"}"), damaged("it lacks ns"));
-    EXPECT_EQ(sentenceFor(head + "{\"ns\":\"0x7fffffffffffffff\",\"what\":\"End\"}"), damaged("it lacks ns"));
+    EXPECT_EQ(sentenceFor(head + "{\"ns\":1,\"wh"), damaged("the line is not a JSON object"));
+    EXPECT_EQ(sentenceFor(head + "{\"what\":\"End\"}"), damaged("the field “ns” is missing or invalid"));
+    EXPECT_EQ(sentenceFor(head + "{\"ns\":\"0x7fffffffffffffff\",\"what\":\"End\"}"),
+              damaged("the field “ns” is missing or invalid"));
     EXPECT_EQ(sentenceFor(head + "{\"ns\":1,\"wallMs\":1,\"server\":1,\"what\":\"Danced\"}"),
-              damaged("there is no event “Danced”"));
+              damaged("unknown event type “Danced”"));
     EXPECT_EQ(sentenceFor(head + "{\"ns\":1,\"wallMs\":1,\"server\":1,\"what\":\"Committed\",\"zxid\":7}"),
-              damaged("Committed lacks zxid, or has another kind of value there"));
+              damaged("the field “zxid” of the Committed event is missing or invalid"));
 }
 
 TEST(RecordingFile, HoldsNoMoreEventsThanCanBeShown) {
@@ -109,13 +109,13 @@ TEST(RecordingFile, HoldsNoMoreEventsThanCanBeShown) {
     EXPECT_TRUE(read(write(many), "f"));
     many.events.push_back(many.events.front());
     EXPECT_EQ(sentenceFor(write(many)),
-              "class.jsonl has more than 200000 events, too many to be shown. Record a shorter time.");
+              "The recording class.jsonl exceeds the limit of 200000 events. Make a shorter recording.");
 }
 
 TEST(RecordingFile, IsNotReadWhereItIsLargerThanAnyRecording) {
     const std::string file = testing::TempDir() + "recording_test_large.jsonl";
     std::ofstream(file).close();
-    std::filesystem::resize_file(file, kMostBytes + 1); // a hole
+    std::filesystem::resize_file(file, kMostBytes + 1); // Creates a sparse file.
     const auto made = open(file);
     EXPECT_EQ(made ? "it was read" : made.error().message(),
               file + " is larger than the limit of 512 MiB. Check that it is the right file.");
@@ -147,12 +147,13 @@ TEST(RecordingFile, AGzipBombIsRefusedBeforeItsEnd) {
         std::ofstream(file, std::ios::binary) << packed;
         const auto made = open(file);
         ASSERT_FALSE(made);
-        EXPECT_TRUE(made.error().message().starts_with(file + " is no recording")) << made.error().message();
+        EXPECT_TRUE(made.error().message().starts_with(file + " is not a Vivarium recording"))
+            << made.error().message();
     }
     std::remove(file.c_str());
 }
 
-// Whatever a file holds, it gives a recording or a sentence.
+// Any content must result in either a recording or an error message.
 TEST(RecordingFile, IsReadOrRefusedWhereverItIsCutOrChanged) {
     const std::string whole = write(sample());
     for (std::size_t at = 0; at + 1 < whole.size(); at += 3) {

@@ -1,4 +1,4 @@
-// Two recordings beside each other begin to elect at the same moment.
+// Tests that two recordings are aligned at the start of their elections.
 #include "tests/core/recording/sample.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// A recording with an event of every kind, and with what is hard to write down.
+// A sample recording with every type of event, and with values that are difficult to serialise.
 #pragma once
 
 #include "recording/recorded.h"
@@ -17,7 +17,7 @@ inline Instant ms(int count) {
 inline Recorded sample() {
     using namespace trace;
     Recorded made;
-    made.start = ms(5000); // of a clock that began before it
+    made.start = ms(5000); // The clock started before the recording.
     made.end = ms(6000);
     made.servers.resize(3);
     made.servers[0].sid = 1;
@@ -40,10 +40,11 @@ inline Recorded sample() {
         (add(What(std::in_place_index<kinds>)), ...);
     }(std::make_index_sequence<std::variant_size_v<What>>());
     const std::string path = "/data/1";
-    add(Log{Severity::Warning, Core::tr("There is no lab in %1 any more.", path)});
+    add(Log{Severity::Warning, Core::tr("The lab in %1 no longer exists.", path)});
     add(StateChanged{ServerState::Looking, Zxid(3, 9), 3, Core::tr("%1: %2", Core::tr("started"), path)});
     add(Log{Severity::Error, Sentence::data("a \"client\"\nsaid \xff")});
-    const std::int64_t least = std::numeric_limits<std::int64_t>::min(); // whom observers vote for
+    // The candidate in an observer's vote.
+    const std::int64_t least = std::numeric_limits<std::int64_t>::min();
     add(VoteReceived{4, ServerState::Observing, {least, Zxid(least), least, -1}});
     add(SessionOpened{0x1000a3f4c2b0001, 4000});
     add(PacketReceived{4, jute::PacketType(77), Zxid(-1)});

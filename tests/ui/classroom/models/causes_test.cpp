@@ -1,4 +1,4 @@
-// Which message made a server send another one, in what servers really did.
+// Tests the inference of causes and effects on recordings of simulated servers.
 #include "tests/ui/classroom/models/simulated.h"
 
 #include "ui/classroom/models/causes.h"
@@ -13,7 +13,7 @@ using zk::trace::PacketReceived;
 using zk::trace::PacketSent;
 using zk::trace::VoteSent;
 
-// The first message of which this is true.
+// Returns the first message that matches the predicate.
 std::optional<std::size_t> find(const Recording& recording, const auto& is) {
     const auto& messages = recording.messages();
     const auto found = std::ranges::find_if(messages, [&](const Recording::Message& message) {
@@ -38,7 +38,7 @@ TEST(Causes, AVoteIsAnsweredInTheSameTurn) {
     two.run(50);
     two.play("start 2");
     two.run(100);
-    // 2 says that it votes for itself, and that makes 1 vote for 2.
+    // Server 2 announces its vote for itself, which makes server 1 vote for server 2.
     const auto cause = find(two.recording, [](const Recording::Message& message, const auto& sending) {
         return message.from == 2 && sending.template as<VoteSent>()->vote.leader == 2 &&
                message.receiving != Recording::kNone;
@@ -79,7 +79,7 @@ TEST(Causes, AnAcknowledgementComesOfItsProposalThoughADiskIsBetween) {
     EXPECT_TRUE(std::ranges::count(effectsOf(three.recording, *proposal), *ack));
 }
 
-// What a client asks for names no zxid, and nor does much else.
+// A client's request has no zxid, like many other packets, so it must not be matched by zxid.
 TEST(Causes, AWriteOfAClientHasNone) {
     Simulated three(3);
     const auto at = Simulated::at;

@@ -1,4 +1,4 @@
-// The picture of an election against the real thing: servers in virtual time, whose messages take 1 ms.
+// Checks ElectionScene against servers that run in virtual time, with a message latency of 1 ms.
 #include "tests/ui/classroom/models/simulated.h"
 
 #include <algorithm>
@@ -9,7 +9,7 @@ namespace {
 using zk::trace::ServerState;
 using Kind = Prediction::Kind;
 
-// The lesson that every tutorial tells.
+// The standard example from ZooKeeper tutorials.
 TEST(ElectionScene, FiveServersOneAfterAnotherAreLedByTheThird) {
     Simulated five(5);
     five.play("start 1");
@@ -50,7 +50,7 @@ TEST(ElectionScene, FiveServersOneAfterAnotherAreLedByTheThird) {
     EXPECT_EQ(five.scene(3990).predict().leader, 3);
 }
 
-// Each server's last wait ends with its decision, to the millisecond.
+// Each server's final wait ends exactly when the server decides.
 TEST(ElectionScene, TheLastWaitEndsWithTheDecision) {
     Simulated three(3);
     three.play("start all");
@@ -62,7 +62,7 @@ TEST(ElectionScene, TheLastWaitEndsWithTheDecision) {
         ++decisions;
         const auto before = event.at - std::chrono::microseconds(10);
         const Wait wait = three.recording.sceneAt(before).servers.at(event.server).lastWait;
-        // One that hears of a leader need not wait any longer.
+        // A server that learns of a leader may stop waiting early.
         EXPECT_LE(event.at, wait.until) << "server " << event.server;
         if (decided->vote.leader == event.server) {
             EXPECT_EQ(event.at, wait.until);
@@ -80,7 +80,7 @@ TEST(ElectionScene, AVoteIsSentAgainWhenItsWaitIsOver) {
     for (const auto& event : three.recording.events())
         if (event.is<zk::trace::VoteSent>() && (sent.empty() || sent.back() != event.at))
             sent.push_back(event.at);
-    ASSERT_GE(sent.size(), 5U); // after 200, 400, 800 ms ...
+    ASSERT_GE(sent.size(), 5U); // Resent after 200, 400, 800 ms and so on.
     for (std::size_t each = 0; each + 1 < sent.size(); ++each)
         EXPECT_EQ(three.recording.sceneAt(sent[each]).servers.at(1).notice.until, sent[each + 1]) << each;
 }
@@ -107,7 +107,7 @@ TEST(ElectionScene, WhoComesTooLateIsNotWaitedFor) {
     Simulated three(3);
     three.play("start 1 2");
     three.run(201);
-    three.play("start 3"); // its first vote is on its way while 2 decides
+    three.play("start 3"); // Its first vote is in flight while server 2 decides.
     three.run(1000);
     const auto& outcome = three.scene(1200).outcome;
     ASSERT_TRUE(outcome);
@@ -122,7 +122,7 @@ TEST(ElectionScene, ThoseWhoCannotHearOneAnotherElectNobody) {
     for (const Sid one : {1, 2})
         for (const Sid other : {3, 4}) {
             four.play("cut " + std::to_string(one) + " " + std::to_string(other));
-            four.recording.setLink({{}, one, other, true}); // one way is enough
+            four.recording.setLink({{}, one, other, true}); // One direction is enough.
         }
     four.play("start all");
     four.run(5000);
@@ -132,7 +132,7 @@ TEST(ElectionScene, ThoseWhoCannotHearOneAnotherElectNobody) {
         EXPECT_EQ(four.server(sid, 4000).state, ServerState::Looking);
 }
 
-// 3 passes on the vote for 5, and 1 and 2 find out too late that 5 does not answer.
+// The vote for server 5 reaches the others indirectly. They learn too late that they cannot reach it.
 TEST(ElectionScene, OneThatTooFewCanReachIsVotedForAndDoesNotLead) {
     Simulated three(5);
     for (const Sid one : {1, 2, 3}) {
@@ -179,8 +179,8 @@ TEST(ElectionScene, VotesInGroupsCountByWeight) {
     EXPECT_TRUE(scene.isMajority({1, 3, 4}));
 }
 
-// The ring that is drawn for it runs down when the server gives up: at most half a tick off, since nobody
-// tells when the last ping came.
+// The countdown ring ends when the server times out. It can be off by half a tick, because pings are not
+// recorded.
 TEST(ElectionScene, AFollowerBearsTheSilenceOfItsLeaderForSyncLimit) {
     Simulated three(3);
     three.play("start all");
@@ -213,7 +213,7 @@ TEST(ElectionScene, ASessionWithoutAServerRunsOut) {
     };
     const auto left = [&](zk::SessionId session) { return scene.sessions.at(session).left; };
     using zk::ensemble::Wait;
-    for (const Sid each : {1, 2}) { // both tell of each
+    for (const Sid each : {1, 2}) { // Both servers report each session.
         tell(0, each, zk::trace::SessionOpened{7, 4000});
         tell(0, each, zk::trace::SessionOpened{8, 6000});
     }

@@ -1,5 +1,4 @@
-// A lesson on the stage: its steps are shown to their ends, one after another and back again, and its
-// question waits for an answer.
+// Tests moving forwards and backwards through the steps of a lesson, and answering its questions.
 #include "tests/ui/support/patience.h"
 
 #include "lesson/reader.h"
@@ -30,11 +29,11 @@ class LessonPlayTest : public testing::Test {
           play(zk::lesson::read(kLesson).lesson, staged, opened) {}
 
     bool wait(const std::function<bool()>& condition) { return QTest::qWaitFor(condition, kPatienceMs); }
-    // Goes on, to the end of that step.
+    // Continues to the end of the given step.
     void goTo(std::size_t step) {
         play.goOn();
         ASSERT_TRUE(wait([&] {
-            if (play.step() == step && !play.isOver()) play.goOn(); // nobody has to sit through it
+            if (play.step() == step && !play.isOver()) play.goOn(); // Skips the playback.
             return play.step() == step && play.isOver();
         })) << step;
     }
@@ -65,12 +64,12 @@ TEST_F(LessonPlayTest, ItsQuestionWaitsForAnAnswer) {
     EXPECT_TRUE(play.keepsQuiet()) << "the picture does not tell what is asked";
     ASSERT_TRUE(wait([&] { return play.asks(); }));
     play.countHands(0, 7);
-    play.answer(5); // there is none
+    play.answer(5); // This answer does not exist.
     EXPECT_FALSE(play.answered().revealed);
     play.answer(0);
     EXPECT_TRUE(play.answered().revealed);
     EXPECT_FALSE(play.keepsQuiet());
-    play.answer(1); // too late
+    play.answer(1); // Ignored after the answer is revealed.
     EXPECT_EQ(play.answered().chosen, 0U);
     EXPECT_EQ(play.answered().hands.at(0), 7);
     EXPECT_EQ(play.step(), 0U);
@@ -97,13 +96,13 @@ TEST_F(LessonPlayTest, OneCanGoBack) {
     EXPECT_EQ(play.step(), 0U);
     EXPECT_EQ(staged.playback().moment(), staged.recording().start());
     EXPECT_TRUE(play.answered().revealed);
-    staged.playback().seek(end); // by hand
+    staged.playback().seek(end); // As if the user had moved the slider.
     EXPECT_EQ(play.step(), 1U);
-    play.show(2); // which has not been
+    play.show(2); // This step has not run yet.
     EXPECT_EQ(play.step(), 1U);
     play.goBack();
     EXPECT_EQ(play.step(), 0U);
-    play.goBack(); // it is the first one
+    play.goBack(); // Already at the first step.
     EXPECT_EQ(play.step(), 0U);
 }
 

@@ -1,4 +1,4 @@
-// How the moment that is shown moves. The clock is the tests'.
+// Tests how the playback position moves. The tests control the clock.
 #include "tests/ui/classroom/models/simulated.h"
 #include "ui/classroom/models/playback.h"
 
@@ -50,7 +50,7 @@ TEST(Playback, OneThatIsOverEndsAndBeginsAnew) {
     EXPECT_EQ(needs.count(), 0);
 }
 
-// The last wait of an election is to be seen, and not to be waited for.
+// The final wait of an election must be visible, but must not take long on screen.
 TEST(Playback, SilenceRunsQuicker) {
     Simulated three(3);
     three.play("start all");
@@ -66,7 +66,7 @@ TEST(Playback, SilenceRunsQuicker) {
     EXPECT_LT(playback.moment(), three.at(201)) << "and then as slowly as before";
 }
 
-// Each act would have to play all of that time again.
+// Otherwise simulated time would grow quickly, and every action would have to replay all of it.
 TEST(Playback, ASilenceWithoutAnEndSoonRunsAtItsOwnSpeed) {
     Simulated three(3);
     three.run(1000);
@@ -109,7 +109,7 @@ TEST(Playback, StepsFromMessageToMessageAndBack) {
     EXPECT_EQ(playback.moment(), three.at(0));
 }
 
-// Nothing is known of the future of a simulated ensemble until it is asked for.
+// A simulated ensemble advances only on request.
 TEST(Playback, AsksForMoreTimeUntilTheStepIsDone) {
     Simulated three(3);
     three.play("start all");
@@ -129,7 +129,7 @@ TEST(Playback, ALiveEnsembleIsFollowedWithoutItsQuietTimes) {
     playback.setSlowness(10);
     playback.setFollows(true);
     three.run(5000);
-    three.play("start all"); // after five quiet seconds
+    three.play("start all"); // After five idle seconds.
     three.run(300);
     playback.advance(16ms);
     EXPECT_NEAR(double((playback.moment() - three.at(4995)) / 1us), 0, 2000);

@@ -1,4 +1,4 @@
-// Any moment of a recording is what it is when one plays up to it, whichever way one comes there.
+// Tests that a recording gives the same scene for a point in time, regardless of the order of access.
 #include "recording/file.h"
 #include "tests/ui/classroom/models/simulated.h"
 
@@ -11,7 +11,7 @@ namespace {
 using zk::trace::Event;
 using zk::trace::ServerState;
 
-// What a test compares.
+// Returns the parts of a scene that the tests compare, as text.
 std::string told(const ElectionScene& scene) {
     std::string text;
     for (const auto& [sid, server] : scene.servers) {
@@ -35,7 +35,7 @@ TEST(Recording, GivesTheSameMomentForwardsAndBackwards) {
         some.crash(Sid(round % 5 + 1));
         some.play("start " + std::to_string(round % 5 + 1));
     }
-    ASSERT_GT(some.recording.events().size(), 1500U); // several kept scenes are in between
+    ASSERT_GT(some.recording.events().size(), 1500U); // Enough for several cached scenes.
     std::vector<std::string> forwards;
     for (int ms = 0; ms < 24000; ms += 37)
         forwards.push_back(told(some.scene(ms)));
@@ -52,13 +52,13 @@ TEST(Recording, PutsWhatIsToldLateWhereItBelongs) {
     for (std::size_t each = 0; each < 3; ++each)
         views[each].sid = Sid(each + 1);
     late.begin(views, {});
-    // As from threads of their own: each server's events together.
+    // Delivers the events grouped by server, as separate threads might.
     for (const Sid sid : {3, 1, 2}) {
         std::vector<Event> own;
         std::ranges::copy_if(some.recording.events(), std::back_inserter(own),
                              [sid](const Event& event) { return event.server == sid; });
         late.take(own);
-        (void)late.sceneAt(some.now); // which must not stay
+        (void)late.sceneAt(some.now); // Caches a scene that must be invalidated.
     }
     EXPECT_EQ(late.events().size(), some.recording.events().size());
     EXPECT_EQ(told(late.sceneAt(some.now)), told(some.recording.sceneAt(some.now)));
@@ -74,7 +74,7 @@ TEST(Recording, AMessageIsOnItsWayUntilItArrivesOrFalls) {
     Simulated three(3);
     three.play("start 1 2");
     three.run(3000);
-    // At once, so that what is seen is the true time: 1 ms.
+    // Without a minimum display time, a message is in flight for its true latency of 1 ms.
     const auto flights = three.recording.inFlight(three.at(0.5), Duration(0));
     ASSERT_FALSE(flights.empty());
     for (const auto& flight : flights) {
@@ -83,8 +83,7 @@ TEST(Recording, AMessageIsOnItsWayUntilItArrivesOrFalls) {
         EXPECT_NEAR(flight.way, 0.5, 0.01);
     }
     EXPECT_TRUE(three.recording.inFlight(three.at(150), Duration(0)).empty());
-    // For somebody who looks a hundred times slower it takes longer, and those to server 3, which is down,
-    // fall.
+    // At 1:100, messages stay visible for longer. Those to server 3, which is down, are lost.
     const auto slow = three.recording.inFlight(three.at(1), std::chrono::microseconds(2500));
     EXPECT_TRUE(
         std::ranges::any_of(slow, [](const auto& flight) { return flight.lost && flight.message->to == 3; }));
@@ -127,7 +126,7 @@ TEST(Recording, ForgetsTheOlderHalfAndKeepsHowThingsStood) {
     EXPECT_EQ(recording.sceneAt(recording.end()).servers.at(1).zxid.counter(), Recording::kMostEvents + 1);
 }
 
-// As a file keeps it: whatever is shown of it later is what was shown before.
+// Saving and loading a recording must not change any scene.
 TEST(Recording, OneThatWasKeptShowsTheSameAtAnyMoment) {
     Simulated some(5);
     some.play("start 1 2 3");
@@ -149,7 +148,7 @@ TEST(Recording, OneThatWasKeptShowsTheSameAtAnyMoment) {
         ASSERT_EQ(later.sceneAt(some.at(ms)), some.scene(ms)) << ms << " ms";
 }
 
-// A lab that has led for long is recorded from now on.
+// The recording starts when the lab already has a leader.
 TEST(Recording, OneThatBeginsWithALeaderIsKeptWithItsLeader) {
     std::vector<zk::ensemble::ServerView> views(3);
     for (std::size_t each = 0; each < 3; ++each) {

@@ -1,4 +1,4 @@
-// A recording of servers that run in virtual time, led by the commands of sim/script.h.
+// Records servers that run in virtual time and are driven by the commands of sim/script.h.
 #pragma once
 
 #include "ui/classroom/models/recording.h"
@@ -13,7 +13,7 @@ class Simulated {
   public:
     static constexpr Duration kTick = std::chrono::milliseconds(400); // WorldOptions::tick; syncLimit is 5
 
-    // As the window learns of them: the servers first, all stopped.
+    // Starts the recording with all servers stopped, as the console does.
     explicit Simulated(int servers, int observers = 0) {
         play("servers " + std::to_string(servers) + " " + std::to_string(observers));
         std::vector<zk::ensemble::ServerView> views;
@@ -37,7 +37,7 @@ class Simulated {
         now += std::chrono::milliseconds(ms);
         recording.reach(now);
     }
-    // What an ensemble tells of a server that was killed; the simulated World is silent about it.
+    // Adds the Crashed event that an ensemble would report. The simulated World does not report it.
     void crash(Sid sid) {
         play("crash " + std::to_string(sid));
         recording.take({{now, {}, sid, zk::trace::StateChanged{zk::trace::ServerState::Crashed, {}, 0, {}}}});

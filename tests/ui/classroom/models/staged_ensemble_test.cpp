@@ -1,4 +1,4 @@
-// What a lab on the stage is asked for.
+// Tests how StagedEnsemble follows a live lab.
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
 #include "ui/classroom/models/staged_ensemble.h"
@@ -20,7 +20,7 @@ TEST(StagedEnsemble, HearsOfSingleTransactionsOnlyWhileItIsWatched) {
     LiveEnsemble live(lab, false);
     StagedEnsemble staged(live, nullptr);
     const auto& events = staged.recording().events();
-    // How many of them have been told once server 1 has told that it is in this state.
+    // Commits a transaction and changes the state of server 1. Returns the number of recorded commits.
     const auto told = [&](ServerState next) {
         lab->tell(1, Committed{zk::Zxid(0, 1)});
         lab->setState(1, next);
@@ -41,7 +41,7 @@ TEST(StagedEnsemble, HearsOfSingleTransactionsOnlyWhileItIsWatched) {
     EXPECT_EQ(staged.recording().sceneAt(staged.recording().end()).servers.at(1).zxid, zk::Zxid(0, 7));
 }
 
-// Or the picture of what runs out would stand still.
+// Otherwise the countdown rings would not move.
 TEST(StagedEnsemble, TimePassesWhileAServerWaitsInSilence) {
     const auto lab = std::make_shared<FakeEnsemble>(1);
     LiveEnsemble live(lab, false);

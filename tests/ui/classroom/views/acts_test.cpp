@@ -1,4 +1,4 @@
-// Acts on the stage: they take effect at the moment that is shown, and what had come after has not happened.
+// Tests that actions take effect at the playback position and discard all later events.
 #include "tests/ui/classroom/views/staging.h"
 
 #include "ui/classroom/views/stage_view.h"
@@ -21,7 +21,7 @@ TEST(Stage, AnActInThePastIsAForkFromThere) {
     three.go(2000);
     EXPECT_EQ(stateOf(three, 3), ServerState::Leading);
     const std::size_t before = three.staged.recording().countAt(three.at(100));
-    three.go(100); // while they elect
+    three.go(100); // During the election.
     three.staged.act(StagedEnsemble::Verb::Crash, 3);
     three.settle();
     EXPECT_EQ(stateOf(three, 3), ServerState::Crashed);
@@ -34,7 +34,7 @@ TEST(Stage, AnActInThePastIsAForkFromThere) {
 TEST(Stage, AnActWhileTheTimeRunsTakesEffectAtTheMomentThatIsShown) {
     Staging one(1);
     one.staged.act(StagedEnsemble::Verb::Start, 1);
-    Q_EMIT one.staged.playback().needed(one.at(3000)); // as a picture that plays does
+    Q_EMIT one.staged.playback().needed(one.at(3000)); // As playback would.
     one.settle();
     one.settle();
     const auto& events = one.staged.recording().events();
@@ -123,7 +123,7 @@ TEST(Stage, ALineDrawnAcrossLinksCutsThemAndJoinsThemAgain) {
     StageView view;
     view.resize(600, 500);
     view.show(&two.staged);
-    const auto draw = [&] { // 1 stands at the top, 2 at the bottom
+    const auto draw = [&] { // Server 1 is at the top and server 2 at the bottom.
         QTest::mousePress(&view, Qt::LeftButton, {}, {150, 250});
         QTest::mouseMove(&view, {400, 250});
         QTest::mouseRelease(&view, Qt::LeftButton, {}, {450, 250});
@@ -180,7 +180,7 @@ TEST(Stage, IsPaintedOnlyWhileSomethingMoves) {
     EXPECT_GT(paints.take(), 0) << "it waits for others";
 }
 
-// A simulated ensemble runs ahead of the picture; whoever holds the time must not see that.
+// A simulation runs ahead of playback, and the time slider must not reveal that part.
 TEST(Time, TheLineEndsWhereOneHasBeen) {
     Staging three(3);
     three.start({1, 2, 3});

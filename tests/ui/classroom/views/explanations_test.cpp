@@ -1,4 +1,4 @@
-// What somebody finds out who points at a thing: what it is, and what a message says.
+// Tests the classroom's tooltips and message details.
 #include "tests/ui/classroom/views/staging.h"
 
 #include "ui/classroom/views/happened_view.h"
@@ -17,7 +17,7 @@
 namespace viv::test {
 namespace {
 
-// What is said of the thing at this place.
+// Returns the tooltip at this point.
 std::string said(QWidget& view, const QPoint& at) {
     QToolTip::hideText();
     QHelpEvent asks(QEvent::ToolTip, at, view.mapToGlobal(at));
@@ -36,9 +36,9 @@ TEST(Explanations, EachThingOnTheStageSaysWhatItIs) {
     view.show(&two.staged);
     view.setVisible(true);
     EXPECT_TRUE(has(said(view, {300, 80}), "Server 1, STOPPED"));
-    EXPECT_TRUE(has(said(view, {300, 80}), "ended in order"));
-    EXPECT_TRUE(has(said(view, {300, 180}), "each hears the other"));
-    EXPECT_TRUE(has(said(view, {560, 12}), "time of this picture"));
+    EXPECT_TRUE(has(said(view, {300, 80}), "shut down cleanly"));
+    EXPECT_TRUE(has(said(view, {300, 180}), "network link between two servers"));
+    EXPECT_TRUE(has(said(view, {560, 12}), "playback speed"));
     two.staged.isolate(1, true);
     two.settle();
     EXPECT_TRUE(has(said(view, {300, 180}), "This link is cut"));
@@ -51,11 +51,11 @@ TEST(Explanations, EachColumnOfTheVotesSaysWhatItIs) {
     VotePanel votes;
     votes.resize(400, 600);
     votes.show(&three.staged);
-    votes.grab(); // so that it knows where everything is
+    votes.grab(); // Painting computes the layout.
     votes.setVisible(true);
-    EXPECT_TRUE(has(said(votes, {170, 80}), "last transaction in its log"));
+    EXPECT_TRUE(has(said(votes, {170, 80}), "last zxid in the candidate's log"));
     EXPECT_TRUE(has(said(votes, {350, 80}), "logical clock"));
-    EXPECT_TRUE(has(said(votes, {100, 580}), "Who will lead"));
+    EXPECT_TRUE(has(said(votes, {100, 580}), "predicts the leader"));
 }
 
 TEST(Explanations, WhoComesBackToALeaderHasComparedNoVotes) {
@@ -65,11 +65,12 @@ TEST(Explanations, WhoComesBackToALeaderHasComparedNoVotes) {
     three.staged.act(StagedEnsemble::Verb::Crash, 3);
     three.settle();
     three.go(4000);
-    EXPECT_EQ(Words::whyChanged(three.staged.scene().servers.at(1)), // its own
-              QStringLiteral("2 beats 1: same epoch, same zxid, larger id"));
+    EXPECT_EQ(Words::whyChanged(three.staged.scene().servers.at(1)), // Its previous vote was for itself.
+              QStringLiteral("Server 2 beats 1: same epoch/zxid, larger ID"));
     three.start({3});
     three.go(7000);
-    EXPECT_EQ(Words::whyChanged(three.staged.scene().servers.at(3)), QStringLiteral("2 leads already"));
+    EXPECT_EQ(Words::whyChanged(three.staged.scene().servers.at(3)),
+              QStringLiteral("Server 2 is already the leader"));
 }
 
 TEST(Explanations, NobodyIsAheadWhileEachVotesForItself) {
@@ -77,7 +78,7 @@ TEST(Explanations, NobodyIsAheadWhileEachVotesForItself) {
     three.start({1, 2, 3});
     three.go(50);
     EXPECT_EQ(Words::front(three.staged.recording().sceneAt({})).toStdString(), "1 vote each");
-    EXPECT_EQ(Words::front(three.staged.scene()).toStdString(), "3 votes for 3");
+    EXPECT_EQ(Words::front(three.staged.scene()).toStdString(), "3 votes for server 3");
 }
 
 QStringList labelsIn(const QWidget& widget) {
@@ -90,7 +91,7 @@ QStringList labelsIn(const QWidget& widget) {
 TEST(Explanations, AMessageOpensWithItsFieldsItsBytesAndWhatWasBefore) {
     Staging three(3);
     three.start({1, 2, 3});
-    three.go(30); // each has changed its vote to 3
+    three.go(30); // Every server now votes for server 3.
     HappenedView view;
     view.resize(900, 240);
     view.show(&three.staged);
@@ -101,7 +102,7 @@ TEST(Explanations, AMessageOpensWithItsFieldsItsBytesAndWhatWasBefore) {
     EXPECT_TRUE(told.contains(QStringLiteral("LOOKING")));
     EXPECT_TRUE(told.contains(QStringLiteral("00 00 00 00 00 00 00 03")))
         << told.join(QLatin1Char('|')).toStdString();
-    for (auto* const button : letter->findChildren<QPushButton*>()) // to the message that made it be sent
+    for (auto* const button : letter->findChildren<QPushButton*>()) // Follows the link to the cause.
         if (button->isVisibleTo(letter) && button->text().contains(QLatin1String("Caused"))) {
             const Instant before = three.staged.playback().moment();
             button->click();
@@ -128,7 +129,8 @@ TEST(Explanations, ServersCanBeLeftOutOfWhatHappened) {
     auto* const letter = view.findChild<LetterDialog*>();
     ASSERT_NE(letter, nullptr);
     const QString title = labelsIn(*letter).front();
-    EXPECT_TRUE(title.startsWith(QLatin1String("1 to 2")) || title.startsWith(QLatin1String("2 to 1")))
+    EXPECT_TRUE(title.startsWith(QLatin1String("Server 1 to 2")) ||
+                title.startsWith(QLatin1String("Server 2 to 1")))
         << title.toStdString();
 }
 

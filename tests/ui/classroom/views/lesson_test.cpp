@@ -1,5 +1,5 @@
-// The lesson beside the stage, as a class uses it: read, answer, go on. VIV_PICTURES names a folder into
-// which its pictures go.
+// Tests the lesson panel as a class would use it. If VIV_PICTURES names a directory, screenshots are saved
+// there.
 #include "tests/ui/classroom/simulated_stage.h"
 #include "tests/ui/classroom/views/staging.h"
 
@@ -28,7 +28,7 @@
 namespace viv::test {
 namespace {
 
-constexpr std::size_t kFiveServers = 1; // the second lesson
+constexpr std::size_t kFiveServers = 1; // The index of the second lesson.
 
 class LessonTest : public testing::Test {
   protected:
@@ -55,7 +55,7 @@ class LessonTest : public testing::Test {
             if (each->text() == text && each->isVisibleTo(panel)) return each;
         return nullptr;
     }
-    // Presses Continue until that step waits for an answer.
+    // Presses Continue until the given step asks its question.
     void goToQuestionOf(std::size_t step) {
         ASSERT_TRUE(QTest::qWaitFor(
             [&] {
@@ -85,7 +85,7 @@ TEST(LessonZnodes, AreThoseOfTheMomentThatIsShown) {
     EXPECT_TRUE(panel.isHidden()) << "as in every lesson about votes alone";
     ASSERT_TRUE(QTest::qWaitFor([&] { return play.goOn(), play.isLast() && play.isOver(); }, kPatienceMs));
     EXPECT_FALSE(panel.isHidden());
-    EXPECT_EQ(panel.accessibleDescription().toStdString(), "/lock mine ephemeral: A · watch: B");
+    EXPECT_EQ(panel.accessibleDescription().toStdString(), "/lock mine ephemeral, owner A · watched by B");
     play.goBack();
     EXPECT_EQ(panel.accessibleDescription().toStdString(), "");
     panel.follow(nullptr);
@@ -114,7 +114,7 @@ TEST_F(LessonTest, HandsAreCountedBeforeTheAnswerIsShown) {
     hands[4]->setValue(7);
     bool told = false;
     for (const auto* each : panel->findChildren<QLabel*>())
-        told = told || each->text() == QStringLiteral("24 hands up: 3 has 17, 5 has 7");
+        told = told || each->text() == QStringLiteral("Hands raised: 24 (17 for “3”, 7 for “5”)");
     EXPECT_TRUE(told);
     EXPECT_FALSE(play.answered().revealed);
     button().click();
@@ -122,7 +122,7 @@ TEST_F(LessonTest, HandsAreCountedBeforeTheAnswerIsShown) {
     EXPECT_EQ(play.step(), 2U);
 }
 
-// A number that somebody types beside an answer is none.
+// A digit typed into a count field must not answer the question.
 TEST_F(LessonTest, TypedHandsAreNoAnswers) {
     goToQuestionOf(2);
     page.activateWindow();
@@ -135,7 +135,7 @@ TEST_F(LessonTest, TypedHandsAreNoAnswers) {
     EXPECT_FALSE(play.answered().revealed);
     EXPECT_EQ(play.answered().hands.at(0), 12);
     EXPECT_EQ(play.answered().hands.at(1), 3);
-    for (int each = 0; each < 4; ++each) // the last one leads to the answer
+    for (int each = 0; each < 4; ++each) // The last Enter moves the focus to the button.
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
     EXPECT_EQ(QApplication::focusWidget(), &button());
     QTest::keyClick(stage, Qt::Key_5);
@@ -162,7 +162,7 @@ TEST_F(LessonTest, ALongAnswerTakesTwoLines) {
     };
     ASSERT_NE(longest(), nullptr);
     QFont larger = panel->font();
-    larger.setPointSizeF(larger.pointSizeF() * 1.6); // as for an audience
+    larger.setPointSizeF(larger.pointSizeF() * 1.6); // As in presentation mode.
     longest()->setFont(larger);
     EXPECT_TRUE(longest()->text().contains(QLatin1Char('\n')));
 }
@@ -214,7 +214,7 @@ TEST(LessonPanel, ManyStepsLeaveRoomForTheRest) {
     EXPECT_LT(panel.minimumSizeHint().height(), 1000);
 }
 
-// Nothing comes on it but simulations.
+// Runs the whole classroom page, with simulated ensembles only.
 TEST(LessonForAnAudience, IsLedByAClicker) {
     SimulatedStage stage;
     ClassroomModel model(stage);
@@ -263,9 +263,8 @@ TEST(LessonMenu, SaysWhatIsWrongWithAFile) {
     menu.openFile(path);
     ASSERT_EQ(refused.count(), 1);
     EXPECT_EQ(refused[0][0].toString(),
-              QStringLiteral(
-                  "mine.yaml is no lesson yet. Line 2: “jump 1”: This is no act. Write one such as start 1, "
-                  "cut 1 3 or A: ls /."));
+              QStringLiteral("mine.yaml is not a valid lesson file. Line 2: “jump 1”: Unknown action. "
+                             "Examples of valid actions are “start 1”, “cut 1 3” and “A: ls /”."));
     write("title: Mine\nsteps: [{title: S, do: start 1}]\n");
     menu.openFile(path);
     ASSERT_EQ(chosen.count(), 1);

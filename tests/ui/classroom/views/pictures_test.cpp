@@ -1,5 +1,5 @@
-// What the theatre looks like at the moments that lessons speak of, in every theme. VIV_PICTURES names a
-// folder into which the pictures go, for a person to look at.
+// Renders the classroom at the key points of an election, in every theme. If VIV_PICTURES names a directory,
+// the screenshots are saved there for review.
 #include "tests/ui/classroom/views/staging.h"
 #include "tests/ui/support/many_votes.h"
 
@@ -19,7 +19,7 @@
 namespace viv::test {
 namespace {
 
-// The four parts as the page has them.
+// The four main widgets, arranged as in the classroom.
 class Page : public QWidget {
   public:
     Page() : stage(this), votes(this), happened(this), time(this) {
@@ -109,7 +109,7 @@ TEST_P(TheatrePictures, OfASplitRoom) {
 INSTANTIATE_TEST_SUITE_P(All, TheatrePictures, testing::Values("light", "dark", "contrast"),
                          [](const auto& test) { return test.param; });
 
-// Counts what is put into words. A picture that is drawn anew tells its times anew.
+// Counts translated texts. A full redraw of the timeline formats its time labels again.
 class Worded : public QTranslator {
   public:
     bool isEmpty() const override { return false; }
@@ -120,7 +120,7 @@ class Worded : public QTranslator {
     mutable int count = 0;
 };
 
-// Seven servers and ten thousand messages, all of them in sight: too many to draw for each frame.
+// Ten thousand visible messages between seven servers are too many to redraw on every frame.
 TEST(HappenedView, MessagesAreDrawnOnceWhileOneDragsTheTime) {
     Staging seven(7);
     const std::size_t count = 10'000;
@@ -132,7 +132,7 @@ TEST(HappenedView, MessagesAreDrawnOnceWhileOneDragsTheTime) {
     view.resize(1400, 260);
     view.show(&seven.staged);
     for (int each = 0; each < 5; ++each)
-        QTest::keyClick(&view, Qt::Key_Minus); // twice as much each time
+        QTest::keyClick(&view, Qt::Key_Minus); // Each press doubles the visible range.
     QPixmap picture(view.size());
     view.render(&picture);
     const int once = worded.count;

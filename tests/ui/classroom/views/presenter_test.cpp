@@ -1,4 +1,4 @@
-// A page in front of an audience, led by the keys of a clicker.
+// Tests presentation mode and the keys of a presentation remote.
 #include "ui/classroom/views/picture.h"
 #include "ui/classroom/views/presenter.h"
 
@@ -41,13 +41,14 @@ class Presented : public testing::Test {
 };
 
 TEST_F(Presented, FillsTheScreenLargerAndComesBack) {
-    qApp->setStyleSheet(QStringLiteral("QLabel { padding: 1px; }")); // as the window has one
+    // The real window also has a style sheet.
+    qApp->setStyleSheet(QStringLiteral("QLabel { padding: 1px; }"));
     const double letters = body->font().pointSizeF();
     presenter.begin();
     EXPECT_TRUE(page->isWindow() && page->isFullScreen());
     EXPECT_FALSE(head->isVisible()) << "no ports";
     EXPECT_GT(body->font().pointSizeF(), letters);
-    window.resize(500, 300); // as when something appears in the window behind it
+    window.resize(500, 300); // Resizing the main window must not affect the page.
     EXPECT_TRUE(QTest::qWaitFor([&] { return page->size() == page->screen()->size(); }, kPatienceMs));
     QTest::keyClick(page, Qt::Key_Escape);
     EXPECT_FALSE(presenter.isOn());
@@ -96,7 +97,7 @@ TEST_F(Presented, WhatIsDrawnOnItIsWipedByAKey) {
     QTest::mousePress(ink, Qt::LeftButton, {}, {20, 20});
     QTest::mouseMove(ink, {120, 90});
     QTest::mouseRelease(ink, Qt::LeftButton, {}, {120, 90});
-    QTest::keyClick(page, Qt::Key_Escape); // the pen is put away, the drawing stays
+    QTest::keyClick(page, Qt::Key_Escape); // Turns off the pen and keeps the drawing.
     EXPECT_TRUE(presenter.isOn());
     EXPECT_NE(seen(), clean);
     QTest::keyClick(page, Qt::Key_E);

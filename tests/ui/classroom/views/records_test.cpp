@@ -1,5 +1,4 @@
-// Recordings in the classroom: notes on them, two beside each other, and what is made of them for people who
-// have no Vivarium.
+// Tests notes, comparisons and exports of recordings in the classroom.
 #include "tests/ui/classroom/views/staging.h"
 
 #include "recording/file.h"
@@ -23,7 +22,7 @@ namespace {
 
 using zk::recording::Recorded;
 
-// Three servers that elect, and then nothing for as long as it says.
+// Returns a recording of an election in a three-server ensemble, with the given duration.
 Recorded electing(double ms, std::vector<Sid> servers = {1, 2, 3}) {
     Staging three(3);
     three.start(std::move(servers));
@@ -31,8 +30,8 @@ Recorded electing(double ms, std::vector<Sid> servers = {1, 2, 3}) {
     return three.staged.kept();
 }
 
-// The recording that the README's film is made of, as the first version of the form has it. VIV_REWRITE=1
-// plays the election anew and writes it.
+// Opens the recording behind the README's animation, which has format version 1. VIV_REWRITE=1 regenerates
+// it.
 TEST(Recordings, OfTheFirstVersionAreOpened) {
     const std::string file = VIV_TESTS_DIR "/../resources/screenshots/election.jsonl";
     if (qEnvironmentVariableIsSet("VIV_REWRITE")) {
@@ -139,7 +138,7 @@ TEST(Notes, ThatNoFileHasAreNotLostWithoutAQuestion) {
     StagedEnsemble staged(electing(10));
     RecordMenu menu;
     menu.show(&staged);
-    menu.show(nullptr); // the classroom is not in sight
+    menu.show(nullptr); // The classroom is hidden.
     int opened = 0;
     QObject::connect(&menu, &RecordMenu::opened, &menu, [&opened] { ++opened; });
     staged.note(staged.recording().start(), "all vote for 3");
@@ -182,7 +181,7 @@ TEST(Comparisons, WhoMovesInOneMovesInBoth) {
 
 class Exports : public testing::Test {
   protected:
-    // VIV_PICTURES names a folder in which they stay, for a person to look at.
+    // If VIV_PICTURES names a directory, the exported files are kept there for review.
     QString exported(StagedEnsemble& staged, const QString& name) {
         const QString kept = qEnvironmentVariable("VIV_PICTURES");
         const QString file = QDir(kept.isEmpty() ? folder.path() : kept).filePath(name);
@@ -239,7 +238,7 @@ TEST_F(Exports, APageHasEverythingInIt) {
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     const QByteArray page = file.readAll();
     EXPECT_EQ(page.count("</script>"), 2) << "what people write ends no script";
-    EXPECT_TRUE(page.contains("\"3 will lead\""));
+    EXPECT_TRUE(page.contains("\"Server 3 will lead\""));
     for (const char* elsewhere : {" src=", " href=", "url(", "@import", "fetch("})
         EXPECT_FALSE(page.contains(elsewhere)) << elsewhere;
 }

@@ -1,4 +1,4 @@
-// Where servers stand: for any number of them, in any room, they do not touch and nothing is cut off.
+// Tests that servers neither overlap nor leave the view, for any number of servers and any size of view.
 #include "tests/ui/classroom/views/staging.h"
 
 #include "ui/classroom/views/ring.h"
@@ -51,7 +51,7 @@ TEST(Ring, MessagesHideNoneWhileTheTimeStands) {
     const auto hidden = [&](bool rests) {
         int count = 0;
         for (int ms = 200; ms < 230;
-             ++ms) { // the epoch and the synchronisation, one message behind the other
+             ++ms) { // The discovery and synchronisation messages follow each other closely.
             const auto all = envelopesOf(ring, {.recording = three.staged.recording(),
                                                 .moment = Instant(std::chrono::milliseconds(ms)),
                                                 .shortest = std::chrono::milliseconds(8),
@@ -74,7 +74,7 @@ TEST(Ring, TellsWhatLiesUnderThePointer) {
     const Ring ring(QRectF(0, 0, 600, 600), servers(4));
     EXPECT_EQ(ring.serverAt(ring.of(3)), 3);
     EXPECT_EQ(ring.serverAt(ring.centre()), std::nullopt);
-    // 1 at the top, 2 at the right: a line between both and the others parts them.
+    // Server 1 is at the top and server 2 on the right. The diagonal separates them from the others.
     const QPointF right(600, 600), left(0, 0);
     using Links = std::vector<std::pair<Sid, Sid>>;
     EXPECT_EQ(ring.crossed({left, right}), (Links{{1, 3}, {1, 4}, {2, 3}, {2, 4}}));

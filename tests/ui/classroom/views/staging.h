@@ -1,4 +1,4 @@
-// A simulated ensemble on the stage, whose time the test holds in its hand.
+// A simulated ensemble in the classroom, whose time the test controls.
 #pragma once
 
 #include "tests/ui/support/patience.h"
@@ -22,15 +22,15 @@ class Staging {
     }
 
     static Instant at(double ms) { return Instant(Duration(std::int64_t(ms * 1e6))); }
-    // What was asked for is done, and told.
+    // Waits until all pending requests have completed and their events have arrived.
     void settle() {
-        for (int each = 0; each < 2; ++each) { // one asks for the other
+        for (int each = 0; each < 2; ++each) { // The first request can trigger a second.
             bool done = false;
             live.runTo({}, [&done] { done = true; });
             EXPECT_TRUE(QTest::qWaitFor([&done] { return done; }, kPatienceMs));
         }
     }
-    // Shows the moment, which there may not have been yet.
+    // Seeks to the given time, and runs the simulation up to it if necessary.
     void go(double ms) {
         EXPECT_TRUE(QTest::qWaitFor(
             [&] {
