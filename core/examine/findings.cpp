@@ -90,17 +90,18 @@ Finding ofTls(const Probe::Outcome& seen, const Probe::Outcome* plainly, const c
             Core::tr("Turn TLS off for this connection, or use the server's secureClientPort instead."));
     } else {
         made = finding(Step::Tls, Outcome::Failed, seen.fault);
-        const std::string fault = seen.fault.english();
-        if (contains(fault, "authority"))
+        using net::TlsFault;
+        const TlsFault fault = seen.tlsFault;
+        if (fault == TlsFault::UntrustedIssuer)
             made.advice = Core::tr("Inspect the server's certificate. If it is the one you expect, select "
                                    "its CA certificate (PEM) as trusted on the TLS tab.");
-        else if (contains(fault, "not made out to"))
+        else if (fault == TlsFault::WrongHost)
             made.advice = Core::tr("Connect with a host name that the certificate lists, or issue a new "
                                    "certificate for this host name.");
-        else if (contains(fault, "has expired") || contains(fault, "not valid yet"))
+        else if (fault == TlsFault::OutsideValidity)
             made.advice = Core::tr("Check the clocks of both machines. If they are correct, the server needs "
                                    "a new certificate.");
-        else if (contains(fault, "certificate of ours") || contains(fault, "our certificate"))
+        else if (fault == TlsFault::OwnCertificate || (fault == TlsFault::Closed && !seen.chain.empty()))
             made.advice = Core::tr("The server may require a client certificate that it trusts. Select the "
                                    "client certificate and its key (PEM) on the TLS tab.");
         else if (!seen.chain.empty())

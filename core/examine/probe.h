@@ -20,6 +20,7 @@ class Probe : private net::StreamUser {
         Sentence fault;                    // The reason why the connection failed or ended.
         bool silent = false;               // True if the probe timed out while waiting for the response.
         bool refused = false;              // True if nothing listens on the port.
+        net::TlsFault tlsFault = net::TlsFault::Other; // The cause, if the TLS handshake failed.
         net::TlsPeer peer;
         std::vector<CertificateInfo> chain;
         bool speaksTls() const { return !chain.empty(); }
@@ -35,6 +36,7 @@ class Probe : private net::StreamUser {
   private:
     void received(std::string_view bytes) override;
     void secured(const net::TlsPeer& peer) override;
+    void handshakeFailed(net::TlsFault fault) override { outcome_.tlsFault = fault; }
     void lost(const Sentence& why) override;
     void connectFailed(const Error& error);
     void ask();

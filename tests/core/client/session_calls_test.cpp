@@ -182,7 +182,9 @@ TEST(SessionCalls, PipelinedRequestsAreAnsweredInTheirOrder) {
     bytes += Script::replyBytes(requests[3].xid, 1, -103);
     script.receive(bytes.substr(0, 50));
     script.receive(bytes.substr(50));
-    EXPECT_EQ(told, (std::vector<std::string>{"value", "kid", "none", "/a: the znode has another version"}));
+    EXPECT_EQ(told,
+              (std::vector<std::string>{"value", "kid", "none",
+                                        "/a: the znode's version does not match the expected version"}));
     EXPECT_EQ(script.session->status().pending, 0u);
 }
 

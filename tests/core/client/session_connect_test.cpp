@@ -89,7 +89,23 @@ TEST(SessionConnect, SilenceForTwoThirdsOfTheTimeoutEndsTheConnection) {
     EXPECT_EQ(script.session->status().state, SessionState::Connecting);
     EXPECT_EQ(script.hangUps, 1);
     EXPECT_EQ(script.dialled.size(), 2u);
-    EXPECT_NE(script.session->status().lastError.english().find("silent for 20000 ms"), std::string::npos);
+    EXPECT_NE(script.session->status().lastError.english().find("has not responded for 20000 ms"),
+              std::string::npos);
+}
+
+TEST(SessionConnect, TheDriverDecidesWhetherAnErrorIsPrefixedWithTheServer) {
+    for (const bool named : {false, true}) {
+        Script script;
+        script.start();
+        const std::string server = toString(*script.session->status().trying);
+        const Sentence why = Sentence::data("cannot reach " + server);
+        if (named)
+            script.session->connectFailed(script.now, why);
+        else
+            script.session->disconnected(script.now, why);
+        EXPECT_EQ(script.session->status().lastError.english(), (named ? "" : server + ": ") + why.english());
+        EXPECT_EQ(script.session->status().failedAttempts, 1u);
+    }
 }
 
 TEST(SessionConnect, AServerThatDoesNotAnswerIsGivenUp) {
@@ -100,8 +116,9 @@ TEST(SessionConnect, AServerThatDoesNotAnswerIsGivenUp) {
     EXPECT_EQ(script.dialled.size(), 2u);
     script.connect();
     script.sleep(); // takes it and says nothing: that is told soon,
-    EXPECT_NE(script.session->status().lastError.english().find("takes the connection and says nothing"),
-              std::string::npos);
+    EXPECT_NE(
+        script.session->status().lastError.english().find("accepted the connection but did not respond"),
+        std::string::npos);
     EXPECT_EQ(script.hangUps, 1);
     script.sleep(); // and borne for a while
     EXPECT_EQ(script.dialled.size(), 3u);

@@ -109,8 +109,8 @@ TEST(SessionLimits, AReplyThatIsTooLargeFailsItsRequestAndNothingElse) {
             script.receive(std::string_view(bytes).substr(at, piece));
         EXPECT_EQ(told.lines, (std::vector<std::string>{
                                   "edge ok",
-                                  "big /big: the reply has 1001 bytes, and the limit is 1000: raise the "
-                                  "limit, or ask for less at once",
+                                  "big /big: the reply of 1001 bytes exceeds the client's limit of 1000 "
+                                  "bytes; raise the limit or request less data",
                                   "sync ok"}));
         EXPECT_EQ(script.hangUps, 0);
         EXPECT_EQ(script.session->status().state, SessionState::Connected);

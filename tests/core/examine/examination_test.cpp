@@ -150,7 +150,7 @@ TEST_F(ExaminationTest, AnUnknownName) {
 
 TEST_F(ExaminationTest, AClosedPort) {
     examine(optionsFor({1}), *hasty);
-    expectFailed(Step::Tcp, "nobody listens", "Start the server");
+    expectFailed(Step::Tcp, "connection refused", "Start the server");
     expectSkipped({Step::Tls, Step::Word, Step::Authentication, Step::Read});
     EXPECT_EQ(at(Step::Session).outcome, Outcome::Failed);
 }
@@ -159,26 +159,26 @@ TEST_F(ExaminationTest, APortThatSaysNothing) {
     const Stranger silent;
     examine(optionsFor({silent.port()}), *hasty);
     EXPECT_EQ(at(Step::Tcp).outcome, Outcome::Fine);
-    expectFailed(Step::Word, "says nothing", "client port");
+    expectFailed(Step::Word, "did not respond", "client port");
     EXPECT_EQ(at(Step::Session).outcome, Outcome::Failed);
 }
 
 TEST_F(ExaminationTest, APortOfSomethingElse) {
     const Stranger other("SSH-2.0-OpenSSH_9.2\r\n");
     examine(optionsFor({other.port()}), *hasty);
-    expectFailed(Step::Word, "does not answer as ZooKeeper", "another service");
+    expectFailed(Step::Word, "not from a ZooKeeper server", "Another service");
 }
 
 TEST_F(ExaminationTest, TheTlsPortSpokenToInClear) {
     start();
     examine(optionsFor({securePort()}), *hasty);
-    expectFailed(Step::Word, "speaks TLS", "Turn TLS on");
+    expectFailed(Step::Word, "requires TLS", "Turn TLS on");
 }
 
 TEST_F(ExaminationTest, ThePlainPortSpokenToByTls) {
     start();
     examine(secure(port()), *hasty);
-    expectFailed(Step::Tls, "in clear", "Turn TLS off");
+    expectFailed(Step::Tls, "plaintext ZooKeeper port", "Turn TLS off");
     expectSkipped({Step::Word, Step::Authentication, Step::Read});
 }
 
@@ -187,7 +187,7 @@ TEST_F(ExaminationTest, ACertificateOfAnAuthorityThatIsNotTrusted) {
     client::Options options = secure(securePort());
     options.tls->trustStore.location = file("other.pem", another.certificate());
     examine(options, *hasty);
-    expectFailed(Step::Tls, "was not made by an authority", "trusted one");
+    expectFailed(Step::Tls, "was not issued by a certificate authority", "select its CA certificate");
     ASSERT_EQ(at(Step::Tls).chain.size(), 2u) << "it is shown all the same";
     EXPECT_EQ(at(Step::Tls).chain[0].issuer, "CN=Test authority");
 }
@@ -198,11 +198,20 @@ TEST_F(ExaminationTest, ACertificateOfAnotherHost) {
     start();
     client::Options options = secure(securePort());
     examine(options, *hasty);
-    expectFailed(Step::Tls, "not made out to 127.0.0.1", "names this host");
+    expectFailed(Step::Tls, "does not match the host name 127.0.0.1", "for this host name");
     options.tls->hostnameVerification = false;
     examine(options);
     EXPECT_EQ(at(Step::Tls).outcome, Outcome::Doubtful) << "it works, and is said to be unsafe";
     EXPECT_EQ(at(Step::Read).outcome, Outcome::Fine);
+}
+
+TEST_F(ExaminationTest, AnExpiredCertificate) {
+    CertificateWishes expired;
+    expired.until = -60s;
+    server.tls.keyStore.location = file("expired.pem", authority.issue(expired).both());
+    start();
+    examine(secure(securePort()), *hasty);
+    expectFailed(Step::Tls, "has expired", "needs a new certificate");
 }
 
 TEST_F(ExaminationTest, FilesThatCannotBeRead) {
@@ -228,7 +237,7 @@ TEST_F(ExaminationTest, AChrootThatDoesNotExist) {
     options.connect.chroot = "/app/typo";
     examine(options);
     EXPECT_EQ(at(Step::Session).outcome, Outcome::Fine);
-    expectFailed(Step::Read, "no znode /app/typo", "chroot");
+    expectFailed(Step::Read, "/app/typo does not exist", "chroot");
 }
 
 TEST_F(ExaminationTest, AWrongPasswordOnAProtectedZnode) {
@@ -253,7 +262,7 @@ TEST_F(ExaminationTest, AWrongPasswordOnAProtectedZnode) {
     expectFailed(Step::Read, "NoAuth", "password");
     options.identities.clear();
     examine(options);
-    expectFailed(Step::Read, "NoAuth", "give a user");
+    expectFailed(Step::Read, "NoAuth", "Enter the name and password");
     options.identities = owner.identities;
     examine(options);
     EXPECT_EQ(at(Step::Read).outcome, Outcome::Fine);
@@ -264,7 +273,7 @@ TEST_F(ExaminationTest, AnIdentityThatTheServerRefuses) {
     client::Options options = optionsFor({port()});
     options.identities = {{"nonsense", "x"}};
     examine(options);
-    expectFailed(Step::Authentication, "refuses the identity", "leave this identity out");
+    expectFailed(Step::Authentication, "rejected the credentials", "remove this identity");
     expectSkipped({Step::Read});
 }
 
@@ -322,10 +331,10 @@ TEST_F(ExaminationTest, TheKeyMayStandInAFileOfItsOwn) {
     client::Options options = secure(securePort());
     options.tls->keyStore.location = file("jo.pem", own.certificate);
     examine(options, *hasty);
-    expectFailed(Step::Tls, "holds no private key", "files");
+    expectFailed(Step::Tls, "contains no private key", "files");
     options.tls->keyStore.keyLocation = file("jo.key", encryptedPem({own.key, ""}, "swordfish"));
     examine(options, *hasty);
-    expectFailed(Step::Tls, "jo.key", "password of the key");
+    expectFailed(Step::Tls, "jo.key", "key password");
     options.tls->keyStore.password = "swordfish";
     examine(options);
     EXPECT_EQ(at(Step::Read).outcome, Outcome::Fine) << at(Step::Tls).result;

@@ -169,7 +169,8 @@ TEST_F(Connecting, WithoutAKeychainTheyAreAskedForEachTime) {
     const Printed printed;
     enter(true);
     EXPECT_TRUE(wait([this] {
-        return console->window().notices().sentence().contains(QStringLiteral("asked for them each time"));
+        return console->window().notices().sentence().contains(
+            QStringLiteral("You must enter them each time"));
     }));
     console->closeSession(console->session());
     openSaved();
@@ -235,7 +236,9 @@ TEST_F(Connecting, PasswordsKeptForANameAloneAreLookedAtOnce) {
     openSaved();
     ASSERT_TRUE(wait([this] { return dialog() != nullptr; }));
     EXPECT_EQ(console->session(), nullptr) << "nothing is sent unasked";
-    EXPECT_TRUE(child<QLabel>(dialog(), "note")->text().contains(QStringLiteral("saved for “payments”")));
+    EXPECT_TRUE(child<QLabel>(dialog(), "note")
+                    ->text()
+                    .contains(QStringLiteral("saved these passwords for “payments”")));
     child<QPushButton>(dialog(), "connect")->click();
     ASSERT_TRUE(wait([this] { return console->session() != nullptr && console->session()->connected(); }));
     EXPECT_EQ(console->session()->options().identities[0].auth, "jo:" + kSecret.toStdString());
@@ -370,7 +373,7 @@ server.3=zk3.example:2888:3888:observer;2192
 TEST_F(Importing, AFileThatIsNoneIsSaidToBeNoneAndChangesNothing) {
     const QString before = dialog()->connection().hosts;
     import("letter.txt", "Dear Ann,\nall is well here.\n");
-    EXPECT_TRUE(note().contains(QStringLiteral("letter.txt is not a zoo.cfg: it names neither a server nor")))
+    EXPECT_TRUE(note().contains(QStringLiteral("letter.txt is not a zoo.cfg file: it has no server.N lines")))
         << note().toStdString();
     EXPECT_EQ(dialog()->connection().hosts, before);
     import("zoo.cfg", "clientPort=2191\n");
@@ -412,7 +415,7 @@ TEST_F(Connecting, ACertificateIsShownWithItsChain) {
                              "IP:10.0.0.7", "EXPIRED", "AB:CD"})
         EXPECT_TRUE(text().contains(QLatin1String(part))) << part << " in\n" << text().toStdString();
     shown->findChild<QListWidget*>()->setCurrentRow(1);
-    for (const char* part : {"Subject=CN=Example authority", "(itself)", "days left", "may sign"})
+    for (const char* part : {"Subject=CN=Example authority", "(self-signed)", "expires in", "can sign"})
         EXPECT_TRUE(text().contains(QLatin1String(part))) << part << " in\n" << text().toStdString();
     shown->accept();
 }

@@ -39,12 +39,13 @@ TEST_F(FakeLink, ALostOneSaysSinceWhenWhomItTriesAndWhy) {
     EXPECT_EQ(strip()->sentence(), QString());
     dialer.loseAll("10.0.0.1:2181: the other side reset the connection");
     ASSERT_TRUE(says(*console, "Disconnected for 12 s"));
-    for (const char* part : {"10.0.0.2:2181", "attempt 4", "in 4 s", "reset the connection", "timeout"})
+    for (const char* part :
+         {"10.0.0.2:2181", "Attempt 4", "in 4 s", "reset the connection", "session expires after"})
         EXPECT_TRUE(strip()->sentence().contains(QLatin1String(part)))
             << part << " in " << strip()->sentence().toStdString();
     EXPECT_FALSE(strip()->accessibleDescription().isEmpty());
     dialer.loseAll("no answer", std::chrono::seconds(32)); // longer than the session's timeout
-    EXPECT_TRUE(says(*console, "The session may have expired; the next server will tell."));
+    EXPECT_TRUE(says(*console, "The session may have expired. This will be known after reconnecting."));
     dialer.findAll();
     EXPECT_TRUE(wait([this] { return strip()->sentence().isEmpty(); }));
 }
@@ -52,7 +53,7 @@ TEST_F(FakeLink, ALostOneSaysSinceWhenWhomItTriesAndWhy) {
 TEST_F(FakeLink, AnExpiredSessionSaysWhatWasLost) {
     dialer.expireAll({"/locks/a", "/locks/b", "/c", "/d", "/e", "/f"});
     ASSERT_TRUE(says(*console, "has expired"));
-    for (const char* part : {"(6)", "/locks/a", "/e", "and more", "with the same watches"})
+    for (const char* part : {"6 ephemeral znodes", "/locks/a", "/e", "including", "watches were restored"})
         EXPECT_TRUE(strip()->sentence().contains(QLatin1String(part)))
             << part << " in " << strip()->sentence().toStdString();
     EXPECT_FALSE(strip()->sentence().contains(QStringLiteral("/f")));
@@ -120,7 +121,7 @@ TEST_F(LiveLink, AGoodConnectionIsDiagnosedFromTheMenuAndCopied) {
     connect();
     QTest::keyClick(&console->window(), Qt::Key_I, Qt::ControlModifier | Qt::ShiftModifier);
     ASSERT_TRUE(diagnosed());
-    EXPECT_EQ(verdict(), QStringLiteral("Every step passed."));
+    EXPECT_EQ(verdict(), QStringLiteral("All steps passed."));
     diagnosis()->findChild<QPushButton*>(QStringLiteral("copy"))->click();
     const QString text = QApplication::clipboard()->text();
     EXPECT_TRUE(text.contains(QStringLiteral("Four-letter word"))) << text.toStdString();
@@ -134,10 +135,10 @@ TEST_F(LiveLink, OneThatFailsIsDiagnosedFromItsStripAndSaysWhatToDo) {
     zk::client::Options options;
     options.connect.servers = {{"127.0.0.1", 1}};
     console->connectTo(options, {});
-    ASSERT_TRUE(says(*console, "Not connected yet"));
+    ASSERT_TRUE(says(*console, "Unable to connect"));
     strip()->findChild<QPushButton*>(QStringLiteral("diagnoseLink"))->click();
     ASSERT_TRUE(diagnosed());
-    EXPECT_EQ(verdict(), QStringLiteral("It fails at: TCP."));
+    EXPECT_EQ(verdict(), QStringLiteral("The connection fails at the step “TCP”."));
     EXPECT_TRUE(diagnosis()
                     ->findChild<QLabel*>(QStringLiteral("advice"))
                     ->text()
@@ -151,7 +152,7 @@ TEST_F(LiveLink, OneThatFailsIsChangedWhereItSaysSo) {
     Connection wrong;
     wrong.hosts = QStringLiteral("127.0.0.1:1");
     console->connectTo(options, wrong);
-    ASSERT_TRUE(says(*console, "Not connected yet"));
+    ASSERT_TRUE(says(*console, "Unable to connect"));
     strip()->findChild<QPushButton*>(QStringLiteral("changeLink"))->click();
     auto* dialog = console->window().findChild<ConnectDialog*>();
     ASSERT_NE(dialog, nullptr);
@@ -167,7 +168,7 @@ TEST_F(LiveLink, TheConnectDialogDiagnosesWhatIsTypedBeforeAnythingIsSaved) {
     ASSERT_NE(dialog, nullptr);
     dialog->findChild<QPushButton*>(QStringLiteral("diagnose"))->click();
     ASSERT_TRUE(diagnosed());
-    EXPECT_EQ(verdict(), QStringLiteral("It fails at: Name."));
+    EXPECT_EQ(verdict(), QStringLiteral("The connection fails at the step “Name lookup”."));
     EXPECT_EQ(console->session(), nullptr);
     diagnosis()->accept();
     dialog->reject();

@@ -89,7 +89,8 @@ class Production : public testing::Test {
         EXPECT_EQ(at->options().readOnly, locked);
         EXPECT_EQ(child<QLabel>("care", at)
                       ->text()
-                      .startsWith(QStringLiteral("These are servers of “payments”, production: ")),
+                      .startsWith(QStringLiteral(
+                          "These servers belong to the saved connection “payments” (production). ")),
                   locked);
     }
     void expectProduction() {
@@ -133,7 +134,8 @@ TEST_F(Production, HostsAreKnownWhileTheyAreTypedAndUnlockedOnPurpose) {
     child<QCheckBox>("readOnly", at)->click();
     typeHosts(at, "10.0.0.1/app");
     EXPECT_FALSE(at->options().readOnly);
-    EXPECT_TRUE(child<QLabel>("care", at)->text().contains(QStringLiteral("is changed there, too")));
+    EXPECT_TRUE(
+        child<QLabel>("care", at)->text().contains(QStringLiteral("Your changes will affect its data")));
     child<QPushButton>("connect", at)->click();
     ASSERT_TRUE(connected());
     EXPECT_FALSE(console->session()->readOnly());

@@ -131,9 +131,9 @@ TEST_F(RealConnection, TlsIsSpokenWithPemFilesAndTheServersCertificateIsShown) {
     start();
     typeHost(host.view().secureClientPort);
     click("tlsOn");
-    type("Trusted authorities", server.tls.trustStore.location);
+    type("Trusted CA certificates", server.tls.trustStore.location);
     type("Client certificate", file("jo.pem", own.certificate));
-    type("Its key", file("jo.key", own.key));
+    type("Client key", file("jo.key", own.key));
 
     const auto shows = [this](const std::vector<const char*>& parts) {
         ASSERT_TRUE(wait([this] { return shown<CertificateDialog>() != nullptr; })) << parts.front();
@@ -171,11 +171,11 @@ TEST_F(RealConnection, AnSshTunnelIsOpenedOnceItsMachinesKeyIsTrusted) {
         {"ssh", VIV_PROGRAM, {"-F", "none", "-o", "UserKnownHostsFile=" + sshd.knownHosts()}}));
     typeHost(host.view().clientPort);
     click("tunnelOn");
-    type("Machine of the tunnel", "127.0.0.1");
-    type("User on that machine", Sshd::user());
+    type("SSH host", "127.0.0.1");
+    type("SSH user", Sshd::user());
     type("Private key", sshd.key());
     for (auto* port : shown<ConnectDialog>()->findChildren<QSpinBox*>())
-        if (port->accessibleName() == QStringLiteral("Its SSH port")) port->setValue(sshd.port());
+        if (port->accessibleName() == QStringLiteral("SSH port")) port->setValue(sshd.port());
     click("connect");
     ASSERT_TRUE(wait([this] { return shown<TunnelDialog>() != nullptr; }));
     EXPECT_TRUE(child<QLabel>("fingerprint", shown<TunnelDialog>())

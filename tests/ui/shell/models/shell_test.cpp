@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include <QLocale>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -67,7 +68,7 @@ TEST_F(ShellTest, SpeaksThroughTheSession) {
 
 TEST_F(ShellTest, WithoutAConnectionItSaysSoAndStillHelps) {
     shell.setSession(nullptr, {}, false);
-    EXPECT_TRUE(say("ls /", Shell::Kind::Error).starts_with("There is no connection"));
+    EXPECT_TRUE(say("ls /", Shell::Kind::Error).starts_with("Not connected"));
     EXPECT_TRUE(say("help ls").starts_with("ls "));
     const QSignalSpy asked(&shell, &Shell::connectAsked);
     say("connect 10.0.0.1:2181/app");
@@ -136,7 +137,7 @@ TEST_F(ShellTest, WhatNobodyHasSeenHereIsShownBeforeItIsWrittenOver) {
     EXPECT_EQ(versionOf("set /a two"), -2);
     EXPECT_EQ(printed[Shell::Kind::Answer], QStringLiteral("theirs\n"));
     EXPECT_TRUE(
-        printed[Shell::Kind::Note].contains(QStringLiteral("Enter the same line again to overwrite it")));
+        printed[Shell::Kind::Note].contains(QStringLiteral("enter the command again to overwrite it")));
     EXPECT_EQ(versionOf("set /a two"), 0) << "the version that was shown";
     EXPECT_EQ(versionOf("set /a three"), 1) << "who has written it knows it";
     dialer.inZooKeeper([](FakeZooKeeper& keeper) { keeper.set("/a", "theirs again", -1, nullptr); });
@@ -157,7 +158,7 @@ TEST_F(ShellTest, ADeletionIsNotTakenToAnotherConnection) {
     shell.setSession(&other, QStringLiteral("other"), false); // before the server has answered
     ASSERT_TRUE(wait([this] { return !shell.busy(); }));
     EXPECT_TRUE(asked.empty());
-    EXPECT_TRUE(printed[Shell::Kind::Note].contains(QStringLiteral("nothing was deleted")));
+    EXPECT_TRUE(printed[Shell::Kind::Note].contains(QStringLiteral("Nothing was deleted, because")));
     EXPECT_TRUE(exists("/a"));
 }
 
@@ -183,7 +184,7 @@ TEST_F(ShellTest, AStormOfEventsIsPrintedInParts) {
     EXPECT_TRUE(printed[Shell::Kind::Event].startsWith(
         QStringLiteral("lab: WatchedEvent state:SyncConnected type:NodeDataChanged path:/a\n")));
     EXPECT_LE(printed[Shell::Kind::Event].count(QLatin1Char('\n')), int(Shell::kEventsAtATime) + 1);
-    EXPECT_TRUE(printed[Shell::Kind::Event].contains(QStringLiteral("more than can be shown")));
+    EXPECT_TRUE(printed[Shell::Kind::Event].contains(QStringLiteral("Further events were omitted")));
     say("printwatches off");
     printed.clear();
     dialer.inZooKeeper([](FakeZooKeeper& keeper) { keeper.set("/a", "y", -1, nullptr); });
@@ -199,9 +200,10 @@ TEST_F(ShellTest, OfALargeAnswerTheBeginningIsShown) {
     make("/lines", lines);
     const std::string one = say("get /long"), many = say("get /lines");
     EXPECT_LT(one.size(), Shell::kShownOfALine + 100);
-    EXPECT_NE(one.find(std::to_string((1 << 20) - Shell::kShownOfALine)), std::string::npos);
+    const QString omitted = QLocale().toString(int((1 << 20) - Shell::kShownOfALine));
+    EXPECT_NE(one.find(omitted.toStdString() + " more bytes"), std::string::npos);
     EXPECT_LT(many.size(), Shell::kShownBytes + 100);
-    EXPECT_TRUE(many.ends_with("lines more\n"));
+    EXPECT_TRUE(many.ends_with("more lines\n"));
     make("/bytes", std::string("a\0b\x1b", 4));
     EXPECT_EQ(say("get /bytes"), "a\uFFFDb\uFFFD\n");
 }

@@ -104,15 +104,15 @@ TEST_F(ShellWindow, WhatCouldNotBePutBackIsDeletedAtTheSecondWord) {
     ASSERT_TRUE(ask<zk::jute::Stat>(
         [&](auto& client, auto done) { client.setAcl("/hidden", nobodyReads, -1, done); }));
     Journal& journal = Journal::of(*console->session());
-    EXPECT_NE(say("delete /hidden").find("Enter the same line again to do that."), std::string::npos);
+    EXPECT_NE(say("delete /hidden").find("without undo, enter the command again."), std::string::npos);
     EXPECT_TRUE(say("ls /").ends_with("[hidden, zookeeper]"));
-    EXPECT_NE(say("delete /hidden").find("could not be put back"), std::string::npos)
+    EXPECT_NE(say("delete /hidden").find("could not be undone"), std::string::npos)
         << "another line came in between";
     EXPECT_EQ(journal.rowCount(), 0);
     say("delete /hidden");
     EXPECT_TRUE(say("ls /").ends_with("[zookeeper]"));
     ASSERT_EQ(journal.rowCount(), 1);
-    EXPECT_EQ(journal.index(0, Journal::Before).data().toString(), QStringLiteral("not kept"));
+    EXPECT_EQ(journal.index(0, Journal::Before).data().toString(), QStringLiteral("no copy kept"));
 }
 
 TEST_F(ShellWindow, AQuotaThatACommandChangedCanBeUndone) {
@@ -214,7 +214,7 @@ TEST_F(ShellWindow, InProductionADeleteWantsTheNameTyped) {
     ASSERT_TRUE(wait([&] { return button->isEnabled(); }));
     button->click();
     ASSERT_TRUE(ready());
-    EXPECT_TRUE(text().endsWith(QStringLiteral("Deleted: 2.")));
+    EXPECT_TRUE(text().endsWith(QStringLiteral("Deleted 2 znodes.")));
     EXPECT_FALSE(exists("/a"));
 }
 
@@ -277,7 +277,7 @@ TEST_F(ShellWindow, ConnectCloseAndQuitMeanWhatTheyDoInTheWindow) {
     EXPECT_EQ(console->window().connections().count(), 1);
     type("close");
     ASSERT_TRUE(wait([&] { return console->session() == nullptr; }));
-    EXPECT_NE(say("ls /").find("error: There is no connection"), std::string::npos);
+    EXPECT_NE(say("ls /").find("error: Not connected"), std::string::npos);
     type("connect");
     auto* dialog = console->window().findChild<ConnectDialog*>();
     ASSERT_NE(dialog, nullptr);

@@ -20,8 +20,8 @@ class SmallManual : public testing::Test {
     void SetUp() override {
         write("index.md", "# The manual\n\n## Window\n- [Tree](tree.md): znodes\n\n## Servers\n"
                           "- [Not written](later.md)\n- [Logs](logs.md)\n");
-        write("tree.md", "# The tree\n\n<!-- a remark\nof two lines -->\nZnodes and their log.\n");
-        write("logs.md", "# Logs and snapshots\n\nWhere znodes lie.\n");
+        write("tree.md", "# The tree\n\n<!-- a comment\nof two lines -->\nZnodes and their log.\n");
+        write("logs.md", "# Logs and snapshots\n\nWhere znodes are stored.\n");
     }
     std::string found(const char* words) const {
         const Manual manual(folder.path());
@@ -47,9 +47,9 @@ TEST_F(SmallManual, HasThePagesOfItsIndexInTheirOrder) {
 
 TEST_F(SmallManual, FindsEveryWordInAnyCaseAndTitlesFirst) {
     EXPECT_EQ(found(""), "index.md tree.md logs.md");
-    EXPECT_EQ(found("ZNODES  lie"), "logs.md");
+    EXPECT_EQ(found("ZNODES  stored"), "logs.md");
     EXPECT_EQ(found("log"), "logs.md index.md tree.md");
-    EXPECT_EQ(found("remark"), "");
+    EXPECT_EQ(found("comment"), "");
 }
 
 TEST_F(SmallManual, TakesThePagesThatAreTranslatedFirst) {
@@ -71,6 +71,24 @@ TEST(ManualTest, EveryPageIsInTheIndex) {
         const ManualPage* page = manual.page(file);
         ASSERT_NE(page, nullptr) << file.toStdString() << " is missing in resources/help/index.md";
         EXPECT_FALSE(page->title.isEmpty()) << file.toStdString() << " has no title";
+    }
+}
+
+TEST(ManualTest, StandardTermsFindTheRelevantPages) {
+    const Manual manual(kPages);
+    const std::pair<const char*, std::vector<const char*>> searches[] = {
+        {"comment", {"configuration.md", "settings.md", "troubleshooting.md"}},
+        {"compressed", {"values.md", "recordings.md", "troubleshooting.md"}},
+        {"not supported", {"access.md", "configuration.md", "connections.md", "console.md"}}};
+    for (const auto& [term, files] : searches) {
+        const QString words = QString::fromLatin1(term);
+        QStringList found;
+        // The search matches each word separately, so this also checks for the whole phrase.
+        for (const std::size_t at : manual.search(words))
+            if (manual.pages()[at].text.simplified().contains(words, Qt::CaseInsensitive))
+                found += manual.pages()[at].file;
+        for (const char* file : files)
+            EXPECT_TRUE(found.contains(QLatin1String(file))) << '"' << term << "\" does not find " << file;
     }
 }
 

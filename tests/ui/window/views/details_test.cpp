@@ -133,7 +133,7 @@ TEST_F(WindowDetails, SearchSuggestsValuesAndHighlightsMatches) {
         return results->model()->index(0, column).data(Table::kHighlightRole).toString();
     };
     search("db1");
-    EXPECT_TRUE(results->accessibleDescription().contains(QStringLiteral("Select Values")));
+    EXPECT_TRUE(results->accessibleDescription().contains(QStringLiteral("Select “Values”")));
     child<QAbstractButton>(panel, "values")->click();
     search("db1");
     EXPECT_EQ(highlight(1), QStringLiteral("DB1"));

@@ -70,8 +70,8 @@ TEST_F(Help, ALinkLeadsToItsPageAndBack) {
 
 TEST_F(Help, ALinkLeadsToItsHeading) {
     HelpWindow& help = open();
-    help.view().setSource(QUrl(QStringLiteral("qrc:/help/settings.md#portable")));
-    EXPECT_EQ(help.view().textCursor().block().text(), QStringLiteral("Portable"));
+    help.view().setSource(QUrl(QStringLiteral("qrc:/help/files.md#portable-mode")));
+    EXPECT_EQ(help.view().textCursor().block().text(), QStringLiteral("Portable mode"));
 }
 
 TEST_F(Help, SearchFindsThePageAndThePlace) {

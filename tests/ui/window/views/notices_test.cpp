@@ -80,12 +80,12 @@ TEST_F(Notices, TheUnsavedEditsPromptClearsWithTheLastEdit) {
     ASSERT_TRUE(go("/a") && shows("old"));
     page().editor().edit().setPlainText(QStringLiteral("new"));
     console->window().closeConnection();
-    ASSERT_TRUE(says("Unsaved edits and pending changes: 1"));
+    ASSERT_TRUE(says("1 unsaved change"));
     page().save();
     EXPECT_TRUE(saysNothing()) << notice().toStdString();
     page().editor().edit().setPlainText(QStringLiteral("newer"));
     console->window().close();
-    ASSERT_TRUE(says("Unsaved edits and pending changes: 1"));
+    ASSERT_TRUE(says("1 unsaved change"));
     child<QPushButton>(&page(), "discardEdits")->click();
     EXPECT_TRUE(saysNothing()) << notice().toStdString();
 }

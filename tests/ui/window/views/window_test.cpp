@@ -105,7 +105,7 @@ TEST_F(Window, WhatCanBeDoneWithOneServerCanBeDoneWithAll) {
     EXPECT_TRUE(wait([this] { return count(ServerState::Paused) == 3; }));
     choose(QStringLiteral("Resume all"));
     EXPECT_TRUE(wait([this] { return count(ServerState::Paused) == 0; }));
-    choose(QStringLiteral("Crash all, as kill -9 does"));
+    choose(QStringLiteral("Crash all (like kill -9)"));
     EXPECT_TRUE(wait([this] { return count(ServerState::Crashed) == 3; }));
     choose(QStringLiteral("Start all"));
     EXPECT_TRUE(wait([this] { return count(ServerState::Leading) == 1; }));
@@ -183,7 +183,7 @@ TEST_F(Window, AConnectionIsSavedAndOpenedAgain) {
     ASSERT_TRUE(wait([&] { return QApplication::focusWidget() == list; }));
     QTest::keyClick(list, Qt::Key_Delete);
     EXPECT_EQ(console->saved().rowCount(), 0);
-    EXPECT_TRUE(console->window().notices().sentence().contains(QStringLiteral("payments was removed")));
+    EXPECT_TRUE(console->window().notices().sentence().contains(QStringLiteral("“payments” was removed")));
 }
 
 TEST_F(Window, ProductionIsReadOnlyUnlessTheUserSaysOtherwise) {
@@ -359,7 +359,7 @@ TEST_F(Window, ALabThatKeepsItsNumberOfServersSaysSo) {
     choices.shaped = choices.startLab = true;
     reopen(choices);
     EXPECT_TRUE(wait([this] {
-        return console->window().notices().sentence().contains(QStringLiteral("instead of 5"));
+        return console->window().notices().sentence().contains(QStringLiteral(", not 5"));
     })) << console->window().notices().sentence().toStdString();
 }
 
