@@ -6,6 +6,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <sstream>
 
 namespace zk::formats {
 namespace {
@@ -54,7 +55,7 @@ TEST(BranchFile, WhatIsBrokenSaysWhere) {
     says(begin + "/app\n  base64 !!\n/b\n", "Line 5");
     says(begin + "/app\n/app//x\n", "Line 4");
     says(begin + "/app\n/app\n", "twice");
-    says(begin + "/zookeeper/config\n", "servers");
+    says(begin + "/zookeeper/config\n", "reserved for ZooKeeper");
     says("{\"vivariumBranch\": 1,\n \"znodes\": [\n  {\"path\": \"/a\",}\n]}", "Line 3");
     says("{\"znodes\": []}", "vivariumBranch");
     says("{\"vivariumBranch\": 9, \"znodes\": []}", "version 9");
@@ -80,7 +81,7 @@ TEST(BranchFile, NoValueOrAclIsDroppedSilently) {
         {json(R"("data": "x", "dataBase64": "eA==")"), "not both"},
         {json(R"("dataBase64": 5)"), "not valid Base64"},
         {json(R"("container": "true")"), "true or false"},
-        {json(R"("container": true, "ttl": 5)"), "not both"},
+        {json(R"("container": true, "ttl": 5)"), "more than one"},
         {json(R"("ttl": "5")"), "time to live"},
         {json(R"("data"："x")"), "full-width"},
         {json("\"data\": \"caf\xE9\""), "UTF-8"},
@@ -124,6 +125,22 @@ TEST(BranchFile, FilesAreReadAsEditorsSaveThem) {
         }
     }
     std::filesystem::remove(file);
+}
+
+TEST(BranchFile, TheExamplesInTheManualCanBeImported) {
+    std::ostringstream contents;
+    contents << std::ifstream(VIV_TESTS_DIR "/../resources/help/moving.md").rdbuf();
+    const std::string page = contents.str();
+    for (const std::string fence : {"```text", "```json"}) {
+        SCOPED_TRACE(fence);
+        const std::size_t found = page.find(fence);
+        ASSERT_NE(found, std::string::npos);
+        const std::size_t begin = page.find('\n', found) + 1;
+        const BranchFile read = readBranchFile(page.substr(begin, page.find("```", begin) - begin));
+        EXPECT_EQ(read.problem.english(), "");
+        EXPECT_EQ(read.warning.english(), "");
+        EXPECT_EQ(read.branch.znodes.size(), 3U);
+    }
 }
 
 } // namespace

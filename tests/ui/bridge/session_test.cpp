@@ -194,8 +194,9 @@ TEST(Failures, SayWhatHappenedWhyAndWhatToDo) {
                                {zk::client::toErrorCode(code), zk::Sentence::data(std::move(detail))})
             .toStdString();
     };
-    EXPECT_EQ(sentence(ErrorCode::NoAuth),
-              "/app was not saved: its ACL does not allow it. Connect with an identity that the ACL names.");
+    EXPECT_EQ(
+        sentence(ErrorCode::NoAuth),
+        "/app was not saved: the ACL does not allow this. Authenticate as a user who has the permission.");
     EXPECT_EQ(sentence(ErrorCode::ConnectionLoss, "127.0.0.1:2181 hung up."),
               "/app was not saved: 127.0.0.1:2181 hung up.");
     for (const ErrorCode code : {ErrorCode::NoNode, ErrorCode::SystemError, ErrorCode::QuotaExceeded})

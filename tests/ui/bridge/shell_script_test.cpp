@@ -35,14 +35,14 @@ TEST(ShellScript, PutsZnodesBackWithTheirValuesAndAcls) {
                                               {"/latin", "caf\xe9", open, {}},
                                               {"/option", "-e", open, {}},
                                               {"/lock", "", open, ephemeral}});
-    EXPECT_EQ(script.toStdString(),
-              "create /text \"two words\"\n"
-              "create /empty \"\" world:anyone:r\n"
-              "create /null\nsetAcl /null world:anyone:r\n"
-              "create /bytes \"\"\nset -b /bytes AP8=\n"
-              "create /latin \"\"\nset -b /latin Y2Fm6Q==\n"
-              "create /option \"\"\nset -b /option LWU=\n"
-              "(not in this script, because they were ephemeral or no line can hold them: 1)\n");
+    EXPECT_EQ(script.toStdString(), "create /text \"two words\"\n"
+                                    "create /empty \"\" world:anyone:r\n"
+                                    "create /null\nsetAcl /null world:anyone:r\n"
+                                    "create /bytes \"\"\nset -b /bytes AP8=\n"
+                                    "create /latin \"\"\nset -b /latin Y2Fm6Q==\n"
+                                    "create /option \"\"\nset -b /option LWU=\n"
+                                    "(1 znode is omitted from this script: it is ephemeral, too large, or "
+                                    "cannot be written as a command)\n");
 }
 
 TEST(ShellScript, WritesChangesOverTheVersionsThatTheyStandOn) {
@@ -57,7 +57,8 @@ TEST(ShellScript, WritesChangesOverTheVersionsThatTheyStandOn) {
         "set -v 0 -b /a bGluZQpsaW5l\n"
         "delete -v 7 \"/b c\"\n"
         "create /new x\n"
-        "(not in this script, because they were ephemeral or no line can hold them: 1)\n");
+        "(1 znode is omitted from this script: it is ephemeral, too large, or cannot be written as a "
+        "command)\n");
 }
 
 } // namespace

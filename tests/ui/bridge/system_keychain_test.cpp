@@ -53,13 +53,13 @@ TEST_F(SystemKeychainTest, AnAnswerThatDoesNotComeIsGivenUp) {
     SystemKeychain keychain(0);
     QString problem;
     // Nothing is that quick, but where a busy machine holds this thread up.
-    for (int time = 0; time < 10 && !problem.contains(QStringLiteral("does not answer")); ++time) {
+    for (int time = 0; time < 10 && !problem.contains(QStringLiteral("is not responding")); ++time) {
         problem.clear();
         keychain.read(QStringLiteral("any"), &receiver,
                       [&](const Keychain::Reading& reading) { problem = reading.problem; });
         ASSERT_TRUE(QTest::qWaitFor([&] { return !problem.isEmpty(); }, test::kPatienceMs));
     }
-    EXPECT_TRUE(problem.contains(QStringLiteral("does not answer"))) << problem.toStdString();
+    EXPECT_TRUE(problem.contains(QStringLiteral("is not responding"))) << problem.toStdString();
 }
 
 } // namespace

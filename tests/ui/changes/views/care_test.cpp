@@ -65,8 +65,8 @@ TEST_F(Care, ACommitWantsTheNameOfWhatItDeletes) {
     collectDeletion("/gone");
     press("commitPending");
     auto* preview = shown<CommitDialog>();
-    expectAskedFor(preview, "commit", "Type gone to go on", "gone");
-    EXPECT_EQ(child<QPushButton>("commit", preview)->text(), QStringLiteral("C&ommit, and delete 1 znode"));
+    expectAskedFor(preview, "commit", "Type \"gone\" to confirm", "gone");
+    EXPECT_EQ(child<QPushButton>("commit", preview)->text(), QStringLiteral("C&ommit and delete 1 znode"));
     EXPECT_EQ(preview->script(), QStringLiteral("set -v 0 /config new\ndelete -v 0 /gone\n"));
     EXPECT_TRUE(exists("/gone"));
     EXPECT_EQ(bytesOf("/config"), "old");
@@ -105,7 +105,7 @@ TEST_F(Care, SeveralZnodesWantTheirNumber) {
     }
     tree().removeMarked();
     auto* preview = shown<DeleteDialog>();
-    expectAskedFor(preview, "delete", "Type 4 to delete that many znodes", "4");
+    expectAskedFor(preview, "delete", "Type the number of znodes, 4, to confirm", "4");
     EXPECT_TRUE(exists("/a") && exists("/b/x"));
     child<QPushButton>("delete", preview)->click();
     EXPECT_TRUE(wait([this] { return !exists("/a") && !exists("/b"); }));
@@ -115,7 +115,7 @@ TEST_F(Care, UndoingACreationWantsTheNameTyped) {
     createInTree("fresh");
     console->window().undoChange();
     auto* preview = shown<DeleteDialog>();
-    expectAskedFor(preview, "delete", "Type fresh to go on", "fresh");
+    expectAskedFor(preview, "delete", "Type \"fresh\" to confirm", "fresh");
     EXPECT_TRUE(exists("/fresh"));
     child<QPushButton>("delete", preview)->click();
     ASSERT_TRUE(wait([this] { return journal().rowCount() == 2; }));
@@ -131,11 +131,11 @@ TEST_F(Care, ACreationThatSomebodyHasGoneOnWithIsNotEvenAskedAbout) {
     createInTree("fresh");
     make("/fresh/theirs");
     console->window().undoChange();
-    ASSERT_TRUE(wait([this] { return notice().startsWith(QStringLiteral("Not undone.")); }));
+    ASSERT_TRUE(wait([this] { return notice().startsWith(QStringLiteral("The change was not undone.")); }));
     EXPECT_TRUE(notice().contains(QStringLiteral("children"))) << notice().toStdString();
     setByOther("/fresh", "theirs");
     console->window().undoChange();
-    EXPECT_TRUE(wait([this] { return notice().contains(QStringLiteral("is not as this change left it")); }));
+    EXPECT_TRUE(wait([this] { return notice().contains(QStringLiteral("was modified or recreated")); }));
     EXPECT_EQ(console->window().findChild<DeleteDialog*>(), nullptr);
     EXPECT_TRUE(exists("/fresh/theirs"));
 }

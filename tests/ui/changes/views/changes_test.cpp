@@ -71,7 +71,7 @@ TEST_F(Changes, AreNotUndoneOverSomebodyElses) {
     write("/config", QStringLiteral("two"));
     setByOther("/config", "theirs");
     console->window().undoChange();
-    ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("is not as this change left it")); }));
+    ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("was modified or recreated")); }));
     EXPECT_EQ(bytesOf("/config"), "theirs");
 }
 
@@ -169,7 +169,7 @@ TEST_F(Changes, TheJournalIsBounded) {
     journal().wrote("/second", half, {});
     EXPECT_LE(journal().imageBytes(), Journal::kImageBytes);
     journal().undo(1); // the first one's image has gone
-    EXPECT_TRUE(notice().contains(QStringLiteral("has not been kept")));
+    EXPECT_TRUE(notice().contains(QStringLiteral("No copy of the previous state")));
 }
 
 TEST_F(Changes, ALockedConnectionTakesNone) {

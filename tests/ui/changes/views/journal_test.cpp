@@ -195,13 +195,13 @@ TEST_F(JournalWindow, WhatExistsAgainStaysAndTheRestComesBackLater) {
     create("/app/a", "theirs", zk::jute::openAcl(), CreateMode::Ephemeral); // which can have no children
     console->window().undoChange();
     auto* preview = dialog<UndoDialog>();
-    ASSERT_TRUE(says(preview, "Cannot be fully restored: 2."));
+    ASSERT_TRUE(says(preview, "2 znodes cannot be fully restored."));
     EXPECT_EQ(preview->findChild<QPushButton*>(QStringLiteral("undo"))->text(),
-              QStringLiteral("&Put back 1 znode"));
+              QStringLiteral("Re&store 1 znode"));
     ASSERT_TRUE(pressIn(preview, "undo"));
     ASSERT_TRUE(reports(preview, "Failed: 3."));
     const auto* report = preview->findChild<QTreeView*>(QStringLiteral("first"))->model();
-    EXPECT_TRUE(report->index(0, 1).data().toString().contains(QStringLiteral("exists again")));
+    EXPECT_TRUE(report->index(0, 1).data().toString().contains(QStringLiteral("already been recreated")));
     preview->reject();
     EXPECT_EQ(bytesOf("/app"), "theirs");
     EXPECT_EQ(bytesOf("/app/a"), "theirs");
@@ -215,7 +215,7 @@ TEST_F(JournalWindow, WhatExistsAgainStaysAndTheRestComesBackLater) {
     EXPECT_EQ(bytesOf("/app"), "theirs");
     EXPECT_EQ(bytesOf("/app/a/x"), "mine");
     const int row = journal().rowCount() - 1;
-    EXPECT_EQ(journal().index(row, Journal::State).data().toString(), QStringLiteral("undone in part"));
+    EXPECT_EQ(journal().index(row, Journal::State).data().toString(), QStringLiteral("partly undone"));
 }
 
 TEST_F(JournalWindow, WhatItsParentDoesNotTakeComesBackOnceItDoes) {
@@ -245,8 +245,7 @@ TEST_F(JournalWindow, EphemeralsOfOthersAreAnnouncedAndReported) {
     ASSERT_TRUE(go("/app"));
     tree().remove();
     auto* preview = dialog<DeleteDialog>();
-    ASSERT_TRUE(
-        says(preview, "Ephemerals of other sessions, which only those sessions can create again: 1."));
+    ASSERT_TRUE(says(preview, "1 ephemeral znode belongs to another session and cannot be restored."));
     ASSERT_TRUE(pressIn(preview, "delete"));
     ASSERT_TRUE(wait([this] { return !exists("/app"); }));
     ASSERT_TRUE(wait([this] { return journal().rowCount() == 1; }));
@@ -259,7 +258,7 @@ TEST_F(JournalWindow, EphemeralsOfOthersAreAnnouncedAndReported) {
                     ->index(0, 1)
                     .data()
                     .toString()
-                    .contains(QStringLiteral("ephemeral of another session")));
+                    .contains(QStringLiteral("ephemeral znode of another session")));
     undo->reject();
     EXPECT_TRUE(exists("/app"));
     EXPECT_FALSE(exists("/app/lock"));
@@ -272,13 +271,13 @@ TEST_F(JournalWindow, WhatIsTooLargeToBeKeptIsSaidAndCanGoAllTheSame) {
     ASSERT_TRUE(go("/app"));
     tree().remove();
     auto* preview = dialog<DeleteDialog>();
-    ASSERT_TRUE(says(preview, "Too large to be undone"));
+    ASSERT_TRUE(says(preview, "too large to undo"));
     EXPECT_TRUE(exists("/app"));
     ASSERT_TRUE(pressIn(preview, "delete"));
     ASSERT_TRUE(wait([this] { return !exists("/app") && journal().rowCount() == 1; }));
-    EXPECT_EQ(journal().index(0, Journal::Before).data().toString(), QStringLiteral("not kept"));
+    EXPECT_EQ(journal().index(0, Journal::Before).data().toString(), QStringLiteral("no copy kept"));
     console->window().undoChange();
-    EXPECT_TRUE(notice().contains(QStringLiteral("has not been kept")));
+    EXPECT_TRUE(notice().contains(QStringLiteral("No copy of the previous state")));
 }
 
 TEST_F(JournalWindow, MarkedZnodesComeBackTogetherAndGoAgain) {
@@ -382,7 +381,8 @@ TEST_F(JournalWindow, ThePanelShowsWhatWasThereAndWhatCanBeUndone) {
     panel().journal().setCurrentIndex(journal().index(1, 0));
     auto* undo = panel().findChild<QPushButton*>(QStringLiteral("undoChange"));
     EXPECT_FALSE(undo->isEnabled());
-    EXPECT_TRUE(undo->toolTip().contains(QStringLiteral("undone already"))) << undo->toolTip().toStdString();
+    EXPECT_TRUE(undo->toolTip().contains(QStringLiteral("already been undone")))
+        << undo->toolTip().toStdString();
 }
 
 } // namespace

@@ -45,7 +45,7 @@ TEST_F(Plans, AreUpdatedIfTheSourceChangesBeforeConfirmation) {
     setByOther("/app/b", "newer");
     make("/app/c");
     click("write");
-    ASSERT_TRUE(shows("detail", "Changed: /app/b, /app/c."));
+    ASSERT_TRUE(shows("detail", "Changed znodes: /app/b, /app/c."));
     EXPECT_FALSE(exists("/new"));
     click("write");
     EXPECT_TRUE(wait([this] { return !exists("/app"); }));
@@ -62,7 +62,7 @@ TEST_F(Plans, AMoveOfABusySourceReportsExactlyWhatRemains) {
     make("/app/c");
     make("/app/c/d");
     click("write");
-    ASSERT_TRUE(shows("detail", "Shop: /app: 4. Not copied: 2. Modified after they were copied: 1."));
+    ASSERT_TRUE(shows("detail", "Shop: /app: 4. Not copied: 2. Modified after copying: 1."));
     const auto* rows = console->window().findChild<RemainderDialog*>()->findChild<QTreeView*>()->model();
     ASSERT_EQ(rows->rowCount(), 3);
     EXPECT_EQ(rows->index(0, 0).data().toString(), QStringLiteral("/app/b"));
@@ -72,7 +72,7 @@ TEST_F(Plans, AMoveOfABusySourceReportsExactlyWhatRemains) {
 TEST_F(Plans, DoNotPromiseToDeleteTheParentOfAnEphemeral) {
     make("/app/a/lock", "", zk::jute::CreateMode::Ephemeral);
     planMove();
-    EXPECT_TRUE(shows("detail", "remain at the source, and so do their ancestors"));
+    EXPECT_TRUE(shows("detail", "Skipped znodes and their ancestors remain at the source"));
     click("write");
     EXPECT_TRUE(shows("detail", "Shop: /app: 3. Not copied: 1."));
 }
@@ -81,7 +81,7 @@ TEST_F(Plans, AFailureGivesItsReasonAndCanBeRetried) {
     failDeletionOf("/app/a/x", zk::jute::ErrorCode::NoAuth);
     tree().confirmDelete({"/app"});
     click("delete");
-    ASSERT_TRUE(shows("detail", "Znodes that remain: 3."));
+    ASSERT_TRUE(shows("detail", "3 znodes remain."));
     EXPECT_EQ(cell(0, 0), QStringLiteral("/app/a/x"));
     EXPECT_TRUE(cell(0, 1).contains(QStringLiteral("ACL")));
     EXPECT_FALSE(cell(0, 1).contains(QStringLiteral("/app")));
@@ -110,7 +110,7 @@ TEST_F(Plans, AnImportRereadsItsFile) {
     planImport("/in\n  | old\n");
     writeExport("/in\n  | new\n");
     click("write");
-    ASSERT_TRUE(shows("detail", "Changed: /in."));
+    ASSERT_TRUE(shows("detail", "Changed znodes: /in."));
     click("write");
     ASSERT_TRUE(dialogsClose());
     EXPECT_EQ(bytesOf("/in"), "new");
@@ -123,7 +123,7 @@ TEST_F(Plans, AnExportIsPrivateAndWarnsAboutProtectedData) {
     ASSERT_TRUE(QFile::setPermissions(file, QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
     ASSERT_TRUE(go("/app"));
     tree().exportTo(file);
-    ASSERT_TRUE(notifies("Values that are not public: 1. ACLs with password digests: 1."));
+    ASSERT_TRUE(notifies("Values with restricted read access: 1. ACLs with password digests: 1."));
     EXPECT_FALSE(QFile::permissions(file).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
 }
 

@@ -134,11 +134,11 @@ TEST_F(StoredHistory, TurningItOffErasesTheFilesAndClosingAsks) {
     deleteApp();
     EXPECT_EQ(files(), 0);
     console->window().close();
-    EXPECT_TRUE(notifies("only copy"));
+    EXPECT_TRUE(notifies("is not saved on disk"));
     EXPECT_TRUE(console->window().isVisible());
     console->window().closeConnection();
     ASSERT_NE(console->session(), nullptr);
-    EXPECT_TRUE(notifies("Changes affected: 1."));
+    EXPECT_TRUE(notifies("that 1 change deleted"));
     pressNoticeButton();
     EXPECT_EQ(console->session(), nullptr);
 }
@@ -173,7 +173,7 @@ TEST_F(StoredHistory, AFailedWriteIsReportedAndClosingAsks) {
     ASSERT_TRUE(notifies("The undo history could not be saved"));
     console->window().closeConnection();
     EXPECT_NE(console->session(), nullptr);
-    EXPECT_TRUE(notifies("only copy"));
+    EXPECT_TRUE(notifies("is not saved on disk"));
 }
 
 TEST_F(StoredHistory, OnProductionUndoAndRedoShowTheDifferenceFirst) {
@@ -245,7 +245,7 @@ TEST_F(StoredHistory, AnInterruptedMoveIsRolledBack) {
     click("rollBackOperation");
     click("undo");
     ASSERT_TRUE(shows("heading", "Shop: /new"));
-    EXPECT_TRUE(shows("detail", "Together 60 B.")) << "the size of the copy that is deleted";
+    EXPECT_TRUE(shows("detail", "Total size: 60 B.")) << "the size of the copy that is deleted";
     click("undo");
     EXPECT_TRUE(wait([this] { return !exists("/new"); }));
     EXPECT_EQ(bytesOf("/app/a/x"), "value of /app/a/x");

@@ -120,7 +120,7 @@ TEST_F(Moves, WhatIsThereAndDiffersIsShownAndStaysUnlessItIsWantedOtherwise) {
     auto* rows = plan->findChild<QTreeView*>(QStringLiteral("first"));
     ASSERT_TRUE(wait([&] { return rows->model()->rowCount() > 0; }));
     EXPECT_EQ(rows->model()->index(0, 0).data().toString(), QStringLiteral("/other/app"));
-    EXPECT_TRUE(rows->model()->index(0, 2).data().toString().contains(QStringLiteral("another value")));
+    EXPECT_TRUE(rows->model()->index(0, 2).data().toString().contains(QStringLiteral("a different value")));
     ASSERT_TRUE(agree());
     EXPECT_EQ(bytesOf("/other/app"), "theirs");
     EXPECT_EQ(bytesOf("/other/app/config"), "two");

@@ -165,7 +165,7 @@ TEST_F(TreeLive, MarkedZnodesGoThroughThePreview) {
     auto* dialog = tree().findChild<DeleteDialog*>();
     ASSERT_NE(dialog, nullptr);
     auto* detail = child<QLabel>("detail", dialog);
-    ASSERT_TRUE(wait([&] { return detail->text().contains(QStringLiteral("Ephemeral: 1")); }))
+    ASSERT_TRUE(wait([&] { return detail->text().contains(QStringLiteral("Ephemeral znodes: 1")); }))
         << detail->text().toStdString();
     EXPECT_TRUE(detail->text().contains(QStringLiteral("5 B")));
     EXPECT_EQ(dialog->script(), QStringLiteral("deleteall /a/x\ndeleteall /a/y\n"));
@@ -190,7 +190,8 @@ TEST_F(TreeLive, WhatCannotBeDeletedIsReported) {
         ask<zk::jute::Stat>([](auto& client, auto done) { client.setData("/a/x", "new", -1, done); }));
     button->click();
     auto* detail = child<QLabel>("detail", dialog);
-    ASSERT_TRUE(wait([&] { return detail->text().contains(QStringLiteral("Kept")); })) // only at the end
+    ASSERT_TRUE(
+        wait([&] { return detail->text().contains(QStringLiteral("skipped, because")); })) // only at the end
         << detail->text().toStdString();
     EXPECT_TRUE(detail->text().contains(QStringLiteral("Failed: 1")));
     EXPECT_EQ(namesBelow("/a"), std::vector<std::string>{"x"});

@@ -176,7 +176,7 @@ TEST_F(TreePaths, AProtectedZnodeIsOpenedInPlaceWithAnotherIdentity) {
     ASSERT_NE(mayDo, nullptr);
     EXPECT_TRUE(wait([&] {
         return mayDo->text().contains(QStringLiteral("digest:joe")) &&
-               !mayDo->text().contains(QStringLiteral("nothing"));
+               !mayDo->text().contains(QStringLiteral(": none"));
     })) << mayDo->text().toStdString();
 }
 

@@ -228,7 +228,7 @@ TEST_F(Znodes, TheAddressBarGoesThereOrSaysWhyNot) {
     EXPECT_TRUE(
         wait([this] { return console->window().notices().sentence().contains(QStringLiteral("/a/x")); }));
     tree().go(QStringLiteral("a//b"));
-    EXPECT_TRUE(console->window().notices().sentence().contains(QStringLiteral("not a path")));
+    EXPECT_TRUE(console->window().notices().sentence().contains(QStringLiteral("not a valid path")));
 }
 
 TEST_F(Znodes, UnsavedTextIsKeptWhenAnotherZnodeIsOpened) {

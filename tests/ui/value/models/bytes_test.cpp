@@ -83,8 +83,8 @@ TEST(Sizes, AreReadable) {
     EXPECT_EQ(sizeText(0).toStdString(), "0 B");
     EXPECT_EQ(sizeText(1023).toStdString(), "1023 B");
     EXPECT_TRUE(sizeText(1024).startsWith(QStringLiteral("1")));
-    EXPECT_EQ(ageText(0).toStdString(), "a moment");
-    EXPECT_EQ(ageText(180000).toStdString(), "3 minutes");
+    EXPECT_EQ(ageText(0).toStdString(), "just now");
+    EXPECT_EQ(ageText(180000).toStdString(), "3 minutes ago");
 }
 
 } // namespace

@@ -38,7 +38,7 @@ TEST_F(Unsaved, TextThatCannotBeKeptAmongThePendingStaysInTheEditor) {
     ASSERT_TRUE(go("/a"));
     type(QStringLiteral("mine"));
     page().collect();
-    EXPECT_TRUE(notice().contains(QStringLiteral("larger than a server takes"))) << notice().toStdString();
+    EXPECT_TRUE(notice().contains(QStringLiteral("request size limit"))) << notice().toStdString();
     EXPECT_EQ(editor().text(), QStringLiteral("mine"));
     EXPECT_TRUE(editor().modified());
     EXPECT_EQ(pending().add(zk::client::SetDataOp{"/b", most, 0}, {}), QString()) << "it takes its own place";
@@ -77,14 +77,12 @@ TEST_F(Unsaved, PendingChangesKeepAConnectionAndTheWindowOpen) {
     page().collectDeletion();
     console->window().closeConnection();
     ASSERT_NE(console->session(), nullptr);
-    EXPECT_TRUE(notice().contains(QStringLiteral("Unsaved edits and pending changes: 1")))
-        << notice().toStdString();
+    EXPECT_TRUE(notice().contains(QStringLiteral("1 unsaved change"))) << notice().toStdString();
     for (int time = 0; time < 2; ++time) { // the second time as well: more may have been typed since
         console->window().notices().hide();
         console->window().close();
         ASSERT_NE(console->session(), nullptr) << time;
-        EXPECT_TRUE(notice().contains(QStringLiteral("Unsaved edits and pending changes: 1")))
-            << notice().toStdString();
+        EXPECT_TRUE(notice().contains(QStringLiteral("1 unsaved change"))) << notice().toStdString();
     }
     pending().clear();
     console->window().closeConnection();

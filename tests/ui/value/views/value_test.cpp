@@ -55,7 +55,7 @@ TEST_F(Value, BrokenJsonIsSavedAtTheSecondWordOnly) {
     EXPECT_TRUE(wait([this] { return editor().note().startsWith(QStringLiteral("Line 1, column 13:")); }))
         << "one sees it while one types: " << editor().note().toStdString();
     page().save();
-    EXPECT_TRUE(editor().note().startsWith(QStringLiteral("Not saved: this was valid JSON")))
+    EXPECT_TRUE(editor().note().startsWith(QStringLiteral("Not saved: your edit makes this JSON invalid")))
         << editor().note().toStdString();
     EXPECT_EQ(bytesOf("/config"), whole);
     save();
@@ -102,7 +102,7 @@ TEST_F(Value, CompressionAndEncodingArePutBack) {
     EXPECT_EQ(bytesOf("/gbk"), "\xbb\xe1\xbb\xb0");
     type(QStringLiteral("\U0001F600"));
     page().save();
-    EXPECT_TRUE(notice().contains(QStringLiteral("GBK has no")));
+    EXPECT_TRUE(notice().contains(QStringLiteral("cannot be encoded in GBK")));
     EXPECT_EQ(bytesOf("/gbk"), "\xbb\xe1\xbb\xb0") << "nothing is written that would not come back";
 }
 
@@ -249,7 +249,8 @@ TEST_F(Value, ALineThatIsTooLongToBeShownIsNotMade) {
     const std::string laid = editor().edit().text();
     EXPECT_TRUE(laid.starts_with("[\n  {\n    \"name\": \"a znode\",\n"));
     child<QAction>("compact")->trigger();
-    EXPECT_TRUE(wait([this] { return editor().note().startsWith(QStringLiteral("Left as it is")); }));
+    EXPECT_TRUE(
+        wait([this] { return editor().note().startsWith(QStringLiteral("The text was not reformatted")); }));
     EXPECT_EQ(editor().edit().text(), laid);
     QTest::keyClick(editor().edit().focusProxy(), Qt::Key_Z, Qt::ControlModifier);
     EXPECT_FALSE(editor().modified());

@@ -63,8 +63,7 @@ TEST_F(Writes, AValueIsNotSavedOverAZnodeMadeAnew) {
     page().save();
     ConflictDialog* dialog = conflictWith("theirs");
     ASSERT_NE(dialog, nullptr);
-    EXPECT_TRUE(
-        child<QLabel>("what", dialog)->text().contains(QStringLiteral("was deleted and created again")));
+    EXPECT_TRUE(child<QLabel>("what", dialog)->text().contains(QStringLiteral("was deleted and recreated")));
     EXPECT_EQ(bytesOf("/config"), "theirs");
 
     // Once more, while both are shown.
@@ -128,7 +127,7 @@ TEST_F(Writes, AnAclIsNotAppliedOverOneThatWasReadMeanwhile) {
     ASSERT_TRUE(wait([this] {
         const auto labels = acl().findChildren<QLabel*>();
         return std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
-            return label->text().contains(QStringLiteral("Somebody else has changed this ACL"));
+            return label->text().contains(QStringLiteral("Another client has changed this ACL"));
         });
     }));
     press("aclApply");

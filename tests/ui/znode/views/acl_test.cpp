@@ -223,8 +223,9 @@ TEST_F(Access, AQuotaIsSetShownAndRemoved) {
     ASSERT_TRUE(wait([this] { return child<QPushButton>("quotaApply")->isEnabled(); }));
     child<QSpinBox>("softCount")->setValue(1);
     press("quotaApply");
-    ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("/app above it has a quota")); }))
-        << notice().toStdString();
+    ASSERT_TRUE(wait([this] {
+        return notice().contains(QStringLiteral("The ancestor /app already has a quota"));
+    })) << notice().toStdString();
 
     ASSERT_TRUE(go("/app"));
     ASSERT_TRUE(wait([&] { return quota.quota().set; }));
