@@ -29,7 +29,7 @@ def run(*command, **more):
 
 
 def blocks(page, language):
-    """Returns the page's code blocks in a language. Pass "" for blocks without a language."""
+    """Returns the page's code blocks in a language."""
     fences = re.findall(r"^```(\w*)\n(.*?)^```$", page, re.M | re.S)
     return [text for named, text in fences if named == language]
 
@@ -48,7 +48,7 @@ def repository(source, at):
 def main():
     way, source, build = sys.argv[1], pathlib.Path(sys.argv[2]), pathlib.Path(sys.argv[3])
     page = (source / "resources/help/library.md").read_text(encoding="utf-8")
-    [program], [printed] = blocks(page, "cpp"), blocks(page, "")
+    [program], [printed] = blocks(page, "cpp"), blocks(page, "text")
     fetched, installed = blocks(page, "cmake")
     with tempfile.TemporaryDirectory(prefix="vivarium-library-") as folder:
         project = pathlib.Path(folder) / "example"

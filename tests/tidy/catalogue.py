@@ -4,6 +4,7 @@
 The strings are extracted from the sources again by running COLLECT with a copy of the catalogue as its last argument. A
 translation must keep the placeholders (%1), the mnemonic (&), keyboard shortcuts, file patterns, and a final colon or ellipsis.
 It must also keep leading and trailing spaces, except in core's messages, which are joined with full-width punctuation.
+The English catalogue contains only the strings that have plural forms.
 """
 import pathlib
 import re
@@ -26,18 +27,21 @@ def kept(text):
     return {"placeholders or file patterns": signs, "mnemonic": key, "final punctuation": ends, "outer spaces": blanks}
 
 
-def faults(message, is_core):
+def faults(message, is_core, is_english):
     text, translation = message.findtext("source"), message.find("translation")
-    if translation.get("type") == "unfinished" or not translation.text:
-        yield "is not translated"
+    forms = [form.text for form in translation.iter("numerusform")] or [translation.text]
+    if translation.get("type") == "unfinished" or not all(forms):
+        yield "lacks its singular or plural form" if is_english else "is not translated"
         return
-    if KEYS.fullmatch(text) and translation.text != text:
-        yield f"is a keyboard shortcut and must not be translated, but is {translation.text!r}"
+    if KEYS.fullmatch(text) and forms != [text]:
+        yield f"is a keyboard shortcut and must not be translated, but is {forms[0]!r}"
         return
-    before, after = kept(text), kept(translation.text)
-    for what, value in before.items():
-        if value != after[what] and not (what == "final punctuation" and not value) and not (what == "outer spaces" and is_core):
-            yield f"has a translation that changes its {what}: {translation.text!r}"
+    for index, form in enumerate(forms):
+        is_singular = is_english and index == 0  # It may omit the number: "Delete this znode".
+        before, after = (kept(re.sub(r"%L?n", "1", each) if is_singular else each) for each in (text, form))
+        for what, value in before.items():
+            if value != after[what] and not (what == "final punctuation" and not value) and not (what == "outer spaces" and is_core):
+                yield f"has a translation that changes its {what}: {form!r}"
 
 
 def main():
@@ -46,12 +50,13 @@ def main():
     for catalogue in sorted((root / "resources/translations").glob("*.ts")):
         with tempfile.TemporaryDirectory() as place:
             copy = shutil.copy(catalogue, place)
-            subprocess.run([*collect, copy], cwd=root, check=True, stderr=subprocess.DEVNULL)
+            is_english = catalogue.stem.endswith("_en")
+            subprocess.run([*collect, copy, *(["-pluralonly"] if is_english else [])], cwd=root, check=True, stderr=subprocess.DEVNULL)
             for context in xml.parse(copy).getroot().iter("context"):
                 for message in context.iter("message"):
                     count += 1
                     found += [f"{catalogue.name}, {context.findtext('name')}: {message.findtext('source')!r} {fault}"
-                              for fault in faults(message, context.findtext("name") == "Core")]
+                              for fault in faults(message, context.findtext("name") == "Core", is_english)]
     if count < 2000:
         found.append(f"only {count} strings were found, so the extraction probably failed")
     if found:

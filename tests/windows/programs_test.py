@@ -96,22 +96,22 @@ class Programs(windows.Test):
         data = self.folder / "日志 é" / ("long" * 50) / ("longer" * 30)
         config, port = self.write_config(data)
         server = Terminal("server", "run", name_of(config))
-        server.wait_for("takes clients on port")
+        server.wait_for("is listening for clients on port")
         self.client(port).create("/数据", b"1")
         self.assertEqual(server.press_ctrl_c(), 0, server.text())
-        self.assertIn("Interrupted: stopping", server.text())
+        self.assertIn("Interrupted; shutting down", server.text())
         self.assertIn("Stopped", server.text())
-        self.assertTrue(list((data / "version-2").glob("log.*")), "its data lies where zoo.cfg says")
+        self.assertTrue(list((data / "version-2").glob("log.*")), "the data is stored in dataDir")
 
     def test_a_local_ensemble_ends_cleanly_with_ctrl_c(self):
         lab = Terminal("ensemble", "up", "--servers", "3", "--client-port", "0", "--dir", name_of(self.folder / "lab"))
-        lab.wait_for("Ctrl-C")
+        lab.wait_for("Ctrl+C")
         self.assertEqual(lab.press_ctrl_c(), 0, lab.text())
 
     def test_a_second_server_on_a_directory_says_who_has_it(self):
         config, _ = self.write_config(self.folder / "data")
         server = Terminal("server", "run", name_of(config))
-        server.wait_for("takes clients on port")
+        server.wait_for("is listening for clients on port")
         self.assertIn("is in use by process", self.says(VIV, "server", "run", name_of(config), status=1))
         self.assertEqual(server.press_ctrl_c(), 0)
 
@@ -147,7 +147,7 @@ class Programs(windows.Test):
         self.says(*shell, "create", "/kept")
         self.says(*uninstall)
         self.assertIn("Stopped", self.log())
-        peers.wait_for("the service to be forgotten", lambda: "There is no service" in windows.run(*uninstall)[1], 60)
+        peers.wait_for("the service to be forgotten", lambda: "does not exist" in windows.run(*uninstall)[1], 60)
         self.says(*install, cwd=self.folder)
         self.assertIn("kept", self.says(*shell, "ls", "/"))
 

@@ -79,11 +79,12 @@ TEST_F(ClientTest, ErrorsSayWhatWasAskedAndWhyItFailed) {
     client.create("/node", "x");
     client.create("/node/child");
     EXPECT_EQ(thrownBy([&] { client.create("/node"); }),
-              Thrown(ErrorCode::NodeExists, "create /node: the znode exists already"));
+              Thrown(ErrorCode::NodeExists, "create /node: the znode already exists"));
     EXPECT_EQ(thrownBy([&] { (void)client.get("/none"); }),
               Thrown(ErrorCode::NoNode, "get /none: the znode does not exist"));
-    EXPECT_EQ(thrownBy([&] { client.set("/node", "y", 7); }),
-              Thrown(ErrorCode::BadVersion, "set /node: the znode has another version"));
+    EXPECT_EQ(
+        thrownBy([&] { client.set("/node", "y", 7); }),
+        Thrown(ErrorCode::BadVersion, "set /node: the znode's version does not match the expected version"));
     EXPECT_EQ(thrownBy([&] { client.remove("/node"); }),
               Thrown(ErrorCode::NotEmpty, "remove /node: the znode has children"));
     EXPECT_EQ(thrownBy([&] { client.create("noslash"); }).first, ErrorCode::BadArguments);

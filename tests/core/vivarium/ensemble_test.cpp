@@ -97,7 +97,7 @@ TEST(Ensemble, WithoutAQuorumItSaysWhichServersAreMissing) {
 
 TEST(Ensemble, WhatCannotBeDoneIsSaid) {
     Ensemble zookeeper;
-    EXPECT_TRUE(has(errorOf([&] { zookeeper.start(1); }).what(), "runs already"));
+    EXPECT_TRUE(has(errorOf([&] { zookeeper.start(1); }).what(), "is already running"));
     EXPECT_TRUE(has(errorOf([&] { zookeeper.kill(2); }).what(), "There is no server 2"));
     EXPECT_EQ(errorOf([&] { (void)zookeeper.connectString(2); }).code(), ErrorCode::BadArguments);
     EXPECT_EQ(errorOf([] { const Ensemble none(0); }).code(), ErrorCode::BadArguments);
