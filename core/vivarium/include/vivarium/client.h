@@ -127,9 +127,9 @@ class Client {
     void sync();
 
     // Sets a persistent watch: `watcher` is called when the znode is created or deleted, or when its data or
-    // child list changes. The znode does not have to exist. The watch survives reconnections, and lasts until
-    // unwatch() is called or the Client is destroyed. An exception thrown by a watcher terminates the
-    // program.
+    // child list changes. The znode does not have to exist. The watch lasts until unwatch() is called or the
+    // Client is destroyed. It survives reconnections, but can miss changes that happen while the client is
+    // disconnected. An exception thrown by a watcher terminates the program.
     void watch(const std::string& path, Watcher watcher);
     // Like watch(), but for the znode and all its descendants. It does not report ChildrenChanged events.
     void watchTree(const std::string& path, Watcher watcher);

@@ -29,8 +29,7 @@ struct EnsembleOptions {
 class Ensemble {
   public:
     // Starts the servers and waits until they serve clients. Throws BadArguments if the options are invalid,
-    // SystemError if a server cannot start (for example, its port is in use), and OperationTimeout on
-    // timeout.
+    // SystemError if a server cannot start, and OperationTimeout if the servers are not ready in time.
     explicit Ensemble(int servers = 1);
     explicit Ensemble(const EnsembleOptions& options);
     // Stops all servers and discards their data. Connected clients lose their connections.

@@ -9,14 +9,14 @@ namespace vivarium {
 // The error codes, with the same names and values as in ZooKeeper. If a server returns a code that is not
 // listed here, Error::code() holds its numeric value.
 enum class ErrorCode : int {
-    SystemError = -1,      // Includes local failures, such as a port in use or a server that cannot start.
-    ConnectionLoss = -4,   // The connection was lost. The request may or may not have been applied.
-    Unimplemented = -6,    // The server does not support the operation.
-    OperationTimeout = -7, // The call timed out. The request may or may not have been applied.
-    BadArguments = -8,     // An argument is invalid, such as a path or a connect string.
-    NoNode = -101,         // The znode or its parent does not exist.
-    NoAuth = -102,         // The ACL denies access.
-    BadVersion = -103,     // The znode's version differs from the expected version.
+    SystemError = -1,               // Includes local failures, such as a server that cannot start.
+    ConnectionLoss = -4,            // The connection was lost. The request may or may not have been applied.
+    Unimplemented = -6,             // The server does not support the operation.
+    OperationTimeout = -7,          // The call timed out. The request may or may not have been applied.
+    BadArguments = -8,              // An argument is invalid, such as a path or a connect string.
+    NoNode = -101,                  // The znode or its parent does not exist.
+    NoAuth = -102,                  // The ACL denies access.
+    BadVersion = -103,              // The znode's version differs from the expected version.
     NoChildrenForEphemerals = -108, // An ephemeral znode cannot have children.
     NodeExists = -110,              // The znode already exists.
     NotEmpty = -111,                // The znode has children.
