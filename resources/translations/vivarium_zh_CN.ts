@@ -4463,6 +4463,10 @@
         <source>this connection has no &quot;hosts&quot; key</source>
         <translation>此连接缺少“hosts”键</translation>
     </message>
+    <message>
+        <source>the private key cannot be read (%1); check its password</source>
+        <translation>无法读取私钥（%1）；请检查私钥的密码</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>
@@ -6739,11 +6743,11 @@
     </message>
     <message>
         <source>&amp;Edit or save…</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑或保存(&amp;E)…</translation>
     </message>
     <message>
         <source>&amp;Server certificate…</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器证书(&amp;S)…</translation>
     </message>
 </context>
 <context>
@@ -7138,7 +7142,7 @@ What to do: %2</source>
     </message>
     <message>
         <source>Testing the connection step by step…</source>
-        <translation type="unfinished"></translation>
+        <translation>正在逐步测试连接…</translation>
     </message>
     <message>
         <source>All steps passed.</source>
@@ -9130,11 +9134,11 @@ This lab runs in another process.</source>
     </message>
     <message>
         <source>&amp;Server certificate…</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器证书(&amp;S)…</translation>
     </message>
     <message>
         <source>Revie&amp;w changes and save…</source>
-        <translation type="unfinished"></translation>
+        <translation>查看更改并保存(&amp;W)…</translation>
     </message>
     <message>
         <source>&amp;Find and navigate</source>
@@ -11655,11 +11659,11 @@ Double-click for details</source>
     </message>
     <message>
         <source>View certificate &amp;files…</source>
-        <translation type="unfinished"></translation>
+        <translation>查看证书文件(&amp;F)…</translation>
     </message>
     <message>
         <source>View ser&amp;ver certificate…</source>
-        <translation type="unfinished"></translation>
+        <translation>查看服务器证书(&amp;V)…</translation>
     </message>
     <message>
         <source>only if the key is encrypted</source>

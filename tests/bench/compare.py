@@ -9,7 +9,7 @@ client (viv bench); rounds alternate between the two. Apache is warmed up first.
   ready      three servers with empty directories, from the start of the processes until all of them serve
   memory     resident memory of an idle server, five seconds after that
   reads      pipelined getData of 100 bytes: one server, then sessions on all three
-  writes     pipelined setData of 100 bytes, sessions on all three servers
+  writes     pipelined setData of 100 bytes: one server, then sessions on all three
   16 by 16   the same on one server, with 16 sessions of 16 requests in flight, beside what the client reaches so itself
   latency    one request at a time, on one server
   nodes      znodes of 100 bytes below one parent: the time to create them, the server's resident memory, the longest
@@ -244,7 +244,7 @@ class Comparison:
                 cells.append(f"{medians[-1]:,.0f} ({min(values):,.0f} to {max(values):,.0f})")
             more_is_better = "a second" in what
             ratio = medians[1] / medians[0] if more_is_better else medians[0] / medians[1]
-            lines.append(f"| {what} | {cells[0]} | {cells[1]} | {ratio:.1f} times |")
+            lines.append(f"| {what} | {cells[0]} | {cells[1]} | {ratio:.{1 if ratio >= 2 else 2}f} times |")
         return "\n".join(lines)
 
 
@@ -275,6 +275,7 @@ def main():
         comparison.readiness()
         comparison.loads("pipelined reads a second, one server", 1, "read")
         comparison.loads("pipelined reads a second, three servers", 3, "read")
+        comparison.loads("pipelined writes a second, one server", 1, "write")
         comparison.loads("pipelined writes a second, three servers", 3, "write")
         comparison.ceiling(", 16 sessions by 16 requests", SIXTEEN)
         comparison.loads("reads a second, 16 sessions by 16 requests", 1, "read", SIXTEEN)

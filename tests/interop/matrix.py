@@ -1,5 +1,5 @@
 """Tests mixed ensembles of Vivarium and Apache servers: each kind as leader, each synchronisation method, and rolling
-replacement while clients write. Prints the table in resources/help/performance.md. Exits with 1 if any case fails.
+replacement while clients write. Prints a table of the results. Exits with 1 if any case fails.
 
     /usr/bin/python3 tests/interop/matrix.py [CLASSPATH ...]
 
