@@ -67,7 +67,8 @@ QSet<QString> latinWords() {
     QXmlStreamReader xml(&catalogue);
     while (!xml.atEnd())
         if (xml.readNext() == QXmlStreamReader::StartElement && xml.name() == QLatin1String("translation"))
-            for (auto each = kWord.globalMatch(xml.readElementText()); each.hasNext();) {
+            for (auto each = kWord.globalMatch(xml.readElementText(QXmlStreamReader::IncludeChildElements));
+                 each.hasNext();) {
                 const QString word = each.next().captured();
                 words << word << word.mid(1); // the letter of its key is painted apart
             }
