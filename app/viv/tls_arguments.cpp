@@ -18,9 +18,9 @@ Result<void> checkStoreOption(const std::string& option, const std::string& file
     if (file.empty()) return {};
     const auto context = net::TlsContext::make(options, net::TlsContext::Side::Client);
     if (context) return {};
-    // For an unreadable file, this error is clearer: it does not mention an ssl.* key that was never typed.
-    const auto bytes = readBytes(file, kKeyStoreLimit);
-    const Sentence cause = bytes ? context.error().sentence() : bytes.error().sentence();
+    // If the file cannot be parsed, prefer this error, which does not mention an ssl.* key.
+    const auto parsed = net::certificatesIn(KeyStore{file, {}, {}, {}});
+    const Sentence cause = parsed ? context.error().sentence() : parsed.error().sentence();
     return Error{Errc::Malformed, Core::tr("%1: %2", option, cause)};
 }
 

@@ -57,8 +57,7 @@ void Network::pump(const PipePtr& pipe, int to) {
         if (chunk.close) {
             receiver.open = false;
             pipes_.erase({receiver.sid, receiver.link});
-            at(receiver.sid)
-                .closed(receiver.sid, receiver.link, Core::tr("the other side closed the connection"));
+            at(receiver.sid).closed(receiver.sid, receiver.link, Core::tr("the peer closed the connection"));
         } else {
             if (tamper_) tamper_(sender.sid, receiver.sid, chunk.bytes);
             at(receiver.sid).received(receiver.sid, receiver.link, std::move(chunk.bytes));
