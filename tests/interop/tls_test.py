@@ -108,7 +108,7 @@ class Tls(unittest.TestCase):
         self.assertEqual(self.shell(port, "create", "/a", "x").returncode, 0)
         older = self.shell(port, "ls", "/", configuration=self.configuration(ssl_enabledProtocols="TLSv1.2"))
         self.assertEqual(older.returncode, 3, older)
-        self.assertIn("protocol", older.stderr)
+        self.assertIn("none of the enabled TLS versions", older.stderr)
 
     def test_our_shell_and_our_server(self):
         _, port = self.server("vivarium")
