@@ -62,7 +62,9 @@ int recordLab(const std::string& directory, const std::string& file, int seconds
     noteLinks(recorded, known, view.cuts);
     // Save once now, so that an unwritable path fails before the recording starts.
     if (const auto saved = recording::save(recorded, file); !saved) return fail(saved.error().message());
-    std::cout << "Recording the events of all servers. Press Ctrl+C to stop.\n" << std::flush;
+    std::cout << "Recording the lab's events (servers: " << recorded.servers.size()
+              << "). Press Ctrl+C to stop.\n"
+              << std::flush;
 
     const Instant until = seconds > 0 ? recorded.start + std::chrono::seconds(seconds) : kNever;
     bool isLast = false;

@@ -49,11 +49,9 @@ std::string labsText(const std::vector<ensemble::SavedLab>& labs) {
         width = std::max(width, lab.name.size());
     std::string text;
     for (const ensemble::SavedLab& lab : labs) {
-        text += fmt::format("{:<{}}  {} server{}", lab.name, width, lab.servers, lab.servers == 1 ? "" : "s");
-        if (lab.observers > 0)
-            text += fmt::format(" and {} observer{}", lab.observers, lab.observers == 1 ? "" : "s");
-        text += fmt::format(", client ports {}", fmt::join(lab.clientPorts, ", "));
-        if (lab.process != 0) text += fmt::format(", in use by process {}", lab.process);
+        text += fmt::format("{:<{}}  voting servers: {}; observers: {}; client ports: {}", lab.name, width,
+                            lab.servers, lab.observers, fmt::join(lab.clientPorts, ", "));
+        if (lab.process != 0) text += fmt::format("; in use by process {}", lab.process);
         text += '\n';
         if (!lab.problem.empty()) text += fmt::format("{:<{}}  {}\n", "", width, lab.problem.english());
     }

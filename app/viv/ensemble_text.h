@@ -16,8 +16,8 @@ namespace zk::viv {
 std::string viewText(const ensemble::EnsembleView& view);
 boost::json::object viewJson(const ensemble::EnsembleView& view);
 
-// "lab  3 servers and 1 observer, clients at 2181 to 2184, open in process 4711", a line each, with its
-// problem where it has one.
+// Returns one line per lab, followed by the lab's problem if it has one:
+// "lab  voting servers: 1; observers: 0; client ports: 2181; in use by process 4711".
 std::string labsText(const std::vector<ensemble::SavedLab>& labs);
 boost::json::array labsJson(const std::vector<ensemble::SavedLab>& labs);
 
