@@ -44,7 +44,7 @@ TEST(Completion, LeavesFilesAndTheShellsCommandsToTheShell) {
 }
 
 TEST(Completion, SaysWhatEachWordMeans) {
-    EXPECT_EQ(runViv({"complete", "--", "simu"}).out.substr(0, 13), "simulate\tRun ");
+    EXPECT_EQ(runViv({"complete", "--", "simu"}).out.substr(0, 13), "simulate\tTest");
 }
 
 } // namespace zk::viv

@@ -282,7 +282,8 @@ TEST_F(Program, LabsAreWorkedWithByName) {
     ASSERT_EQ(up.status, 0) << up.err;
     EXPECT_TRUE(fs::exists(folder / "vivarium/labs/demo 1/server1/zoo.cfg"));
     const Ran listed = ask({"list"});
-    EXPECT_TRUE(listed.out.starts_with("demo 1  1 server, client ports ")) << listed.out;
+    EXPECT_TRUE(listed.out.starts_with("demo 1  voting servers: 1; observers: 0; client ports: "))
+        << listed.out;
     EXPECT_NE(listed.out.find("in use by process"), std::string::npos) << listed.out;
     EXPECT_EQ(ask({"status", "--name", "demo 1"}).status, 0);
     EXPECT_EQ(ask({"status"}).status, 1) << "the first one is another";
