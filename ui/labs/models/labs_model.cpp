@@ -55,8 +55,7 @@ QVariant LabsModel::data(const QModelIndex& index, int role) const {
     case Ports: return portsText(lab.clientPorts);
     case Data: return !known ? QString() : lab.dataBytes == 0 ? tr("empty") : sizeText(qint64(lab.dataBytes));
     case Written:
-        return lab.writtenMs == 0 ? QString()
-                                  : tr("%1 ago").arg(ageText(std::max<qint64>(0, nowMs_ - lab.writtenMs)));
+        return lab.writtenMs == 0 ? QString() : ageText(std::max<qint64>(0, nowMs_ - lab.writtenMs));
     case State: return stateOf(index.row());
     default: return {};
     }

@@ -154,7 +154,7 @@ TEST(AclTable, SaysPermissionsInLettersAndWords) {
     model.setAcl({{31, {"world", "anyone"}}, {1, {"digest", "u:x"}}, {0, {"ip", "10.0.0.0/8"}}});
     EXPECT_EQ(model.index(0, AclModel::Letters).data().toString().toStdString(), "cdrwa");
     EXPECT_EQ(model.index(1, AclModel::Words).data().toString().toStdString(), "read");
-    EXPECT_EQ(model.index(2, AclModel::Words).data().toString().toStdString(), "nothing");
+    EXPECT_EQ(model.index(2, AclModel::Words).data().toString().toStdString(), "none");
     EXPECT_EQ(model.index(2, AclModel::Scheme).data().toString().toStdString(), "ip");
 }
 

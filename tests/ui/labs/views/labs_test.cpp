@@ -151,8 +151,8 @@ TEST_F(Labs, TheOthersAreOpenedFromThePalette) {
     const auto offers = [this](const char* command, bool andRuns = false) {
         console->window().showPalette();
         const std::unique_ptr<CommandPalette> palette(console->window().findChild<CommandPalette*>());
-        palette->line().setText(QString::fromLatin1(command));
-        const bool offered = palette->list().currentIndex().data().toString() == QLatin1String(command);
+        palette->line().setText(QString::fromUtf8(command));
+        const bool offered = palette->list().currentIndex().data().toString() == QString::fromUtf8(command);
         if (offered && andRuns) QTest::keyClick(&palette->line(), Qt::Key_Return);
         return offered;
     };
@@ -162,8 +162,8 @@ TEST_F(Labs, TheOthersAreOpenedFromThePalette) {
     ASSERT_TRUE(wait([this] { return console->openLabs().empty(); }));
     makeLab(QStringLiteral("b"));
     ASSERT_TRUE(isOpen("b"));
-    EXPECT_TRUE(wait([&] { return !offers("Open the lab b"); })) << "it is open";
-    ASSERT_TRUE(wait([&] { return offers("Open the lab a", true); }));
+    EXPECT_TRUE(wait([&] { return !offers("Open the lab “b”"); })) << "it is open";
+    ASSERT_TRUE(wait([&] { return offers("Open the lab “a”", true); }));
     EXPECT_TRUE(isOpen("a"));
 }
 
