@@ -121,8 +121,9 @@ std::variant<YamlTree, Fault> YamlTree::parse(std::string_view text) {
         delete each;
     }));
     if (repeatsParts(*tree.document_))
-        return Fault{0, Core::tr("YAML anchors and aliases (& and *) are not supported in lessons. Write out "
-                                 "the repeated content.")};
+        return Fault{
+            0, Core::tr(
+                   "YAML anchors and aliases are not supported in lessons. Write out the repeated content.")};
     return tree;
 }
 

@@ -92,7 +92,7 @@ class Page(unittest.TestCase):
 
     def test_it_shows_any_moment_in_both_languages(self):
         english = self.dom("at=400&language=en")
-        for text in ("LEADING", "Leader: server 3", "Timeline", "4 and 5 are larger, but 3 leads already"):
+        for text in ("LEADING", 'data-says="for">for<', "Leader: server 3", "Timeline", "4 and 5 are larger, but 3 leads already"):
             self.assertIn(text, english)
         chinese = self.dom("at=130&language=zh_CN&theme=dark")
         for text in ("LOOKING", "服务器 3 将当选", "时间线", 'data-theme="dark"'):

@@ -108,7 +108,7 @@ TEST(Reader, SaysWhereATextIsNoYaml) {
     EXPECT_EQ(faultsOf(std::string(20'000, '[')),
               (Faults{"0: The file contains too many brackets. The limit is 10000."}));
     EXPECT_EQ(faultsOf("title: T\nsteps: [&a {title: S}, *a]\n"),
-              (Faults{"0: YAML anchors and aliases (& and *) are not supported in lessons. Write out the "
+              (Faults{"0: YAML anchors and aliases are not supported in lessons. Write out the "
                       "repeated content."}));
     EXPECT_EQ(faultsOf(""), (Faults{"0: Expected “key: value” pairs. Valid keys: title, about, servers, "
                                     "observers, seed, election, steps, end.",

@@ -273,7 +273,7 @@ QJsonObject WebPage::words(const std::function<int(const QString&)>& say) {
     const std::pair<const char*, QString> all[] = {
         {"votes", VotePanel::tr("Current vote of each server")},
         {"voter", VotePanel::tr("voter")},
-        {"votes for", VotePanel::tr("for")},
+        {"for", VotePanel::tr("for")},
         {"epoch", VotePanel::tr("epoch")},
         {"round", VotePanel::tr("round")},
         {"happened", HappenedView::tr("Timeline")},
