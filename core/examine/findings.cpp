@@ -122,7 +122,7 @@ Finding ofWord(const Probe::Outcome& seen, const Probe::Outcome* securely, const
                           mode = after(seen.answer, "Mode: ");
         return finding(Step::Word, Outcome::Fine,
                        mode.empty() ? Core::tr("ZooKeeper %1", version)
-                                    : Core::tr("ZooKeeper %1, mode: %2", version, mode));
+                                    : Core::tr("ZooKeeper %1 (%2)", version, mode));
     }
     if (contains(seen.answer, "not in the whitelist"))
         return finding(Step::Word, Outcome::Doubtful,

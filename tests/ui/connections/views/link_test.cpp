@@ -40,7 +40,7 @@ TEST_F(FakeLink, ALostOneSaysSinceWhenWhomItTriesAndWhy) {
     dialer.loseAll("10.0.0.1:2181: the other side reset the connection");
     ASSERT_TRUE(says(*console, "Disconnected for 12 s"));
     for (const char* part :
-         {"10.0.0.2:2181", "Attempt 4", "in 4 s", "reset the connection", "session expires after"})
+         {"10.0.0.2:2181", "attempt 4", "in 4 s", "reset the connection", "session expires after"})
         EXPECT_TRUE(strip()->sentence().contains(QLatin1String(part)))
             << part << " in " << strip()->sentence().toStdString();
     EXPECT_FALSE(strip()->accessibleDescription().isEmpty());
