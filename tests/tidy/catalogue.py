@@ -20,7 +20,7 @@ END = re.compile(r"(:|：|…)(?=(\(&\w\))?…?\s*$)|…$")
 
 def kept(text):
     """Returns the properties that a translation must share with its source string."""
-    signs = sorted(re.findall(r"%L?[1-9nd]|\*\.\w+|\*\)", text))
+    signs = sorted(re.findall(r"%L?[1-9nd]|\*\.\w+|\(\*\)", text))
     key = [each.upper() for each in re.findall(r"&(\w|%1)", text)]
     ends = "".join("…" if "…" in end[0] else ":" for end in END.finditer(text))
     blanks = (text[: len(text) - len(text.lstrip())], text[len(text.rstrip()):])
