@@ -33,13 +33,13 @@ QString specialOf(const Subtree::Found& one) {
     if (one.isProtected) words += PreviewDialog::tr("protected: children unknown");
     switch (one.obstacle) {
     case Subtree::Obstacle::None: break;
-    case Subtree::Obstacle::ThereAgain: words += PreviewDialog::tr("already recreated: skipped"); break;
-    case Subtree::Obstacle::Changed: words += PreviewDialog::tr("changed again: skipped"); break;
+    case Subtree::Obstacle::ThereAgain: words += PreviewDialog::tr("skipped: already recreated"); break;
+    case Subtree::Obstacle::Changed: words += PreviewDialog::tr("skipped: modified in the meantime"); break;
     case Subtree::Obstacle::Gone: words += PreviewDialog::tr("no longer exists"); break;
     case Subtree::Obstacle::OfAnotherSession:
         words += PreviewDialog::tr("ephemeral: cannot be restored");
         break;
-    case Subtree::Obstacle::Itself: words += PreviewDialog::tr("is the source znode: skipped"); break;
+    case Subtree::Obstacle::Itself: words += PreviewDialog::tr("skipped: same znode as the source"); break;
     case Subtree::Obstacle::Same: words += PreviewDialog::tr("already up to date"); break;
     case Subtree::Obstacle::OtherValue: words += PreviewDialog::tr("exists with a different value"); break;
     case Subtree::Obstacle::OtherAcl: words += PreviewDialog::tr("exists with a different ACL"); break;
@@ -47,7 +47,7 @@ QString specialOf(const Subtree::Found& one) {
         words += PreviewDialog::tr("exists with a different value and ACL");
         break;
     case Subtree::Obstacle::Unreadable:
-        words += PreviewDialog::tr("exists, but is not readable: skipped");
+        words += PreviewDialog::tr("skipped: exists but cannot be read");
         break;
     }
     return listed(words);
@@ -388,8 +388,8 @@ void PreviewDialog::showReport() {
     sentences += tr("%1 of %2 done.").arg(countText(subtree_->done()), countText(subtree_->found()));
     if (subtree_->failed() > 0) sentences += tr("Failed: %1.").arg(countText(subtree_->failed()));
     if (subtree_->kept() > 0)
-        sentences +=
-            tr("%Ln znodes were skipped, because their descendants failed.", nullptr, int(subtree_->kept()));
+        sentences += tr("%Ln znodes were skipped, because the operation failed on their descendants.",
+                        nullptr, int(subtree_->kept()));
     detail_->setText(oneAfterTheOther(sentences));
     rows_->clear();
     rows_->setHorizontalHeaderLabels({tr("Path"), tr("Reason")});

@@ -40,7 +40,7 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     setMinimumWidth(640);
     name_->setFont(fixedFont());
     name_->setObjectName(QStringLiteral("name"));
-    name_->setPlaceholderText(tr("name, or a/b/name to create its parents too"));
+    name_->setPlaceholderText(tr("A name, or a path such as a/b/name"));
     value_->setFont(fixedFont());
     value_->setTabChangesFocus(true);
     value_->setMinimumHeight(60);

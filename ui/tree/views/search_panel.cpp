@@ -171,7 +171,7 @@ void SearchPanel::add(const std::vector<Search::Hit>& hits) {
     for (const Search::Hit& hit : hits) {
         auto* path = new QStandardItem(fromUtf8(hit.path));
         path->setData(QByteArray::fromStdString(hit.path), kPathRole);
-        auto* where = new QStandardItem(hit.inName ? tr("in the name") : fromUtf8(hit.excerpt));
+        auto* where = new QStandardItem(hit.inName ? tr("name matches") : fromUtf8(hit.excerpt));
         const QString searched = hit.inName ? path->text().section(QLatin1Char('/'), -1) : where->text();
         (hit.inName ? path : where)->setData(Search::matchIn(query_, searched), Table::kHighlightRole);
         rows_->appendRow({path, where});
@@ -181,10 +181,10 @@ void SearchPanel::add(const std::vector<Search::Hit>& hits) {
 
 void SearchPanel::tell() {
     if (search_ == nullptr) return;
-    QStringList words{tr("%1 found").arg(countText(std::size_t(rows_->rowCount()))),
+    QStringList words{tr("matches: %1").arg(countText(std::size_t(rows_->rowCount()))),
                       tr("%Ln znodes searched", nullptr, int(search_->znodes()))};
-    if (search_->bytes() > 0) words += tr("%1 of values read").arg(sizeText(search_->bytes()));
-    if (search_->unread() > 0) words += tr("%1 protected").arg(countText(search_->unread()));
+    if (search_->bytes() > 0) words += tr("data read: %1").arg(sizeText(search_->bytes()));
+    if (search_->unread() > 0) words += tr("protected znodes skipped: %1").arg(countText(search_->unread()));
     switch (search_->stage()) {
     case Search::Stage::Looking: break;
     case Search::Stage::Cancelled: words += tr("stopped"); break;

@@ -39,7 +39,7 @@ void NodePage::writeFile(const QString& file, const std::string& bytes) {
     if (out.open(QIODevice::WriteOnly) &&
         out.write(bytes.data(), qint64(bytes.size())) == qint64(bytes.size()) && out.commit())
         return Q_EMIT done(
-            tr("%1 written to %2").arg(sizeText(qint64(bytes.size())), QDir::toNativeSeparators(file)));
+            tr("Saved %1 to %2").arg(sizeText(qint64(bytes.size())), QDir::toNativeSeparators(file)));
     Q_EMIT said(tr("%1 could not be written: %2").arg(QDir::toNativeSeparators(file), out.errorString()));
 }
 
