@@ -33,6 +33,16 @@ Duration seconds(double count) {
     return std::chrono::duration_cast<Duration>(std::chrono::duration<double>(count));
 }
 
+// Runs a benchmark that cannot use TLS, unless an option or the environment requires TLS.
+int runWithoutTls(const BenchArguments& arguments, const std::string& name, const Action& run) {
+    const auto tls = tlsOptions(arguments.tls);
+    if (!tls) return fail(tls.error().message());
+    if (!*tls) return run();
+    return fail("viv bench " + name +
+                " does not support TLS. To connect without encryption, remove the TLS options and unset "
+                "zookeeper.client.secure.");
+}
+
 int runBench(const BenchArguments& arguments) {
     auto connect = client::parseConnectString(arguments.servers);
     if (!connect) return fail(connect.error().message());
@@ -109,12 +119,11 @@ int runOutage(const BenchArguments& arguments) {
     return 0;
 }
 
-void addNodes(CLI::App& bench, Action& chosen) {
+void addNodes(CLI::App& bench, const std::shared_ptr<BenchArguments>& common, Action& chosen) {
     const auto arguments = std::make_shared<BenchNodes>();
-    const auto servers = std::make_shared<std::string>("127.0.0.1:2181");
     CLI::App* const nodes = bench.add_subcommand(
         "nodes", "Create many znodes under one parent, then measure how listing them delays another session");
-    nodes->add_option("--server", *servers, "Servers to benchmark, as HOST:PORT,...[/chroot]")
+    nodes->add_option("--server", common->servers, "Servers to benchmark, as HOST:PORT,...[/chroot]")
         ->capture_default_str();
     nodes->add_option("--count", arguments->load.count, "Number of znodes to create")
         ->check(CLI::Range(1, 100000000))
@@ -133,16 +142,17 @@ void addNodes(CLI::App& bench, Action& chosen) {
     nodes->add_option("--pid", arguments->pid,
                       "Report the resident memory of the local server with this process ID");
     nodes->add_flag("--keep", arguments->keep, "Do not delete the znodes at the end");
-    nodes->add_flag("--json", arguments->json, "Print the result as one line of JSON");
+    nodes->add_flag("--json", common->json, "Print the result as one line of JSON");
     nodes->footer("The benchmark creates its znodes under /viv-nodes and deletes them at the end, unless you "
                   "pass --keep.");
-    nodes->callback([arguments, servers, &chosen] {
-        chosen = [arguments, servers] {
-            auto connect = client::parseConnectString(*servers);
+    nodes->callback([arguments, common, &chosen] {
+        chosen = [arguments, common] {
+            auto connect = client::parseConnectString(common->servers);
             if (!connect) return fail(connect.error().message());
             arguments->load.servers = connect->servers;
             arguments->load.root = connect->chroot + arguments->load.root;
-            return runBenchNodes(*arguments);
+            arguments->json = common->json;
+            return runWithoutTls(*common, "nodes", [&] { return runBenchNodes(*arguments); });
         };
     });
 }
@@ -156,7 +166,14 @@ void addCeiling(CLI::App& bench, const std::shared_ptr<BenchArguments>& argument
     ceiling->add_option("--value-size", arguments->valueSize, "Size of the value in each response, in bytes")
         ->check(CLI::Range(0, 1000000))
         ->capture_default_str();
-    ceiling->callback([arguments, &chosen] { chosen = [arguments] { return runCeiling(*arguments); }; });
+    ceiling->callback([arguments, &chosen] {
+        chosen = [arguments] {
+            const auto& tls = arguments->tls;
+            if (tls.tls || !tls.trust.empty() || !tls.own.empty() || !tls.file.empty())
+                return fail("viv bench ceiling does not support TLS. Remove the TLS options.");
+            return runCeiling(*arguments);
+        };
+    });
 }
 
 } // namespace
@@ -208,7 +225,7 @@ void addBenchCommand(CLI::App& program, Action& chosen) {
         if (!chosen) chosen = [arguments] { return runBench(*arguments); };
     });
 
-    addNodes(*bench, chosen);
+    addNodes(*bench, arguments, chosen);
     addCeiling(*bench, arguments, chosen);
 
     CLI::App* const outage = bench->add_subcommand(
@@ -220,7 +237,11 @@ void addBenchCommand(CLI::App& program, Action& chosen) {
     outage->add_flag("--steps", arguments->steps,
                      "Start three temporary servers instead of using --server, kill the leader, and time "
                      "each recovery step");
-    outage->callback([arguments, &chosen] { chosen = [arguments] { return runOutage(*arguments); }; });
+    outage->callback([arguments, &chosen] {
+        chosen = [arguments] {
+            return runWithoutTls(*arguments, "outage", [&] { return runOutage(*arguments); });
+        };
+    });
     // Set last, so that the subcommands do not inherit it.
     bench->footer("The benchmark creates its znodes under /viv-bench and deletes them at the end.");
 }

@@ -21,23 +21,23 @@ Result<void> useKey(SSL_CTX* context, const TlsOptions& options) {
     if (!store) return store.error();
     const std::string& file = options.keyStore.location;
     if (!store->key)
-        return refusal(Core::tr("ssl.keyStore.location %1 contains no private key; add the key to the file, "
-                                "before its certificate",
-                                file));
+        return refusal(Core::tr(
+            "the key store %1 contains no private key; add the key to the file, before its certificate",
+            file));
     if (store->certificates.empty() ||
         X509_check_private_key(store->certificates[0].get(), store->key.get()) != 1) {
         takeOpensslError();
-        return refusal(Core::tr("ssl.keyStore.location %1 contains no certificate that matches its private "
-                                "key; add the certificate to the file, after the key",
+        return refusal(Core::tr("the key store %1 contains no certificate that matches its private key; add "
+                                "the certificate to the file, after the key",
                                 file));
     }
     if (SSL_CTX_get_security_level(context) >= 2 && EVP_PKEY_get_security_bits(store->key.get()) < 112)
-        return refusal(Core::tr("the private key in ssl.keyStore.location %1 is too short; create a new "
-                                "certificate with an RSA key of at least 2048 bits",
+        return refusal(Core::tr("the private key in the key store %1 is too short; create a new certificate "
+                                "with an RSA key of at least 2048 bits",
                                 file));
     if (SSL_CTX_use_certificate(context, store->certificates[0].get()) != 1 ||
         SSL_CTX_use_PrivateKey(context, store->key.get()) != 1)
-        return refusal(Core::tr("ssl.keyStore.location %1 cannot be used: %2", file, takeOpensslError()));
+        return refusal(Core::tr("the key store %1 cannot be used: %2", file, takeOpensslError()));
     for (std::size_t index = 1; index < store->certificates.size(); ++index)
         SSL_CTX_add1_chain_cert(context, store->certificates[index].get());
     return {};
@@ -53,8 +53,7 @@ Result<void> useTrust(SSL_CTX* context, const TlsOptions& options, TlsContext::S
     const auto store = readStore(options.trustStore, "ssl.trustStore");
     if (!store) return store.error();
     if (store->certificates.empty())
-        return refusal(
-            Core::tr("ssl.trustStore.location %1 contains no certificates", options.trustStore.location));
+        return refusal(Core::tr("the trust store %1 contains no certificates", options.trustStore.location));
     X509_STORE* const trusted = SSL_CTX_get_cert_store(context);
     // Whom it holds is trusted, also where that is no authority of its own, as Java does.
     X509_STORE_set_flags(trusted, X509_V_FLAG_PARTIAL_CHAIN);

@@ -263,7 +263,10 @@ Outcome notConnected(const client::ConnectString& connect, const Sentence& why, 
     for (const client::Address& server : connect.servers)
         servers += (servers.empty() ? "" : ",") + toString(server);
     if (!why) return notConnected(Core::tr("Not connected to %1", servers), json);
-    return notConnected(Core::tr("Not connected to %1. Last error: %2", servers, why), json);
+    // The client prefixes each cause with the server's address. Do not name a single server twice.
+    const bool repeats = !why.values().empty() && why == Core::tr("%1: %2", servers, why.values().back());
+    return notConnected(
+        Core::tr("Not connected to %1. Last error: %2", servers, repeats ? why.values().back() : why), json);
 }
 
 Outcome noChroot(const client::ConnectString& connect, bool json) {

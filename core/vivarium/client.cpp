@@ -16,12 +16,13 @@ using zk::client::SessionState;
 template <class T>
 using Callback = zk::client::Callback<T>;
 
-// Builds an error such as "create /a: CAUSE". The internal client's message may already start with the path.
+// Builds an error such as "create /a: CAUSE". The path may already be the cause's first value.
 Error toPublicError(const std::string& call, const std::string& path, const zk::Error& error) {
     const auto code = static_cast<ErrorCode>(zk::client::toErrorCode(error));
-    const std::string message = error.message();
-    const bool named = path.empty() || message.rfind(path + ": ", 0) == 0;
-    return {code, call + " " + (named ? "" : path + ": ") + message};
+    const zk::Sentence cause = error.sentence();
+    const bool named =
+        path.empty() || (!cause.values().empty() && cause.values().front() == zk::Sentence::data(path));
+    return {code, call + " " + (named ? "" : path + ": ") + cause.english()};
 }
 
 Stat toPublic(const zk::jute::Stat& stat) {

@@ -392,17 +392,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln znodes were skipped, because their descendants failed.</source>
-        <translation>
-            <numerusform>%Ln znode was skipped, because one of its descendants failed.</numerusform>
-            <numerusform>%Ln znodes were skipped, because their descendants failed.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln znodes remain.</source>
         <translation>
             <numerusform>%Ln znode remains.</numerusform>
             <numerusform>%Ln znodes remain.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes were skipped, because the operation failed on their descendants.</source>
+        <translation>
+            <numerusform>%Ln znode was skipped, because the operation failed on one of its descendants.</numerusform>
+            <numerusform>%Ln znodes were skipped, because the operation failed on their descendants.</numerusform>
         </translation>
     </message>
 </context>

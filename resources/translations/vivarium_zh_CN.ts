@@ -282,14 +282,6 @@
         <translation>无法连接到 %1：%2</translation>
     </message>
     <message>
-        <source>the other side closed the connection</source>
-        <translation>对方关闭了连接</translation>
-    </message>
-    <message>
-        <source>ssl.keyStore.location %1 cannot be used: %2</source>
-        <translation>无法使用 ssl.keyStore.location %1：%2</translation>
-    </message>
-    <message>
         <source>ssl.ciphersuites cannot be used: %1</source>
         <translation>无法使用 ssl.ciphersuites：%1</translation>
     </message>
@@ -2516,10 +2508,6 @@
         <translation>ZooKeeper %1</translation>
     </message>
     <message>
-        <source>ZooKeeper %1, mode: %2</source>
-        <translation>ZooKeeper %1，模式：%2</translation>
-    </message>
-    <message>
         <source>the server rejected srvr because the command is not in its whitelist</source>
         <translation>服务器拒绝了 srvr，因为该命令不在白名单中</translation>
     </message>
@@ -3216,10 +3204,6 @@
         <translation>内存不足，无法读取课程。</translation>
     </message>
     <message>
-        <source>YAML anchors and aliases (&amp; and *) are not supported in lessons. Write out the repeated content.</source>
-        <translation>课程文件不支持 YAML 锚点和别名（&amp; 和 *）。请把重复的内容逐处写出。</translation>
-    </message>
-    <message>
         <source>stub server&apos;s port</source>
         <translation>桩服务器端口</translation>
     </message>
@@ -3390,22 +3374,6 @@
     <message>
         <source>the connection was closed before all data was sent</source>
         <translation>数据尚未全部发出，连接已关闭</translation>
-    </message>
-    <message>
-        <source>ssl.keyStore.location %1 contains no private key; add the key to the file, before its certificate</source>
-        <translation>ssl.keyStore.location %1 中没有私钥；请把私钥加入该文件，放在证书之前</translation>
-    </message>
-    <message>
-        <source>ssl.keyStore.location %1 contains no certificate that matches its private key; add the certificate to the file, after the key</source>
-        <translation>ssl.keyStore.location %1 中没有与私钥匹配的证书；请把证书加入该文件，放在私钥之后</translation>
-    </message>
-    <message>
-        <source>the private key in ssl.keyStore.location %1 is too short; create a new certificate with an RSA key of at least 2048 bits</source>
-        <translation>ssl.keyStore.location %1 中的私钥太短；请用至少 2048 位的 RSA 密钥重新生成证书</translation>
-    </message>
-    <message>
-        <source>ssl.trustStore.location %1 contains no certificates</source>
-        <translation>ssl.trustStore.location %1 中没有证书</translation>
     </message>
     <message>
         <source>ssl.ciphersuites: unknown cipher suite %1; run &quot;openssl ciphers -stdname&quot; to list the valid names</source>
@@ -4467,6 +4435,34 @@
         <source>the private key cannot be read (%1); check its password</source>
         <translation>无法读取私钥（%1）；请检查私钥的密码</translation>
     </message>
+    <message>
+        <source>ZooKeeper %1 (%2)</source>
+        <translation>ZooKeeper %1（%2）</translation>
+    </message>
+    <message>
+        <source>YAML anchors and aliases are not supported in lessons. Write out the repeated content.</source>
+        <translation>课程文件不支持 YAML 锚点和别名。请把重复的内容逐处写出。</translation>
+    </message>
+    <message>
+        <source>the key store %1 contains no private key; add the key to the file, before its certificate</source>
+        <translation>密钥库 %1 中没有私钥；请把私钥加入该文件，放在证书之前</translation>
+    </message>
+    <message>
+        <source>the key store %1 contains no certificate that matches its private key; add the certificate to the file, after the key</source>
+        <translation>密钥库 %1 中没有与私钥匹配的证书；请把证书加入该文件，放在私钥之后</translation>
+    </message>
+    <message>
+        <source>the private key in the key store %1 is too short; create a new certificate with an RSA key of at least 2048 bits</source>
+        <translation>密钥库 %1 中的私钥太短；请用至少 2048 位的 RSA 密钥重新生成证书</translation>
+    </message>
+    <message>
+        <source>the key store %1 cannot be used: %2</source>
+        <translation>无法使用密钥库 %1：%2</translation>
+    </message>
+    <message>
+        <source>the trust store %1 contains no certificates</source>
+        <translation>信任库 %1 中没有证书</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>
@@ -4769,12 +4765,12 @@
 <context>
     <name>LinkStrip</name>
     <message>
-        <source>Attempt %1 will connect to %2 in %3.</source>
-        <translation>将在 %3后连接 %2（第 %1 次尝试）。</translation>
-    </message>
-    <message>
         <source>Connecting to %1 (attempt %2).</source>
         <translation>正在连接 %1（第 %2 次尝试）。</translation>
+    </message>
+    <message>
+        <source>Connecting to %2 in %3 (attempt %1).</source>
+        <translation>将在 %3后连接 %2（第 %1 次尝试）。</translation>
     </message>
 </context>
 <context>
@@ -6527,16 +6523,8 @@
         <translation>主机(&amp;H)</translation>
     </message>
     <message>
-        <source>C&amp;hroot</source>
-        <translation>C&amp;hroot</translation>
-    </message>
-    <message>
         <source>Session time&amp;out</source>
         <translation>会话超时(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Save as</source>
-        <translation>保存为(&amp;S)</translation>
     </message>
     <message>
         <source>Grou&amp;p</source>
@@ -6701,6 +6689,14 @@
     <message>
         <source>none (show the whole tree)</source>
         <translation>无（显示整棵树）</translation>
+    </message>
+    <message>
+        <source>&amp;Chroot</source>
+        <translation>&amp;Chroot</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve as</source>
+        <translation>保存为(&amp;V)</translation>
     </message>
 </context>
 <context>
@@ -6959,10 +6955,6 @@
 <context>
     <name>viv::CreateDialog</name>
     <message>
-        <source>name, or a/b/name to create its parents too</source>
-        <translation>名称；或 a/b/name，同时创建各级父节点</translation>
-    </message>
-    <message>
         <source>Value</source>
         <translation>值</translation>
     </message>
@@ -7075,6 +7067,10 @@ Missing parents are created as persistent znodes with this ACL.</source>
     <message>
         <source>%1 was not created: TTL znodes are disabled on these servers. Start the servers with extendedTypesEnabled=true, or choose another mode.</source>
         <translation>未创建 %1：这些服务器未启用 TTL 节点。请用 extendedTypesEnabled=true 启动服务器，或选择其他模式。</translation>
+    </message>
+    <message>
+        <source>A name, or a path such as a/b/name</source>
+        <translation>名称，或 a/b/name 这样的路径</translation>
     </message>
 </context>
 <context>
@@ -8292,10 +8288,6 @@ This lab runs in another process.</source>
         <translation>已关闭</translation>
     </message>
     <message>
-        <source>%1 ago</source>
-        <translation>%1前</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>名称</translation>
     </message>
@@ -9247,10 +9239,6 @@ This lab runs in another process.</source>
         <translation>把 %1 的值保存到文件</translation>
     </message>
     <message>
-        <source>%1 written to %2</source>
-        <translation>%1 已写入 %2</translation>
-    </message>
-    <message>
         <source>%1 could not be written: %2</source>
         <translation>无法写入 %1：%2</translation>
     </message>
@@ -9347,6 +9335,10 @@ This lab runs in another process.</source>
         <translation>
             <numerusform>现有 %Ln 项待提交的更改。请在“更改”面板中提交或放弃。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Saved %1 to %2</source>
+        <translation>已将 %1 保存到 %2</translation>
     </message>
 </context>
 <context>
@@ -9907,24 +9899,12 @@ Check the hosts and ports, and make sure that a server is running. The console k
         <translation>连接已断开。重新连接后操作将继续。</translation>
     </message>
     <message>
-        <source>already recreated: skipped</source>
-        <translation>已重新创建：跳过</translation>
-    </message>
-    <message>
-        <source>changed again: skipped</source>
-        <translation>再次被修改：跳过</translation>
-    </message>
-    <message>
         <source>no longer exists</source>
         <translation>已不存在</translation>
     </message>
     <message>
         <source>ephemeral: cannot be restored</source>
         <translation>临时节点：无法恢复</translation>
-    </message>
-    <message>
-        <source>is the source znode: skipped</source>
-        <translation>与源是同一节点：跳过</translation>
     </message>
     <message>
         <source>already up to date</source>
@@ -9941,10 +9921,6 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>exists with a different value and ACL</source>
         <translation>已存在，值和 ACL 不同</translation>
-    </message>
-    <message>
-        <source>exists, but is not readable: skipped</source>
-        <translation>已存在但无权读取：跳过</translation>
     </message>
     <message>
         <source>Affected znodes</source>
@@ -10034,12 +10010,6 @@ Check the hosts and ports, and make sure that a server is running. The console k
         <source>The operation was stopped. The remaining znodes were not changed.</source>
         <translation>操作已停止，其余节点未做更改。</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln znodes were skipped, because their descendants failed.</source>
-        <translation>
-            <numerusform>有 %Ln 个节点因后代节点操作失败而被跳过。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Reason</source>
         <translation>原因</translation>
@@ -10052,6 +10022,28 @@ Check the hosts and ports, and make sure that a server is running. The console k
         <source>%Ln znodes remain.</source>
         <translation>
             <numerusform>还剩 %Ln 个节点。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>skipped: already recreated</source>
+        <translation>跳过：已重新创建</translation>
+    </message>
+    <message>
+        <source>skipped: modified in the meantime</source>
+        <translation>跳过：在此期间已被修改</translation>
+    </message>
+    <message>
+        <source>skipped: same znode as the source</source>
+        <translation>跳过：与源是同一节点</translation>
+    </message>
+    <message>
+        <source>skipped: exists but cannot be read</source>
+        <translation>跳过：已存在但无权读取</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes were skipped, because the operation failed on their descendants.</source>
+        <translation>
+            <numerusform>有 %Ln 个节点因后代节点操作失败而被跳过。</numerusform>
         </translation>
     </message>
 </context>
@@ -10391,22 +10383,6 @@ Check the hosts and ports, and make sure that a server is running. The console k
         <translation>停止(&amp;S)</translation>
     </message>
     <message>
-        <source>in the name</source>
-        <translation>在名称中</translation>
-    </message>
-    <message>
-        <source>%1 found</source>
-        <translation>找到 %1 个</translation>
-    </message>
-    <message>
-        <source>%1 of values read</source>
-        <translation>已读取 %1 的值</translation>
-    </message>
-    <message>
-        <source>%1 protected</source>
-        <translation>%1 个受保护</translation>
-    </message>
-    <message>
         <source>stopped</source>
         <translation>已停止</translation>
     </message>
@@ -10471,6 +10447,22 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>too many results to show; narrow the search</source>
         <translation>结果太多，无法全部显示；请缩小搜索范围</translation>
+    </message>
+    <message>
+        <source>name matches</source>
+        <translation>名称匹配</translation>
+    </message>
+    <message>
+        <source>matches: %1</source>
+        <translation>匹配：%1 个</translation>
+    </message>
+    <message>
+        <source>data read: %1</source>
+        <translation>已读取数据：%1</translation>
+    </message>
+    <message>
+        <source>protected znodes skipped: %1</source>
+        <translation>跳过受保护的节点：%1 个</translation>
     </message>
 </context>
 <context>

@@ -92,7 +92,7 @@ class Page(unittest.TestCase):
 
     def test_it_shows_any_moment_in_both_languages(self):
         english = self.dom("at=400&language=en")
-        for text in ("LEADING", 'data-says="for">for<', "Leader: server 3", "Timeline", "4 and 5 are larger, but 3 leads already"):
+        for text in ("LEADING", 'data-says="for">for<', "Leader: server 3", "Timeline", "Servers 4 and 5 have higher IDs"):
             self.assertIn(text, english)
         chinese = self.dom("at=130&language=zh_CN&theme=dark")
         for text in ("LOOKING", "服务器 3 将当选", "时间线", 'data-theme="dark"'):
@@ -104,7 +104,7 @@ class Page(unittest.TestCase):
         dom = browse(f"file://{acted}#language=en&theme=light", "--dump-dom", "--virtual-time-budget=3000")
         said = {name: rest for name, *rest in json.loads(html.unescape(re.search(r'<pre id="told">(.*?)</pre>', dom, re.S).group(1)))}
         self.assertEqual(said["first"][:2], ["0.0 ms", "No leader possible"])
-        self.assertIn("Five fresh servers", said["first"][2])
+        self.assertIn("Five new servers", said["first"][2])
         self.assertLess(self.ms(said["first"]), self.ms(said["step"]))
         self.assertLess(self.ms(said["step"]), self.ms(said["key"]))
         self.assertEqual(said["back"], said["step"])

@@ -101,8 +101,11 @@ QString zxidText(zk::Zxid zxid) {
 
 QString failureSentence(Deed deed, const std::string& path, const zk::Error& error) {
     const QString what = whatHappened(deed, fromUtf8(path));
-    // An error with a sentence of its own was worded where it arose.
-    QString why = error.detail.empty() ? whyAndWhatToDo(zk::client::toErrorCode(error)) : QString();
+    // If the error only repeats the path and the server's error code, advice is more useful.
+    const zk::jute::ErrorCode code = zk::client::toErrorCode(error);
+    const zk::Sentence generic = zk::jute::describe(code);
+    const bool isGeneric = error.detail.empty() || error.detail == zk::Core::tr("%1: %2", path, generic);
+    QString why = isGeneric ? whyAndWhatToDo(code) : QString();
     if (why.isEmpty()) why = fromCore(error.sentence());
     return FailureText::tr("%1: %2").arg(what, why);
 }

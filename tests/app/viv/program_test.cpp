@@ -233,6 +233,19 @@ TEST_F(RunningServer, BenchMeasuresIt) {
     expectDocumentedFields(outage.out);
 }
 
+TEST_F(RunningServer, BenchSubcommandsHonourOrRefuseTheOptionsBeforeThem) {
+    const std::string server = "127.0.0.1:" + std::to_string(port);
+    for (const char* subcommand : {"nodes", "outage", "ceiling"}) {
+        const Ran refused = runViv({"bench", "--server", server, "--tls", subcommand});
+        EXPECT_EQ(refused.status, 1) << subcommand;
+        EXPECT_NE(refused.err.find("does not support TLS"), std::string::npos) << refused.err;
+    }
+    const Ran ran = runViv({"bench", "--server", server, "--json", "nodes", "--count", "10", "--keep"});
+    ASSERT_EQ(ran.status, 0) << ran.err;
+    EXPECT_TRUE(boost::json::parse(ran.out).is_object());
+    EXPECT_EQ(shell({"ls", "/"}).out, "[viv-nodes, zookeeper]\n");
+}
+
 TEST_F(Program, AnOutageIsTakenApartOnServersOfItsOwn) {
     const Ran ran = runViv({"bench", "outage", "--steps", "--seconds", "2", "--json"});
     ASSERT_EQ(ran.status, 0) << ran.err;

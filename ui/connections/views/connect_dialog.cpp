@@ -186,11 +186,11 @@ QWidget* ConnectDialog::makeGeneral(const QStringList& recent) {
     form_->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
     form_->addRow(tr("&Hosts"), hosts);
     static_cast<QLabel*>(form_->labelForField(hosts))->setBuddy(hosts_);
-    form_->addRow(tr("C&hroot"), chroot_);
+    form_->addRow(tr("&Chroot"), chroot_);
     addTwoFields(*form_, *page, tr("E&nvironment"), kind_, tr("Session time&out"), timeout_);
     form_->addRow(QString(), readOnly_);
     form_->addRow(QString(), care_);
-    form_->addRow(tr("&Save as"), name_);
+    form_->addRow(tr("Sa&ve as"), name_);
     addTwoFields(*form_, *page, tr("Grou&p"), group_, tr("Co&lour"), colour_);
     form_->addRow(tr("Not&es"), notes_);
     auto* column = new QVBoxLayout(page);

@@ -37,18 +37,18 @@ TEST(Recordings, OfTheFirstVersionAreOpened) {
     if (qEnvironmentVariableIsSet("VIV_REWRITE")) {
         Staging five(5);
         const auto note = [&](const char* text) { five.staged.note(five.staged.playback().moment(), text); };
-        note("Five fresh servers start one after another. Three of them are a majority.");
+        note("Five new servers start one after another. A quorum needs three of them.");
         five.start({1});
         five.go(60);
-        note("2 is larger than 1: both vote for 2. Two votes are too few.");
+        note("Server 2 has the higher ID, so both servers vote for it. Two votes are not a quorum.");
         five.start({2});
         five.go(120);
-        note("3 comes, and all three vote for it: a majority. They wait 200 ms for a better vote.");
+        note("Server 3 starts and wins three votes, a quorum. The servers wait 200 ms for a better vote.");
         five.start({3});
         five.go(325);
-        note("3 leads. It begins an epoch, and brings the others to the same state.");
+        note("Server 3 becomes the leader. It starts a new epoch and synchronises its followers.");
         five.go(360);
-        note("4 and 5 are larger, but 3 leads already: they follow it.");
+        note("Servers 4 and 5 have higher IDs, but they follow the existing leader.");
         five.start({4, 5});
         five.go(420);
         ASSERT_TRUE(zk::recording::save(five.staged.kept(), file));
