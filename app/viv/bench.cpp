@@ -121,8 +121,9 @@ int runOutage(const BenchArguments& arguments) {
 
 void addNodes(CLI::App& bench, const std::shared_ptr<BenchArguments>& common, Action& chosen) {
     const auto arguments = std::make_shared<BenchNodes>();
-    CLI::App* const nodes = bench.add_subcommand(
-        "nodes", "Create many znodes under one parent, then measure how listing them delays another session");
+    CLI::App* const nodes =
+        bench.add_subcommand("nodes", "Create many znodes under one parent, then measure how much listing "
+                                      "them delays reads in another session");
     nodes->add_option("--server", common->servers, "Servers to benchmark, as HOST:PORT,...[/chroot]")
         ->capture_default_str();
     nodes->add_option("--count", arguments->load.count, "Number of znodes to create")
@@ -158,10 +159,10 @@ void addNodes(CLI::App& bench, const std::shared_ptr<BenchArguments>& common, Ac
 }
 
 void addCeiling(CLI::App& bench, const std::shared_ptr<BenchArguments>& arguments, Action& chosen) {
-    CLI::App* const ceiling = bench.add_subcommand(
-        "ceiling",
-        "Run a stub server that returns fixed responses, to measure the limit of the benchmark client");
-    ceiling->add_option("--port", arguments->port, "Port to listen on at 127.0.0.1; 0 picks a free port")
+    CLI::App* const ceiling =
+        bench.add_subcommand("ceiling", "Run a stub server that returns fixed responses, to measure the "
+                                        "maximum throughput of the benchmark client");
+    ceiling->add_option("--port", arguments->port, "Port to listen on (loopback only); 0 picks a free port")
         ->capture_default_str();
     ceiling->add_option("--value-size", arguments->valueSize, "Size of the value in each response, in bytes")
         ->check(CLI::Range(0, 1000000))

@@ -309,7 +309,7 @@ void addActs(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments
     addVerb("kill", "Crash a server; data that it has not synced to disk is lost", Verb::Crash);
     addVerb("start", "Start a server that was stopped or killed", Verb::Start);
     addVerb("restart", "Shut down a server cleanly and start it again", Verb::Restart);
-    addVerb("wipe", "Delete the data of a stopped server, so that it next starts empty", Verb::Wipe);
+    addVerb("wipe", "Delete the data of a stopped server, so that it restarts with no data", Verb::Wipe);
     addVerb("advance",
             "Append a transaction to a stopped server's log, so that it is ahead of the other servers",
             Verb::Advance);

@@ -309,7 +309,7 @@ void addServerCommand(CLI::App& program, Action& chosen) {
     addWithConfig("check",
                   "Validate a zoo.cfg file and print the effective configuration, without starting a server",
                   checkConfig);
-    add("list", "List your Vivarium servers that are running on this machine, including lab servers",
+    add("list", "List the Vivarium servers that you are running on this machine, including lab servers",
         printServers)
         ->add_flag("--json", arguments->json, "Print the result as one line of JSON");
     for (CLI::App* const command :

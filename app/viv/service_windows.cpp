@@ -151,8 +151,8 @@ std::vector<Sentence> accessWarnings(const Service& service) {
     for (const std::string& folder : service.writes)
         if (allUsersCanModify(folder))
             warnings.push_back(
-                Core::tr("All users of this computer can modify %1. Access was not restricted because the "
-                         "folder also contains other files. Give the server its own data folder.",
+                Core::tr("All users of this computer can modify %1. Its permissions were left unchanged, "
+                         "because the folder also contains other files. Give the server its own data folder.",
                          folder));
     if (const std::string program = utf8(ownProgram()); allUsersCanModify(program))
         warnings.push_back(

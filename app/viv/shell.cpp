@@ -127,9 +127,8 @@ void addShellCommand(CLI::App& program, Action& chosen) {
         ->add_option("--auth-file", arguments->identityFiles,
                      "Read credentials from a file with one digest:USER:PASSWORD entry per line")
         ->allow_extra_args(false);
-    shell->add_flag(
-        "-r,--read-only", arguments->readOnly,
-        "Reject commands that write, and allow connecting to a read-only server that has no quorum");
+    shell->add_flag("-r,--read-only", arguments->readOnly,
+                    "Reject write commands, and allow connections to a server that is in read-only mode");
     const std::string waits =
         "Accepted for compatibility with zkCli.sh; commands always wait for the connection";
     shell->add_flag("--waitforconnection", waits);

@@ -71,8 +71,8 @@ Parser::Done Parser::checkServers() {
         if (config.servers.size() > 1)
             return contradiction(
                 serverKey(first),
-                Core::tr("the only participant would run standalone, so it cannot have observers; add "
-                         "standaloneEnabled=false, or add more participants"));
+                Core::tr("a single participant runs standalone, and a standalone server cannot have "
+                         "observers; add standaloneEnabled=false, or add more participants"));
         warn(serverKey(first), Core::tr("only one server is listed, so it runs standalone; to run it as an "
                                         "ensemble, add standaloneEnabled=false"));
         if (!has("clientPort") && config.servers.begin()->second.client) {
@@ -185,11 +185,11 @@ Parser::Done Parser::checkSelf() {
     const Server& self = config.servers.at(*config.self);
     constexpr Sid kMostWithExtendedTypes = 254;
     if (config.extendedTypes && self.sid > kMostWithExtendedTypes)
-        return contradiction(
-            "extendedTypesEnabled",
-            Core::tr("extendedTypesEnabled requires a server id of at most %1, but this is server %2, so its "
-                     "session ids would be mistaken for TTLs; change the id, or remove the key",
-                     kMostWithExtendedTypes, self.sid));
+        return contradiction("extendedTypesEnabled",
+                             Core::tr("extendedTypesEnabled requires a server id of at most %1, but this "
+                                      "server's id is %2. Its session ids would be mistaken for TTLs; change "
+                                      "the server id, or remove extendedTypesEnabled",
+                                      kMostWithExtendedTypes, self.sid));
     if (peerType_ && *peerType_ != self.role)
         warn("peerType",
              Core::tr("peerType is ignored, because the server.%1 line sets the role to %2", self.sid,

@@ -25,8 +25,8 @@ std::vector<Key> serverKeys() {
          Core::tr("Time allowed for a follower to connect to a new leader and synchronise with it. An "
                   "ensemble must set this key explicitly.")},
         {"syncLimit", "5", number(ZK_AT(syncLimit), {1, kMost, Core::tr("ticks")}),
-         Core::tr("Time that a leader and a follower wait to hear from each other before they disconnect. An "
-                  "ensemble must set this key explicitly.")},
+         Core::tr("How long a leader and a follower wait for a message from each other before they "
+                  "disconnect. An ensemble must set this key explicitly.")},
         {"dataDir", "", directory<&ServerConfig::dataDir>(),
          Core::tr("Directory for snapshots, and for transaction logs unless dataLogDir is set. Required. "
                   "Each server needs its own directory.")},
@@ -130,31 +130,32 @@ std::vector<Key> throttleKeys() {
          Core::tr("Number of tokens added to the bucket in each interval.")},
         {"connection_throttle_freeze_time", "-1",
          number(ZK_AT(limits.connections.freezeTime), {-1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("Interval between adjustments of the probability that a new connection is dropped. -1 "
-                  "disables random dropping.")},
+         Core::tr("How often the server adjusts the probability of dropping a new connection. -1 disables "
+                  "random dropping.")},
         {"connection_throttle_drop_increase", "0.02",
          words<readShare>(ZK_AT(limits.connections.dropIncrease)),
-         Core::tr(
-             "Amount, from 0 to 1, by which the drop probability rises while the token bucket is empty.")},
+         Core::tr("How much each adjustment raises the drop probability (0 to 1) while the token bucket is "
+                  "empty.")},
         {"connection_throttle_drop_decrease", "0.002",
          words<readShare>(ZK_AT(limits.connections.dropDecrease)),
-         Core::tr(
-             "Amount, from 0 to 1, by which the drop probability falls while the bucket has enough tokens.")},
+         Core::tr("How much each adjustment lowers the drop probability (0 to 1) while the token bucket has "
+                  "enough tokens.")},
         {"connection_throttle_decrease_ratio", "0", words<readShare>(ZK_AT(limits.connections.decreaseRatio)),
-         Core::tr("Fraction of the token bucket, from 0 to 1, that must be full before the drop probability "
-                  "falls.")},
+         Core::tr("The drop probability falls only if the consumed fraction of the token bucket is at most "
+                  "this value (0 to 1). 0 requires a full bucket.")},
         {"connection_throttle_weight_enabled", "false", onOff(ZK_AT(limits.connections.weighted)),
-         Core::tr("Makes the number of tokens that a connection uses depend on its kind of session.")},
+         Core::tr("Enables session weights, so that new and reconnecting sessions can consume different "
+                  "numbers of tokens.")},
         {"connection_throttle_global_session_weight", "3",
          number(ZK_AT(limits.connections.globalWeight), weight),
-         Core::tr("Number of tokens that a new session uses if weights are enabled.")},
+         Core::tr("Number of tokens that a new session consumes if weights are enabled.")},
         {"connection_throttle_local_session_weight", "1",
          number(ZK_AT(limits.connections.localWeight), weight),
-         Core::tr(
-             "Number of tokens that a local session would use. Vivarium does not create local sessions.")},
+         Core::tr("Number of tokens that a local session would consume. Vivarium does not create local "
+                  "sessions.")},
         {"connection_throttle_renew_session_weight", "2",
          number(ZK_AT(limits.connections.renewWeight), weight),
-         Core::tr("Number of tokens that a reconnecting session uses if weights are enabled.")},
+         Core::tr("Number of tokens that a reconnecting session consumes if weights are enabled.")},
         {"request_throttle_max_requests", "0",
          number(ZK_AT(limits.requests.maxRequests),
                 {0, kMost, Core::tr("requests; 0 means no limit"), kDecoded, kRaised}),
@@ -214,8 +215,8 @@ std::vector<Key> dataKeys() {
          Core::tr("Flushes each write to disk before acknowledging it. If this is off, a power failure can "
                   "lose acknowledged writes.")},
         {"closeSessionTxn.enabled", "true", onOff(ZK_AT(listsClosed)),
-         Core::tr("Lists the deleted ephemeral znodes in the transaction that closes a session. Must be the "
-                  "same on all servers.")},
+         Core::tr("Records a session's ephemeral znodes in its closeSession transaction. Must be the same on "
+                  "all servers.")},
         {"digest.enabled", "true", onOff(ZK_AT(digestEnabled)),
          Core::tr("Compares digests of the data tree to detect inconsistencies between servers.")},
         {"extendedTypesEnabled", "false", onOff(ZK_AT(extendedTypes)),
@@ -230,8 +231,8 @@ std::vector<Key> dataKeys() {
          Core::tr("Maximum number of empty container znodes and expired TTL znodes deleted per minute.")},
         {"znode.container.maxNeverUsedIntervalMs", "0",
          number(ZK_AT(containerNeverUsed), {0, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("Time after which a container znode that never had a child is deleted. 0 keeps such "
-                  "containers.")},
+         Core::tr("How long the server keeps a container znode that has never had a child. 0 keeps it "
+                  "indefinitely.")},
     };
 }
 
@@ -267,12 +268,11 @@ std::vector<Key> accessKeys() {
 std::vector<Key> quorumKeys() {
     return {
         {"quorumListenOnAllIPs", "false", onOff<Switch::Words::TrueOrFalse>(ZK_AT(quorumListenOnAllIPs)),
-         Core::tr("Listens for other servers on all local addresses, not only on the address in the server.N "
-                  "line.")},
+         Core::tr("Accepts connections from other servers on all local addresses, not only on the address in "
+                  "the server.N line.")},
         {"electionPortBindRetry", "3",
          number(ZK_AT(electionPortBindRetry), {0, kMost, Core::tr("attempts; 0 means no limit"), kDecoded}),
-         Core::tr("Number of times that a server tries to resolve its own host name at startup before it "
-                  "gives up.")},
+         Core::tr("Maximum number of attempts to resolve the server's own host name at startup.")},
         {"localSessionsEnabled", "false", onOff(ZK_AT(localSessions)),
          Core::tr("Lets a leader accept writes from the local sessions of Apache ZooKeeper servers in the "
                   "ensemble. Vivarium's own sessions are always global.")},
@@ -302,9 +302,9 @@ std::vector<Key> pipelineKeys() {
         {"commitLogCount", "500", number(ZK_AT(commitLogCount), {1, 1'000'000, Core::tr("transactions")}),
          Core::tr("Number of recent transactions kept in memory to synchronise servers that rejoin.")},
         {"snapshotSizeFactor", "0.33", words<readFactor>(ZK_AT(snapshotSizeFactor)),
-         Core::tr("A rejoining server receives a snapshot if the transactions that it missed exceed this "
-                  "fraction of the snapshot's size. 0 removes this limit. With a negative value, it receives "
-                  "a snapshot if it missed more than commitLogCount transactions.")},
+         Core::tr("Size limit for the missed transactions sent to a rejoining server, as a fraction of the "
+                  "snapshot size. Above the limit, the leader sends a snapshot instead. 0 means no limit. A "
+                  "negative value limits them to commitLogCount transactions.")},
         {"globalOutstandingLimit", "1000; none here",
          number(ZK_AT(globalOutstandingLimit), {1, kMost, Core::tr("requests"), kDecoded, kRaised}),
          Core::tr("Maximum number of requests, across all clients, that can wait for a response.")},
@@ -313,21 +313,23 @@ std::vector<Key> pipelineKeys() {
                 {0, kMost, Core::tr("transactions; 0 means no limit"), kDecoded, kRaised}),
          Core::tr("Maximum number of transactions written to disk in one flush.")},
         {"flushDelay", "0", number(ZK_AT(flushDelay), {0, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("Time that the server waits for more writes before it flushes them to disk together.")},
+         Core::tr("How long the server waits for more writes, so that it can flush them to disk together.")},
         {"fastleader.minNotificationInterval", "200",
          number(ZK_AT(minNotificationInterval), {1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("Time that a server waits for election messages before it resends its vote.")},
+         Core::tr("How long a server waits for election messages before it resends its vote.")},
         {"fastleader.maxNotificationInterval", "60000",
          number(ZK_AT(maxNotificationInterval), {1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("Upper limit for the interval between resent votes, which doubles after each attempt.")},
+         Core::tr(
+             "Maximum interval before a server resends its vote. The interval doubles after each attempt.")},
         {"connectToLearnerMasterLimit", "0",
          number(ZK_AT(connectToLearnerMasterLimit), {0, kMost, Core::tr("ticks")}),
-         Core::tr("Time for which a follower or observer tries to connect to the leader. 0 uses initLimit.")},
+         Core::tr(
+             "How long a follower or observer keeps trying to connect to the leader. 0 uses initLimit.")},
         {"cnxTimeout", "5000", number(ZK_AT(cnxTimeout), {1, kMost, Core::tr("milliseconds")}),
          Core::tr("Timeout for connecting to another server's election port.")},
         {"nio.sessionlessCnxnTimeout", "10000",
          number(ZK_AT(sessionlessTimeout), {1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("Time after which the server closes a connection that has not requested a session.")},
+         Core::tr("How long a new connection can stay open without requesting a session.")},
     };
 }
 
@@ -340,11 +342,11 @@ std::vector<Key> habitKeys() {
         {"datadir.autocreate", "true", onOff(ZK_AT(dataDirAutocreate)),
          Core::tr("Creates dataDir and dataLogDir if they do not exist.")},
         {"db.autocreate", "true", onOff(ZK_AT(dbAutocreate)),
-         Core::tr("Treats a server without data as a new server. If false, the server assumes that its data "
-                  "was lost.")},
+         Core::tr("Treats an empty data directory as a new installation. If false, the server assumes that "
+                  "its data was lost.")},
         {"snapshot.trust.empty", "false", onOff(ZK_AT(trustEmptySnapshot)),
-         Core::tr("Starts from transaction logs that have no snapshot. This is needed to upgrade from "
-                  "ZooKeeper 3.4.")},
+         Core::tr("Lets the server start if it has transaction logs but no snapshot. This is needed to "
+                  "upgrade from ZooKeeper 3.4.")},
         {"DigestAuthenticationProvider.enabled", "true", onOff(ZK_AT(digestScheme)),
          Core::tr("Lets clients authenticate with a user name and password (the digest scheme).")},
         {"skipACL", "no", onOff<Switch::Words::Yes>(ZK_AT(skipAcl)),
@@ -371,7 +373,7 @@ std::vector<Key> adminKeys() {
          Core::tr("URL path under which the AdminServer provides its commands.")},
         {"admin.idleTimeout", "30000",
          number(ZK_AT(admin.idleTimeout), {1, kMost, Core::tr("milliseconds"), kDecoded}),
-         Core::tr("Time after which the AdminServer closes an idle connection.")},
+         Core::tr("Timeout for idle connections to the AdminServer.")},
         {"admin.rateLimiterIntervalInMS", "300000",
          number(ZK_AT(admin.rateLimit), {0, kMost, Core::tr("milliseconds")}),
          Core::tr("Minimum interval between two snapshots requested through the AdminServer.")},

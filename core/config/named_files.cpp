@@ -51,8 +51,8 @@ Parser::Done Parser::takeDynamicFile() {
     for (Property& property : *properties) {
         property.file = path;
         if (property.key == "version")
-            return bad(property, Core::tr("a dynamic configuration file cannot set the version, which is "
-                                          "taken from the suffix of the file's name"));
+            return bad(property, Core::tr("the version cannot be set inside a dynamic configuration file; it "
+                                          "is taken from the suffix of the file name"));
         if (!isOfMembers(property.key))
             return bad(property, Core::tr("a dynamic configuration file can contain only server.N, group.N "
                                           "and weight.N lines; move this line to %1",

@@ -156,7 +156,7 @@ std::vector<Key> unusedNetworkKeys() {
         {"serverCnxnFactory", "", kWarned, Core::tr("the server has only one network implementation")},
         {"jute.maxbuffer.extrasize", "1024", kWarned,
          Core::tr(
-             "the server needs no extra allowance for transactions that are larger than their requests")},
+             "the server needs no extra buffer space for transactions that are larger than their requests")},
     };
 }
 

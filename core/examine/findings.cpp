@@ -94,7 +94,7 @@ Finding ofTls(const Probe::Outcome& seen, const Probe::Outcome* plainly, const c
         const TlsFault fault = seen.tlsFault;
         if (fault == TlsFault::UntrustedIssuer)
             made.advice = Core::tr("Inspect the server's certificate. If it is the one you expect, select "
-                                   "its CA certificate (PEM) as trusted on the TLS tab.");
+                                   "its CA certificate (PEM) on the TLS tab to trust it.");
         else if (fault == TlsFault::WrongHost)
             made.advice = Core::tr("Connect with a host name that the certificate lists, or issue a new "
                                    "certificate for this host name.");

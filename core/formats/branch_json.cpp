@@ -94,7 +94,7 @@ Sentence readEntry(const json::value& in, acts::Image& one) {
     if (const json::value* container = object->if_contains("container")) {
         if (!container->is_bool()) return Core::tr("\"container\" must be true or false.");
         if (container->get_bool() && object->contains("ttl"))
-            return Core::tr("a znode cannot have more than one \"container\" or \"ttl\" setting.");
+            return Core::tr("a znode can have either \"container\" or \"ttl\", and only once.");
         if (container->get_bool()) one.stat.ephemeralOwner = tree::kContainerOwner;
     }
     if (const json::value* ttl = object->if_contains("ttl"))
@@ -134,10 +134,9 @@ EntriesRead entriesOfJson(std::string_view text) {
     const json::value* version = object.if_contains(kJsonVersion);
     const json::value* znodes = object.if_contains("znodes");
     if (version == nullptr || !version->is_int64() || znodes == nullptr || !znodes->is_array()) {
-        read.problem =
-            Core::tr("This file is not a subtree exported by Vivarium: it needs a number \"%1\" and a list "
-                     "\"znodes\".",
-                     kJsonVersion);
+        read.problem = Core::tr("This file is not a subtree exported by Vivarium. It must contain the keys "
+                                "\"%1\" (a number) and \"znodes\" (a list).",
+                                kJsonVersion);
         return read;
     }
     read.problem = branchFileVersionProblem(version->get_int64());

@@ -69,7 +69,7 @@ struct LineReader {
         if ((word == "|" && !base64.empty()) || (word == "base64" && one.bytes))
             fail(Core::tr("a value can use either \"|\" lines or \"base64\" lines, but not both."));
         else if ((word == "container" || word == "ttl") && one.stat.ephemeralOwner != 0)
-            fail(Core::tr("a znode cannot have more than one \"container\" or \"ttl\" setting."));
+            fail(Core::tr("a znode can have either \"container\" or \"ttl\", and only once."));
         else if (word == "|")
             (one.bytes ? * one.bytes += '\n' : one.bytes.emplace()) += rest;
         else if (word == "base64")

@@ -117,8 +117,8 @@ Ending endingOf(const std::string& printed, const TunnelOptions& options) {
     // An ssh that goes on without a forward says this, too, long before it ends for another reason.
     if (const std::string port = group(printed, "cannot listen to port: ([0-9]+)");
         !port.empty() && says("Could not request local forwarding"))
-        return {Kind::Port, Core::tr("ssh cannot listen on local port %1. If your SSH configuration has a "
-                                     "LocalForward line with this port for %2, stop the other ssh process "
+        return {Kind::Port, Core::tr("ssh cannot listen on local port %1. If your SSH configuration for %2 "
+                                     "has a LocalForward line with this port, stop the other ssh process "
                                      "that uses the port, or use a Host block without that line",
                                      port, host)};
     if (says("Could not request local forwarding"))

@@ -51,9 +51,9 @@ Result<Act::What> ofNamedClient(const Given& given, const Seats&) {
 
 constexpr std::array kActs{
     ActRow{{"VERB SERVERS", "start 1 2 3",
-            "Applies VERB to the servers: `start`, `stop`, `crash`, `restart`, `pause`, `resume`, `wipe` or "
-            "`advance`. `wipe` erases the disk of a stopped server. `advance` appends a transaction that no "
-            "other server has to the log of a stopped server."},
+            "VERB is `start`, `stop`, `crash`, `restart`, `pause`, `resume`, `wipe` or `advance`. `wipe` "
+            "erases the disk of a stopped server. `advance` appends a transaction to a stopped server's log, "
+            "so that it is ahead of the other servers."},
            [](const Given& given, const Seats&) -> Result<Act::What> {
                return Act::What(Act::OnServers{given.verb, given.servers[0], given.all});
            }},
@@ -77,7 +77,8 @@ constexpr std::array kActs{
     ActRow{{"CLIENT@SERVER: LINE", "B@2: get -w /config",
             "Runs a shell command as a client that connects only to this server."},
            ofNamedClient},
-    ActRow{{"create LINE", "create /app hello", "Creates a znode from an unnamed client."},
+    ActRow{{"create LINE", "create /app hello",
+            "Runs the shell's `create` command with these arguments, as an unnamed client."},
            [](const Given& given, const Seats&) { return ofClient(given, "create " + given.line); }},
 };
 

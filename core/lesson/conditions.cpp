@@ -79,7 +79,7 @@ constexpr std::array kConditions{
                      });
                  }},
     ConditionRow{{"SERVERS is/are in round NUMBER", "1 is in round 2",
-                  "The votes of these servers have this election round (logical clock)."},
+                  "These servers are voting in this election round (logical clock)."},
                  [](const Given& given, const Situation& now) {
                      return isTrueOfAll(given.servers[0], now.scene, [&](const SceneServer& one) {
                          return one.vote && one.vote->round == given.number;
@@ -93,7 +93,7 @@ constexpr std::array kConditions{
                                         [&](const SceneServer& one) { return one.zxid == first; });
                  }},
     ConditionRow{{"SERVER is ahead of SERVERS", "5 is ahead of 1 and 2",
-                  "The last zxid of the first server is larger than that of each of the others."},
+                  "The first server has a higher last zxid than each of the other listed servers."},
                  [](const Given& given, const Situation& now) {
                      const Zxid ahead = now.scene.servers.at(given.servers[0][0]).zxid;
                      return isTrueOfAll(given.servers[1], now.scene,
@@ -111,7 +111,7 @@ constexpr std::array kConditions{
                   "all of these words."},
                  isTold},
     ConditionRow{{"TIME has/have passed", "3 s have passed",
-                  "This much time has passed since the last action of the step finished."},
+                  "The given time has passed since the step's last action finished."},
                  [](const Given& given, const Situation& now) { return now.passed >= given.time; }},
 };
 

@@ -97,9 +97,10 @@ Result<void> readEpochs(storage::Store& store, const config::ServerConfig& confi
     // a prefix of that history, so we may vote with it.
     if (ofLog > recovered.currentEpoch && ofLog <= recovered.acceptedEpoch) {
         if (auto written = store.setCurrentEpoch(ofLog); !written) return written;
-        recovered.warnings.push_back(Core::tr("the last logged transaction (%1) is newer than the current "
-                                              "epoch (%2) because of a crash; the current epoch is now %3",
-                                              hex(recovered.lastLogged), recovered.currentEpoch, ofLog));
+        recovered.warnings.push_back(
+            Core::tr("a crash left the current epoch (%2) older than the last logged transaction (%1); the "
+                     "current epoch has been corrected to %3",
+                     hex(recovered.lastLogged), recovered.currentEpoch, ofLog));
         recovered.currentEpoch = ofLog;
     }
     if (ofLog > recovered.currentEpoch)

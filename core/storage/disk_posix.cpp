@@ -301,7 +301,7 @@ class PosixDisk : public Disk {
     static Error heldByAnother(const std::string& directory, int descriptor) {
         const std::string pid = ownerIn(descriptor);
         return {Errc::Locked,
-                Core::tr("%1 is in use by %2; stop that process or attach to it", directory,
+                Core::tr("%1 is in use by %2; stop that process, or use another directory", directory,
                          (pid.empty() ? Core::tr("another process") : Core::tr("process %1", pid)))};
     }
 

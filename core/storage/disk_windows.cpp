@@ -302,8 +302,8 @@ class WindowsDisk : public Disk {
     static Error heldByAnother(const std::string& directory, const std::string& path) {
         const std::string pid = ownerIn(path);
         const Sentence owner = pid.empty() ? Core::tr("another process") : Core::tr("process %1", pid);
-        return {Errc::Locked,
-                Core::tr("%1 is in use by %2; stop that process or attach to it", directory, owner)};
+        return {Errc::Locked, Core::tr("%1 is in use by %2; stop that process, or use another directory",
+                                       directory, owner)};
     }
 };
 

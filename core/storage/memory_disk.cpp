@@ -294,7 +294,8 @@ Result<std::unique_ptr<DirectoryLock>> MemoryDisk::lock(const std::string& direc
     if (state_->refuses()) return state_->error(directory);
     if (!state_->locked.insert(directory).second)
         return Error{Errc::Locked,
-                     Core::tr("%1 is in use by another server; stop that server or attach to it", directory)};
+                     Core::tr("%1 is in use by another server; stop that server, or use another directory",
+                              directory)};
     return std::make_unique<MemoryLock>(state_, directory);
 }
 

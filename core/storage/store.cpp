@@ -220,9 +220,10 @@ Result<void> DiskStore::lockDirectories() {
 Result<void> DiskStore::refuseMisplaced() {
     if (snapDir_ == logDir_) return {};
     const auto refuse = [](const NamedFile& file, const char* key, const std::string& directory) {
-        return Error{Errc::Missing,
-                     Core::tr("%1 belongs in %2, according to %3; move the file there or correct %3",
-                              file.path, directory, key)};
+        return Error{
+            Errc::Missing,
+            Core::tr("%1 is not in %2, the directory that %3 specifies; move the file there or correct %3",
+                     file.path, directory, key)};
     };
     const auto logs = filesNamed(disk_, snapDir_, "log");
     if (!logs) return logs.error();
@@ -300,8 +301,9 @@ DiskStore::newestWhole(const std::function<Result<StoredSnapshot>(const NamedFil
     if (std::any_of(damaged_.begin(), damaged_.end(), [&](Zxid damaged) {
             return damaged > leadsTo && !(options_.alone && damaged.counter() == 0);
         }))
-        return Error{newestDamage->code, Core::tr("%1, and the transaction logs end before this snapshot; %2",
-                                                  *newestDamage, remedy())};
+        return Error{newestDamage->code,
+                     Core::tr("%1, and the transaction logs are too old to replace the damaged snapshot; %2",
+                              *newestDamage, remedy())};
     snapshotsRead_ = true;
     return whole;
 }

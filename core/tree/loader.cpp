@@ -129,7 +129,7 @@ boost::system::result<std::size_t, Sentence> Loader::loadRecord(std::string_view
     jute::Reader in(bytes.substr(0, size.size()));
     if (state.part == Part::SessionCount || state.part == Part::AclCount) {
         state.left = in.i32();
-        if (state.left < 0) return Core::tr("the session or ACL count is negative");
+        if (state.left < 0) return Core::tr("the number of sessions or ACLs is negative");
         state.part = state.part == Part::SessionCount ? Part::Sessions : Part::Acls;
     } else if (state.part == Part::Sessions) {
         const SessionId session = in.i64();

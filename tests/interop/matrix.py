@@ -57,16 +57,16 @@ def replaced(size):
 # The table rows that each scenario confirms if it passes.
 PLAYS = [
     (lambda size: synchronised(OURS, size),
-     ["Vivarium leads: an empty Apache server joins (SNAP)",
-      "Vivarium leads: an Apache server that was away comes back (DIFF)",
-      "Apache leads: a server of Vivarium comes back with transactions that nobody else has (TRUNC)"]),
+     ["Vivarium leader: an empty Apache server joins (SNAP)",
+      "Vivarium leader: an Apache server rejoins after missing transactions (DIFF)",
+      "Apache leader: a Vivarium server rejoins with uncommitted transactions (TRUNC)"]),
     (lambda size: synchronised(APACHE, size),
-     ["Apache leads: an empty server of Vivarium joins (SNAP)",
-      "Apache leads: a server of Vivarium that was away comes back (DIFF)",
-      "Vivarium leads: an Apache server comes back with transactions that nobody else has (SNAP in place of TRUNC)"]),
+     ["Apache leader: an empty Vivarium server joins (SNAP)",
+      "Apache leader: a Vivarium server rejoins after missing transactions (DIFF)",
+      "Vivarium leader: an Apache server rejoins with uncommitted transactions (SNAP instead of TRUNC)"]),
     (replaced,
-     ["Apache's servers are replaced by Vivarium's, one by one, while clients write",
-      "Vivarium's servers are replaced by Apache's, one by one, while clients write"]),
+     ["Rolling replacement of Apache servers with Vivarium servers while clients write",
+      "Rolling replacement of Vivarium servers with Apache servers while clients write"]),
 ]
 
 

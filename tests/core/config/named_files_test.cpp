@@ -64,7 +64,7 @@ TEST(DynamicFile, ServersStandInOneOfTheTwoFiles) {
     EXPECT_NE(refusal(kStatic, {{kName, kServers + "\nclientPort=2181\n"}})
                   .find(kName + ":5: clientPort=2181: a dynamic configuration file can contain only"),
               std::string::npos);
-    EXPECT_NE(refusal(kStatic, {{kName, "version=5\n" + kServers}}).find("the suffix of the file's name"),
+    EXPECT_NE(refusal(kStatic, {{kName, "version=5\n" + kServers}}).find("the suffix of the file name"),
               std::string::npos);
 }
 

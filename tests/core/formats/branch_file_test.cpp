@@ -81,7 +81,7 @@ TEST(BranchFile, NoValueOrAclIsDroppedSilently) {
         {json(R"("data": "x", "dataBase64": "eA==")"), "not both"},
         {json(R"("dataBase64": 5)"), "not valid Base64"},
         {json(R"("container": "true")"), "true or false"},
-        {json(R"("container": true, "ttl": 5)"), "more than one"},
+        {json(R"("container": true, "ttl": 5)"), "and only once"},
         {json(R"("ttl": "5")"), "time to live"},
         {json(R"("data"："x")"), "full-width"},
         {json("\"data\": \"caf\xE9\""), "UTF-8"},

@@ -90,8 +90,8 @@ TEST(SshWords, AForwardOfTheUsersOwnIsNamedWhereSshEndsForIt) {
                               "channel_setup_fwd_listener_tcpip: cannot listen to port: 5432\r\n";
     const std::string said =
         endingOf(taken + "Could not request local forwarding.\r\n", options()).sentence.english();
-    EXPECT_NE(said.find("port 5432. If your SSH configuration has a LocalForward line with this port for "
-                        "jo@jump.example"),
+    EXPECT_NE(said.find("port 5432. If your SSH configuration for jo@jump.example has a LocalForward "
+                        "line with this port"),
               std::string::npos)
         << said;
     EXPECT_NE(int(endingOf(taken + "Connection to jump.example closed by remote host.\r\n", options()).kind),
