@@ -143,8 +143,8 @@ void LabDesk::openAtFreePorts(const LabOptions& lab) {
                                        made, &OpenLab::opened, this,
                                        [this, made, ports = portsInRow(first, count)] {
                                            console_.window().notices().say(
-                                               tr("The default client ports starting at %1 are in use, so "
-                                                  "the lab uses %2.")
+                                               tr("The default client ports, starting at %1, are in use, so "
+                                                  "the lab uses these ports instead: %2.")
                                                    .arg(kFirstPort)
                                                    .arg(ports),
                                                made->session());

@@ -32,7 +32,7 @@ std::optional<std::string> excerptOf(std::string_view bytes, const QRegularExpre
 QString Search::faultOf(const Query& query) {
     if (query.text.isEmpty()) return QCoreApplication::translate("Search", "Enter the text to search for.");
     if (!query.names && !query.values)
-        return QCoreApplication::translate("Search", "Select Names, Values or both.");
+        return QCoreApplication::translate("Search", "Select “Names”, “Values” or both.");
     const QRegularExpression expression = expressionOf(query);
     if (expression.isValid()) return {};
     return QCoreApplication::translate("Search", "Invalid regular expression at character %2: %1.")

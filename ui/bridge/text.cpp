@@ -37,7 +37,8 @@ QString whyAndWhatToDo(zk::jute::ErrorCode code) {
     case NoAuth:
         return FailureText::tr("the ACL does not allow this. Authenticate as a user who has the permission.");
     case BadVersion:
-        return FailureText::tr("another client changed it after it was read. Reload it and try again.");
+        return FailureText::tr(
+            "another client changed the znode after you read it. Reload it and try again.");
     case NoChildrenForEphemerals:
         return FailureText::tr("an ephemeral znode cannot have children. Choose another parent.");
     case ConnectionLoss:

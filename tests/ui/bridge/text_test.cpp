@@ -1,5 +1,7 @@
 #include "ui/bridge/text.h"
 
+#include "client/client.h"
+
 #include <gtest/gtest.h>
 
 #include <QCoreApplication>
@@ -62,6 +64,28 @@ TEST_F(FromCore, WhatNoCatalogueHasStaysAsItWas) {
     EXPECT_EQ(fromCore(Core::tr("no answer in time")), QStringLiteral("no answer in time"));
     for (const char* each : {"100% of /a and \"/b/c\", at 10.0.0.7: %1 (x=3).", "Käse 3"})
         EXPECT_EQ(fromCore(zk::Sentence::data(each)), QString::fromUtf8(each));
+}
+
+// The client reports a server's error as "PATH: generic description".
+TEST(FailureSentence, GivesAdviceIfTheDetailIsOnlyThePathAndTheGenericDescription) {
+    const std::string path = "/app";
+    const auto code = zk::jute::ErrorCode::NotEmpty;
+    const zk::Error error{zk::client::toErrorCode(code), Core::tr("%1: %2", path, zk::jute::describe(code))};
+    EXPECT_EQ(failureSentence(Deed::Delete, path, error).toStdString(),
+              "/app was not deleted: it has children. Delete them first.");
+    // A detail that names another path adds information, so it is kept.
+    EXPECT_EQ(failureSentence(Deed::Delete, "/other", error).toStdString(),
+              "/other was not deleted: /app: the znode has children");
+}
+
+// The tests' main() calls installEnglishPlurals().
+TEST(EnglishPlurals, UseTheSingularOnlyForOne) {
+    const auto bytes = [](int count) {
+        return QCoreApplication::translate("Java", "%Ln bytes of custom data", nullptr, count).toStdString();
+    };
+    EXPECT_EQ(bytes(0), "0 bytes of custom data");
+    EXPECT_EQ(bytes(1), "1 byte of custom data");
+    EXPECT_EQ(bytes(2), "2 bytes of custom data");
 }
 
 TEST(Labels, AreToldWithoutTheirKeys) {

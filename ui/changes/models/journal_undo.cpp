@@ -11,7 +11,7 @@ using zk::jute::ErrorCode;
 using zk::jute::Stat;
 
 static QString changedSince(const std::string& path) {
-    return Journal::tr("%1 was modified or recreated after this change, so it was not touched. Check the "
+    return Journal::tr("%1 was modified or recreated after this change, so the undo skipped it. Check the "
                        "znode and edit it manually.")
         .arg(fromUtf8(path));
 }

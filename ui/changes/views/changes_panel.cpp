@@ -161,7 +161,7 @@ void ChangesPanel::enable() {
         session_ && !Journal::of(*session_).key().empty()
             ? tr("Your changes on this connection appear here, and can be undone for %1 days.")
                   .arg(zk::undo::kLongestAge.count())
-            : tr("Your changes on this connection appear here, and can be undone until you close it."));
+            : tr("Your changes appear here, and can be undone until you close this connection."));
     pending_->setEmptyText(
         session_ && session_->readOnly()
             ? tr("This connection is read-only, so it cannot have pending changes.")

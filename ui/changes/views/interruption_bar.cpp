@@ -24,7 +24,7 @@ InterruptionBar::InterruptionBar(Session& session, QWidget* parent)
     rollBack_->setObjectName(QStringLiteral("rollBackOperation"));
     auto* dismiss = new QPushButton(tr("Leave as is"), this);
     dismiss->setObjectName(QStringLiteral("dismissOperation"));
-    dismiss->setToolTip(tr("Make no changes now. The completed part stays in the undo history."));
+    dismiss->setToolTip(tr("Make no changes now. The changes already made stay in the undo history."));
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
     for (QPushButton* button : {finish_, rollBack_, dismiss})
@@ -56,7 +56,7 @@ void InterruptionBar::refresh() {
     const bool locked = session_->readOnly();
     text_->setText(oneAfterTheOther(
         {interruptionText(found.operation, session_->describe(rootsText(found.operation.roots))),
-         unknown ? tr("It cannot be rolled back, because no previous state was saved.")
+         unknown ? tr("The operation cannot be rolled back, because the previous state was not saved.")
                  : tr("Znodes changed so far: %1.").arg(countText(found.changed)),
          locked ? tr("Unlock the connection to finish or roll back.") : QString()}));
     setAccessibleDescription(text_->text());

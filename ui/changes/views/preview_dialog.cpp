@@ -338,8 +338,8 @@ QString PreviewDialog::offerToKeep(const Subtree::Survey& survey) {
     const QString size = sizeText(qint64(takes));
     if (takes > act_.budget) {
         keep_->setChecked(false);
-        return tr("This operation is too large to undo: it needs %1 of undo memory, and the limit is %2. "
-                  "Back up any data that you need first.")
+        return tr("This operation is too large to undo: the undo data would need %1 of memory, and the limit "
+                  "is %2. Before you continue, back up any data that you need.")
             .arg(size, sizeText(qint64(act_.budget)));
     }
     keep_->setText(tr("&Keep a copy for undo (uses %1 of memory)").arg(size));

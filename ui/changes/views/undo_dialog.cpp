@@ -32,8 +32,8 @@ BulkAct actForWritten(Session& session, int id, const Journal::Bulk& change, boo
     act.showsAcls = !std::ranges::all_of(*before, &Image::isAbsent);
     act.buttonText = [](int count) { return UndoDialog::tr("&Undo for %Ln znodes", nullptr, count); };
     act.remark = [](const Subtree::Survey&) {
-        return UndoDialog::tr(
-            "Created znodes will be deleted. Overwritten znodes will get their previous value and ACL back.");
+        return UndoDialog::tr("Znodes that the operation created will be deleted. Znodes that it overwrote "
+                              "will get their previous value and ACL back.");
     };
     act.script = [before](const std::vector<std::string>&) { return unwritingScript(*before); };
     act.act = [before](const std::shared_ptr<Kept>& kept) { return unwriting(before, kept); };

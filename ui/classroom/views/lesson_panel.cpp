@@ -183,7 +183,7 @@ void LessonPanel::refresh() {
     clients_->setText(saidByClients());
     clients_->setVisible(!clients_->text().isEmpty());
     const bool left = play_->isLeft(), over = play_->isOver();
-    notice_->setText(left   ? tr("You have left the lesson by changing the ensemble. You can keep "
+    notice_->setText(left   ? tr("You changed the ensemble, so it no longer follows the lesson. You can keep "
                                    "experimenting or return to the lesson.")
                      : over ? fromCore(play_->problem())
                             : QString());

@@ -74,8 +74,8 @@ LessonQuestion::LessonQuestion(QWidget* parent)
     makeCaption(*caption);
     makeQuiet(*hands_);
     counts_->setText(tr("Count hands"));
-    counts_->setToolTip(
-        tr("Enter how many students raised their hands for each answer before you reveal the correct one"));
+    counts_->setToolTip(tr(
+        "Before you reveal the correct answer, enter how many students raised their hands for each option"));
     counts_->setCheckable(true);
     counts_->setFocusPolicy(Qt::TabFocus);
     connect(counts_, &QToolButton::toggled, this, [this] {

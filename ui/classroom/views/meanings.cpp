@@ -80,15 +80,16 @@ QString Meanings::of(OnStage thing) {
                   "a better vote and then ends the election.");
     case OnStage::SyncTimeout:
         return tr("This server has lost contact with its leader or, if it is the leader, with the majority. "
-                  "When the countdown ring runs out (syncLimit), it starts a new election.");
+                  "When the countdown ring runs out (syncLimit), the server starts a new election.");
     case OnStage::Session:
         return tr("A client has lost its connection to this server. Unless it reconnects before the "
                   "countdown ring runs out, its session expires and its ephemeral znodes are deleted.");
     case OnStage::Link:
         return tr("This is the network link between two servers. Drag the mouse across the link to cut it.");
     case OnStage::CutLink:
-        return tr("This link is cut. A cross in the middle means both directions; a cross next to a server "
-                  "means that this server receives nothing. Drag the mouse across the link to restore it.");
+        return tr("This link is cut. A cross in the middle means that both directions are cut. A cross next "
+                  "to a server means that only messages to that server are lost. Drag the mouse across the "
+                  "link to restore it.");
     case OnStage::LostMessage:
         return tr("This message was lost because the link is cut or the receiver is down. Votes are resent. "
                   "A server that is waiting for any other message eventually times out.");
@@ -99,8 +100,9 @@ QString Meanings::of(OnStage thing) {
     case OnStage::Time:
         return tr("This is the playback speed. At 1:100, 10 ms in the ensemble takes one second on screen.");
     case OnStage::Inferred:
-        return tr("Dashed servers are only polled for their status, and are numbered by their order in the "
-                  "connection string. A server that does not respond may be down or unreachable.");
+        return tr("The console can only poll the status of servers drawn with a dashed outline, and numbers "
+                  "them by their order in the connection string. A server that does not respond may be down "
+                  "or unreachable.");
     }
     return {};
 }
@@ -165,7 +167,7 @@ QString Meanings::of(InHistory thing) {
         return tr("At this point, a link was cut or restored. The dashed mark touches the server at the "
                   "receiving end of the link.");
     case InHistory::Moment:
-        return tr("This is the playback position. Click anywhere on the timeline to move it.");
+        return tr("This is the playback position. Click anywhere on the timeline to jump to that point.");
     }
     return {};
 }

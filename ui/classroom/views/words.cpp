@@ -104,8 +104,8 @@ Words::Told Words::of(const Prediction& prediction, const ElectionScene& scene) 
     switch (prediction.kind) {
     case Prediction::Kind::TooFew:
         if (scene.votesInGroups())
-            return {nobody,
-                    with(tr("The running servers do not have a majority in more than half of the groups."))};
+            return {nobody, with(tr("The running servers form a majority in too few groups. More than half "
+                                    "of the groups are required."))};
         return {nobody, with(tr("%1 of %2 running, quorum %3.")
                                  .arg(scene.running().size())
                                  .arg(scene.voters())
@@ -113,9 +113,8 @@ Words::Told Words::of(const Prediction& prediction, const ElectionScene& scene) 
     case Prediction::Kind::Apart:
         if (prediction.leader == 0)
             return {nobody, with(tr("Enough servers are running, but too few can reach each other."))};
-        return {
-            nobody,
-            with(tr("Server %1 gets the votes, but too few servers can reach it.").arg(prediction.leader))};
+        return {nobody, with(tr("Server %1 wins the vote, but too few servers can connect to it.")
+                                 .arg(prediction.leader))};
     case Prediction::Kind::Leads:
         return {tr("Leader: server %1").arg(prediction.leader), historyOf(scene, prediction.leader)};
     case Prediction::Kind::Will:

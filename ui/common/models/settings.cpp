@@ -197,8 +197,8 @@ QString Settings::problem() const {
              tr("The settings file will not be overwritten, so your changes are not saved. Correct the file "
                 "and restart Vivarium, or choose another directory with --settings."),
              file_->contains(kConnectionsIncompleteKey)
-                 ? tr("Until the file is corrected, connections open read-only, because it may mark them as "
-                      "production.")
+                 ? tr("Until the file is corrected, connections open read-only, because Vivarium cannot "
+                      "determine which ones are production connections.")
                  : QString()});
     if (!file_->isWritable())
         return tr("Cannot write the settings file %1, so your changes will not be saved. Make its directory "

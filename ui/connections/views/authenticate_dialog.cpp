@@ -19,10 +19,11 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     setObjectName(QStringLiteral("authenticate"));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(420);
-    auto* why = new QLabel(tr("The ACL of %1 denies access to this connection. Enter the name and password "
-                              "of a user that the ACL lists. The credentials are valid for this session.")
-                               .arg(path),
-                           this);
+    auto* why =
+        new QLabel(tr("The ACL of %1 does not grant this connection access. Enter the name and password of a "
+                      "user listed in the ACL. The credentials are valid for this session.")
+                       .arg(path),
+                   this);
     why->setWordWrap(true);
     user_->setObjectName(QStringLiteral("user"));
     password_->setObjectName(QStringLiteral("password"));

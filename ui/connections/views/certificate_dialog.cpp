@@ -85,7 +85,7 @@ void CertificateDialog::showAt(int row) {
     say(tr("Subject"), fromUtf8(one.subject));
     say(tr("Issuer"),
         one.subject == one.issuer ? tr("%1 (self-signed)").arg(fromUtf8(one.issuer)) : fromUtf8(one.issuer));
-    if (one.names.empty()) say(tr("Issued to"), tr("only the name in the Subject field"));
+    if (one.names.empty()) say(tr("Issued to"), tr("the Common Name only (no Subject Alternative Names)"));
     for (const std::string& name : one.names)
         say(tr("Issued to"), fromUtf8(name));
     say(tr("Validity"), validity(one));

@@ -72,9 +72,10 @@ void Connector::withSecrets(const Connection& connection, Then then) {
                 ports_.keychain->read(
                     formerlyInKeychain(connection, name), this, [connection, held, take](const auto& former) {
                         if (former.found)
-                            held->note = tr("An older version saved these passwords for “%1” without "
-                                            "recording the hosts. Check the hosts before you connect.")
-                                             .arg(connection.name);
+                            held->note =
+                                tr("An older version of Vivarium saved the passwords for “%1” without "
+                                   "recording which hosts they are for. Check the hosts before you connect.")
+                                    .arg(connection.name);
                         take(former);
                     });
             });

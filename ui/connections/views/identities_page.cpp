@@ -54,11 +54,11 @@ void IdentitiesPage::add(const QString& user, const QString& password) {
     Row made{line, new QLineEdit(user, line), new QLineEdit(password, line)};
     made.user->setObjectName(QStringLiteral("user"));
     made.user->setPlaceholderText(tr("user"));
-    made.user->setAccessibleName(tr("User of identity %1").arg(number));
+    made.user->setAccessibleName(tr("User name for identity %1").arg(number));
     made.password->setObjectName(QStringLiteral("password"));
     made.password->setEchoMode(QLineEdit::Password);
     made.password->setPlaceholderText(tr("password"));
-    made.password->setAccessibleName(tr("Password of identity %1").arg(number));
+    made.password->setAccessibleName(tr("Password for identity %1").arg(number));
     auto* away = new QToolButton(line);
     away->setObjectName(QStringLiteral("removeIdentity"));
     away->setIcon(icon(QStringLiteral("close")));

@@ -121,7 +121,7 @@ void LinkStrip::refresh() {
         whole += QLatin1Char(' ') +
                  (status.disconnectedFor < timeout
                       ? tr("The session expires after %1 without a connection.").arg(spanText(timeout))
-                      : tr("The session may have expired. This will be known after reconnecting."));
+                      : tr("The session may have expired. The console will check after it reconnects."));
     if (!status.lastError.empty()) whole += QLatin1Char('\n') + fromCore(status.lastError);
     say(whole, true, false);
 }

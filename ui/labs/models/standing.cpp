@@ -77,7 +77,7 @@ QString Standing::reasonFor(Sid winner) const {
         QStringList ids;
         for (const Sid each : rivals)
             ids += QString::number(each);
-        why += everybody ? tr("largest id") : tr("larger id than %1").arg(listed(ids));
+        why += everybody ? tr("largest ID") : tr("larger ID than %1").arg(listed(ids));
     }
     return listed(why);
 }

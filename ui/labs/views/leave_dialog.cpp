@@ -49,9 +49,10 @@ LeaveDialog::LeaveDialog(const QStringList& kept, const QStringList& lost, bool 
     if (!kept.isEmpty()) {
         say(tr("If you stop the labs, their data is kept and their clients are disconnected."));
         say(canRunOn
-                ? tr("If you leave the labs running, each moves to a background process. All servers restart "
-                     "on the same ports, including stopped ones, and cut links are restored. Clients "
-                     "reconnect and keep their sessions. The console reopens the labs at its next start.")
+                ? tr("If you leave the labs running, each moves to a background process. All servers, "
+                     "including stopped ones, restart on the same ports, and any links that you cut are "
+                     "restored. Clients reconnect and keep their sessions. The console reopens the labs the "
+                     "next time it starts.")
                 : tr("The labs cannot be left running, because the viv command-line program was not found."));
     }
     const QList<QCheckBox*> boxes = addLabBoxes(canRunOn ? kept : QStringList(), *column);

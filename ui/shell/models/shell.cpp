@@ -359,8 +359,8 @@ void Shell::checkAcl(const zk::shell::Command& command) {
     const auto acl = zk::shell::parseAcl(command.arguments[1]);
     if (!acl) return run(command);
     if (!command.has("v")) return Q_EMIT aclAsked(command.arguments[0], *acl);
-    decided(tr("-v cannot be combined with -R in the console. -R shows a preview and checks the version of "
-               "each znode itself."));
+    decided(tr("In the console, -v cannot be combined with -R, because -R shows a preview and checks each "
+               "znode's version automatically."));
 }
 
 void Shell::showEvents() {

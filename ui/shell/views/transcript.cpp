@@ -43,8 +43,8 @@ class Transcript::Colours : public QSyntaxHighlighter {
 Transcript::Transcript(QWidget* parent) : QPlainTextEdit(parent), colours_(new Colours(*this)) {
     setObjectName(QStringLiteral("transcript"));
     setAccessibleName(tr("Shell output"));
-    setPlaceholderText(
-        tr("The output of commands appears here. Type help to list them; Tab completes commands and paths."));
+    setPlaceholderText(tr("Command output appears here. Type help to list the commands. Press Tab to "
+                          "complete a command or path."));
     setReadOnly(true);
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     setTabChangesFocus(true);

@@ -226,8 +226,8 @@ QString TreeModel::toolTip(const TreeNode& node) const {
     if (looksSequential(node.name)) lines += tr("sequential: its name ends in ten digits");
     if (node.quota) lines += tr("has a quota");
     if (node.isProtected)
-        lines += tr("protected: its ACL denies access to this connection. To authenticate, click the padlock "
-                    "or press Enter");
+        lines += tr("protected: its ACL does not grant this connection access. To authenticate, click the "
+                    "padlock or press Enter");
     return lines.join(QLatin1Char('\n'));
 }
 

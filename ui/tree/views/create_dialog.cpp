@@ -174,8 +174,8 @@ void CreateDialog::submit(void (CreateDialog::*then)(const zk::client::CreateOp&
         if (!session_) return reject();
         if (!acl && zk::client::is(acl.error(), zk::jute::ErrorCode::NoAuth))
             return refuse(
-                tr("%1 was not created. The parent's ACL cannot be copied without the admin permission "
-                   "on the parent. Choose another ACL, or authenticate as a user who has that permission.")
+                tr("%1 was not created. Copying the parent's ACL requires the admin permission on the "
+                   "parent. Choose another ACL, or authenticate as a user who has that permission.")
                     .arg(fromUtf8(wanted.path)));
         if (!acl) return refuse(failureSentence(Deed::Create, wanted.path, acl.error()));
         zk::client::CreateOp complete = wanted;

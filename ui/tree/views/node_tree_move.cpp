@@ -125,7 +125,7 @@ void NodeTree::bring(const CarriedZnodes& znodes, const std::string& parent) {
     NodeTree* from = treeOf(znodes);
     if (from == nullptr)
         return Q_EMIT missing(tr(
-            "The connection that these znodes were copied from is closed. Reconnect and copy them again."));
+            "These znodes were copied from a connection that is now closed. Reconnect and copy them again."));
     std::vector<std::string> roots = znodes.paths;
     const bool moves = znodes.moves && !from->session_->readOnly();
     if (moves) std::erase_if(roots, [&](const std::string& root) { return !from->mayGo(root); });

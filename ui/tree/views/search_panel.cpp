@@ -142,7 +142,8 @@ void SearchPanel::startOrStop() {
     query.isExpression = expression_->isChecked(), query.capitalsCount = capitals_->isChecked();
     query.mostZnodes = std::size_t(znodes_->value());
     query.mostBytes = std::int64_t(megabytes_->value()) << 20;
-    if (!session_) return state_->setText(tr("There is no connection to search. Connect, or start a lab."));
+    if (!session_)
+        return state_->setText(tr("Searching requires a connection. Connect to ZooKeeper, or start a lab."));
     if (const zk::Sentence fault = zk::tree::pathFault(query.root); !fault.empty())
         return state_->setText(tr("“%1” is not a valid path: %2").arg(root_->text(), fromCore(fault)));
     if (const QString fault = Search::faultOf(query); !fault.isEmpty()) return state_->setText(fault);

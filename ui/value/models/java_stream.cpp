@@ -233,7 +233,8 @@ class Reader {
             if (each->flags & Externalizable) {
                 if (!(each->flags & BlockDataFlag))
                     throw Stop{
-                        JavaText::tr("%1 uses a custom serialization format that only this class can read.")
+                        JavaText::tr(
+                            "%1 uses a custom serialization format that only the class itself can read.")
                             .arg(each->name)};
                 annotation(depth + 1);
                 continue;

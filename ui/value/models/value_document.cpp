@@ -89,9 +89,9 @@ ValueDocument::ValueDocument(zk::Buffer raw, Reading reading)
                            .arg(fromUtf8(reading_.encoding));
     if (const std::size_t trailer = unknownTrailerBytes(stored, reading_.packing); trailer > 0)
         textProblem_ = unpackProblem_ =
-            ValueText::tr(
-                "This value is read-only, because saving would lose or invalidate the unknown data (%2 B) "
-                "after the %1 stream. To edit the raw bytes, choose Read as > Compression > not compressed.")
+            ValueText::tr("This value is read-only: the %1 stream is followed by %2 B of unknown data, which "
+                          "saving would lose or invalidate. To edit the raw bytes, choose Read as > "
+                          "Compression > not compressed.")
                 .arg(fromCore(nameOf(reading_.packing)), countText(trailer));
     words_ = wordsOf(reading_, content_);
     isImage_ = viv::isImage(content_);

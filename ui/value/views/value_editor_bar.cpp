@@ -195,8 +195,8 @@ void ValueEditor::layOut(Layout layout) {
             const auto& [laid, longest] = outcome;
             if (!laid) return check();
             if (longest <= kLongestLine) return text_->replaceText(*laid);
-            said_ = tr("The text was not reformatted, because it would have a line of %1, which is too long "
-                       "to display.")
+            said_ = tr("The text was not reformatted, because the result would contain a line that is too "
+                       "long to display (%1).")
                         .arg(sizeText(qint64(longest)));
             saidIsProblem_ = true;
             refresh();

@@ -34,11 +34,11 @@ void StatModel::setStat(const Stat& stat, qint64 nowMs) {
             ageText(nowMs - ms));
     };
     const auto hex = [](std::int64_t value) { return fromUtf8(zk::hex(value)); };
-    QString owner = tr("none: persistent");
+    QString owner = tr("none (persistent znode)");
     if (isContainer(stat))
-        owner = tr("none: container");
+        owner = tr("none (container znode)");
     else if (isTtl(stat))
-        owner = tr("none: TTL znode");
+        owner = tr("none (TTL znode)");
     else if (isEphemeral(stat))
         owner = tr("session %1").arg(hex(stat.ephemeralOwner));
     const auto count = [](qint64 number) { return QLocale().toString(number); };

@@ -279,7 +279,8 @@ QString NodePage::protectedSentence(const std::string& path) const {
         users += fromUtf8(identity.auth).section(QLatin1Char(':'), 0, 0);
     return users.isEmpty()
                ? tr("%1 is protected: its ACL allows only certain users to read it.").arg(fromUtf8(path))
-               : tr("%1 is protected: its ACL does not allow %2 to read it, or the password is wrong.")
+               : tr("%1 is protected: either its ACL does not grant read access to %2, or the password is "
+                    "wrong.")
                      .arg(fromUtf8(path), listed(users));
 }
 

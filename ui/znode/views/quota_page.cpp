@@ -200,8 +200,8 @@ void QuotaPage::show() {
                                                "subtree and the size of their values."))
                                   .arg(fromUtf8(path_)),
                               tr("Limits take effect only on servers with enforceQuota=true, which is off by "
-                                 "default. Those servers "
-                                 "log a warning above a soft limit and refuse writes above a hard limit."),
+                                 "default. Those servers log a warning when a soft limit is exceeded, and "
+                                 "refuse writes that would exceed a hard limit."),
                               why}));
 }
 

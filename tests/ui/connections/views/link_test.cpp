@@ -45,7 +45,7 @@ TEST_F(FakeLink, ALostOneSaysSinceWhenWhomItTriesAndWhy) {
             << part << " in " << strip()->sentence().toStdString();
     EXPECT_FALSE(strip()->accessibleDescription().isEmpty());
     dialer.loseAll("no answer", std::chrono::seconds(32)); // longer than the session's timeout
-    EXPECT_TRUE(says(*console, "The session may have expired. This will be known after reconnecting."));
+    EXPECT_TRUE(says(*console, "The session may have expired. The console will check after it reconnects."));
     dialer.findAll();
     EXPECT_TRUE(wait([this] { return strip()->sentence().isEmpty(); }));
 }

@@ -113,8 +113,8 @@ TEST_F(RealConnection, TwoIdentitiesOpenWhatEachOfThemMay) {
     for (const std::string number : {"1", "2"}) {
         const std::string user = number == "1" ? "jo" : "ann";
         click("addIdentity");
-        type(("User of identity " + number).c_str(), user);
-        type(("Password of identity " + number).c_str(), "secret of " + user);
+        type(("User name for identity " + number).c_str(), user);
+        type(("Password for identity " + number).c_str(), "secret of " + user);
     }
     click("connect");
     ASSERT_TRUE(connected());

@@ -94,20 +94,20 @@ class Election {
 
 TEST(Standing, SaysWhyTheLeaderLeads) {
     EXPECT_EQ(Election(3).comes(1, 1, 5).comes(2, 1, 5).comes(3, 1, 5).wins(3, {1, 2}, 3),
-              "Leader: server 3 (same epoch, same zxid, largest id)");
+              "Leader: server 3 (same epoch, same zxid, largest ID)");
     EXPECT_EQ(Election(3).comes(1, 1, 7).comes(2, 1, 5).comes(3, 1, 5).wins(1, {2, 3}, 3),
               "Leader: server 1 (same epoch, latest zxid)");
     EXPECT_EQ(Election(3).comes(1, 2, 1).comes(2, 1, 9).comes(3, 1, 9).wins(1, {2, 3}, 3),
               "Leader: server 1 (latest epoch)");
     EXPECT_EQ(Election(3).comes(1, 1, 9).comes(2, 1, 9).comes(3, 1, 5).wins(2, {1, 3}, 3),
-              "Leader: server 2 (same epoch, latest zxid, larger id than 1)");
+              "Leader: server 2 (same epoch, latest zxid, larger ID than 1)");
     EXPECT_EQ(Election(3).comes(1, 2, 5).comes(2, 2, 5).comes(3, 1, 5).wins(2, {1, 3}, 3),
-              "Leader: server 2 (latest epoch, same zxid, larger id than 1)");
+              "Leader: server 2 (latest epoch, same zxid, larger ID than 1)");
 }
 
 TEST(Standing, OneThatCameTooLateHadNoPartInIt) {
     EXPECT_EQ(Election(3).comes(1, 1, 5).comes(2, 1, 5).wins(2, {1}, 3),
-              "Leader: server 2 (same epoch, same zxid, larger id than 1)");
+              "Leader: server 2 (same epoch, same zxid, larger ID than 1)");
 }
 
 TEST(Standing, SaysOnlyWhatIsKnown) {

@@ -180,7 +180,7 @@ TEST(ValueDocument, AnUnknownTrailerMakesTheValueReadOnly) {
     const std::string stored = packed("host=db1", Packing::Zlib) + "12345";
     const ValueDocument document = documentOf(stored, "/a", {});
     EXPECT_EQ(document.text(), "host=db1");
-    EXPECT_TRUE(document.textLockedBecause().contains(QStringLiteral("unknown data (5 B)")));
+    EXPECT_TRUE(document.textLockedBecause().contains(QStringLiteral("5 B of unknown data")));
     EXPECT_EQ(document.bytesLockedBecause(), document.textLockedBecause());
     EXPECT_FALSE(document.ofText("host=db2"));
     const Reading hex{Packing::Zlib, kUtf8, Face::Hex, Syntax::Plain};
