@@ -8,8 +8,8 @@
 #include "server/common.h"
 #include "server/connection.h"
 #include "server/recovery.h"
-#include "server/txn_room.h"
 #include "zab/leader.h"
+#include "zab/txn_room.h"
 
 namespace zk::server {
 
@@ -103,7 +103,7 @@ class History : public zab::History {
     std::shared_ptr<tree::DataTree> tree_;
     std::deque<zab::LogEntry> committedLog_;
     std::deque<Waiting> waiting_;
-    TxnRoom txnRoom_;
+    zab::TxnRoom txnRoom_;
     jute::Txn applying_; // Reused to avoid allocations.
     Zxid logBegins_, lastLogged_, lastProposed_;
     std::int64_t currentEpoch_ = 0, acceptedEpoch_ = 0;

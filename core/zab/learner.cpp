@@ -86,9 +86,9 @@ void Learner::Impl::handle(jute::QuorumPacket& packet) {
 void Learner::Impl::broadcast(jute::QuorumPacket& packet) {
     std::string data = packet.data ? std::move(*packet.data) : std::string();
     switch (static_cast<PacketType>(packet.type)) {
-    case PacketType::Proposal: return propose(packet.zxid, std::move(data));
+    case PacketType::Proposal: return propose(packet.zxid, data);
     case PacketType::Commit: return commit(packet.zxid);
-    case PacketType::Inform: return inform(packet.zxid, std::move(data));
+    case PacketType::Inform: return inform(packet.zxid, data);
     case PacketType::CommitAndActivate: commit(packet.zxid); return checkLeader(data);
     case PacketType::InformAndActivate:
         if (data.size() >= kSidBytes) inform(packet.zxid, data.substr(kSidBytes));
@@ -138,11 +138,11 @@ void Learner::Impl::log(LogEntry entry) {
     unsynced.push_back(zxid);
 }
 
-void Learner::Impl::propose(Zxid zxid, std::string txn) {
+void Learner::Impl::propose(Zxid zxid, std::string_view txn) {
     if (isInSnapshot(zxid)) return;
     if (!checkProposal({0, zxid, std::nullopt, std::nullopt}, txn)) return;
     lastLogged = zxid;
-    LogEntry entry{zxid, std::make_shared<const std::string>(std::move(txn))};
+    LogEntry entry{zxid, txnRoom.keep(txn)};
     if (stage >= Stage::Acknowledged) log(entry);
     pending.push_back(std::move(entry));
     tracer.tell(trace::Proposed{zxid});
@@ -160,8 +160,8 @@ void Learner::Impl::commit(Zxid zxid) {
     tracer.tell(trace::Committed{zxid});
 }
 
-void Learner::Impl::inform(Zxid zxid, std::string txn) {
-    propose(zxid, std::move(txn));
+void Learner::Impl::inform(Zxid zxid, std::string_view txn) {
+    propose(zxid, txn);
     if (stage != Stage::Failed) commit(zxid);
 }
 

@@ -4,6 +4,7 @@
 
 #include "zab/learner.h"
 #include "zab/packet.h"
+#include "zab/txn_room.h"
 
 #include <deque>
 #include <map>
@@ -36,9 +37,9 @@ struct Learner::Impl {
     bool checkProposal(const jute::QuorumPacket& packet, std::string_view txn);
     // Apache's leader begins to queue what is to follow a snapshot before it reads the snapshot's own zxid.
     bool isInSnapshot(Zxid zxid) const { return stage == Stage::CatchingUp && zxid <= rebuildTo; }
-    void propose(Zxid zxid, std::string txn);
+    void propose(Zxid zxid, std::string_view txn);
     void commit(Zxid zxid);
-    void inform(Zxid zxid, std::string txn);
+    void inform(Zxid zxid, std::string_view txn);
     void log(LogEntry entry);
     void answerPing(Zxid zxid);
     void send(Output& output, jute::PacketType type, Zxid zxid,
@@ -65,6 +66,7 @@ struct Learner::Impl {
     Zxid lastLogged; // with what is queued for NEWLEADER
     Zxid rebuildTo;  // what the log ends with once the disk has rebuilt
     std::string in;
+    TxnRoom txnRoom;
     std::deque<LogEntry> pending;              // proposed, not committed
     std::vector<LogEntry> early;               // committed before NEWLEADER
     std::deque<Zxid> unsynced;                 // whose ACK waits for the disk

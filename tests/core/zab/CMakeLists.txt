@@ -1,3 +1,3 @@
 zk_test(zab
-  SOURCES broadcast_test.cpp life_test.cpp sync_test.cpp transcript_test.cpp wire_test.cpp
+  SOURCES txn_room_test.cpp broadcast_test.cpp life_test.cpp sync_test.cpp transcript_test.cpp wire_test.cpp
   DEPENDS zab)

@@ -1,6 +1,6 @@
-// TxnRoom: memory for the transactions that this server makes, one behind the other in large pieces: so a
-// million of them ask the system for memory a few thousand times, and whoever reads them in their order finds
-// the next one at hand.
+// TxnRoom: memory for the transactions that a server proposes or receives, one behind the other in large
+// pieces: so a million of them ask the system for memory a few thousand times, and whoever reads them in
+// their order finds the next one at hand.
 //
 // A piece goes with the last transaction in it. keep() is called on one thread.
 #pragma once
@@ -9,11 +9,11 @@
 
 #include <algorithm>
 
-namespace zk::server {
+namespace zk::zab {
 
 class TxnRoom {
   public:
-    zab::TxnBytes keep(std::string_view txn) {
+    TxnBytes keep(std::string_view txn) {
         if (txn.size() > kLargest) return std::make_shared<const std::string>(txn);
         if (txn.size() > kPiece - used_) {
             piece_ = std::shared_ptr<char[]>(new char[kPiece]);
@@ -33,4 +33,4 @@ class TxnRoom {
     std::size_t used_ = kPiece;
 };
 
-} // namespace zk::server
+} // namespace zk::zab

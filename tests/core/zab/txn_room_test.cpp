@@ -1,10 +1,10 @@
-#include "server/txn_room.h"
+#include "zab/txn_room.h"
 
 #include <gtest/gtest.h>
 
 #include <vector>
 
-namespace zk::server {
+namespace zk::zab {
 namespace {
 
 std::string txn(std::size_t number) {
@@ -14,7 +14,7 @@ std::string txn(std::size_t number) {
 
 TEST(TxnRoom, WhatItKeepsOutlivesItAndWhatCameBefore) {
     constexpr std::size_t count = 3000;
-    std::vector<zab::TxnBytes> kept;
+    std::vector<TxnBytes> kept;
     {
         TxnRoom room;
         for (std::size_t number = 0; number < count; ++number)
@@ -26,4 +26,4 @@ TEST(TxnRoom, WhatItKeepsOutlivesItAndWhatCameBefore) {
 }
 
 } // namespace
-} // namespace zk::server
+} // namespace zk::zab
