@@ -73,7 +73,8 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::vector<Failure> failures;  // The first failures.
         std::optional<Failure> problem; // In the stage Failed, why the count failed.
     };
-    // The operation to run on each znode. `at` is the znode's index in the order of the count.
+    // The operation to run on each znode. `at` is the znode's index, in the order in which the subtree was
+    // listed.
     struct Act {
         Deed deed = Deed::Delete; // Selects the message of a failure.
         bool childrenFirst = false;
@@ -120,7 +121,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     void attempt(client::Client& client, std::size_t turn);
     // Returns true if the znode has been queued for another attempt.
     bool queueRetry(std::size_t turn, const Error& error);
-    // Returns true if the count should repeat its request for this znode.
+    // Returns true if the request that lists this znode should be sent again.
     bool countsAgain(std::size_t at, const Error& error);
     std::size_t placeOf(std::size_t turn) const {
         return act_.childrenFirst ? found_.size() - 1 - turn : turn;

@@ -128,7 +128,7 @@ class ElectionScene {
     }
     // Returns true if any timer other than the vote resend delay is running at that moment.
     bool waitsAt(Instant moment) const;
-    // Returns the servers whose votes `of` counts for its own candidate, including itself.
+    // Returns the servers that server `of` knows to vote for the same candidate as it does, including itself.
     std::set<Sid> supporters(Sid of) const;
     // Returns the candidate with the most votes among the running voters, and the servers that vote for it.
     std::pair<Sid, std::set<Sid>> front() const;

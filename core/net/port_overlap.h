@@ -11,7 +11,7 @@
 
 namespace zk::net {
 
-// Returns true if `isTaken` reports an address that shares clients with `address`. Addresses are numeric;
+// Returns true if `isTaken` reports an address that overlaps `address`. Addresses are numeric;
 // "::" stands for all IPv4 and IPv6 addresses. The function may be called on any thread.
 inline bool overlapsListener(std::string_view address, const std::function<bool(std::string_view)>& isTaken) {
     const auto any = [&](std::initializer_list<std::string_view> others) {

@@ -22,7 +22,7 @@ class DirectAppender {
     // does not support direct I/O, the write fails, or `offset` is not the end of the previous append (0 for
     // the first). The object has then stopped, and the caller must repeat the write in the ordinary way.
     bool append(std::uint64_t offset, std::string_view bytes, std::size_t zeros);
-    // Returns the descriptor to ordinary I/O for good. Call it before any other read or write.
+    // Turns direct I/O off permanently. Call it before any other read or write.
     void stop();
 
   private:

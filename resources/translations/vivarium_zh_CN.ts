@@ -604,10 +604,6 @@
         <translation>第 %1 行：JSON 无效（%2）。</translation>
     </message>
     <message>
-        <source>This file is not a subtree exported by Vivarium: it needs a number &quot;%1&quot; and a list &quot;znodes&quot;.</source>
-        <translation>此文件不是 Vivarium 导出的子树：它必须包含数字“%1”和列表“znodes”。</translation>
-    </message>
-    <message>
         <source>Line %1: %2</source>
         <translation>第 %1 行：%2</translation>
     </message>
@@ -905,7 +901,7 @@
     </message>
     <message>
         <source>%1 was written by a newer version of Vivarium (schema %2; this version supports %3).</source>
-        <translation>%1 由更新版本的 Vivarium 写入（schema 为 %2；此版本支持 %3）。</translation>
+        <translation>%1 由较新版本的 Vivarium 写入（schema 为 %2；此版本支持 %3）。</translation>
     </message>
     <message>
         <source>%1, line %2: %3.</source>
@@ -1188,10 +1184,6 @@
         <translation>列出的服务器都是观察者；请至少将其中一台设为 participant</translation>
     </message>
     <message>
-        <source>the only participant would run standalone, so it cannot have observers; add standaloneEnabled=false, or add more participants</source>
-        <translation>唯一的 participant 将以单机模式运行，因此不能有观察者；请添加 standaloneEnabled=false，或添加更多 participant</translation>
-    </message>
-    <message>
         <source>only one server is listed, so it runs standalone; to run it as an ensemble, add standaloneEnabled=false</source>
         <translation>只列出了一台服务器，因此以单机模式运行；要以集群模式运行，请添加 standaloneEnabled=false</translation>
     </message>
@@ -1230,10 +1222,6 @@
     <message>
         <source>secureClientPort and clientPort are the same port; change one of them, or replace secureClientPort with client.portUnification=true</source>
         <translation>secureClientPort 与 clientPort 是同一个端口；请修改其中一个，或用 client.portUnification=true 代替 secureClientPort</translation>
-    </message>
-    <message>
-        <source>extendedTypesEnabled requires a server id of at most %1, but this is server %2, so its session ids would be mistaken for TTLs; change the id, or remove the key</source>
-        <translation>extendedTypesEnabled 要求服务器 id 不超过 %1，而此服务器的 id 是 %2，其会话 id 会被误认为 TTL；请修改 id，或删除该配置项</translation>
     </message>
     <message>
         <source>peerType is ignored, because the server.%1 line sets the role to %2</source>
@@ -1326,10 +1314,6 @@
     <message>
         <source>Time allowed for a follower to connect to a new leader and synchronise with it. An ensemble must set this key explicitly.</source>
         <translation>Follower 连接新 Leader 并完成同步的时限。集群必须显式设置此项。</translation>
-    </message>
-    <message>
-        <source>Time that a leader and a follower wait to hear from each other before they disconnect. An ensemble must set this key explicitly.</source>
-        <translation>Leader 与 Follower 等待对方消息的时限，超时则断开连接。集群必须显式设置此项。</translation>
     </message>
     <message>
         <source>Directory for snapshots, and for transaction logs unless dataLogDir is set. Required. Each server needs its own directory.</source>
@@ -1484,38 +1468,6 @@
         <translation>每个间隔向令牌桶补充的令牌数。</translation>
     </message>
     <message>
-        <source>Interval between adjustments of the probability that a new connection is dropped. -1 disables random dropping.</source>
-        <translation>调整新连接丢弃概率的间隔。-1 表示不随机丢弃。</translation>
-    </message>
-    <message>
-        <source>Amount, from 0 to 1, by which the drop probability rises while the token bucket is empty.</source>
-        <translation>令牌桶为空时，丢弃概率每次增加的幅度，取值 0 到 1。</translation>
-    </message>
-    <message>
-        <source>Amount, from 0 to 1, by which the drop probability falls while the bucket has enough tokens.</source>
-        <translation>令牌充足时，丢弃概率每次降低的幅度，取值 0 到 1。</translation>
-    </message>
-    <message>
-        <source>Fraction of the token bucket, from 0 to 1, that must be full before the drop probability falls.</source>
-        <translation>桶中令牌达到此比例后丢弃概率才会降低，取值 0 到 1。</translation>
-    </message>
-    <message>
-        <source>Makes the number of tokens that a connection uses depend on its kind of session.</source>
-        <translation>按会话类型决定每个连接消耗的令牌数。</translation>
-    </message>
-    <message>
-        <source>Number of tokens that a new session uses if weights are enabled.</source>
-        <translation>启用权重后，新会话消耗的令牌数。</translation>
-    </message>
-    <message>
-        <source>Number of tokens that a local session would use. Vivarium does not create local sessions.</source>
-        <translation>本地会话消耗的令牌数。Vivarium 不创建本地会话。</translation>
-    </message>
-    <message>
-        <source>Number of tokens that a reconnecting session uses if weights are enabled.</source>
-        <translation>启用权重后，重新连接的会话消耗的令牌数。</translation>
-    </message>
-    <message>
         <source>requests; 0 means no limit</source>
         <translation>请求数；0 表示不限</translation>
     </message>
@@ -1588,10 +1540,6 @@
         <translation>写入落盘后才确认。关闭后，断电可能丢失已确认的写入。</translation>
     </message>
     <message>
-        <source>Lists the deleted ephemeral znodes in the transaction that closes a session. Must be the same on all servers.</source>
-        <translation>在关闭会话的事务中列出被删除的临时节点。所有服务器的设置必须一致。</translation>
-    </message>
-    <message>
         <source>Compares digests of the data tree to detect inconsistencies between servers.</source>
         <translation>比较数据树的摘要，以发现服务器之间的数据不一致。</translation>
     </message>
@@ -1610,10 +1558,6 @@
     <message>
         <source>Maximum number of empty container znodes and expired TTL znodes deleted per minute.</source>
         <translation>每分钟最多删除的空容器节点和过期 TTL 节点数。</translation>
-    </message>
-    <message>
-        <source>Time after which a container znode that never had a child is deleted. 0 keeps such containers.</source>
-        <translation>从未有过子节点的容器节点在多久之后删除。0 表示不删除。</translation>
     </message>
     <message>
         <source>Credentials of the superuser, who bypasses all ACLs, in the form user:digest.</source>
@@ -1640,16 +1584,8 @@
         <translation>服务器失去法定人数后，仍为允许只读模式的客户端提供读取服务。</translation>
     </message>
     <message>
-        <source>Listens for other servers on all local addresses, not only on the address in the server.N line.</source>
-        <translation>在本机所有地址上接受其他服务器的连接，而不只是 server.N 行中的地址。</translation>
-    </message>
-    <message>
         <source>attempts; 0 means no limit</source>
         <translation>尝试次数；0 表示不限</translation>
-    </message>
-    <message>
-        <source>Number of times that a server tries to resolve its own host name at startup before it gives up.</source>
-        <translation>服务器启动时尝试解析自身主机名的次数，用完后放弃。</translation>
     </message>
     <message>
         <source>Lets a leader accept writes from the local sessions of Apache ZooKeeper servers in the ensemble. Vivarium&apos;s own sessions are always global.</source>
@@ -1688,10 +1624,6 @@
         <translation>内存中保留的最近事务数，用于同步重新加入的服务器。</translation>
     </message>
     <message>
-        <source>A rejoining server receives a snapshot if the transactions that it missed exceed this fraction of the snapshot&apos;s size. 0 removes this limit. With a negative value, it receives a snapshot if it missed more than commitLogCount transactions.</source>
-        <translation>重新加入的服务器所缺的事务超过快照大小的这一比例时，改为向它发送快照。0 表示不设此限制。值为负数时，所缺事务超过 commitLogCount 个就发送快照。</translation>
-    </message>
-    <message>
         <source>requests</source>
         <translation>请求数</translation>
     </message>
@@ -1708,28 +1640,8 @@
         <translation>一次刷盘写入的事务数上限。</translation>
     </message>
     <message>
-        <source>Time that the server waits for more writes before it flushes them to disk together.</source>
-        <translation>服务器刷盘前等待更多写入的时间，以便合并刷盘。</translation>
-    </message>
-    <message>
-        <source>Time that a server waits for election messages before it resends its vote.</source>
-        <translation>服务器等待选举消息的时间，超时则重发选票。</translation>
-    </message>
-    <message>
-        <source>Upper limit for the interval between resent votes, which doubles after each attempt.</source>
-        <translation>重发选票间隔的上限。该间隔每次加倍。</translation>
-    </message>
-    <message>
-        <source>Time for which a follower or observer tries to connect to the leader. 0 uses initLimit.</source>
-        <translation>Follower 或观察者尝试连接 Leader 的时限。0 表示使用 initLimit。</translation>
-    </message>
-    <message>
         <source>Timeout for connecting to another server&apos;s election port.</source>
         <translation>连接其他服务器选举端口的超时时间。</translation>
-    </message>
-    <message>
-        <source>Time after which the server closes a connection that has not requested a session.</source>
-        <translation>连接在此时间内未请求会话，服务器就将其关闭。</translation>
     </message>
     <message>
         <source>Compression of new snapshots: gz or snappy. If unset, snapshots are not compressed.</source>
@@ -1742,14 +1654,6 @@
     <message>
         <source>Creates dataDir and dataLogDir if they do not exist.</source>
         <translation>dataDir 和 dataLogDir 不存在时自动创建。</translation>
-    </message>
-    <message>
-        <source>Treats a server without data as a new server. If false, the server assumes that its data was lost.</source>
-        <translation>将没有数据的服务器视为新服务器。设为 false 时，视为数据已丢失。</translation>
-    </message>
-    <message>
-        <source>Starts from transaction logs that have no snapshot. This is needed to upgrade from ZooKeeper 3.4.</source>
-        <translation>允许在只有事务日志、没有快照时启动。从 ZooKeeper 3.4 升级时需要此项。</translation>
     </message>
     <message>
         <source>Lets clients authenticate with a user name and password (the digest scheme).</source>
@@ -1786,10 +1690,6 @@
     <message>
         <source>URL path under which the AdminServer provides its commands.</source>
         <translation>AdminServer 命令的 URL 路径前缀。</translation>
-    </message>
-    <message>
-        <source>Time after which the AdminServer closes an idle connection.</source>
-        <translation>连接空闲超过此时间后，AdminServer 将其关闭。</translation>
     </message>
     <message>
         <source>Minimum interval between two snapshots requested through the AdminServer.</source>
@@ -1910,10 +1810,6 @@
     <message>
         <source>%1. A relative path starts from the server&apos;s working directory</source>
         <translation>%1。相对路径以服务器的工作目录为起点</translation>
-    </message>
-    <message>
-        <source>a dynamic configuration file cannot set the version, which is taken from the suffix of the file&apos;s name</source>
-        <translation>动态配置文件中不能设置版本，版本取自文件名的后缀</translation>
     </message>
     <message>
         <source>a dynamic configuration file can contain only server.N, group.N and weight.N lines; move this line to %1</source>
@@ -2190,10 +2086,6 @@
     <message>
         <source>the server has only one network implementation</source>
         <translation>服务器只有一种网络实现</translation>
-    </message>
-    <message>
-        <source>the server needs no extra allowance for transactions that are larger than their requests</source>
-        <translation>事务比其请求大时，服务器不需要额外的大小余量</translation>
     </message>
     <message>
         <source>ACLs are always checked when a request is converted into a transaction</source>
@@ -2480,10 +2372,6 @@
         <translation>请为此连接关闭 TLS，或改用服务器的 secureClientPort。</translation>
     </message>
     <message>
-        <source>Inspect the server&apos;s certificate. If it is the one you expect, select its CA certificate (PEM) as trusted on the TLS tab.</source>
-        <translation>请查看服务器的证书。如果证书无误，请在 TLS 标签页中将其 CA 证书 (PEM) 设为受信任的证书。</translation>
-    </message>
-    <message>
         <source>Connect with a host name that the certificate lists, or issue a new certificate for this host name.</source>
         <translation>请使用证书中列出的主机名连接，或为此主机名签发新证书。</translation>
     </message>
@@ -2642,10 +2530,6 @@
     <message>
         <source>The file contains no znodes.</source>
         <translation>文件中没有节点。</translation>
-    </message>
-    <message>
-        <source>a znode cannot have more than one &quot;container&quot; or &quot;ttl&quot; setting.</source>
-        <translation>一个节点最多只能有一项“container”或“ttl”设置。</translation>
     </message>
     <message>
         <source>In the top-level object: %1</source>
@@ -3050,10 +2934,6 @@
     <message>
         <source>cannot resolve the name of the SSH host (%1): correct the name, or define it in DNS or in your SSH configuration</source>
         <translation>无法解析 SSH 主机的名称（%1）：请更正名称，或在 DNS 或 SSH 配置中定义它</translation>
-    </message>
-    <message>
-        <source>ssh cannot listen on local port %1. If your SSH configuration has a LocalForward line with this port for %2, stop the other ssh process that uses the port, or use a Host block without that line</source>
-        <translation>ssh 无法监听本机端口 %1。如果 SSH 配置中 %2 的 LocalForward 行使用此端口，请结束占用该端口的另一个 ssh 进程，或改用不含该行的 Host 配置</translation>
     </message>
     <message>
         <source>ssh found no free local port for the tunnel: %1</source>
@@ -3604,10 +3484,6 @@
         <translation>数据包长度 %1 超出范围；jute.maxbuffer 为 %2</translation>
     </message>
     <message>
-        <source>no room for a request of %1 bytes; large requests already use %2 bytes, and largeRequestMaxBytes is %3</source>
-        <translation>无法接受 %1 字节的请求；大请求已占用 %2 字节，而 largeRequestMaxBytes 为 %3</translation>
-    </message>
-    <message>
         <source>the first packet is not a valid ConnectRequest: %1</source>
         <translation>第一个数据包不是有效的 ConnectRequest：%1</translation>
     </message>
@@ -3694,10 +3570,6 @@
     <message>
         <source>transaction %1 in the log is invalid: %2</source>
         <translation>日志中的事务 %1 无效：%2</translation>
-    </message>
-    <message>
-        <source>the last logged transaction (%1) is newer than the current epoch (%2) because of a crash; the current epoch is now %3</source>
-        <translation>由于发生过崩溃，日志中最后一个事务（%1）比当前纪元（%2）新；当前纪元已更新为 %3</translation>
     </message>
     <message>
         <source>the current epoch (%1) is older than the last logged transaction (%2); the currentEpoch file does not match the transaction log</source>
@@ -4032,10 +3904,6 @@
         <translation>%1；请提高打开文件数的上限</translation>
     </message>
     <message>
-        <source>%1 is in use by %2; stop that process or attach to it</source>
-        <translation>%1 正在使用中（%2）；请停止该进程，或接入它</translation>
-    </message>
-    <message>
         <source>%1; close the program that is using the file</source>
         <translation>%1；请关闭正在使用该文件的程序</translation>
     </message>
@@ -4054,10 +3922,6 @@
     <message>
         <source>simulated disk failure: %1</source>
         <translation>模拟的磁盘故障：%1</translation>
-    </message>
-    <message>
-        <source>%1 is in use by another server; stop that server or attach to it</source>
-        <translation>%1 正被另一台服务器使用；请停止该服务器，或接入它</translation>
     </message>
     <message>
         <source>%1 is corrupt at offset %2: %3</source>
@@ -4088,10 +3952,6 @@
         <translation>%1 不存在，且 datadir.autocreate 为 false；请创建该目录，或删除该设置</translation>
     </message>
     <message>
-        <source>%1 belongs in %2, according to %3; move the file there or correct %3</source>
-        <translation>按照 %3 的设置，%1 应位于 %2 中；请把文件移到该目录，或更正 %3</translation>
-    </message>
-    <message>
         <source>%1; the record was never acknowledged and has been discarded</source>
         <translation>%1；该记录从未被确认，已丢弃</translation>
     </message>
@@ -4102,10 +3962,6 @@
     <message>
         <source>%1; trying an older snapshot</source>
         <translation>%1；正在尝试更早的快照</translation>
-    </message>
-    <message>
-        <source>%1, and the transaction logs end before this snapshot; %2</source>
-        <translation>%1，且事务日志在此快照之前就已结束；%2</translation>
     </message>
     <message>
         <source>%1; the file was intact when the server opened it</source>
@@ -4226,10 +4082,6 @@
     <message>
         <source>a length field is negative or too large</source>
         <translation>长度字段为负数或过大</translation>
-    </message>
-    <message>
-        <source>the session or ACL count is negative</source>
-        <translation>会话或 ACL 的数量为负数</translation>
     </message>
     <message>
         <source>invalid ACL ID %1</source>
@@ -4463,6 +4315,154 @@
         <source>the trust store %1 contains no certificates</source>
         <translation>信任库 %1 中没有证书</translation>
     </message>
+    <message>
+        <source>a single participant runs standalone, and a standalone server cannot have observers; add standaloneEnabled=false, or add more participants</source>
+        <translation>唯一的 participant 将以单机模式运行，因此不能有观察者；请添加 standaloneEnabled=false，或添加更多 participant</translation>
+    </message>
+    <message>
+        <source>extendedTypesEnabled requires a server id of at most %1, but this server&apos;s id is %2. Its session ids would be mistaken for TTLs; change the server id, or remove extendedTypesEnabled</source>
+        <translation>extendedTypesEnabled 要求服务器 id 不超过 %1，而此服务器的 id 是 %2，其会话 id 会被误认为 TTL；请修改服务器 id，或删除 extendedTypesEnabled</translation>
+    </message>
+    <message>
+        <source>How long a leader and a follower wait for a message from each other before they disconnect. An ensemble must set this key explicitly.</source>
+        <translation>Leader 与 Follower 等待对方消息的时限，超时则断开连接。集群必须显式设置此项。</translation>
+    </message>
+    <message>
+        <source>How often the server adjusts the probability of dropping a new connection. -1 disables random dropping.</source>
+        <translation>调整新连接丢弃概率的间隔。-1 表示不随机丢弃。</translation>
+    </message>
+    <message>
+        <source>How much each adjustment raises the drop probability (0 to 1) while the token bucket is empty.</source>
+        <translation>令牌桶为空时，丢弃概率每次增加的幅度，取值 0 到 1。</translation>
+    </message>
+    <message>
+        <source>How much each adjustment lowers the drop probability (0 to 1) while the token bucket has enough tokens.</source>
+        <translation>令牌充足时，丢弃概率每次降低的幅度，取值 0 到 1。</translation>
+    </message>
+    <message>
+        <source>The drop probability falls only if the consumed fraction of the token bucket is at most this value (0 to 1). 0 requires a full bucket.</source>
+        <translation>令牌桶中已消耗的比例不超过此值（0 到 1）时，丢弃概率才会降低。0 表示令牌桶必须是满的。</translation>
+    </message>
+    <message>
+        <source>Enables session weights, so that new and reconnecting sessions can consume different numbers of tokens.</source>
+        <translation>启用会话权重，使新会话和重新连接的会话可以消耗不同数量的令牌。</translation>
+    </message>
+    <message>
+        <source>Number of tokens that a new session consumes if weights are enabled.</source>
+        <translation>启用权重后，新会话消耗的令牌数。</translation>
+    </message>
+    <message>
+        <source>Number of tokens that a local session would consume. Vivarium does not create local sessions.</source>
+        <translation>本地会话消耗的令牌数。Vivarium 不创建本地会话。</translation>
+    </message>
+    <message>
+        <source>Number of tokens that a reconnecting session consumes if weights are enabled.</source>
+        <translation>启用权重后，重新连接的会话消耗的令牌数。</translation>
+    </message>
+    <message>
+        <source>Records a session&apos;s ephemeral znodes in its closeSession transaction. Must be the same on all servers.</source>
+        <translation>在会话的 closeSession 事务中记录它的临时节点。所有服务器的设置必须一致。</translation>
+    </message>
+    <message>
+        <source>How long the server keeps a container znode that has never had a child. 0 keeps it indefinitely.</source>
+        <translation>从未有过子节点的容器节点在多久之后删除。0 表示不删除。</translation>
+    </message>
+    <message>
+        <source>Accepts connections from other servers on all local addresses, not only on the address in the server.N line.</source>
+        <translation>在本机所有地址上接受其他服务器的连接，而不只是 server.N 行中的地址。</translation>
+    </message>
+    <message>
+        <source>Maximum number of attempts to resolve the server&apos;s own host name at startup.</source>
+        <translation>服务器启动时尝试解析自身主机名的次数，用完后放弃。</translation>
+    </message>
+    <message>
+        <source>Size limit for the missed transactions sent to a rejoining server, as a fraction of the snapshot size. Above the limit, the leader sends a snapshot instead. 0 means no limit. A negative value limits them to commitLogCount transactions.</source>
+        <translation>向重新加入的服务器补发事务的大小上限，以快照大小的比例表示。超过上限时，Leader 改为发送快照。0 表示不限。负数表示最多补发 commitLogCount 个事务。</translation>
+    </message>
+    <message>
+        <source>How long the server waits for more writes, so that it can flush them to disk together.</source>
+        <translation>服务器刷盘前等待更多写入的时间，以便合并刷盘。</translation>
+    </message>
+    <message>
+        <source>How long a server waits for election messages before it resends its vote.</source>
+        <translation>服务器等待选举消息的时间，超时则重发选票。</translation>
+    </message>
+    <message>
+        <source>Maximum interval before a server resends its vote. The interval doubles after each attempt.</source>
+        <translation>重发选票间隔的上限。该间隔每次加倍。</translation>
+    </message>
+    <message>
+        <source>How long a follower or observer keeps trying to connect to the leader. 0 uses initLimit.</source>
+        <translation>Follower 或观察者尝试连接 Leader 的时限。0 表示使用 initLimit。</translation>
+    </message>
+    <message>
+        <source>How long a new connection can stay open without requesting a session.</source>
+        <translation>连接在此时间内未请求会话，服务器就将其关闭。</translation>
+    </message>
+    <message>
+        <source>Treats an empty data directory as a new installation. If false, the server assumes that its data was lost.</source>
+        <translation>将空的数据目录视为全新安装。设为 false 时，视为数据已丢失。</translation>
+    </message>
+    <message>
+        <source>Lets the server start if it has transaction logs but no snapshot. This is needed to upgrade from ZooKeeper 3.4.</source>
+        <translation>允许在只有事务日志、没有快照时启动。从 ZooKeeper 3.4 升级时需要此项。</translation>
+    </message>
+    <message>
+        <source>Timeout for idle connections to the AdminServer.</source>
+        <translation>连接空闲超过此时间后，AdminServer 将其关闭。</translation>
+    </message>
+    <message>
+        <source>the version cannot be set inside a dynamic configuration file; it is taken from the suffix of the file name</source>
+        <translation>动态配置文件中不能设置版本，版本取自文件名的后缀</translation>
+    </message>
+    <message>
+        <source>the server needs no extra buffer space for transactions that are larger than their requests</source>
+        <translation>事务比其请求大时，服务器不需要额外的大小余量</translation>
+    </message>
+    <message>
+        <source>Inspect the server&apos;s certificate. If it is the one you expect, select its CA certificate (PEM) on the TLS tab to trust it.</source>
+        <translation>请查看服务器的证书。如果证书无误，请在 TLS 标签页中将其 CA 证书 (PEM) 设为受信任的证书。</translation>
+    </message>
+    <message>
+        <source>a znode can have either &quot;container&quot; or &quot;ttl&quot;, and only once.</source>
+        <translation>一个节点最多只能有一项“container”或“ttl”设置。</translation>
+    </message>
+    <message>
+        <source>This file is not a subtree exported by Vivarium. It must contain the keys &quot;%1&quot; (a number) and &quot;znodes&quot; (a list).</source>
+        <translation>此文件不是 Vivarium 导出的子树。它必须包含键“%1”（数字）和“znodes”（列表）。</translation>
+    </message>
+    <message>
+        <source>ssh cannot listen on local port %1. If your SSH configuration for %2 has a LocalForward line with this port, stop the other ssh process that uses the port, or use a Host block without that line</source>
+        <translation>ssh 无法监听本机端口 %1。如果 SSH 配置中 %2 的 LocalForward 行使用此端口，请结束占用该端口的另一个 ssh 进程，或改用不含该行的 Host 配置</translation>
+    </message>
+    <message>
+        <source>a request of %1 bytes would exceed largeRequestMaxBytes (%3); other large requests already use %2 bytes</source>
+        <translation>%1 字节的请求会超出 largeRequestMaxBytes（%3）；其他大请求已占用 %2 字节</translation>
+    </message>
+    <message>
+        <source>a crash left the current epoch (%2) older than the last logged transaction (%1); the current epoch has been corrected to %3</source>
+        <translation>由于发生过崩溃，日志中最后一个事务（%1）比当前纪元（%2）新；当前纪元已更新为 %3</translation>
+    </message>
+    <message>
+        <source>%1 is in use by %2; stop that process, or use another directory</source>
+        <translation>%1 正在使用中（%2）；请停止该进程，或改用其他目录</translation>
+    </message>
+    <message>
+        <source>%1 is in use by another server; stop that server, or use another directory</source>
+        <translation>%1 正被另一台服务器使用；请停止该服务器，或改用其他目录</translation>
+    </message>
+    <message>
+        <source>%1 is not in %2, the directory that %3 specifies; move the file there or correct %3</source>
+        <translation>%1 不在 %3 指定的目录 %2 中；请把文件移到该目录，或更正 %3</translation>
+    </message>
+    <message>
+        <source>%1, and the transaction logs are too old to replace the damaged snapshot; %2</source>
+        <translation>%1，且事务日志太旧，无法替代损坏的快照；%2</translation>
+    </message>
+    <message>
+        <source>the number of sessions or ACLs is negative</source>
+        <translation>会话或 ACL 的数量为负数</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>
@@ -4507,7 +4507,7 @@
     </message>
     <message>
         <source>it has children. Delete them first.</source>
-        <translation>它还有子节点。请先删除它们。</translation>
+        <translation>该节点还有子节点。请先删除子节点。</translation>
     </message>
     <message>
         <source>an ephemeral znode cannot have children. Choose another parent.</source>
@@ -4530,10 +4530,6 @@
         <translation>ACL 不允许此操作。请以拥有相应权限的用户身份认证。</translation>
     </message>
     <message>
-        <source>another client changed it after it was read. Reload it and try again.</source>
-        <translation>读取之后它已被其他客户端修改。请重新加载后再试。</translation>
-    </message>
-    <message>
         <source>the connection was lost, so the request may or may not have succeeded. Check the znode after reconnecting.</source>
         <translation>连接已断开，无法确定请求是否成功。请在重新连接后检查该节点。</translation>
     </message>
@@ -4551,7 +4547,7 @@
     </message>
     <message>
         <source>the server does not support this operation. Use a newer server version.</source>
-        <translation>服务器不支持此操作。请使用更新版本的服务器。</translation>
+        <translation>服务器不支持此操作。请升级服务器。</translation>
     </message>
     <message>
         <source>the quota for this path would be exceeded. Raise the quota, or delete some znodes.</source>
@@ -4565,12 +4561,16 @@
         <source>%1: its size, %2, exceeds ZooKeeper&apos;s default request limit of 1 MB. Use a smaller value, or raise jute.maxbuffer on every server.</source>
         <translation>%1：其大小为 %2，超过了 ZooKeeper 默认的 1 MB 请求上限。请减小该值，或在每台服务器上调大 jute.maxbuffer。</translation>
     </message>
+    <message>
+        <source>another client changed the znode after you read it. Reload it and try again.</source>
+        <translation>该节点在您读取后已被其他客户端修改。请重新加载后再试。</translation>
+    </message>
 </context>
 <context>
     <name>Java</name>
     <message>
         <source>the same %1 as above</source>
-        <translation>与上面的 %1 相同</translation>
+        <translation>与上面的 %1 是同一对象</translation>
     </message>
     <message>
         <source>class %1</source>
@@ -4639,10 +4639,6 @@
         <translation>有一个对象缺少类描述符。</translation>
     </message>
     <message>
-        <source>%1 uses a custom serialization format that only this class can read.</source>
-        <translation>%1 使用自定义的序列化格式，只有该类才能读取。</translation>
-    </message>
-    <message>
         <source>An array has no class descriptor.</source>
         <translation>有一个数组缺少类描述符。</translation>
     </message>
@@ -4655,6 +4651,10 @@
     <message>
         <source>Unknown field type “%1”.</source>
         <translation>未知的字段类型“%1”。</translation>
+    </message>
+    <message>
+        <source>%1 uses a custom serialization format that only the class itself can read.</source>
+        <translation>%1 使用自定义的序列化格式，只有该类自身才能读取。</translation>
     </message>
 </context>
 <context>
@@ -4788,7 +4788,7 @@
     <name>Meanings</name>
     <message>
         <source>This server has no leader and is sending its vote to the other servers. It does not serve clients until a majority agrees on a leader.</source>
-        <translation>这台服务器还没有 Leader，正在向其他服务器发送选票。在过半服务器选出同一个 Leader 之前，它不为客户端服务。</translation>
+        <translation>这台服务器还没有 Leader，正在向其他服务器发送选票。在过半服务器选出同一个 Leader 之前，它不对外提供服务。</translation>
     </message>
     <message>
         <source>This follower logs and acknowledges the writes that the leader proposes. It serves reads itself and forwards writes to the leader.</source>
@@ -4832,7 +4832,7 @@
     </message>
     <message>
         <source>Broadcast: the ensemble serves clients. The leader proposes each write and commits it once a majority has acknowledged it.</source>
-        <translation>广播：集群为客户端服务。每次写入先由 Leader 提议，过半服务器确认后提交。</translation>
+        <translation>广播：集群对外提供服务。每次写入先由 Leader 提议，过半服务器确认后提交。</translation>
     </message>
     <message>
         <source>A vote names the sender&apos;s candidate for leader, with that candidate&apos;s epoch and zxid. The receiver adopts the vote if it is better than its own, and otherwise replies with its own vote.</source>
@@ -4844,7 +4844,7 @@
     </message>
     <message>
         <source>This message is part of synchronising a follower with the leader. Once the follower is synchronised, it serves clients.</source>
-        <translation>这条消息用于让 Follower 与 Leader 同步。同步完成后，Follower 便可为客户端服务。</translation>
+        <translation>这条消息用于让 Follower 与 Leader 同步。同步完成后，Follower 即可对外提供服务。</translation>
     </message>
     <message>
         <source>This message is part of a write. The leader proposes the write, a majority acknowledges it, and the leader commits it.</source>
@@ -4855,10 +4855,6 @@
         <translation>最后的等待：过半服务器的选票已与这台服务器一致。它最多再等 200 ms，若没有更好的选票就结束选举。</translation>
     </message>
     <message>
-        <source>This server has lost contact with its leader or, if it is the leader, with the majority. When the countdown ring runs out (syncLimit), it starts a new election.</source>
-        <translation>这台服务器与 Leader 失去了联系；若它就是 Leader，则是与多数派失去了联系。倒计时圆环走完时（syncLimit），它会发起新的选举。</translation>
-    </message>
-    <message>
         <source>A client has lost its connection to this server. Unless it reconnects before the countdown ring runs out, its session expires and its ephemeral znodes are deleted.</source>
         <translation>有个客户端与这台服务器断开了连接。若它没能在倒计时圆环走完前重连，会话就会过期，其临时节点也会被删除。</translation>
     </message>
@@ -4867,24 +4863,16 @@
         <translation>这是两台服务器之间的网络连接。按住鼠标划过连接即可切断。</translation>
     </message>
     <message>
-        <source>This link is cut. A cross in the middle means both directions; a cross next to a server means that this server receives nothing. Drag the mouse across the link to restore it.</source>
-        <translation>这条连接已切断。叉号在中间表示双向切断；叉号靠近某台服务器表示它收不到对方的消息。按住鼠标划过连接即可恢复。</translation>
-    </message>
-    <message>
         <source>This message was lost because the link is cut or the receiver is down. Votes are resent. A server that is waiting for any other message eventually times out.</source>
         <translation>由于连接已切断或接收方没有运行，这条消息丢失了。选票会重发；等待其他消息的服务器最终会超时。</translation>
     </message>
     <message>
         <source>This shows how many servers are running and how many votes the top candidate has. The mark on the bar is the quorum. Any two quorums share a server, so an epoch never has two leaders.</source>
-        <translation>这里显示运行中的服务器数，以及领先候选者的得票数。刻度线表示法定人数。任意两个多数派必有共同的服务器，所以同一纪元内不会有两个 Leader。</translation>
+        <translation>这里显示运行中的服务器数，以及领先候选者的得票数。刻度线表示法定人数。任意两个多数派必有交集，所以同一纪元内不会有两个 Leader。</translation>
     </message>
     <message>
         <source>This is the playback speed. At 1:100, 10 ms in the ensemble takes one second on screen.</source>
         <translation>这是播放速度。1:100 表示集群中的 10 ms 在屏幕上播放 1 秒。</translation>
-    </message>
-    <message>
-        <source>Dashed servers are only polled for their status, and are numbered by their order in the connection string. A server that does not respond may be down or unreachable.</source>
-        <translation>虚线表示只是定期轮询服务器的状态，编号按连接字符串中的顺序。没有响应的服务器可能已停止，也可能只是无法访问。</translation>
     </message>
     <message>
         <source>This list shows the znodes that the lesson&apos;s clients have created, with their values. A znode appears once its creation is committed.</source>
@@ -4920,7 +4908,7 @@
     </message>
     <message>
         <source>This ensemble uses groups and weighted votes. A quorum needs more than half of the weight in more than half of the groups.</source>
-        <translation>这个集群使用分组和加权投票。要在过半数的组里各取得过半的权重，才达到法定人数。</translation>
+        <translation>这个集群使用分组和加权投票。只有在超过一半的组中都获得过半权重，才算达到法定人数。</translation>
     </message>
     <message>
         <source>The bar shows the votes for the top candidate. When the votes reach the mark, the candidate has a quorum and can become the leader.</source>
@@ -4940,14 +4928,26 @@
     </message>
     <message>
         <source>At this point, a leader starts serving in a new epoch. Every later zxid begins with the new epoch number.</source>
-        <translation>Leader 从这里开始在新纪元中服务。此后的每个 zxid 都以新纪元的编号开头。</translation>
+        <translation>Leader 从此刻起以新纪元提供服务。此后每个 zxid 的高位都是新纪元的编号。</translation>
     </message>
     <message>
         <source>At this point, a link was cut or restored. The dashed mark touches the server at the receiving end of the link.</source>
         <translation>一条连接在这里被切断或恢复。虚线标记靠近连接的接收方。</translation>
     </message>
     <message>
-        <source>This is the playback position. Click anywhere on the timeline to move it.</source>
+        <source>This server has lost contact with its leader or, if it is the leader, with the majority. When the countdown ring runs out (syncLimit), the server starts a new election.</source>
+        <translation>这台服务器与 Leader 失去了联系；若它就是 Leader，则是与多数派失去了联系。倒计时圆环走完时（syncLimit），该服务器会发起新的选举。</translation>
+    </message>
+    <message>
+        <source>This link is cut. A cross in the middle means that both directions are cut. A cross next to a server means that only messages to that server are lost. Drag the mouse across the link to restore it.</source>
+        <translation>这条连接已切断。叉号在中间表示双向切断；叉号靠近某台服务器表示只有发往它的消息会丢失。按住鼠标划过连接即可恢复。</translation>
+    </message>
+    <message>
+        <source>The console can only poll the status of servers drawn with a dashed outline, and numbers them by their order in the connection string. A server that does not respond may be down or unreachable.</source>
+        <translation>对于用虚线绘制的服务器，控制台只能轮询其状态，并按连接字符串中的顺序为其编号。没有响应的服务器可能已停止，也可能只是无法访问。</translation>
+    </message>
+    <message>
+        <source>This is the playback position. Click anywhere on the timeline to jump to that point.</source>
         <translation>这是当前的播放位置。单击时间线的任意位置即可跳转。</translation>
     </message>
 </context>
@@ -5228,12 +5228,12 @@
         <translation>请输入要搜索的文本。</translation>
     </message>
     <message>
-        <source>Select Names, Values or both.</source>
-        <translation>请选中“名称”“值”或同时选中两者。</translation>
-    </message>
-    <message>
         <source>Invalid regular expression at character %2: %1.</source>
         <translation>正则表达式的第 %2 个字符处有误：%1。</translation>
+    </message>
+    <message>
+        <source>Select “Names”, “Values” or both.</source>
+        <translation>请至少选中“名称”和“值”中的一项。</translation>
     </message>
 </context>
 <context>
@@ -5270,14 +5270,6 @@
     <message>
         <source>latest zxid</source>
         <translation>zxid 最新</translation>
-    </message>
-    <message>
-        <source>largest id</source>
-        <translation>id 最大</translation>
-    </message>
-    <message>
-        <source>larger id than %1</source>
-        <translation>id 大于 %1</translation>
     </message>
     <message>
         <source>Stopped</source>
@@ -5330,6 +5322,14 @@
     <message>
         <source>No quorum: %1 of %2 servers running, %3 required.</source>
         <translation>未达到法定人数：%2 台服务器中有 %1 台在运行，需要 %3 台。</translation>
+    </message>
+    <message>
+        <source>largest ID</source>
+        <translation>ID 最大</translation>
+    </message>
+    <message>
+        <source>larger ID than %1</source>
+        <translation>ID 大于 %1</translation>
     </message>
 </context>
 <context>
@@ -5433,8 +5433,8 @@
         <translation>这些字节无法无损地按 %1 显示。请选择其他编码，或在十六进制视图中编辑。</translation>
     </message>
     <message>
-        <source>This value is read-only, because saving would lose or invalidate the unknown data (%2 B) after the %1 stream. To edit the raw bytes, choose Read as &gt; Compression &gt; not compressed.</source>
-        <translation>该值为只读，因为保存会使 %1 流之后的未知数据（%2 B）丢失或失效。要编辑原始字节，请选择“读取为 &gt; 压缩 &gt; 未压缩”。</translation>
+        <source>This value is read-only: the %1 stream is followed by %2 B of unknown data, which saving would lose or invalidate. To edit the raw bytes, choose Read as &gt; Compression &gt; not compressed.</source>
+        <translation>该值为只读：%1 流之后还有 %2 B 未知数据，保存会使其丢失或失效。要编辑原始字节，请选择“读取为 &gt; 压缩 &gt; 未压缩”。</translation>
     </message>
 </context>
 <context>
@@ -5611,20 +5611,12 @@
         <translation>无法选出 Leader</translation>
     </message>
     <message>
-        <source>The running servers do not have a majority in more than half of the groups.</source>
-        <translation>运行中的服务器没能在过半数的组里都达到过半。</translation>
-    </message>
-    <message>
         <source>%1 of %2 running, quorum %3.</source>
         <translation>%2 台中有 %1 台在运行，法定人数为 %3。</translation>
     </message>
     <message>
         <source>Enough servers are running, but too few can reach each other.</source>
-        <translation>运行的服务器足够，但能互相通信的太少。</translation>
-    </message>
-    <message>
-        <source>Server %1 gets the votes, but too few servers can reach it.</source>
-        <translation>服务器 %1 得到了选票，但能连上它的服务器太少。</translation>
+        <translation>运行中的服务器数量足够，但能互相通信的太少。</translation>
     </message>
     <message>
         <source>Leader: server %1</source>
@@ -5636,7 +5628,7 @@
     </message>
     <message>
         <source>These servers do not report which transactions they have.</source>
-        <translation>这些服务器不报告自己有哪些事务。</translation>
+        <translation>这些服务器不提供各自的事务信息。</translation>
     </message>
     <message>
         <source>Server %1 will lead</source>
@@ -5656,7 +5648,7 @@
     </message>
     <message>
         <source>The sender asks for the receiver&apos;s vote.</source>
-        <translation>发送方询问接收方投给谁。</translation>
+        <translation>发送方请求接收方的选票。</translation>
     </message>
     <message>
         <source>join</source>
@@ -5664,7 +5656,7 @@
     </message>
     <message>
         <source>The sender joins the leader and reports its last accepted epoch, %1.</source>
-        <translation>发送方加入 Leader，并报告自己最近接受的纪元 %1。</translation>
+        <translation>发送方请求跟随 Leader，并报告自己最近接受的纪元 %1。</translation>
     </message>
     <message>
         <source>The leader proposes epoch %1.</source>
@@ -5680,7 +5672,7 @@
     </message>
     <message>
         <source>The leader sends the missing transactions, up to zxid %1.</source>
-        <translation>Leader 发送缺少的事务，直到 zxid %1。</translation>
+        <translation>Leader 发送对方缺少的事务，截至 zxid %1。</translation>
     </message>
     <message>
         <source>The receiver must truncate its log after zxid %1.</source>
@@ -5704,7 +5696,7 @@
     </message>
     <message>
         <source>The receiver is up to date and can serve clients.</source>
-        <translation>接收方已同步完毕，可以为客户端服务。</translation>
+        <translation>接收方已同步完毕，可以对外提供服务。</translation>
     </message>
     <message>
         <source>The sender has written zxid %1 to disk.</source>
@@ -5716,11 +5708,11 @@
     </message>
     <message>
         <source>A majority has logged zxid %1. The follower can apply it.</source>
-        <translation>过半服务器已记录 zxid %1，Follower 可以应用。</translation>
+        <translation>过半服务器已将 zxid %1 写入日志，Follower 可以应用该事务。</translation>
     </message>
     <message>
         <source>Zxid %1 is committed. The observer can apply it.</source>
-        <translation>zxid %1 已提交，观察者可以应用。</translation>
+        <translation>zxid %1 已提交，观察者可以应用该事务。</translation>
     </message>
     <message>
         <source>The sender forwards a client&apos;s write to the leader.</source>
@@ -5737,6 +5729,14 @@
     <message>
         <source>This heartbeat shows that the sender is alive.</source>
         <translation>心跳，表明发送方仍在运行。</translation>
+    </message>
+    <message>
+        <source>The running servers form a majority in too few groups. More than half of the groups are required.</source>
+        <translation>可用的组太少：需要超过一半的组各有过半服务器在运行。</translation>
+    </message>
+    <message>
+        <source>Server %1 wins the vote, but too few servers can connect to it.</source>
+        <translation>服务器 %1 赢得了投票，但能连上它的服务器太少。</translation>
     </message>
 </context>
 <context>
@@ -6010,12 +6010,12 @@
         <translation>取消</translation>
     </message>
     <message>
-        <source>The ACL of %1 denies access to this connection. Enter the name and password of a user that the ACL lists. The credentials are valid for this session.</source>
-        <translation>%1 的 ACL 拒绝此连接访问。请输入 ACL 中列出的用户的用户名和密码。凭据在本次会话中有效。</translation>
-    </message>
-    <message>
         <source>The server rejected these credentials: %1</source>
         <translation>服务器拒绝了此凭据：%1</translation>
+    </message>
+    <message>
+        <source>The ACL of %1 does not grant this connection access. Enter the name and password of a user listed in the ACL. The credentials are valid for this session.</source>
+        <translation>此连接无权访问 %1。请输入其 ACL 中某个用户的用户名和密码。凭据在本次会话中有效。</translation>
     </message>
 </context>
 <context>
@@ -6189,10 +6189,6 @@
         <translation>%1（自签名）</translation>
     </message>
     <message>
-        <source>only the name in the Subject field</source>
-        <translation>仅“主体”字段中的名称</translation>
-    </message>
-    <message>
         <source>Validity</source>
         <translation>有效期</translation>
     </message>
@@ -6203,6 +6199,10 @@
     <message>
         <source>yes, it can sign other certificates</source>
         <translation>是，可以签发其他证书</translation>
+    </message>
+    <message>
+        <source>the Common Name only (no Subject Alternative Names)</source>
+        <translation>仅通用名称 (CN)，没有主体备用名称 (SAN)</translation>
     </message>
 </context>
 <context>
@@ -6245,11 +6245,7 @@
     </message>
     <message>
         <source>Your changes on this connection appear here, and can be undone for %1 days.</source>
-        <translation>你在此连接上所做的更改会显示在这里，%1 天内可以撤销。</translation>
-    </message>
-    <message>
-        <source>Your changes on this connection appear here, and can be undone until you close it.</source>
-        <translation>你在此连接上所做的更改会显示在这里，关闭连接前可以撤销。</translation>
+        <translation>您在此连接上所做的更改会显示在这里，%1 天内可以撤销。</translation>
     </message>
     <message>
         <source>Change history</source>
@@ -6269,7 +6265,7 @@
     </message>
     <message>
         <source>Pending changes appear here, and are committed together in one transaction.</source>
-        <translation>待提交的更改会显示在这里，并在一个事务中一起提交。</translation>
+        <translation>待提交的更改会显示在这里，它们将在同一个事务中提交。</translation>
     </message>
     <message>
         <source>%1: previous and current value</source>
@@ -6278,6 +6274,10 @@
     <message>
         <source>Pending change to %1</source>
         <translation>%1 的待提交更改</translation>
+    </message>
+    <message>
+        <source>Your changes appear here, and can be undone until you close this connection.</source>
+        <translation>您所做的更改会显示在这里，关闭此连接前可以撤销。</translation>
     </message>
 </context>
 <context>
@@ -6296,7 +6296,7 @@
     </message>
     <message>
         <source>Nothing matches “%1”. To go to a znode, type its path, which begins with /. Ctrl+Shift+F searches all znodes.</source>
-        <translation>没有与“%1”匹配的项。要前往某个节点，请输入以 / 开头的路径。Ctrl+Shift+F 可搜索所有节点。</translation>
+        <translation>没有与“%1”匹配的项。要转到某个节点，请输入以 / 开头的路径。按 Ctrl+Shift+F 可搜索所有节点。</translation>
     </message>
     <message>
         <source>Search for an action, connection, znode or path</source>
@@ -6304,7 +6304,7 @@
     </message>
     <message>
         <source>Press Enter to go to %1.</source>
-        <translation>按 Enter 前往 %1。</translation>
+        <translation>按 Enter 转到 %1。</translation>
     </message>
 </context>
 <context>
@@ -6318,7 +6318,7 @@
     <name>viv::CommitDialog</name>
     <message>
         <source>Commit the pending changes?</source>
-        <translation>提交待提交的更改？</translation>
+        <translation>要提交这些更改吗？</translation>
     </message>
     <message numerus="yes">
         <source>C&amp;ommit %Ln changes</source>
@@ -6433,15 +6433,15 @@
     </message>
     <message>
         <source>%1 was deleted and recreated after you read it, so its version has restarted at 0. Your changes have not been saved.</source>
-        <translation>在你读取之后，%1 被删除并重新创建，版本已从 0 重新开始。你的更改尚未保存。</translation>
+        <translation>在您读取之后，%1 被删除并重新创建，版本号已从 0 重新开始。您的更改尚未保存。</translation>
     </message>
     <message>
         <source>You edited version %1 of the ACL of %2, but the server now has version %3. Your changes have not been saved.</source>
-        <translation>你编辑的是 %2 的 ACL 版本 %1，但服务器上现在是版本 %3。你的更改尚未保存。</translation>
+        <translation>您编辑的是 %2 的 ACL 版本 %1，但服务器上现在是版本 %3。您的更改尚未保存。</translation>
     </message>
     <message>
         <source>You edited version %1 of %2, but the server now has version %3, written at %4. Your changes have not been saved.</source>
-        <translation>你编辑的是 %2 的版本 %1，但服务器上现在是 %4 写入的版本 %3。你的更改尚未保存。</translation>
+        <translation>您编辑的是 %2 的版本 %1，但服务器上现在是版本 %3（写入于 %4）。您的更改尚未保存。</translation>
     </message>
     <message>
         <source>Original, version %1</source>
@@ -6616,7 +6616,7 @@
     </message>
     <message>
         <source>The history contains the previous values of the znodes that you change. If it is not kept on disk, it is lost when the tab closes.</source>
-        <translation>历史中含有您所更改节点以前的值。如果不保留在磁盘上，关闭标签页后就会丢失。</translation>
+        <translation>撤销历史包含节点被您修改前的值。如果不保存到磁盘，关闭标签页后就会丢失。</translation>
     </message>
     <message>
         <source>The saved connections cannot be read, so these may be production servers.</source>
@@ -6843,16 +6843,16 @@
         <translation>无法读取已保存的密码：%1。请输入密码以连接。</translation>
     </message>
     <message>
-        <source>An older version saved these passwords for “%1” without recording the hosts. Check the hosts before you connect.</source>
-        <translation>这些密码是旧版本为“%1”保存的，没有记录对应的主机。请在连接前核对主机。</translation>
-    </message>
-    <message>
         <source>This system has no keychain, so you must enter the passwords each time you connect.</source>
         <translation>此系统没有钥匙串，因此每次连接时都需要输入密码。</translation>
     </message>
     <message>
         <source>The passwords could not be saved: %1. You must enter them each time you connect.</source>
         <translation>无法保存密码：%1。每次连接时都需要输入密码。</translation>
+    </message>
+    <message>
+        <source>An older version of Vivarium saved the passwords for “%1” without recording which hosts they are for. Check the hosts before you connect.</source>
+        <translation>“%1”的密码由旧版 Vivarium 保存，没有记录对应的主机。请在连接前核对主机。</translation>
     </message>
 </context>
 <context>
@@ -7021,10 +7021,6 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <translation>与父节点相同：%1</translation>
     </message>
     <message>
-        <source>%1 was not created. The parent&apos;s ACL cannot be copied without the admin permission on the parent. Choose another ACL, or authenticate as a user who has that permission.</source>
-        <translation>%1 未创建。没有父节点的 admin 权限，无法复制其 ACL。请选择其他 ACL，或以拥有该权限的用户身份认证。</translation>
-    </message>
-    <message>
         <source>The znode has not been created. Discard the value that you typed?</source>
         <translation>节点尚未创建。要放弃已输入的值吗？</translation>
     </message>
@@ -7071,6 +7067,10 @@ Missing parents are created as persistent znodes with this ACL.</source>
     <message>
         <source>A name, or a path such as a/b/name</source>
         <translation>名称，或 a/b/name 这样的路径</translation>
+    </message>
+    <message>
+        <source>%1 was not created. Copying the parent&apos;s ACL requires the admin permission on the parent. Choose another ACL, or authenticate as a user who has that permission.</source>
+        <translation>未创建 %1。复制父节点的 ACL 需要父节点的 admin 权限。请选择其他 ACL，或以拥有该权限的用户身份认证。</translation>
     </message>
 </context>
 <context>
@@ -7244,7 +7244,7 @@ What to do: %2</source>
     </message>
     <message>
         <source>Changes, line by line</source>
-        <translation>逐行更改</translation>
+        <translation>逐行差异</translation>
     </message>
     <message>
         <source>Close</source>
@@ -7380,7 +7380,7 @@ This lab runs in another process.</source>
     </message>
     <message>
         <source>An observer serves clients but does not vote. %1</source>
-        <translation>观察者为客户端服务，但不投票。%1</translation>
+        <translation>观察者处理客户端请求，但不参与投票。%1</translation>
     </message>
     <message>
         <source>Add observer</source>
@@ -7455,16 +7455,16 @@ This lab runs in another process.</source>
         <translation>未找到</translation>
     </message>
     <message>
-        <source>%1 of %2 or more</source>
-        <translation>第 %1 个，共 %2 个以上</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>第 %1 个，共 %2 个</translation>
     </message>
     <message>
         <source>Match cas&amp;e</source>
         <translation>区分大小写(&amp;E)</translation>
+    </message>
+    <message>
+        <source>%1 of at least %2</source>
+        <translation>第 %1 个，至少 %2 个</translation>
     </message>
 </context>
 <context>
@@ -7548,7 +7548,7 @@ This lab runs in another process.</source>
     <name>viv::IdentitiesPage</name>
     <message>
         <source>Without TLS or a tunnel, others on the network can read these passwords.</source>
-        <translation>没有 TLS 或隧道时，网络上的其他人可以读到这些密码。</translation>
+        <translation>如果不使用 TLS 或隧道，这些密码可能在网络上被窃听。</translation>
     </message>
     <message>
         <source>&amp;Add an identity</source>
@@ -7559,20 +7559,12 @@ This lab runs in another process.</source>
         <translation>用户</translation>
     </message>
     <message>
-        <source>User of identity %1</source>
-        <translation>身份 %1 的用户</translation>
-    </message>
-    <message>
         <source>password</source>
         <translation>密码</translation>
     </message>
     <message>
-        <source>Password of identity %1</source>
-        <translation>身份 %1 的密码</translation>
-    </message>
-    <message>
         <source>Remove identity %1</source>
-        <translation>移除身份 %1</translation>
+        <translation>移除第 %1 个身份</translation>
     </message>
     <message>
         <source>A digest identity needs both a user and a password.</source>
@@ -7584,11 +7576,19 @@ This lab runs in another process.</source>
     </message>
     <message>
         <source>%1 is listed twice.</source>
-        <translation>%1 列出了两次。</translation>
+        <translation>%1 重复出现。</translation>
     </message>
     <message>
         <source>The connection authenticates as every user listed here. Without an identity, it can access only znodes whose ACL requires no password.</source>
         <translation>连接会以这里列出的所有用户进行认证。如果没有身份，则只能访问 ACL 不要求密码的节点。</translation>
+    </message>
+    <message>
+        <source>User name for identity %1</source>
+        <translation>第 %1 个身份的用户名</translation>
+    </message>
+    <message>
+        <source>Password for identity %1</source>
+        <translation>第 %1 个身份的密码</translation>
     </message>
 </context>
 <context>
@@ -7633,12 +7633,12 @@ This lab runs in another process.</source>
         <translation>保持现状</translation>
     </message>
     <message>
-        <source>Make no changes now. The completed part stays in the undo history.</source>
-        <translation>暂不做任何更改。已完成的部分仍保留在撤销历史中。</translation>
+        <source>Make no changes now. The changes already made stay in the undo history.</source>
+        <translation>暂不处理。已完成的更改仍保留在撤销历史中。</translation>
     </message>
     <message>
-        <source>It cannot be rolled back, because no previous state was saved.</source>
-        <translation>由于未保存之前的状态，无法回滚。</translation>
+        <source>The operation cannot be rolled back, because the previous state was not saved.</source>
+        <translation>由于未保存之前的状态，此操作无法回滚。</translation>
     </message>
 </context>
 <context>
@@ -7846,10 +7846,6 @@ This lab runs in another process.</source>
         <translation>无法检查该操作的进度。请重新连接后再试。原因：%1</translation>
     </message>
     <message>
-        <source>%1 was modified or recreated after this change, so it was not touched. Check the znode and edit it manually.</source>
-        <translation>%1 在此次更改之后已被修改或重新创建，因此未做改动。请检查该节点并手动编辑。</translation>
-    </message>
-    <message>
         <source>%1 has already been deleted.</source>
         <translation>%1 已被删除。</translation>
     </message>
@@ -7877,6 +7873,10 @@ This lab runs in another process.</source>
         <source>The quota of %1 has been changed again in the meantime, so it was not restored.</source>
         <translation>%1 的配额在此期间再次被修改，因此未恢复。</translation>
     </message>
+    <message>
+        <source>%1 was modified or recreated after this change, so the undo skipped it. Check the znode and edit it manually.</source>
+        <translation>%1 在此次更改之后已被修改或重新创建，因此撤销时跳过了它。请检查该节点并手动编辑。</translation>
+    </message>
 </context>
 <context>
     <name>viv::LabDesk</name>
@@ -7892,10 +7892,6 @@ This lab runs in another process.</source>
         <source>Close the lab “%1”? %2</source>
         <translation>关闭实验集群“%1”？%2</translation>
     </message>
-    <message>
-        <source>The default client ports starting at %1 are in use, so the lab uses %2.</source>
-        <translation>从 %1 开始的默认客户端端口已被占用，因此实验集群改用 %2。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln other clients will be disconnected.</source>
         <translation>
@@ -7908,7 +7904,7 @@ This lab runs in another process.</source>
     </message>
     <message>
         <source>Unsaved edits and pending changes that will be lost: %1.</source>
-        <translation>将丢失的未保存编辑和待提交更改：%1 项。</translation>
+        <translation>%1 项未保存的编辑和待提交的更改将会丢失。</translation>
     </message>
     <message>
         <source>This lab is open. Its servers will stop during the copy and then restart.</source>
@@ -7925,6 +7921,10 @@ This lab runs in another process.</source>
     <message>
         <source>Only labs listed in Saved labs can be wiped. To remove this lab&apos;s data, delete its directory manually.</source>
         <translation>只能清除“已保存的实验集群”中列出的实验集群。要删除此实验集群的数据，请手动删除其目录。</translation>
+    </message>
+    <message>
+        <source>The default client ports, starting at %1, are in use, so the lab uses these ports instead: %2.</source>
+        <translation>从 %1 开始的默认客户端端口已被占用，因此实验集群改用以下端口：%2。</translation>
     </message>
 </context>
 <context>
@@ -8345,7 +8345,7 @@ This lab runs in another process.</source>
     </message>
     <message>
         <source>%1 An even number of servers adds no fault tolerance.</source>
-        <translation>%1 服务器数量为偶数不会提高容错能力。</translation>
+        <translation>%1 偶数台服务器并不能提高容错能力。</translation>
     </message>
 </context>
 <context>
@@ -8375,10 +8375,6 @@ This lab runs in another process.</source>
         <translation>如果停止实验集群，其数据会保留，客户端会断开连接。</translation>
     </message>
     <message>
-        <source>If you leave the labs running, each moves to a background process. All servers restart on the same ports, including stopped ones, and cut links are restored. Clients reconnect and keep their sessions. The console reopens the labs at its next start.</source>
-        <translation>如果让实验集群继续运行，每个实验集群会移到一个后台进程中。所有服务器（包括已停止的）都会在原端口上重启，已切断的链路也会恢复。客户端会自动重连并保留会话。控制台下次启动时会重新打开这些实验集群。</translation>
-    </message>
-    <message>
         <source>The labs cannot be left running, because the viv command-line program was not found.</source>
         <translation>未找到命令行程序 viv，因此无法让实验集群继续运行。</translation>
     </message>
@@ -8393,6 +8389,10 @@ This lab runs in another process.</source>
     <message>
         <source>&amp;Stop labs</source>
         <translation>停止实验集群(&amp;S)</translation>
+    </message>
+    <message>
+        <source>If you leave the labs running, each moves to a background process. All servers, including stopped ones, restart on the same ports, and any links that you cut are restored. Clients reconnect and keep their sessions. The console reopens the labs the next time it starts.</source>
+        <translation>如果让实验集群继续运行，每个实验集群会移到一个后台进程中。所有服务器（包括已停止的）都会在原端口上重启，已切断的链路也会恢复。客户端会自动重连并保留会话。控制台下次启动时会重新打开这些实验集群。</translation>
     </message>
 </context>
 <context>
@@ -8479,8 +8479,8 @@ This lab runs in another process.</source>
         <translation>课程内容</translation>
     </message>
     <message>
-        <source>You have left the lesson by changing the ensemble. You can keep experimenting or return to the lesson.</source>
-        <translation>您操作了集群，因此已离开课程。可以继续实验，也可以回到课程。</translation>
+        <source>You changed the ensemble, so it no longer follows the lesson. You can keep experimenting or return to the lesson.</source>
+        <translation>您改动了集群，它已不再按课程进行。您可以继续实验，也可以回到课程。</translation>
     </message>
 </context>
 <context>
@@ -8496,10 +8496,6 @@ This lab runs in another process.</source>
     <message>
         <source>Before you continue</source>
         <translation>先想一想</translation>
-    </message>
-    <message>
-        <source>Enter how many students raised their hands for each answer before you reveal the correct one</source>
-        <translation>公布答案之前，先输入每个选项的举手人数</translation>
     </message>
     <message>
         <source>Choose this answer (%1)</source>
@@ -8524,6 +8520,10 @@ This lab runs in another process.</source>
     <message>
         <source>Hands raised: %1 (%2)</source>
         <translation>举手人数：%1（%2）</translation>
+    </message>
+    <message>
+        <source>Before you reveal the correct answer, enter how many students raised their hands for each option</source>
+        <translation>公布答案之前，先输入每个选项的举手人数</translation>
     </message>
 </context>
 <context>
@@ -8661,15 +8661,11 @@ This lab runs in another process.</source>
     </message>
     <message>
         <source>Unable to connect for %1.</source>
-        <translation>已有 %1无法连接。</translation>
+        <translation>无法连接，已持续 %1。</translation>
     </message>
     <message>
         <source>The session expires after %1 without a connection.</source>
         <translation>断开连接满 %1后，会话将过期。</translation>
-    </message>
-    <message>
-        <source>The session may have expired. This will be known after reconnecting.</source>
-        <translation>会话可能已过期，重新连接后才能确定。</translation>
     </message>
     <message>
         <source>Session %1 has expired. A new session was opened, and the watches were restored.</source>
@@ -8690,6 +8686,10 @@ This lab runs in another process.</source>
         <translation>
             <numerusform>%Ln 个临时节点已被删除：%1。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The session may have expired. The console will check after it reconnects.</source>
+        <translation>会话可能已过期，重新连接后才能确定。</translation>
     </message>
 </context>
 <context>
@@ -9118,7 +9118,7 @@ This lab runs in another process.</source>
     </message>
     <message>
         <source>The shell needs a connection. Connect to ZooKeeper or start a lab first.</source>
-        <translation>Shell 需要连接。请先连接到 ZooKeeper 或启动实验集群。</translation>
+        <translation>使用 Shell 前，请先连接到 ZooKeeper 或启动实验集群。</translation>
     </message>
     <message>
         <source>&amp;Reset the panel layout</source>
@@ -9228,7 +9228,7 @@ This lab runs in another process.</source>
     </message>
     <message>
         <source>changed on the server</source>
-        <translation>服务器上已更改</translation>
+        <translation>已在服务器上被修改</translation>
     </message>
     <message>
         <source>edited</source>
@@ -9304,15 +9304,11 @@ This lab runs in another process.</source>
     </message>
     <message>
         <source>%1 was deleted by another client. Your edits are still in the editor; recreate the znode to save them.</source>
-        <translation>%1 已被其他客户端删除。你的编辑仍在编辑器中；重新创建该节点即可保存。</translation>
+        <translation>%1 已被其他客户端删除。您编辑的内容仍在编辑器中；重新创建该节点即可保存。</translation>
     </message>
     <message>
         <source>%1 is protected: its ACL allows only certain users to read it.</source>
         <translation>%1 受保护：它的 ACL 只允许特定用户读取。</translation>
-    </message>
-    <message>
-        <source>%1 is protected: its ACL does not allow %2 to read it, or the password is wrong.</source>
-        <translation>%1 受保护：它的 ACL 不允许 %2 读取，或者密码有误。</translation>
     </message>
     <message>
         <source>the file is too large for a znode value</source>
@@ -9339,6 +9335,10 @@ This lab runs in another process.</source>
     <message>
         <source>Saved %1 to %2</source>
         <translation>已将 %1 保存到 %2</translation>
+    </message>
+    <message>
+        <source>%1 is protected: either its ACL does not grant read access to %2, or the password is wrong.</source>
+        <translation>%1 受保护：其 ACL 未授予 %2 读取权限，或者密码有误。</translation>
     </message>
 </context>
 <context>
@@ -9531,7 +9531,7 @@ Check the hosts and ports, and make sure that a server is running. The console k
     </message>
     <message>
         <source>The file contains protected data, so it is readable only by you. Values with restricted read access: %1. ACLs with password digests: %2.</source>
-        <translation>该文件包含受保护的数据，因此只有你可以读取。读取受限的值：%1 个。含密码摘要的 ACL：%2 个。</translation>
+        <translation>该文件包含受保护的数据，因此只有您可以读取。读取受限的值：%1 个。含密码摘要的 ACL：%2 个。</translation>
     </message>
     <message numerus="yes">
         <source>Import %Ln znodes</source>
@@ -9550,10 +9550,6 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>There are no znodes on the clipboard. Select a znode and press Ctrl+C first.</source>
         <translation>剪贴板中没有节点。请先选择节点并按 Ctrl+C。</translation>
-    </message>
-    <message>
-        <source>The connection that these znodes were copied from is closed. Reconnect and copy them again.</source>
-        <translation>这些节点的来源连接已关闭。请重新连接并再次复制。</translation>
     </message>
     <message>
         <source>The destination must differ from the source.</source>
@@ -9601,11 +9597,11 @@ Check the hosts and ports, and make sure that a server is running. The console k
     </message>
     <message>
         <source>The source %1 could not be listed after the move, so some znodes may remain there. Cause: %2</source>
-        <translation>移动后无法列出源 %1，其中可能仍有节点。原因：%2</translation>
+        <translation>移动后无法列出源路径 %1 的子节点，其中可能仍有残留节点。原因：%2</translation>
     </message>
     <message>
         <source>The source is on another connection and will not be deleted. To delete it, repeat the move.</source>
-        <translation>源位于另一个连接上，不会被删除。要删除它，请再次移动。</translation>
+        <translation>源节点位于另一个连接上，不会被删除。如需删除，请重新执行移动操作。</translation>
     </message>
     <message>
         <source>The destination is on another connection, so the console does not verify that the copy still exists.</source>
@@ -9614,6 +9610,10 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>This operation cannot be resumed, because its data was not saved. Start it again.</source>
         <translation>此操作的数据未保存，无法继续。请重新执行该操作。</translation>
+    </message>
+    <message>
+        <source>These znodes were copied from a connection that is now closed. Reconnect and copy them again.</source>
+        <translation>复制这些节点时所用的连接已关闭。请重新连接并再次复制。</translation>
     </message>
 </context>
 <context>
@@ -9731,7 +9731,7 @@ Check the hosts and ports, and make sure that a server is running. The console k
     </message>
     <message>
         <source>Znodes searched: %1. Protected znodes whose children could not be searched: %2.</source>
-        <translation>已搜索节点：%1 个。受保护而无法搜索其子节点的节点：%2 个。</translation>
+        <translation>已搜索 %1 个节点。有 %2 个节点受保护，无法搜索其子节点。</translation>
     </message>
 </context>
 <context>
@@ -9995,10 +9995,6 @@ Check the hosts and ports, and make sure that a server is running. The console k
         </translation>
     </message>
     <message>
-        <source>This operation is too large to undo: it needs %1 of undo memory, and the limit is %2. Back up any data that you need first.</source>
-        <translation>此操作过大，无法撤销：需要 %1 撤销内存，而上限为 %2。请先备份所需的数据。</translation>
-    </message>
-    <message>
         <source>&amp;Keep a copy for undo (uses %1 of memory)</source>
         <translation>保留副本以便撤销，占用 %1 内存(&amp;K)</translation>
     </message>
@@ -10045,6 +10041,10 @@ Check the hosts and ports, and make sure that a server is running. The console k
         <translation>
             <numerusform>有 %Ln 个节点因后代节点操作失败而被跳过。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>This operation is too large to undo: the undo data would need %1 of memory, and the limit is %2. Before you continue, back up any data that you need.</source>
+        <translation>此操作的数据量过大，无法撤销：撤销数据需要 %1 内存，而上限为 %2。继续之前，请先备份所需的数据。</translation>
     </message>
 </context>
 <context>
@@ -10143,10 +10143,6 @@ Check the hosts and ports, and make sure that a server is running. The console k
         <translation>%1 没有配额。配额限制子树中的节点数及其值的大小。</translation>
     </message>
     <message>
-        <source>Limits take effect only on servers with enforceQuota=true, which is off by default. Those servers log a warning above a soft limit and refuse writes above a hard limit.</source>
-        <translation>限制只在设置了 enforceQuota=true 的服务器上生效（默认关闭）。超过软限制时，这些服务器会在日志中发出警告；超过硬限制时会拒绝写入。</translation>
-    </message>
-    <message>
         <source>Set the quota of this subtree?</source>
         <translation>要设置此子树的配额吗？</translation>
     </message>
@@ -10181,6 +10177,10 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>Used</source>
         <translation>已用</translation>
+    </message>
+    <message>
+        <source>Limits take effect only on servers with enforceQuota=true, which is off by default. Those servers log a warning when a soft limit is exceeded, and refuse writes that would exceed a hard limit.</source>
+        <translation>限制只在设置了 enforceQuota=true 的服务器上生效（默认关闭）。超过软限制时，这些服务器会在日志中记录警告；会导致超过硬限制的写入将被拒绝。</translation>
     </message>
 </context>
 <context>
@@ -10271,7 +10271,7 @@ Check the hosts and ports, and make sure that a server is running. The console k
     </message>
     <message>
         <source>Cannot export to %1: unknown file extension. Use .html, .gif, .png or .svg.</source>
-        <translation>无法导出到 %1：扩展名未知。请使用 .html、.gif、.png 或 .svg。</translation>
+        <translation>无法导出到 %1：无法识别该扩展名。请使用 .html、.gif、.png 或 .svg。</translation>
     </message>
     <message>
         <source>An HTML export can contain at most %1 events, but this recording has %2. Make a shorter recording.</source>
@@ -10283,7 +10283,7 @@ Check the hosts and ports, and make sure that a server is running. The console k
     </message>
     <message>
         <source>GIF export is not supported because Vivarium was built without giflib.</source>
-        <translation>构建 Vivarium 时没有 giflib，因此不支持导出 GIF。</translation>
+        <translation>编译 Vivarium 时未包含 giflib，因此不支持导出 GIF。</translation>
     </message>
     <message>
         <source>Creating the animated GIF…</source>
@@ -10314,7 +10314,7 @@ Check the hosts and ports, and make sure that a server is running. The console k
     </message>
     <message>
         <source>To transfer the rest, repeat the move. Ephemeral znodes cannot be moved.</source>
-        <translation>要转移其余节点，请再次移动。临时节点无法移动。</translation>
+        <translation>要转移其余节点，请重新执行移动操作。临时节点无法移动。</translation>
     </message>
     <message>
         <source>Znodes that differ from the destination</source>
@@ -10373,10 +10373,6 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>At most</source>
         <translation>最多</translation>
-    </message>
-    <message>
-        <source>There is no connection to search. Connect, or start a lab.</source>
-        <translation>没有可搜索的连接。请连接，或启动实验集群。</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
@@ -10463,6 +10459,10 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>protected znodes skipped: %1</source>
         <translation>跳过受保护的节点：%1 个</translation>
+    </message>
+    <message>
+        <source>Searching requires a connection. Connect to ZooKeeper, or start a lab.</source>
+        <translation>搜索前请先连接到 ZooKeeper，或启动实验集群。</translation>
     </message>
 </context>
 <context>
@@ -10743,7 +10743,7 @@ Double-click for details</source>
     <name>viv::Settings</name>
     <message>
         <source>The settings file %1 has been corrected. Restart Vivarium to use it. Until then, your changes are not saved.</source>
-        <translation>设置文件 %1 已改正。请重启 Vivarium 以使用它。在此之前，您的更改不会保存。</translation>
+        <translation>设置文件 %1 已修正，重启 Vivarium 后生效。在此之前，您的更改不会保存。</translation>
     </message>
     <message>
         <source>This setting is ignored.</source>
@@ -10751,11 +10751,7 @@ Double-click for details</source>
     </message>
     <message>
         <source>The settings file will not be overwritten, so your changes are not saved. Correct the file and restart Vivarium, or choose another directory with --settings.</source>
-        <translation>设置文件不会被覆盖，因此您的更改不会保存。请改正该文件后重启 Vivarium，或用 --settings 指定其他目录。</translation>
-    </message>
-    <message>
-        <source>Until the file is corrected, connections open read-only, because it may mark them as production.</source>
-        <translation>在改正该文件之前，连接将以只读方式打开，因为文件中可能将它们标记为生产环境。</translation>
+        <translation>设置文件不会被覆盖，因此您的更改不会保存。请修正该文件后重启 Vivarium，或用 --settings 指定其他目录。</translation>
     </message>
     <message>
         <source>Cannot write the settings file %1, so your changes will not be saved. Make its directory writable, or choose another directory with --settings.</source>
@@ -10764,6 +10760,10 @@ Double-click for details</source>
     <message>
         <source>Could not write the settings file %1, so your last change will be lost when you quit. Free some disk space or make the file writable, then repeat the change.</source>
         <translation>无法写入设置文件 %1，您最后一次更改将在退出后丢失。请释放磁盘空间或将该文件设为可写，然后重新更改。</translation>
+    </message>
+    <message>
+        <source>Until the file is corrected, connections open read-only, because Vivarium cannot determine which ones are production connections.</source>
+        <translation>在修正该文件之前，连接将以只读方式打开，因为 Vivarium 无法确定哪些是生产环境的连接。</translation>
     </message>
 </context>
 <context>
@@ -10960,16 +10960,16 @@ Double-click for details</source>
         <translation>您已切换到其他连接，因此没有删除任何内容。</translation>
     </message>
     <message>
-        <source>-v cannot be combined with -R in the console. -R shows a preview and checks the version of each znode itself.</source>
-        <translation>在控制台中，-v 不能与 -R 同时使用。-R 会先显示预览，并自行检查每个节点的版本。</translation>
-    </message>
-    <message>
         <source>Further events were omitted because too many arrived at once.</source>
         <translation>同时到达的事件过多，其余事件已省略。</translation>
     </message>
     <message>
         <source>Too many children for Tab completion (%1)</source>
         <translation>子节点过多（%1 个），无法用 Tab 补全</translation>
+    </message>
+    <message>
+        <source>In the console, -v cannot be combined with -R, because -R shows a preview and checks each znode&apos;s version automatically.</source>
+        <translation>在控制台中，-v 不能与 -R 同时使用，因为 -R 会先显示预览，并自动检查每个节点的版本。</translation>
     </message>
 </context>
 <context>
@@ -11210,7 +11210,7 @@ Double-click for details</source>
     </message>
     <message>
         <source>Live, delayed by %1</source>
-        <translation>实时，延后 %1</translation>
+        <translation>实时，延迟 %1</translation>
     </message>
     <message>
         <source>Live, speed %1</source>
@@ -11234,14 +11234,6 @@ Double-click for details</source>
     <message>
         <source>epoch %1, counter %2</source>
         <translation>纪元 %1，计数 %2</translation>
-    </message>
-    <message>
-        <source>none: persistent</source>
-        <translation>无：持久节点</translation>
-    </message>
-    <message>
-        <source>none: container</source>
-        <translation>无：容器节点</translation>
     </message>
     <message>
         <source>session %1</source>
@@ -11289,11 +11281,7 @@ Double-click for details</source>
     </message>
     <message>
         <source>%1, %2</source>
-        <translation>%1：%2 {1,?}</translation>
-    </message>
-    <message>
-        <source>none: TTL znode</source>
-        <translation>无：TTL 节点</translation>
+        <translation>%1，%2</translation>
     </message>
     <message>
         <source>the transaction that created the znode</source>
@@ -11338,6 +11326,18 @@ Double-click for details</source>
     <message>
         <source>Formatted</source>
         <translation>格式化的值</translation>
+    </message>
+    <message>
+        <source>none (persistent znode)</source>
+        <translation>无（持久节点）</translation>
+    </message>
+    <message>
+        <source>none (container znode)</source>
+        <translation>无（容器节点）</translation>
+    </message>
+    <message>
+        <source>none (TTL znode)</source>
+        <translation>无（TTL 节点）</translation>
     </message>
 </context>
 <context>
@@ -11489,7 +11489,7 @@ Double-click for details</source>
     </message>
     <message>
         <source>current run</source>
-        <translation>当前过程</translation>
+        <translation>本次运行</translation>
     </message>
     <message>
         <source>The note was deleted.</source>
@@ -11681,10 +11681,6 @@ Double-click for details</source>
 <context>
     <name>viv::Transcript</name>
     <message>
-        <source>The output of commands appears here. Type help to list them; Tab completes commands and paths.</source>
-        <translation>命令的输出会显示在这里。输入 help 可列出命令；Tab 可补全命令和路径。</translation>
-    </message>
-    <message>
         <source>error: %1</source>
         <translation>错误：%1</translation>
     </message>
@@ -11695,6 +11691,10 @@ Double-click for details</source>
     <message>
         <source>Shell output</source>
         <translation>Shell 的输出</translation>
+    </message>
+    <message>
+        <source>Command output appears here. Type help to list the commands. Press Tab to complete a command or path.</source>
+        <translation>命令的输出会显示在这里。输入 help 可列出所有命令，按 Tab 可补全命令或路径。</translation>
     </message>
 </context>
 <context>
@@ -11783,16 +11783,16 @@ Double-click for details</source>
         <translation>有配额</translation>
     </message>
     <message>
-        <source>protected: its ACL denies access to this connection. To authenticate, click the padlock or press Enter</source>
-        <translation>受保护：它的 ACL 拒绝此连接访问。单击挂锁图标或按 Enter 进行认证</translation>
-    </message>
-    <message>
         <source>%1 does not exist: %2 has no child named “%3”. Check the spelling, or create the znode.</source>
         <translation>%1 不存在：%2 没有名为“%3”的子节点。请检查拼写，或创建该节点。</translation>
     </message>
     <message>
         <source>The children of %1 are sorted by name, because the selected sort order supports at most %2 children.</source>
         <translation>%1 的子节点仍按名称排序，因为所选的排序方式最多支持 %2 个子节点。</translation>
+    </message>
+    <message>
+        <source>protected: its ACL does not grant this connection access. To authenticate, click the padlock or press Enter</source>
+        <translation>受保护：其 ACL 不允许此连接访问。单击锁形图标或按 Enter 进行认证</translation>
     </message>
 </context>
 <context>
@@ -11806,7 +11806,7 @@ Double-click for details</source>
     <name>viv::TunnelDialog</name>
     <message>
         <source>SSH to %1</source>
-        <translation>SSH 到 %1</translation>
+        <translation>通过 SSH 连接 %1</translation>
     </message>
     <message>
         <source>&amp;Trust this key</source>
@@ -11905,10 +11905,6 @@ Double-click for details</source>
         </translation>
     </message>
     <message>
-        <source>Created znodes will be deleted. Overwritten znodes will get their previous value and ACL back.</source>
-        <translation>新建的节点将被删除，被覆盖的节点将恢复之前的值和 ACL。</translation>
-    </message>
-    <message>
         <source>Restore the previous ACLs of %1?</source>
         <translation>恢复 %1 之前的 ACL？</translation>
     </message>
@@ -11931,6 +11927,10 @@ Double-click for details</source>
     <message>
         <source>The znodes will be recreated, so their versions, timestamps and sequence counters are reset. Container and TTL znodes become persistent, because servers do not report these types to clients.</source>
         <translation>这些节点将被重新创建，因此版本、时间戳和顺序计数器都会重置。容器节点和 TTL 节点会变成持久节点，因为服务器不向客户端报告这两种类型。</translation>
+    </message>
+    <message>
+        <source>Znodes that the operation created will be deleted. Znodes that it overwrote will get their previous value and ACL back.</source>
+        <translation>该操作新建的节点将被删除，被覆盖的节点将恢复之前的值和 ACL。</translation>
     </message>
 </context>
 <context>
@@ -12023,7 +12023,7 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.</source>
-        <translation>未保存：你的编辑使此 %1 无效。%2 再次保存将强制写入。</translation>
+        <translation>未保存：编辑后的内容不是有效的 %1。%2 再次保存将强制写入。</translation>
     </message>
     <message>
         <source>This value (%1) has a line that is too long to display, so only the beginning is shown. Edit it in the hex view or in a file.</source>
@@ -12067,11 +12067,11 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>Your choice will be remembered for %1</source>
-        <translation>你的选择将应用于 %1 并被记住</translation>
+        <translation>将为 %1 记住您的选择</translation>
     </message>
     <message>
-        <source>The text was not reformatted, because it would have a line of %1, which is too long to display.</source>
-        <translation>未格式化文本，否则会产生长达 %1 的行，无法显示。</translation>
+        <source>The text was not reformatted, because the result would contain a line that is too long to display (%1).</source>
+        <translation>未格式化文本，因为格式化后会有一行过长（%1），无法显示。</translation>
     </message>
 </context>
 <context>
@@ -12236,11 +12236,11 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>Checking the source for changes…</source>
-        <translation>正在检查源是否有变化…</translation>
+        <translation>正在检查源节点是否有变化…</translation>
     </message>
     <message>
         <source>Nothing was written, because the source could not be read again. %1</source>
-        <translation>无法重新读取源，因此未写入任何内容。%1</translation>
+        <translation>无法重新读取源节点，因此未写入任何内容。%1</translation>
     </message>
     <message numerus="yes">
         <source>C&amp;opy %Ln znodes</source>
@@ -12262,7 +12262,7 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>The source has changed, so nothing was written and this preview was updated. Changed znodes: %1.</source>
-        <translation>源已发生变化，因此未写入任何内容，预览已更新。发生变化的节点：%1。</translation>
+        <translation>源节点已发生变化，因此未写入任何内容，预览已更新。发生变化的节点：%1。</translation>
     </message>
     <message numerus="yes">
         <source>The ACLs are copied from the source, and %Ln znodes have a restricted ACL.</source>
@@ -12314,7 +12314,7 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>watched by %1</source>
-        <translation>监听：%1</translation>
+        <translation>被 %1 监听</translation>
     </message>
     <message>
         <source>There are no znodes at this point.</source>
@@ -12339,7 +12339,7 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>Lag and state of each server over the last minute</source>
-        <translation>最近一分钟每台服务器的落后量和状态</translation>
+        <translation>最近一分钟各服务器的同步滞后情况和状态</translation>
     </message>
     <message>
         <source>The lines show how many transactions each server is behind the leader. The bands show each server&apos;s state. Elections are shaded.</source>

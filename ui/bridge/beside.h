@@ -12,7 +12,7 @@
 
 namespace viv {
 
-inline constexpr std::size_t kWorkedAtOnce = 256 * 1024; // Bytes. This much takes a few milliseconds.
+inline constexpr std::size_t kWorkedAtOnce = 256 * 1024; // Processing this many bytes takes a few ms.
 
 template <class Work, class Then>
 void workOn(std::size_t bytes, QObject* receiver, Work work, Then then) {

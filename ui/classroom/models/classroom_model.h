@@ -105,7 +105,7 @@ class ClassroomModel : public QObject {
     std::vector<Source> sources_{Source{}};
     int current_ = 0;
     int voters_ = 5, observers_ = 0;
-    std::unique_ptr<LiveEnsemble> owned_; // A simulated or remote ensemble. A lab owns its own.
+    std::unique_ptr<LiveEnsemble> owned_; // A simulated or remote ensemble; null for a lab.
     std::unique_ptr<StagedEnsemble> staged_;
     std::unique_ptr<StagedEnsemble> hiddenRecording_;
     std::unique_ptr<LessonPlay> lesson_; // Refers to staged_.
