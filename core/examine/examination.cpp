@@ -37,7 +37,7 @@ class Walk {
                    rest(Core::tr("the SSH tunnel could not be opened"));
         route_ = tunnels_(loop_, *options_.tunnel, options_.connect.servers);
         route_->find(options_.connect.servers.front(), [this](Result<client::Address> at) {
-            loop_.post([this, at = std::move(at)] {
+            later([this, at = std::move(at)] {
                 if (!at)
                     return tell(failedTunnel(at.error().sentence())),
                            rest(Core::tr("the SSH tunnel could not be opened"));
@@ -59,6 +59,13 @@ class Walk {
         return made;
     }
 
+    // Runs `work` in a later turn of the loop, unless the examination has been cancelled by then.
+    void later(std::function<void()> work) {
+        loop_.post([alive = std::weak_ptr(alive_), work = std::move(work)] {
+            if (!alive.expired()) work();
+        });
+    }
+
     void begin() { since_ = net::now(); }
     void tell(Finding finding) {
         if (finding.took == Duration(0) && finding.outcome != Outcome::Skipped)
@@ -75,7 +82,7 @@ class Walk {
         if (options_.tunnel) {
             tell(skipped(Step::Name, Core::tr("the SSH host resolves the name")));
             return route_->find(server(), [this](Result<client::Address> at) {
-                loop_.post([this, at = std::move(at)] {
+                later([this, at = std::move(at)] {
                     if (at) return connect(at->host, at->port);
                     tell(failedTunnel(at.error().sentence()));
                     rest(Core::tr("the SSH tunnel could not be opened"));
@@ -89,7 +96,7 @@ class Walk {
         lookup_ = std::make_unique<net::Lookup>(loop_, server().host, patience_,
                                                 [this](Result<std::vector<std::string>> addresses) {
                                                     tell(ofLookup(addresses, server().host));
-                                                    loop_.post([this, known = addresses.has_value()] {
+                                                    later([this, known = addresses.has_value()] {
                                                         if (known)
                                                             return connect(server().host, server().port);
                                                         skipServer(
@@ -165,7 +172,7 @@ class Walk {
         made.took = seen.answered;
         tell(made);
         ++at_;
-        loop_.post([this] { nextServer(); });
+        later([this] { nextServer(); });
     }
 
     // --- once, for the whole connection ---
@@ -189,7 +196,7 @@ class Walk {
                 status_ = status;
                 // Not from inside the session's own call.
                 if (status.state != client::SessionState::Connecting && !over_)
-                    loop_.post([this] { sessionOver(); });
+                    later([this] { sessionOver(); });
             },
             [route = route_](net::Loop&, const TunnelOptions&, const auto&) { return route; });
     }
@@ -220,7 +227,7 @@ class Walk {
                                              Result<void> taken) {
                     if (taken) accepted_.push_back(name);
                     if (!taken || accepted_.size() == options_.identities.size())
-                        loop_.post([this] { authenticated(); });
+                        later([this] { authenticated(); });
                 });
         });
     }
@@ -238,7 +245,7 @@ class Walk {
     void read() {
         begin();
         const auto told = [this](Result<client::Data> data) {
-            loop_.post([this, data = std::move(data)] {
+            later([this, data = std::move(data)] {
                 if (std::exchange(read_, true)) return;
                 clock_.cancel();
                 tell(ofRead(data, options_));
@@ -253,9 +260,11 @@ class Walk {
     }
 
     void end() {
-        transport_->close(patience_, [this] { loop_.post([this] { done_(); }); });
+        transport_->close(patience_, [this] { later([this] { done_(); }); });
     }
 
+    // First, so that it is still valid if the destructor of another member calls later().
+    const std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
     net::Loop& loop_;
     const client::Options options_;
     const net::Tunnels tunnels_;

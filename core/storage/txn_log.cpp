@@ -318,8 +318,8 @@ Result<bool> readOn(Disk& disk, const std::string& directory, LogPlace& place, s
         const bool isIt = zxid == place.after;
         // In an epoch the next number vouches for the one before it.
         if (!isIt && zxid != place.after.next() && !(place.isKnown && follows(place.after, zxid)))
-            return Error{Errc::Missing,
-                         Core::tr("no transaction log continues from zxid %1", hex(place.after))};
+            return Error{Errc::Missing, Core::tr("the transactions after zxid %1 are missing from the logs",
+                                                 hex(place.after))};
         place.isKnown = true;
         place.after = zxid;
         if (!isIt) take(zxid, txn);

@@ -4016,10 +4016,6 @@
         <translation>该记录无效，但其后的偏移 %1 处有有效的记录</translation>
     </message>
     <message>
-        <source>no transaction log continues from zxid %1</source>
-        <translation>没有从 zxid %1 接续的事务日志</translation>
-    </message>
-    <message>
         <source>cannot create the transaction log %1: the file already exists</source>
         <translation>无法创建事务日志 %1：文件已存在</translation>
     </message>
@@ -4463,6 +4459,10 @@
         <source>the number of sessions or ACLs is negative</source>
         <translation>会话或 ACL 的数量为负数</translation>
     </message>
+    <message>
+        <source>the transactions after zxid %1 are missing from the logs</source>
+        <translation>日志中缺少 zxid %1 之后的事务</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>
@@ -4895,10 +4895,6 @@
         <translation>这一列是各服务器当前推举的候选者，箭头后是上一个候选者。服务器起初投给自己，随后改投已知的最佳候选者。</translation>
     </message>
     <message>
-        <source>This is the last zxid in the candidate&apos;s log, shown as the epoch and a counter. If the epochs are equal, the candidate with the larger zxid wins because its data is more recent.</source>
-        <translation>这是候选者日志中的最后一个 zxid，显示为纪元和计数器。纪元相同时，zxid 大者胜出，因为它的数据更新。</translation>
-    </message>
-    <message>
         <source>This is the candidate&apos;s epoch, which increases with each new leader. The candidate with the larger epoch wins, regardless of its zxid.</source>
         <translation>这是候选者的纪元，每换一任 Leader 就会增大。纪元大者胜出，与 zxid 无关。</translation>
     </message>
@@ -4949,6 +4945,10 @@
     <message>
         <source>This is the playback position. Click anywhere on the timeline to jump to that point.</source>
         <translation>这是当前的播放位置。单击时间线的任意位置即可跳转。</translation>
+    </message>
+    <message>
+        <source>This is the last zxid in the candidate&apos;s log. If two candidates have the same current epoch, the one with the larger zxid wins because its data is more recent.</source>
+        <translation>这是候选者日志中的最后一个 zxid。两个候选者的纪元相同时，zxid 大者胜出，因为它的数据更新。</translation>
     </message>
 </context>
 <context>
@@ -6424,10 +6424,6 @@
         <translation>合并并保存(&amp;S)</translation>
     </message>
     <message>
-        <source>Merged; choose a value for each key that both sides changed</source>
-        <translation>已合并；请为双方都修改过的每个键选择一个值</translation>
-    </message>
-    <message>
         <source>%1 was changed by another client</source>
         <translation>%1 已被其他客户端修改</translation>
     </message>
@@ -6464,10 +6460,6 @@
         <translation>已合并，没有冲突</translation>
     </message>
     <message>
-        <source>Merged; choose a version for the lines that both sides changed</source>
-        <translation>已合并；请为双方都修改过的行选择一个版本</translation>
-    </message>
-    <message>
         <source>Merged text</source>
         <translation>合并后的文本</translation>
     </message>
@@ -6482,6 +6474,14 @@
     <message>
         <source>Unresolved conflicts: %1</source>
         <translation>未解决的冲突：%1</translation>
+    </message>
+    <message>
+        <source>The merge has conflicts: choose a value for each key that both sides changed</source>
+        <translation>合并有冲突：请为双方都修改过的每个键选择一个值</translation>
+    </message>
+    <message>
+        <source>The merge has conflicts: choose a version for the lines that both sides changed</source>
+        <translation>合并有冲突：请为双方都修改过的行选择一个版本</translation>
     </message>
 </context>
 <context>

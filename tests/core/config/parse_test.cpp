@@ -417,7 +417,7 @@ TEST(Parse, ExtendedTypesLeaveNoRoomForServer255) {
     EXPECT_TRUE(parsed(many + "server.255=c:2888:3888\n", "255"));
     EXPECT_TRUE(parsed(many + "server.254=c:2888:3888\n" + extended, "254"));
     refused(many + "server.255=c:2888:3888\n" + extended, Errc::Contradiction,
-            {"zoo.cfg:8", "at most 254", "server 255"}, "255");
+            {"zoo.cfg:8", "at most 254", "id is 255"}, "255");
 }
 
 } // namespace

@@ -296,6 +296,26 @@ TEST_F(ExaminationTest, GivenUpItTellsNothingMore) {
     EXPECT_FALSE(over);
 }
 
+// Each finding is followed by a posted step, which must not run once the examination has been destroyed.
+TEST_F(ExaminationTest, CanBeCancelledAtEveryFinding) {
+    for (int last = 1; last <= 4; ++last) {
+        std::promise<void> assigned, cancelled;
+        std::unique_ptr<ensemble::Examiner::Examination> examination;
+        int findings = 0;
+        const auto found = [&](const Finding&) {
+            if (++findings != last) return;
+            assigned.get_future().wait();
+            examination.reset();
+            cancelled.set_value();
+        };
+        examination = hasty->examine(optionsFor({1}), found, [] { ADD_FAILURE() << "it was cancelled"; });
+        assigned.set_value();
+        cancelled.get_future().wait();
+        examine(optionsFor({1}), *hasty);
+        EXPECT_EQ(findings, last);
+    }
+}
+
 TEST_F(ExaminationTest, ACertificateIsReadWithAllThatAPersonLooksFor) {
     const Certificate one = authority.issue(
         {{{"O", "Acme"}, {"CN", "zk1"}}, "DNS:zk1.example,DNS:zk2.example,IP:10.0.0.7,IP:::1"});

@@ -133,6 +133,7 @@ void panels(Tour& tour) {
     tour.child<QLineEdit>("text", search)->setText(tour.text("lock"));
     tour.press("go", search);
     ASSERT_TRUE(tour.wait([&] { return tour.child<QTreeView>("results", search)->model()->rowCount() > 0; }));
+    ASSERT_TRUE(tour.go("/app/config/db")); // The README shows the search panel with this value.
     // All that there are, whoever has added them.
     const QList<Dock*> all = tour.window().findChildren<Dock*>();
     for (Dock* dock : all) {
@@ -144,6 +145,7 @@ void panels(Tour& tour) {
     tour.look("panel-detached", *all.front());
     all.front()->setFloating(false);
     all.front()->raise();
+    ASSERT_TRUE(tour.go("/"));
 }
 
 void recordings(Tour& tour, Theatre& theatre) {

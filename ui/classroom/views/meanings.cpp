@@ -132,9 +132,8 @@ QString Meanings::of(OfVotes thing) {
             "This column shows each server's current candidate and, after the arrow, its previous one. A "
             "server first votes for itself and then switches to the best candidate that it learns of.");
     case OfVotes::Zxid:
-        return tr(
-            "This is the last zxid in the candidate's log, shown as the epoch and a counter. If the epochs "
-            "are equal, the candidate with the larger zxid wins because its data is more recent.");
+        return tr("This is the last zxid in the candidate's log. If two candidates have the same current "
+                  "epoch, the one with the larger zxid wins because its data is more recent.");
     case OfVotes::Epoch:
         return tr("This is the candidate's epoch, which increases with each new leader. The candidate with "
                   "the larger epoch wins, regardless of its zxid.");

@@ -237,10 +237,11 @@ QWidget* ConflictDialog::makeMerge() {
     auto* place = new QWidget(this);
     auto* label = new QLabel(place);
     makeCaption(*label);
-    label->setText(merge_->conflicts() == 0 ? tr("Merged without conflicts")
-                   : merge_->isByKey()
-                       ? tr("Merged; choose a value for each key that both sides changed")
-                       : tr("Merged; choose a version for the lines that both sides changed"));
+    label->setText(
+        merge_->conflicts() == 0 ? tr("Merged without conflicts")
+        : merge_->isByKey()
+            ? tr("The merge has conflicts: choose a value for each key that both sides changed")
+            : tr("The merge has conflicts: choose a version for the lines that both sides changed"));
     result_ = new CodeEditor(tr("Merged text"), place);
     result_->setReadOnly(true);
     if (merge_->isByKey()) result_->setSyntax(Syntax::Json);

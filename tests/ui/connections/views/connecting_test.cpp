@@ -238,7 +238,7 @@ TEST_F(Connecting, PasswordsKeptForANameAloneAreLookedAtOnce) {
     EXPECT_EQ(console->session(), nullptr) << "nothing is sent unasked";
     EXPECT_TRUE(child<QLabel>(dialog(), "note")
                     ->text()
-                    .contains(QStringLiteral("saved these passwords for “payments”")));
+                    .contains(QStringLiteral("saved the passwords for “payments”")));
     child<QPushButton>(dialog(), "connect")->click();
     ASSERT_TRUE(wait([this] { return console->session() != nullptr && console->session()->connected(); }));
     EXPECT_EQ(console->session()->options().identities[0].auth, "jo:" + kSecret.toStdString());
