@@ -301,9 +301,9 @@ TEST_F(ExaminationTest, CanBeCancelledAtEveryFinding) {
     for (int last = 1; last <= 4; ++last) {
         std::promise<void> assigned, cancelled;
         std::unique_ptr<ensemble::Examiner::Examination> examination;
-        int findings = 0;
+        int received = 0;
         const auto found = [&](const Finding&) {
-            if (++findings != last) return;
+            if (++received != last) return;
             assigned.get_future().wait();
             examination.reset();
             cancelled.set_value();
@@ -312,7 +312,7 @@ TEST_F(ExaminationTest, CanBeCancelledAtEveryFinding) {
         assigned.set_value();
         cancelled.get_future().wait();
         examine(optionsFor({1}), *hasty);
-        EXPECT_EQ(findings, last);
+        EXPECT_EQ(received, last);
     }
 }
 
