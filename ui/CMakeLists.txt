@@ -59,7 +59,7 @@ zk_precompiled(zk_widgets_pch EXTERNAL zk::bridge Qt6::Widgets
 zk_quick_build(zk_widgets_pch)
 target_precompile_headers(zk_views REUSE_FROM zk_widgets_pch)
 target_include_directories(zk_views PRIVATE ${QSCINTILLA_INCLUDE})
-target_link_libraries(zk_views PRIVATE ${QSCINTILLA_LIBRARY})
+target_link_libraries(zk_views PRIVATE ${QSCINTILLA_LIBRARY} Qt6::Widgets) # A static Qt must follow QScintilla.
 if(GIF_FOUND)
   target_link_libraries(zk_views PRIVATE GIF::GIF)
   target_compile_definitions(zk_views PRIVATE VIV_GIF)

@@ -137,9 +137,9 @@ bool NodePage::keep(zk::client::Op op) {
 
 // Shows the three versions after a conflict. Nothing is written until the user chooses.
 void NodePage::compare(const ZnodeEdit::Conflict& conflict) {
-    const auto& [theirs, isText, baseText, mineText, theirText] = conflict;
+    const auto& [current, isText, baseText, mineText, theirText] = conflict;
     auto* dialog = new ConflictDialog(fromUtf8(path()), {baseText, mineText, theirText, isText},
-                                      edit_->base().stat, theirs.stat, this);
+                                      edit_->base().stat, current.stat, this);
     dialog->setObjectName(QStringLiteral("conflict"));
     addWriteTarget(*dialog, *session_, path());
     connect(dialog, &ConflictDialog::chosen, edit_.data(),
