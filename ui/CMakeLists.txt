@@ -59,7 +59,13 @@ zk_precompiled(zk_widgets_pch EXTERNAL zk::bridge Qt6::Widgets
 zk_quick_build(zk_widgets_pch)
 target_precompile_headers(zk_views REUSE_FROM zk_widgets_pch)
 target_include_directories(zk_views PRIVATE ${QSCINTILLA_INCLUDE})
-target_link_libraries(zk_views PRIVATE ${QSCINTILLA_LIBRARY} Qt6::Widgets) # A static Qt must follow QScintilla.
+if(WIN32) # There the libraries are static, so the linker must see QScintilla before Qt.
+  add_library(QScintilla STATIC IMPORTED GLOBAL)
+  set_target_properties(QScintilla PROPERTIES IMPORTED_LOCATION ${QSCINTILLA_LIBRARY} INTERFACE_LINK_LIBRARIES Qt6::Widgets)
+  target_link_libraries(zk_views PRIVATE QScintilla)
+else()
+  target_link_libraries(zk_views PRIVATE ${QSCINTILLA_LIBRARY})
+endif()
 if(GIF_FOUND)
   target_link_libraries(zk_views PRIVATE GIF::GIF)
   target_compile_definitions(zk_views PRIVATE VIV_GIF)
