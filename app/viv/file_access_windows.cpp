@@ -17,7 +17,7 @@ namespace {
 constexpr DWORD kToRead = FILE_GENERIC_READ | FILE_GENERIC_EXECUTE;
 constexpr DWORD kToWrite = kToRead | FILE_GENERIC_WRITE | DELETE;
 
-// Adds LocalService to those who may use a file, or a folder with all that is in it.
+// Grants `rights` to the LocalService account on a file, or on a folder and its contents.
 Result<void> allow(const std::string& path, DWORD rights) {
     SID account{SID_REVISION, 1, {SECURITY_NT_AUTHORITY}, {SECURITY_LOCAL_SERVICE_RID}};
     EXPLICIT_ACCESS_W entry{rights, GRANT_ACCESS, SUB_CONTAINERS_AND_OBJECTS_INHERIT, {}};
@@ -27,7 +27,7 @@ Result<void> allow(const std::string& path, DWORD rights) {
     PACL before = nullptr, after = nullptr;
     DWORD failure = GetNamedSecurityInfoW(name.c_str(), SE_FILE_OBJECT, DACL_SECURITY_INFORMATION, nullptr,
                                           nullptr, &before, nullptr, &descriptor);
-    if (!failure && before != nullptr) // without a list everybody may
+    if (!failure && before != nullptr) // A null ACL already grants access to everyone.
         failure = SetEntriesInAclW(1, &entry, before, &after);
     if (after != nullptr)
         failure = SetNamedSecurityInfoW(name.data(), SE_FILE_OBJECT, DACL_SECURITY_INFORMATION, nullptr,
@@ -43,7 +43,7 @@ Result<void> allow(const std::string& path, DWORD rights) {
 // ACLs.
 Result<void> restrictToService(const std::string& folder) {
     constexpr auto rights =
-        L"O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;0x1301bf;;;LS)"; // The last is "Modify".
+        L"O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;0x1301bf;;;LS)"; // 0x1301bf is the Modify right.
     PSECURITY_DESCRIPTOR descriptor = nullptr;
     PACL acl = nullptr;
     PSID owner = nullptr;

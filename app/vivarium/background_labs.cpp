@@ -18,7 +18,7 @@ void BackgroundLabs::ask(const std::vector<OpenLab*>& running, QWidget* window,
                          std::function<void(bool runOn)> then) {
     if (window->findChild<LeaveDialog*>() != nullptr) return; // The dialog is already open.
     QStringList kept, lost;
-    QStringList places; // Of the labs in `kept`.
+    QStringList places; // OpenLab::place() of each lab in `kept`.
     for (const OpenLab* lab : running) {
         (lab->isKept() ? kept : lost) += lab->name();
         if (lab->isKept()) places += lab->place();
@@ -47,7 +47,7 @@ void BackgroundLabs::host(const std::vector<OpenLab*>& labs,
     };
     for (OpenLab* lab : labs) {
         if (!lab->isHostedHere() || !selected_.contains(lab->place()))
-            one({}); // Another process runs it already, or it stops with the window.
+            one({}); // The lab already runs in another process, or the user chose to stop it.
         else
             lab->close([this, lab, one] {
                 run({QStringLiteral("up"), QStringLiteral("--detach")}, *lab,

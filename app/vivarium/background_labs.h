@@ -1,5 +1,6 @@
-// BackgroundLabs keeps labs running after the window closes. It closes each lab in this process and starts
-// `viv ensemble up --detach` with the same directory and ports. The console attaches to it at its next start.
+// BackgroundLabs keeps labs (local ensembles) running after the window closes. It closes each lab in this
+// process and starts `viv ensemble up --detach` with the same directory and ports. The next time the console
+// starts, it attaches to those labs. A lab is identified by its "place": its directory, or else its name.
 #pragma once
 
 #include <QObject>
@@ -20,12 +21,12 @@ class BackgroundLabs : public QObject {
     Q_OBJECT
 
   public:
-    // `viv` is the path of that program. If it is empty, no lab can be left running.
+    // `viv` is the path of the viv executable. If it is empty, no lab can be left running.
     BackgroundLabs(QString viv, QSettings& file);
 
     // Asks the user whether to stop the running labs. Calls `then` unless the user cancels.
     void ask(const std::vector<OpenLab*>& running, QWidget* window, std::function<void(bool runOn)> then);
-    // Moves those of `labs` into the background that the user selected in ask(), and ignores the others.
+    // Moves the labs that the user selected in ask() to background processes, and ignores the rest of `labs`.
     // `done` receives an error message, or an empty string. A lab that could not be moved remains closed.
     void host(const std::vector<OpenLab*>& labs, std::function<void(const QString& problem)> done);
 

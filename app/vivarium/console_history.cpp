@@ -1,5 +1,6 @@
-// The console's part of the undo history: decides where each connection's history is stored, reports
-// interrupted operations at the start, and asks before closing discards the only copy of earlier data.
+// The console's part of the undo history. It decides where each connection's history is stored, and reports
+// interrupted operations at startup. It asks for confirmation if closing would discard the only copy of
+// deleted or overwritten data.
 #include "vivarium/console.h"
 
 #include "vivarium/lab_desk.h"
@@ -94,14 +95,14 @@ void Console::openHistoryFolder() {
     });
 }
 
-// Once the connection is open, its own tab offers to finish or roll back.
+// Reports an interrupted operation if its connection is not open. An open connection's tab reports it itself.
 void Console::reportInterruption(const std::string& key, const QString& sentence) {
     const auto isOpen = [this, key] {
         return std::ranges::any_of(sessions_,
                                    [&](const auto& each) { return Journal::of(*each).key() == key; });
     };
     if (closing_ || isOpen()) return;
-    // The window has only one notice of its own, so a problem with the settings is repeated here.
+    // The window shows only one notice at a time, so this notice repeats any problem with the settings.
     window_->notices()
         .offer(oneAfterTheOther(
                    {settings_.problem(), sentence, tr("Connect to finish or roll back the operation.")}),
@@ -110,7 +111,7 @@ void Console::reportInterruption(const std::string& key, const QString& sentence
 }
 
 void Console::connectByKey(const std::string& key) {
-    // A host can be called "lab" too, so the saved connections come first.
+    // The key of a host named "lab" looks like a lab's key, so check the saved connections first.
     for (int row = 0; row < saved_.rowCount(); ++row)
         if (historyKeyOf(saved_.at(row)) == key) return window_->connector().open(saved_.at(row));
     if (key.starts_with(kLabKeyPrefix)) {

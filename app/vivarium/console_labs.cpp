@@ -16,8 +16,8 @@
 
 namespace viv {
 
-// The places of the labs in the order of their tabs, the selected path of each, and the place of the front
-// one.
+// Settings keys for the lab tabs: each lab's OpenLab::place() in tab order, each tab's selected path, and the
+// place of the current tab's lab.
 static const QString kTabPlaces = QStringLiteral("labTabPlaces"), kTabPaths = QStringLiteral("labTabPaths"),
                      kFrontTab = QStringLiteral("labTabInFront");
 
@@ -65,7 +65,8 @@ void Console::restoreLabTab(OpenLab& lab) {
     }
 }
 
-// The advice depends on the state of the folder, and not on the wording of the translated cause.
+// Returns the error message for a lab that could not be opened. It inspects the folder to choose the advice,
+// because `why` is translated and cannot be matched.
 QString Console::labProblem(const zk::ensemble::LabOptions& lab, const QString& why) const {
     const QString chosen = settings_.value(Choice::LabsFolder).toString();
     const QString wanted = !lab.directory.empty() ? fromUtf8(lab.directory)

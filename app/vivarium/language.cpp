@@ -56,7 +56,7 @@ void Language::speak(const QString& chosen) {
     QCoreApplication::removeTranslator(&own_);
     QCoreApplication::removeTranslator(&qt_);
     if (name_ == kEnglish) return;
-    // What Qt says itself: from this program where Qt is a part of it, or as it is installed.
+    // Loads Qt's own translations from the embedded resources, or else from the Qt installation.
     const QString ofQt = QStringLiteral("qtbase_") + name_;
     if (qt_.load(ofQt, QStringLiteral(":/translations")) ||
         qt_.load(ofQt, QLibraryInfo::path(QLibraryInfo::TranslationsPath)))

@@ -1,5 +1,5 @@
-// Language: which one the window speaks, with its dates and numbers. English stands in the sources; what
-// others say is in resources/translations, which the build puts into the program. GUI thread only.
+// Language sets the console's language and its date and number formats. The English texts are in the sources.
+// Translations are in resources/translations, which the build embeds in the program. GUI thread only.
 #pragma once
 
 #include <QLocale>
@@ -15,16 +15,17 @@ class Language {
     Language(const Language&) = delete;
     Language& operator=(const Language&) = delete;
 
-    // "system", or the name of one: "en", "zh_CN". What is said from now on is said in it; what stands on the
-    // screen already stays as it is.
+    // Switches to `chosen`, which is "system" or a language name: "en", "zh_CN". Texts that are already on
+    // the screen do not change.
     void speak(const QString& chosen);
-    // The one that is spoken.
+    // Returns the name of the current language.
     const QString& name() const { return name_; }
-    // The first of those that somebody reads ("zh-Hans-CN", as the system lists them) which is spoken here.
+    // Returns the first supported language in a list of system language tags, such as "zh-Hans-CN". Returns
+    // English if none is supported.
     static QString firstOf(const QStringList& read);
 
   private:
-    const QLocale found_; // how dates and numbers are written before anybody chooses
+    const QLocale found_; // The default locale at construction. The destructor restores it.
     QString name_;
     QTranslator own_, qt_;
 };

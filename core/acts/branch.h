@@ -11,9 +11,9 @@ namespace zk::acts {
 
 struct Branch {
     std::vector<std::string> roots;
-    Images znodes;               // parents before children
+    Images znodes;               // Each parent precedes its children.
     std::size_t ephemerals = 0;  // The number of ephemeral znodes that were skipped.
-    std::vector<Failure> unread; // The first znodes that could not be read.
+    std::vector<Failure> unread; // The znodes that could not be read. The list may be truncated.
     std::size_t leftOut = 0;     // The number of skipped znodes, excluding ephemeral ones.
 };
 
@@ -32,7 +32,7 @@ Images placedAt(const Branch& branch, const std::vector<std::string>& targets);
 std::vector<std::string> targetsBelow(const std::string& parent, const std::vector<std::string>& roots,
                                       bool sameTree,
                                       const std::function<bool(const std::string& path)>& exists);
-// Returns the deepest path that all paths are at or below. For a single path, that is the path itself.
+// Returns the deepest common ancestor of the paths. A path counts as its own ancestor.
 std::string commonPlace(const std::vector<std::string>& paths);
 std::vector<std::string> movedFrom(const std::string& place, const std::vector<std::string>& paths,
                                    const std::string& to);

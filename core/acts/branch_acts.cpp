@@ -69,7 +69,7 @@ struct Replacing : std::enable_shared_from_this<Replacing> {
     }
 };
 
-// Returns true if the znode is as it was left, apart from what an attempt to write `wanted` may have done.
+// Returns true if the znode has not changed since it had the stat `left`, except by a write of `wanted`.
 bool isPartlyReplaced(const Image& now, const Stat& left, const Image& wanted) {
     const Stat& stat = now.stat;
     return stat.czxid == left.czxid &&
@@ -130,7 +130,7 @@ Subtree::Known asPlanned(std::shared_ptr<const Images> images, std::size_t ances
     const Image* const first = images->data();
     return {std::move(images), {}, [first, ancestors](const Image& wanted, const Image& there) {
                 if (static_cast<std::size_t>(&wanted - first) < ancestors) return Obstacle::Same;
-                // The source may be on the same servers. Different znodes never match in all these fields.
+                // Detects a copy onto itself. Different znodes never match in all these fields.
                 const Stat &read = wanted.stat, &now = there.stat;
                 if (read.czxid.value != 0 && read.czxid == now.czxid && read.ctime == now.ctime &&
                     read.mzxid == now.mzxid && read.mtime == now.mtime)

@@ -12,9 +12,9 @@ using jute::ErrorCode;
 
 namespace {
 
-// The number of list requests in flight in the first pass. Each response may have any number of names.
+// The maximum number of getChildren requests in flight in the first pass. Each response can be very large.
 constexpr std::size_t kListsAtOnce = 50;
-// A soft limit on the names that are queued for deletion or expected from lists in flight.
+// A soft limit on the names that are queued for deletion or expected from getChildren requests in flight.
 constexpr std::size_t kNamesAhead = 100'000;
 
 // A znode whose children must be deleted first.
@@ -35,10 +35,10 @@ struct Deletion : std::enable_shared_from_this<Deletion> {
     Window window;
     const Stopped stopped;
     client::Callback<std::size_t> done;
-    std::vector<Next> next;                        // A stack.
-    std::vector<std::shared_ptr<Parent>> unlisted; // A stack.
+    std::vector<Next> next;                        // A stack of the znodes to delete.
+    std::vector<std::shared_ptr<Parent>> unlisted; // A stack of the znodes whose children must be listed.
     std::size_t listing = 0, deleted = 0;
-    std::size_t expected = kNamesAhead; // The estimated names per list. It starts at the worst case.
+    std::size_t expected = kNamesAhead; // Estimated names per getChildren response; initially the worst case.
     bool givenUp = false;
     std::optional<Error> error;
 
@@ -49,7 +49,7 @@ struct Deletion : std::enable_shared_from_this<Deletion> {
         const bool idle = window.fill([this] {
             if (error || givenUp || (next.empty() && unlisted.empty())) return false;
             const bool lists = mayList();
-            if (!lists && next.empty()) return false; // Wait for the lists in flight.
+            if (!lists && next.empty()) return false; // Wait for the pending getChildren responses.
             if ((givenUp = isStopped(stopped))) return false;
             lists ? list() : remove();
             return true;
@@ -87,7 +87,7 @@ struct Deletion : std::enable_shared_from_this<Deletion> {
         if (parent->path == "/") std::erase(names, tree::nameOf("/zookeeper"));
         std::ranges::sort(names);
         expected = std::max(expected / 2, names.size());
-        parent->left = names.size() + 1; // The list itself counts as one.
+        parent->left = names.size() + 1; // The call to gone() below subtracts the extra 1.
         for (const std::string& name : names)
             next.push_back({parent, tree::join(parent->path, name)});
         gone(parent);

@@ -1,7 +1,7 @@
 // Deletes a subtree without holding all of its paths in memory.
 //
-// The first pass lists every znode; if a list is denied, nothing is deleted. The second pass tries to delete
-// each znode. If the server reports that it has children, they are listed and deleted first.
+// The first pass lists the children of every znode; if an ACL denies that, nothing is deleted. The second
+// pass tries to delete each znode. If the server reports that a znode has children, they are deleted first.
 #pragma once
 
 #include "acts/walk.h"

@@ -31,7 +31,7 @@ Result<void> asOne(const Result<std::vector<client::OpOutcome>>& outcomes) {
     return {};
 }
 
-// Reports a quota that was deleted after it was read as changed.
+// Converts NoNode to BadVersion, so that a quota deleted since it was read is reported as changed.
 Result<void> asChange(const Result<void>& result) {
     if (!result && is(result.error(), ErrorCode::NoNode))
         return Error{client::toErrorCode(ErrorCode::BadVersion), {}};

@@ -39,7 +39,8 @@ void readQuota(client::Client& client, const std::string& path, client::Callback
 // result is its path. Otherwise the result is empty.
 void writeQuota(client::Client& client, const std::string& path, const QuotaLimits& limits,
                 const Quota& known, client::Callback<std::string> done);
-// Like writeQuota(), but checks only the quota itself. It is used to lift a limit.
+// Changes an existing quota. Unlike writeQuota(), it does not check that `path` exists or that no ancestor or
+// descendant has a quota. It is used to lift a limit.
 void changeQuota(client::Client& client, const std::string& path, const QuotaLimits& limits,
                  const Quota& known, client::Callback<void> done);
 // Removes the quota, and the znodes under /zookeeper/quota that become empty.

@@ -1,5 +1,5 @@
-// How the source of a copy or move differs from what was read earlier: before the plan runs, and after a move
-// that could not delete everything.
+// Detects changes to the source of a copy or move since the source was read. Callers check before they write
+// the target, and after a move that could not delete all of its source.
 #pragma once
 
 #include "acts/image.h"

@@ -99,7 +99,7 @@ void Subtree::lookAt(Client& client, std::size_t at) {
         self->window_.answered();
         Found& one = self->found_[at];
         const Image& image = (*self->known_.images)[at];
-        // An image without a value describes the znode that exists now, so that one's size counts.
+        // If the image has no value, report the size of the existing znode instead.
         if (stat && *stat && !image.bytes) one.bytes = (*stat)->dataLength;
         if (stat)
             one.obstacle = self->known_.judge(image, *stat);
@@ -205,7 +205,7 @@ void Subtree::attempt(Client& client, std::size_t turn) {
 
 bool Subtree::queueRetry(std::size_t turn, const Error& error) {
     const bool lost = is(error, ErrorCode::ConnectionLoss);
-    // Requests are held here until the client reconnects, because the client could not cancel them.
+    // Send nothing until the client reconnects, because requests queued in the client cannot be cancelled.
     if (lost) report_.waiting = true;
     // A request that was sent on the new connection has overtaken the one that it depends on.
     const bool overtook = !retries_.empty() && retries_.begin()->first < turn &&

@@ -1,7 +1,8 @@
-// A Subtree runs a bulk operation, either on some roots and their descendants or on a list of images. It
-// counts the znodes first, and then processes them with many requests in flight. It can be cancelled. A
-// failure is reported, and does not stop the other znodes. After a lost connection, the requests that were in
-// flight are repeated, in order, once the session has reconnected.
+// A Subtree runs a bulk operation, either on some roots and their descendants or on a list of images (saved
+// znode states, see image.h). It has two phases: count() finds and inspects the znodes, and perform() then
+// processes them with many requests in flight. It can be cancelled. A failure on one znode is reported, and
+// does not stop the others. After a lost connection, the requests that were in flight are repeated, in order,
+// once the session has reconnected.
 //
 // Use it on the client's thread only.
 #pragma once
@@ -37,7 +38,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         return obstacle >= Obstacle::OtherValue && obstacle <= Obstacle::OtherValueAndAcl;
     }
 
-    // The state of a znode when it was counted.
+    // The state of a znode when count() inspected it.
     struct Found {
         std::string path;
         std::int32_t version = -1; // -1 if it is unknown.
@@ -51,14 +52,14 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         // earlier attempt may have succeeded.
         std::uint8_t losses = 0;
     };
-    // The result of the count: totals, and the details of the first znodes.
+    // The result of count(): totals, and the details of the first znodes.
     struct Survey {
         std::size_t znodes = 0, ephemerals = 0, protectedOnes = 0, obstacles = 0;
         std::size_t ofOtherSessions = 0; // The ephemeral znodes that belong to other sessions.
         std::size_t differing = 0;       // The obstacles for which differs() is true.
         std::int64_t bytes = 0;          // The total size of the values.
         std::int64_t pathBytes = 0;
-        std::vector<Found> first; // at most kFirst, parents before children
+        std::vector<Found> first; // The first kFirst znodes at most. Each parent precedes its children.
         std::vector<Found> firstDiffering;
         std::vector<Found> firstUnobstructed; // The first ones without an obstacle.
     };
@@ -70,8 +71,8 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::size_t failed = 0;         // Znodes whose own request failed.
         std::size_t kept = 0;           // Znodes that were skipped because a descendant failed.
         bool waiting = false;           // True while the client is reconnecting.
-        std::vector<Failure> failures;  // The first failures.
-        std::optional<Failure> problem; // In the stage Failed, why the count failed.
+        std::vector<Failure> failures;  // The first kFailuresKept failures at most.
+        std::optional<Failure> problem; // Why count() failed. Set in Stage::Failed.
     };
     // The operation to run on each znode. `at` is the znode's index, in the order in which the subtree was
     // listed.
@@ -84,8 +85,8 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     struct Known {
         std::shared_ptr<const Images> images;
         std::function<Obstacle(const Image& was, const std::optional<jute::Stat>& now)> judge;
-        // Set this if comparing stats is not enough. Existing znodes are then read in full, and the count
-        // records their versions.
+        // Set this if comparing stats is not enough. count() then reads existing znodes in full, and records
+        // their versions.
         std::function<Obstacle(const Image& wanted, const Image& there)> compare = {};
     };
     // Called for each znode that has been listed.
@@ -94,7 +95,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     static constexpr std::size_t kFirst = 200, kFailuresKept = 1000, kFoundAtMost = 4'000'000;
     static constexpr std::size_t kMaxInFlight = 128; // Each request may carry a value.
 
-    static constexpr int kRetries = 5; // For one znode, after lost connections.
+    static constexpr int kRetries = 5; // The maximum retries per znode after lost connections.
 
     // `session` is the id of the client's own session.
     Subtree(std::int64_t session, Stopped stopped) : session_(session), stopped_(std::move(stopped)) {}
@@ -104,7 +105,8 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     void count(client::Client& client, Known known);
     // Runs the operation. The stage must be Counted.
     void perform(client::Client& client, Act act);
-    // Call this after cancelling. Otherwise an operation that waits for a connection would not notice.
+    // Call this once `stopped` returns true. Otherwise an operation that is waiting for a connection would
+    // not notice the cancellation.
     void stop(client::Client& client) { work(client); }
 
     const Report& report() const { return report_; }
@@ -137,7 +139,8 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     bool sessionOver_ = false;
     // The index of the next znode to request, while counting images or performing the operation.
     std::size_t next_ = 0;
-    std::map<std::size_t, Error> retries_; // By turn, with the error of the last attempt.
+    // The znodes to retry, keyed by their position in the processing order, with their last error.
+    std::map<std::size_t, Error> retries_;
     std::size_t inFlight_ = 0;
     bool retrying_ = false;
     Known known_;

@@ -22,7 +22,7 @@ struct ByteOrderMark {
     std::size_t unitBytes;
     bool bigEndian;
 };
-// The mark of UTF-32 starts with that of UTF-16, so it comes first.
+// The UTF-32 byte-order mark starts with the UTF-16 one, so it is tested first.
 constexpr ByteOrderMark kMarks[] = {{"\xFF\xFE\0\0"sv, 4, false},
                                     {"\0\0\xFE\xFF"sv, 4, true},
                                     {"\xFF\xFE"sv, 2, false},
@@ -34,7 +34,7 @@ Error cannotRead(const std::string& file, errc::errc_t cause) {
     return {code, Core::tr("Cannot read %1: %2. Check the path and the file's permissions.", file, code)};
 }
 
-// Calls `read`, which collects a file in memory.
+// Calls `read`, and converts std::bad_alloc to an error that names the file.
 template <class Read>
 Result<std::string> ifMemoryAllows(const std::string& file, const Read& read) {
     try {

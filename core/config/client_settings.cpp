@@ -21,7 +21,7 @@ constexpr std::pair<std::string_view, std::string_view> kAliases[] = {
     {"javax.net.ssl.truststorepassword", "ssl.trustStore.password"},
 };
 constexpr std::string_view kEndpointCheck = "ssl.endpoint.identification.algorithm";
-// Apache's client reads these, and none of them protects anything that is supported here.
+// Keys of Apache's client that are safe to ignore, because they protect no feature that Vivarium supports.
 constexpr std::string_view kHarmless[] = {"clientCnxnSocket",
                                           "request.timeout",
                                           "disableAutoWatchReset",
@@ -82,7 +82,7 @@ class ClientReader {
                                                  !meansOff(before->second.value) && meansOff(property.value))
             settings_.warnings.push_back(
                 Core::tr("%1 turns TLS off, which overrides %2", placeOf(property), placeOf(before->second)));
-        // Java's own trust store is only the fallback.
+        // A javax.* property never overrides the equivalent ZooKeeper property.
         if (!property.key.starts_with("javax.") || !set_.contains(name) ||
             set_[name].key.starts_with("javax."))
             set_[name] = property;

@@ -74,8 +74,8 @@ void addOptions(std::vector<Property>& to, std::string_view options, const std::
         if (concernsZooKeeper(property)) to.push_back(std::move(property));
 }
 
-// Collects the -D options of a shell script without running it. Assignments to the variable `others` are
-// meant for the other side, and are skipped.
+// Collects the -D options of a shell script without running it. Skips assignments to the variable `others`,
+// which holds the client's options when reading for a server, and vice versa.
 void addScript(std::vector<Property>& to, const std::string& file, std::string_view others) {
     auto text = readTextFile(file, kSmallFileLimit);
     if (!text) return;
@@ -94,7 +94,8 @@ void addScript(std::vector<Property>& to, const std::string& file, std::string_v
     }
 }
 
-// `own` is the variable of zkServer.sh or zkCli.sh. Later options override earlier ones, as in a JVM.
+// Collects the -D options from the environment. `own` names the variable that only zkServer.sh or only
+// zkCli.sh reads. Later options override earlier ones, as in a JVM.
 Outside fromVariables(const char* own, const Environment& variable) {
     Outside outside;
     for (const char* name : {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", own, "JVMFLAGS", "_JAVA_OPTIONS"})
@@ -125,7 +126,7 @@ std::vector<Property> definitionsIn(std::string_view options, const std::string&
 
 Outside serverEnvironment(const std::string& configFile, const Environment& variable) {
     Outside outside = fromVariables("SERVER_JVMFLAGS", variable);
-    // These are for clients. They often share JVMFLAGS with the server's settings.
+    // Drop the client properties, which users often put in JVMFLAGS together with the server's.
     std::erase_if(outside.definitions, [](const Property& each) {
         const std::string_view name = withoutPrefix(each.key);
         return each.file != "SERVER_JVMFLAGS" && (name.starts_with("javax.") || name == "client.secure" ||

@@ -1,5 +1,5 @@
-// Helpers that bind a row of keys.cpp to a field of ServerConfig. For example, number(ZK_AT(initLimit), {1,
-// 9, "ticks"}) reads and writes ServerConfig::initLimit.
+// Helpers that bind a row of the key table in keys.cpp to a field of ServerConfig. For example,
+// number(ZK_AT(initLimit), {1, 9, "ticks"}) reads and writes ServerConfig::initLimit.
 #pragma once
 
 #include "config/parser.h"

@@ -18,7 +18,7 @@ const Key* findNearest(std::string_view name) {
     return nearest ? findKey(*nearest) : nullptr;
 }
 
-// From QuorumPeerConfig.parseProperties().
+// The list of keys is taken from Apache's QuorumPeerConfig.parseProperties().
 bool isStrict(std::string_view name) {
     constexpr std::string_view kStrict[] = {"dataDir",
                                             "clientPort",

@@ -15,8 +15,8 @@ enum class Protects { Nothing, Server, Tls, Plaintext, Admin, Metrics, Ensemble 
 
 // Returns what a known key protects. `name` has no "zookeeper." prefix.
 Protects protectedBy(std::string_view name);
-// Returns what would be weaker if a key, known or not, were ignored. Unlike protectedBy(), it returns Nothing
-// for a TLS key whose default is the strictest choice, such as ssl.clientAuth.
+// Returns the part of the server that would be less secure if this key, known or not, were ignored. Unlike
+// protectedBy(), it returns Nothing for a TLS key whose default is already strictest, such as ssl.clientAuth.
 Protects weakenedWithout(std::string_view name);
 // Returns what an unknown key seems to protect, if its name suggests that it turns on encryption or
 // authentication.

@@ -1,4 +1,4 @@
-// The keys of Apache's that have no effect here, each with the reason.
+// The Apache ZooKeeper configuration keys that have no effect in Vivarium, each with the reason.
 #include "config/keys.h"
 
 namespace zk::config {

@@ -2,9 +2,9 @@
 // what its fields mean for each kind. Different versions of Vivarium exchange these records, so neither the
 // record nor an existing table entry may change.
 //
-// A kind that the first version does not know is sent as a kind that is harmless there. Started is sent as a
-// log line. A packet is sent as Acknowledged, which that version does not show, with its real kind in
-// `state`.
+// For compatibility, event kinds that the first version of Vivarium does not know are encoded as kinds that
+// it knows. Started is sent as a log line. A packet event is sent as Acknowledged, which that version does
+// not display, with its real kind in `state`.
 #include "control/control_records.h"
 
 namespace zk::control {

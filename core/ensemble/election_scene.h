@@ -1,6 +1,6 @@
-// ElectionScene is the state of an ensemble at one moment, as the classroom shows it: each server's current
-// and previous vote, the votes it has received, and its timers. It is built by applying the servers' events
-// in order, and it uses the election rules of core/election.
+// ElectionScene is the state of an ensemble at one moment, as the classroom (the console's election view)
+// shows it: each server's current and previous vote, the votes it has received, and its timers. It is built
+// by applying the servers' events in order, and it uses the election rules of core/election.
 //
 // It is a value type. Recording stores checkpoints of it, and reconstructs the scene for any moment.
 #pragma once
@@ -78,8 +78,8 @@ struct Prediction {
     };
     Kind kind = Kind::TooFew;
     Sid leader = 0;         // The server that a quorum votes for, or 0.
-    Edge edge = Edge::None; // Why it beats the runner-up. None if there is no runner-up.
-    std::set<Sid> out;      // Voters that are down or that it cannot reach.
+    Edge edge = Edge::None; // Why `leader` beats the runner-up. None if there is no runner-up.
+    std::set<Sid> out;      // Voters that are down or that `leader` cannot reach.
     bool operator==(const Prediction&) const = default;
 };
 

@@ -58,7 +58,7 @@ bool applies(Verb verb, ServerState state) {
     case Verb::Restart: return true;
     case Verb::Pause: return isAwake(state);
     case Verb::Resume: return state == ServerState::Paused;
-    case Verb::Advance: return false; // only one can be ahead of the others
+    case Verb::Advance: return false; // Only one server can be ahead of the others.
     }
     return false;
 }
@@ -128,11 +128,13 @@ void Group::advance(Sid sid, std::function<void(Sentence)> done) {
     {
         const std::lock_guard lock(mutex_);
         std::ranges::copy_if(members_, std::back_inserter(resting), [sid](const auto& member) {
-            return member->sid() == sid || !isRunning(member->view().state); // it may just have started
+            // Always include server `sid`, even if it has just started.
+            return member->sid() == sid || !isRunning(member->view().state);
         });
     }
     const Member::Done each = oneOf(resting.size(), [this, sid, done = std::move(done)](Sentence problem) {
-        post([this, sid, done, problem = std::move(problem)] { // A member must not die on its own thread.
+        // Leave the member's thread, because a member must not be destroyed on its own thread.
+        post([this, sid, done, problem = std::move(problem)] {
             const auto member = find(sid);
             if (problem || !member) return done(problem);
             if (const Sentence taken = takenZxid(view().servers, sid)) return done(taken);
@@ -208,7 +210,7 @@ void Group::end() {
     }
     for (const auto& member : members)
         member->stop([](const Sentence&) {});
-    members.clear(); // waits
+    members.clear(); // Each destructor waits until its server has stopped.
 }
 
 } // namespace zk::ensemble

@@ -41,11 +41,12 @@ class Member {
 // Joins two error messages with a line break. Either may be empty.
 Sentence joined(const Sentence& problems, const Sentence& problem);
 
-// Returns an error if server `sid` cannot be advanced because its next zxid is, or may yet be, used by
-// another server. Two servers would then hold different transactions under one zxid and never detect it.
+// Verb::Advance appends one transaction to a stopped server's log. Returns an error if another server uses,
+// or may yet use, the zxid that server `sid` would give it. Two servers would then hold different
+// transactions under one zxid and never detect it.
 Sentence takenZxid(const std::vector<ServerView>& servers, Sid sid);
 
-// A subclass creates the members. It must call end() in its destructor, because they may use its fields.
+// A subclass creates the members. Its destructor must call end(), because the members may use its fields.
 class Group : public Ensemble {
   public:
     EnsembleView view() const override;
@@ -74,7 +75,7 @@ class Group : public Ensemble {
     std::shared_ptr<Member> find(Sid sid) const; // Returns null if there is no such member.
     // Sets the cut links in the view without notifying the members. Used after a simulation is rewound.
     void showCuts(Links cuts);
-    // Reads the logs of all stopped servers first, because their views may be out of date.
+    // Performs Verb::Advance. It first reads the logs of all stopped servers, whose views may be out of date.
     virtual void advance(Sid sid, std::function<void(Sentence)> done);
     // Stops all members in parallel, and waits for them.
     void end();

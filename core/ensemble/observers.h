@@ -35,9 +35,9 @@ class Observers {
         bool operator==(const Entry&) const = default;
     };
     struct State {
-        std::mutex mutex; // held while an observer is called, or one of `followers`
+        std::mutex mutex; // Held while an observer or a callback in `followers` is called.
         std::vector<Entry> entries;
-        std::vector<std::shared_ptr<std::function<void()>>> followers; // of wantTransactions
+        std::vector<std::shared_ptr<std::function<void()>>> followers; // See onWantTransactions().
         std::atomic<bool> wantTransactions = false;
     };
     Subscription add(Observer& observer, bool ofTransactions);

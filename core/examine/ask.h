@@ -14,8 +14,8 @@ namespace zk::examine {
 // loaded, the outcome's `fault` holds the error.
 Probe::Outcome ask(const client::Address& server, const TlsOptions* tls, Duration timeout);
 
-// Returns the reason why a server that responded like this opens no session, for example that it is an HTTP
-// server. Returns an empty message if the response does not show a reason.
+// Explains why a client cannot open a session on the server that gave this response, for example because it
+// is an HTTP server. Returns an empty message if the response does not show a reason.
 Sentence whyNoSession(const Probe::Outcome& outcome);
 
 // Returns true if `host` is an IP address or a name that this machine can resolve.

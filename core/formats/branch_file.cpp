@@ -1,5 +1,5 @@
-// Writes both forms, and validates what was read. The parsers are in branch_lines.cpp and
-// branch_json.cpp.
+// Writes the text and JSON forms of an exported subtree, and validates parsed files. The parsers are in
+// branch_lines.cpp and branch_json.cpp.
 #include "formats/branch_file.h"
 
 #include "acts/znode_kind.h"
@@ -32,7 +32,8 @@ bool isLines(const std::string& value) {
     return shell::isPlainText(value) && value.find('\r') == std::string::npos;
 }
 
-// An export of a znode whose name ends with a space looks the same as a typing mistake, so both are accepted.
+// Returns a warning if the path ends with a space or has an invisible character. Such a path is probably a
+// typing mistake, but it is accepted because a real znode can have that name.
 Sentence doubtAbout(const std::string& path) {
     if (path.ends_with(' ')) return Core::tr("the path ends with a space, which becomes part of the name.");
     const auto character = invisibleCharacter(path);

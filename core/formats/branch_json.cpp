@@ -130,7 +130,7 @@ EntriesRead entriesOfJson(std::string_view text) {
         return read;
     }
     const json::value whole = parser.release();
-    const json::object& object = whole.get_object(); // it begins with a brace
+    const json::object& object = whole.get_object(); // The text starts with a brace, so it is an object.
     const json::value* version = object.if_contains(kJsonVersion);
     const json::value* znodes = object.if_contains("znodes");
     if (version == nullptr || !version->is_int64() || znodes == nullptr || !znodes->is_array()) {

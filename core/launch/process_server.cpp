@@ -188,7 +188,7 @@ void ProcessServer::followTransactions() {
         process_->transactions = process_->server->listenToTransactions(*this);
 }
 
-// Waits for the outcome.
+// Sends a request to the child process and waits for the result. Returns an empty message on success.
 Sentence ProcessServer::ask(const Request& request) {
     if (!process_) return Core::tr("Server %1 is not running.", sid());
     const auto promise = std::make_shared<std::promise<Sentence>>();
@@ -224,7 +224,7 @@ void ProcessServer::rest(ServerState state, Sentence problem) {
     }
     if (ended) {
         std::error_code ignored;
-        ended->child.terminate(ignored); // before we stop listening to it
+        ended->child.terminate(ignored); // Kill the child before closing its control connection.
         ended.reset();
     }
     changed_();

@@ -32,7 +32,8 @@ bool repeatsParts(const yaml_document_t& document) {
         if (node->type == YAML_MAPPING_NODE)
             places += 2 * (node->data.mapping.pairs.top - node->data.mapping.pairs.start);
     }
-    return places > 0 && places >= document.nodes.top - document.nodes.start; // Nothing refers to the root.
+    // Without aliases, every node except the root is referenced exactly once.
+    return places > 0 && places >= document.nodes.top - document.nodes.start;
 }
 
 // Converts libyaml's error to a Fault at the line where the faulty construct begins.

@@ -8,7 +8,8 @@ namespace zk::local {
 
 namespace {
 
-// Each server has three listeners and their claims, an event loop, a lock, a log and a link to the leader.
+// Each server has three listeners, three UDP sockets that reserve their ports (see HeldPorts), an event loop,
+// a lock file, a log and a connection to the leader.
 constexpr std::int64_t kFilesPerServer = 18;
 constexpr std::int64_t kFilesForClients = 32;
 

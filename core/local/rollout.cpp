@@ -27,7 +27,8 @@ std::set<Sid> common(const std::set<Sid>& some, const std::set<Sid>& others) {
     return both;
 }
 
-// A cut link is the likely cause of a timeout, and the server's log does not show it.
+// Returns the error for a server that did not rejoin in time. It lists any cut links, because they are the
+// likely cause and the server's log does not show them.
 Sentence rejoinError(Sid late, const ensemble::Links& cuts) {
     if (cuts.empty())
         return Core::tr("Server %1 is still not serving clients after the configuration change. See its log "
@@ -35,7 +36,8 @@ Sentence rejoinError(Sid late, const ensemble::Links& cuts) {
                         late);
     Sentence message =
         Core::tr("Server %1 is still not serving clients after the configuration change.", late);
-    constexpr int kMostListed = 8; // Each line nests the message, and the control port limits the nesting.
+    // Each line adds a level of nesting to the Sentence, and the control port limits that depth.
+    constexpr int kMostListed = 8;
     int listed = 0;
     for (const ensemble::Link& cut : cuts) {
         if (++listed > kMostListed)

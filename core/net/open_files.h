@@ -1,6 +1,6 @@
 // The process's limit of open files, which counts sockets too. A server that cannot open its next log or
-// snapshot has to stop, so the last descriptors are kept from clients. Windows has no such limit. The
-// functions may be called on any thread.
+// snapshot has to stop, so some descriptors are reserved and never used for client connections. Windows has
+// no such limit. The functions may be called on any thread.
 #pragma once
 
 #include <cstdint>

@@ -11,7 +11,7 @@ void trustSystem(SSL_CTX* context) {
     SSL_CTX_set_default_verify_paths(context);
     if (std::getenv(X509_get_default_cert_file_env()) != nullptr ||
         std::getenv(X509_get_default_cert_dir_env()) != nullptr)
-        return; // The user has chosen whom to trust.
+        return; // The user has selected the trusted certificates through the environment.
     const auto exists = [](const char* path) {
         std::error_code ignored;
         return std::filesystem::exists(path, ignored);

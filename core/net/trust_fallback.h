@@ -1,6 +1,6 @@
-// Chooses a file of certificate authorities if OpenSSL's built-in paths do not exist. They are those of the
-// machine that built OpenSSL, so they are missing on a Mac without Homebrew, or on Fedora in an archive
-// packed on Debian.
+// Chooses a file of certificate authorities if OpenSSL's built-in paths do not exist. Those paths come from
+// the machine that built OpenSSL. They are missing on a Mac without Homebrew, for example, or when a Debian
+// build runs on Fedora.
 #pragma once
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 // passes writes to the server's Role. Responses are sent in request order, and a watch event is sent before
 // any response that shows the change.
 //
-// Rules: Apache's NIOServerCnxn, ZooKeeperServer, FinalRequestProcessor and CommitProcessor; protocol.md,
-// "Handshake", "ACL schemes" and "Requests and responses".
+// The behaviour follows Apache's NIOServerCnxn, ZooKeeperServer, FinalRequestProcessor and CommitProcessor.
+// See also "Handshake", "ACL schemes" and "Requests and responses" in protocol.md.
 #pragma once
 
 #include "server/admission.h"
@@ -60,7 +60,8 @@ class Clients {
     void start();
     void tick();
     Instant wakeAt() const;
-    // Resumes throttled connections for which the pipeline has room. Call it once per turn.
+    // Resumes throttled connections for which the pipeline has room. Call it once per turn of the driver's
+    // event loop (see node.h).
     void readOn();
     // Returns true if readOn() would resume a connection.
     bool mayReadOn() const { return !throttled_.empty() && pipeline_.hasRoom(); }

@@ -30,10 +30,11 @@ class History : public zab::History {
 
     History(Common& common, Recovered recovered);
 
-    // Adopts the state read from disk after the log was truncated, but keeps the epochs. Snapshots of the
-    // previous tree must not be continued.
+    // Adopts the state read from disk after the log was truncated, but keeps the epochs. The caller must
+    // abandon any snapshot of the previous tree that is still being written.
     void adopt(Recovered recovered);
-    // Replaces all state, in memory and on disk, with a leader's snapshot. The rule of adopt() applies.
+    // Replaces all state, in memory and on disk, with a leader's snapshot. As with adopt(), the caller must
+    // abandon any snapshot in progress.
     void install(std::unique_ptr<tree::DataTree> tree);
     // Returns true if the tree contains changes that are in neither the log nor a snapshot on disk.
     bool lacksLog() const { return lacksLog_; }

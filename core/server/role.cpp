@@ -248,7 +248,7 @@ void Role::crash(Sentence why) {
 // Performs a disk operation that Zab requested.
 void Role::persist(zab::Persist& duty) {
     std::visit(Overloaded{[&](zab::Append& append) {
-                              // History has held it since it was prepared here or received from the leader.
+                              // The transaction is already in History, from propose() or keep().
                               history_.log(append.entry.zxid, std::move(append.entry.txn), logs());
                           },
                           [&](zab::Truncate& truncate) {

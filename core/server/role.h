@@ -4,7 +4,7 @@
 // The current state is a variant (see state.h). The election object stays active in every state of an
 // ensemble member, because other servers may still ask for its vote.
 //
-// Rules: Apache's QuorumPeer; protocol.md, "Election port" and "Quorum port".
+// The behaviour follows Apache's QuorumPeer. See also "Election port" and "Quorum port" in protocol.md.
 #pragma once
 
 #include "server/clients.h"
@@ -162,7 +162,7 @@ class Role final : public Requests {
     Instant earlyUntil_ = kNever; // When learners that connected during the election are disconnected.
 
     Instant lookingSince_{}, unavailableSince_{}, servingSince_{};
-    std::map<std::string, std::int64_t> quotaRefusals_; // by top-level znode
+    std::map<std::string, std::int64_t> quotaRefusals_; // Rejected writes, counted per top-level znode.
     Instant quotaLogAt_{};
 };
 

@@ -25,8 +25,8 @@ class AllCommitTheSame : public Checker {
             logs_[event.server].last = {};
             logs_[event.server].early.clear();
         }
-        // Transactions committed before NEWLEADER are only logged with NEWLEADER. If the leader fails before
-        // then, the next leader commits them again.
+        // A learner logs the transactions that it commits during synchronisation only when NEWLEADER arrives.
+        // If the leader fails before then, the learner commits them again under the next leader.
         const auto* const sync = event.as<trace::SyncStarted>();
         if (sync != nullptr && sync->learner == event.server)
             logs_[event.server].last = std::min(sync->zxid, world.node(event.server)->lastZxid());

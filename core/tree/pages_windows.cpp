@@ -20,8 +20,8 @@ void* takePages() {
         void* const pages =
             VirtualAlloc(reinterpret_cast<void*>(place), kPages, MEM_RESERVE | MEM_COMMIT, PAGE_READWRITE);
         if (pages != nullptr) return pages;
-        if (GetLastError() != ERROR_INVALID_ADDRESS)
-            throw std::bad_alloc(); // Otherwise another thread took the address first.
+        // ERROR_INVALID_ADDRESS means that another thread took the address first, so try again.
+        if (GetLastError() != ERROR_INVALID_ADDRESS) throw std::bad_alloc();
     }
 }
 

@@ -25,11 +25,12 @@ struct Change {
     Kind kind = Kind::Set;
     std::vector<std::string> roots;
     std::size_t count = 1;                  // The number of znodes.
-    std::shared_ptr<acts::Images> before{}; // Null if there was nothing, or if it is not kept.
-    Mark left{}, stoodOn{};                 // The value after and before a Set, or after a Create.
+    std::shared_ptr<acts::Images> before{}; // The previous znodes. Null if none existed or none are kept.
+    // `left` is the version after a Set or Create. `stoodOn` is the version before a Set.
+    Mark left{}, stoodOn{};
     std::optional<acts::QuotaLimits> quotaBefore{}, quotaAfter{};
-    std::string movedTo{}; // For the deletion that ends a move: the target.
-    std::string copy{};    // For the same: the name of the change that wrote the target.
+    std::string movedTo{}; // If this change deleted the source of a move: the target path.
+    std::string copy{};    // In that case, also the `name` of the change that wrote the target.
     Stage stage = Stage::Done;
     bool reverts = false;  // True if it undid another change.
     std::int64_t atMs = 0; // Milliseconds since 1970.

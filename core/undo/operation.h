@@ -21,7 +21,7 @@ struct Operation {
     std::vector<std::string> others = {};
     bool sameConnection = false; // True for a move within one connection.
     std::string connection = {}; // The connection's name.
-    std::string place = {};      // The key of its history.
+    std::string place = {};      // The connection's historyKey().
     std::int64_t atMs = 0;       // Milliseconds since 1970.
 };
 

@@ -69,7 +69,7 @@ void findWhatWasDone(client::Client& client, const Operation& operation, Operati
             const auto failedWith = [&](jute::ErrorCode code) {
                 return !now && client::is(now.error(), code);
             };
-            // Such a znode exists, but it cannot be read or is being changed by someone else.
+            // Skip a znode that exists but cannot be read, or that another client is changing.
             if (failedWith(jute::ErrorCode::NoAuth) || failedWith(jute::ErrorCode::BadVersion))
                 return next({});
             if (!now && !failedWith(jute::ErrorCode::NoNode)) return next(now.error());
