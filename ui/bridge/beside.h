@@ -1,9 +1,9 @@
-// workOn() processes a small value immediately and a large one in the background, so that the window never
-// blocks. Call it on the GUI thread only.
+// workOn() calls `then(work())`. If `bytes`, the size of the input, is small, it does so immediately.
+// Otherwise `work` runs in the background, so that the window never blocks. Call it on the GUI thread only.
 //
 // `work` may run on any thread, so it must capture by value or share only const data. `then` receives the
-// result on the GUI thread, unless the receiver has been destroyed. It must check that the result is still
-// current.
+// result on the GUI thread, unless the receiver has been destroyed. `then` must check that the input has not
+// changed in the meantime.
 #pragma once
 
 #include "ui/bridge/guarded.h"

@@ -1,4 +1,5 @@
-// BranchReader reads subtrees (acts/branch.h) on the dialer's thread and delivers them to the GUI thread.
+// BranchReader reads subtrees (acts/branch.h) on the session's I/O thread (the dialer's thread) and delivers
+// them to the GUI thread.
 #pragma once
 
 #include "acts/branch.h"

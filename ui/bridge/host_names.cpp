@@ -14,7 +14,7 @@ void HostNames::learn(const QString& host, const QStringList& addresses) {
         QHostAddress parsed(address);
         bool isFour = false;
         if (const quint32 four = parsed.toIPv4Address(&isFour); isFour)
-            parsed = QHostAddress(four); // ::ffff:10.0.0.1
+            parsed = QHostAddress(four); // Converts an IPv4-mapped address such as ::ffff:10.0.0.1.
         const QString one = parsed.isNull()       ? address
                             : parsed.isLoopback() ? QStringLiteral("localhost")
                                                   : parsed.toString();

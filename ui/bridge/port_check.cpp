@@ -12,7 +12,7 @@ bool isPortInUse(const std::string& host, std::uint16_t port) {
     if (address.isNull()) address = QHostAddress::LocalHost;
     QTcpSocket probe;
     probe.setProxy(QNetworkProxy::NoProxy);
-    // As for a server, connections in TIME_WAIT are no obstacle.
+    // Binds as a server does, so that connections in TIME_WAIT do not make the port appear to be in use.
     if (probe.bind(address, port, QAbstractSocket::ShareAddress)) return false;
     // Windows denies access to a port that belongs to another account.
     return probe.error() == QAbstractSocket::AddressInUseError ||

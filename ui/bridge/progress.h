@@ -1,4 +1,5 @@
-// follow() delivers the progress of work on the dialer's thread to the GUI thread, at most 30 times a second.
+// follow() polls the progress of work on the session's I/O thread (the dialer's thread), and delivers it to
+// the GUI thread at most 30 times a second.
 #pragma once
 
 #include <QPointer>

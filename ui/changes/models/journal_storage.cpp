@@ -1,5 +1,5 @@
-// The journal on disk: loading and saving changes, the logs of bulk operations, and recovery from a log that
-// an earlier run left behind. All disk access happens on the HistoryFolder's thread.
+// Stores the journal (the undo history) on disk: loads and saves changes, logs bulk operations, and recovers
+// from a log that an earlier run left behind. All disk access happens on the HistoryFolder's thread.
 #include "ui/changes/models/journal.h"
 
 #include "ui/bridge/text.h"
@@ -36,7 +36,7 @@ void Journal::stopStoring() {
 int Journal::onlyCopies() const {
     return int(std::ranges::count_if(entries_, [this](const Entry& entry) {
         if ((folder_ && !entry.unsaved) || !entry.before || entry.stage == Stage::Undone) return false;
-        // The image of a Set has no ACL, so it looks like an absent one.
+        // A Set saves the old value without an ACL, so isAbsent() would mistake it for a missing znode.
         return entry.kind == Kind::Set || !std::ranges::all_of(*entry.before, &Image::isAbsent);
     }));
 }
@@ -103,7 +103,8 @@ void Journal::lookForInterruption() {
     });
 }
 
-// The requests wait in the client until there is a connection. After an expiry, the new session asks again.
+// Asks the server how far the interrupted operation got. The requests wait in the client until there is a
+// connection. If the session expires, the check is repeated for the new session.
 void Journal::examineInterruption() {
     if (!interruptedLog_ || interruption_) return;
     const Operation operation = interruptedLog_->operation();

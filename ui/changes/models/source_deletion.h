@@ -1,6 +1,6 @@
-// The second half of a move: deletes the znodes that were copied and have not changed since, records that in
-// the journal, and finds out what remains. The object belongs to the session, and deletes itself when it is
-// done. GUI thread only.
+// SourceDeletion is the second half of a move. It deletes the source znodes that were copied and have not
+// changed since, records the deletion in the undo journal, and lists the znodes that remain. The object is
+// owned by the session, and deletes itself when it is done. GUI thread only.
 #pragma once
 
 #include "acts/source_changes.h"

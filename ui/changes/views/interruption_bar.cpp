@@ -50,7 +50,7 @@ void InterruptionBar::refresh() {
     if (!session_ || !Journal::of(*session_).interruption()) return hide();
     const Journal::Interruption& found = *Journal::of(*session_).interruption();
     const Operation::Kind kind = found.operation.kind;
-    // These two keep the previous state only if the user asks for it.
+    // Delete and SetAcl save the previous state only if the user asks for it.
     const bool unknown =
         found.change == 0 && (kind == Operation::Kind::Delete || kind == Operation::Kind::SetAcl);
     const bool locked = session_->readOnly();

@@ -17,7 +17,7 @@ class InterruptionBar : public QFrame {
     Q_OBJECT
 
   public:
-    // Follows the session's journal.
+    // Shows the interruption that the session's journal reports, and updates when that changes.
     InterruptionBar(Session& session, QWidget* parent);
 
   Q_SIGNALS:

@@ -140,7 +140,7 @@ WriteDialog::WriteDialog(Session& session, const Plan& plan, std::shared_ptr<Wor
       work_(std::move(work)) {
     work_->dialog = this;
     if (plan.changed.empty()) return;
-    // Without this, a source that a program keeps writing could never be copied.
+    // Without this option, a source that another client keeps modifying could never be copied.
     skipCheck_ = new QCheckBox(tr("Continue even if the &source changes again"), this);
     skipCheck_->setObjectName(QStringLiteral("skipCheck"));
     addOption(skipCheck_);
@@ -150,7 +150,7 @@ void WriteDialog::confirm() {
     if (!work_->reread || (skipCheck_ != nullptr && skipCheck_->isChecked())) return perform();
     showStatus(tr("Checking the source for changes\u2026"), true);
     work_->reread(this, [this](const Branch& now, const QString& problem) {
-        if (!isVisible()) return; // It was cancelled in the meantime.
+        if (!isVisible()) return; // The dialog was cancelled in the meantime.
         if (!problem.isEmpty())
             return showStatus(
                 tr("Nothing was written, because the source could not be read again. %1").arg(problem),

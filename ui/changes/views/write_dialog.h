@@ -16,14 +16,15 @@ class WriteDialog : public PreviewDialog {
     struct Plan {
         Why why;
         Branch branch;
-        std::vector<std::string> targets;                         // One for each root.
-        bool careful = false;                                     // The user must type the name to confirm.
-        std::function<bool(const std::string& path)> exists = {}; // True if it is known to exist.
+        std::vector<std::string> targets; // The destination path for each root of `branch`.
+        bool careful = false;             // The user must type the name to confirm.
+        // Returns true if the destination is known to have a znode at `path`.
+        std::function<bool(const std::string& path)> exists = {};
         QString source = {};         // For a copy or a move, the connection and the path that were read.
         bool sameConnection = false; // True if the source is on the connection that is written.
         QString warning = {};
-        // Reads the source again when the plan is confirmed. `problem` is empty on success. If it is null,
-        // the source is not checked.
+        // `reread` reads the source again when the plan is confirmed, and passes an empty `problem` on
+        // success. If `reread` is null, the source is not checked for changes.
         using Read = std::function<void(const Branch& branch, const QString& problem)>;
         std::function<void(QObject* receiver, const Read& done)> reread = {};
         std::vector<std::string> changed =
@@ -31,7 +32,7 @@ class WriteDialog : public PreviewDialog {
     };
     WriteDialog(Session& session, const Plan& plan, QWidget* parent = nullptr);
 
-    // Returns the source images of the znodes that now exist unchanged at the destination.
+    // Returns the source znodes, as they were read, that now have an identical copy at the destination.
     Images whole() const;
 
   Q_SIGNALS:
@@ -47,7 +48,7 @@ class WriteDialog : public PreviewDialog {
     static BulkAct actFor(Session& session, const Plan& plan, const std::shared_ptr<Work>& work);
 
     std::shared_ptr<Work> work_;
-    QCheckBox* skipCheck_ = nullptr; // Null unless the source has changed before.
+    QCheckBox* skipCheck_ = nullptr; // Null unless this plan replaces one whose source changed.
 };
 
 } // namespace viv

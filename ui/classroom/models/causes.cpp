@@ -14,7 +14,7 @@ using zk::trace::VoteSent;
 
 namespace {
 
-// The limit for a message's latency, and for the delay from cause to effect.
+// The longest message latency, and the longest delay from cause to effect, that the searches consider.
 constexpr Duration kLongest = std::chrono::seconds(2);
 
 // Returns the message whose arrival this event reports.

@@ -1,6 +1,7 @@
-// Infers from a recording which message caused a server to send another. A server reacts to a message in the
-// same turn, so cause and effect have the same timestamp. The exception is a packet that waited for the disk,
-// which has the zxid of the packet that it answers. Messages triggered by a timer or a client have no cause.
+// Infers from a recording which message caused a server to send another. A server reacts to a message
+// immediately, so the arrival and the reaction have the same timestamp. The exception is a reply that waited
+// for a disk write, which is matched to its cause by zxid. Messages triggered by a timer or a client have no
+// cause.
 //
 // A message is identified by its index in Recording::messages().
 #pragma once

@@ -37,7 +37,7 @@ class ClassroomModel : public QObject {
     // The reason why nothing is shown. Refused means that the simulation could not be opened.
     enum class Problem { None, Closed, LabNotOpen, Refused };
 
-    // Both arguments must outlive the model. Remote ensembles can be shown only if there is an examiner.
+    // Both arguments must outlive the model. If `examiner` is null, remote ensembles cannot be shown.
     explicit ClassroomModel(zk::ensemble::Stage& stage, zk::ensemble::Examiner* examiner = nullptr);
     ~ClassroomModel() override;
 
@@ -61,13 +61,14 @@ class ClassroomModel : public QObject {
     void replay(const zk::recording::Recorded& recorded, const QString& name);
 
     // A view calls these when it appears and disappears. The first view starts a simulation if nothing has
-    // been chosen yet. While there is no view, playback is paused and single transactions are not recorded.
+    // been chosen yet. While there is no view, playback is paused and a lab's individual transactions are not
+    // recorded.
     void addViewer();
     void removeViewer();
 
     // Returns the ensemble that is shown, or null if there is none.
     StagedEnsemble* staged() const { return staged_.get(); }
-    // Returns the last recording while another source is shown, or null. It may have unsaved notes.
+    // Returns the last opened recording if another source is shown, or null. It may have unsaved notes.
     StagedEnsemble* hiddenRecording() const { return hiddenRecording_.get(); }
     // Returns the lesson that is being played, or null if there is none.
     LessonPlay* lesson() const { return lesson_.get(); }
@@ -112,7 +113,7 @@ class ClassroomModel : public QObject {
     QString lessonPlace_;
     Problem problem_ = Problem::None;
     zk::Sentence refusal_;
-    int requests_ = 0; // Counts choices, so that a simulation that opens after a later choice is dropped.
+    int requests_ = 0; // Counts source changes, to drop a simulation that finishes opening after a later one.
     int viewers_ = 0;
 };
 

@@ -1,6 +1,6 @@
 // EventAxis is a nonlinear time axis that compresses idle periods. A message takes a millisecond and a
-// timeout takes 200, so a linear axis cannot show both. The first milliseconds between two events are drawn
-// to scale, and the rest logarithmically: 200 ms takes the space of 7 ms, and a minute that of 12 ms.
+// timeout takes 200 ms, so a linear axis cannot show both. The first milliseconds between two events are
+// drawn to scale, and the rest logarithmically: 200 ms takes the space of 7 ms, and a minute that of 12 ms.
 #pragma once
 
 #include "base/time.h"

@@ -1,9 +1,9 @@
-// LessonPlay is the state of a lesson in the classroom: the current step, whether it has ended at the
-// playback position, the clients' output up to that position, and the answers of the class.
+// LessonPlay is the state of a lesson in the classroom: the current step, whether playback has reached the
+// end of that step, the clients' output up to the playback position, and the students' answers.
 //
 // When a step starts, it runs in the background in simulated time. The result is then played back at the
-// step's speed, so the user can revisit any earlier step without affecting the servers. A manual action on
-// the ensemble leaves the lesson. Use this class on the GUI thread only.
+// step's speed, so the user can revisit any earlier step without affecting the servers. If the user acts on
+// the ensemble, the lesson stops controlling it; see isLeft(). Use this class on the GUI thread only.
 #pragma once
 
 #include "lesson/player.h"
@@ -46,8 +46,8 @@ class LessonPlay : public QObject {
     // Returns the znodes at the playback position, or none if the user has left the lesson.
     zk::lesson::Znodes znodes() const;
 
-    // Skips to the end of the step. At the end, reveals the answer to an open question or starts the next
-    // step.
+    // Skips to the end of the step. If playback is already there, reveals the answer to an unanswered
+    // question, or else starts the next step.
     void goOn();
     // Goes to the start of the previous step.
     void goBack() { show(step_ > 0 ? step_ - 1 : 0); }
@@ -63,7 +63,7 @@ class LessonPlay : public QObject {
     // Returns true if the step has a question and playback has reached the end of the step.
     bool asks() const { return shown().question && isOver(); }
     const Answered& answered() const { return answered_[step_]; }
-    // Returns true if predictions must be hidden, because the step's question has not been answered.
+    // Returns true if the predicted leader must be hidden, because the step's question is still unanswered.
     bool keepsQuiet() const { return shown().question && !answered().revealed && !isLeft(); }
     void answer(std::size_t choice);
     void reveal();

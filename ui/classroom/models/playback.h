@@ -2,7 +2,7 @@
 // single steps. Idle periods are fast-forwarded.
 //
 // For a live ensemble, playback lags behind real time so that events can be shown slowly. A simulated
-// ensemble advances only on request, which is what needed() is for.
+// ensemble advances only on request, so Playback emits needed() when it requires more events.
 #pragma once
 
 #include "ui/classroom/models/recording.h"
@@ -36,12 +36,13 @@ class Playback : public QObject {
     explicit Playback(Recording& recording, QObject* parent = nullptr);
 
     Instant moment() const { return moment_; }
-    // Returns the latest time that has been shown. A simulation runs ahead of it, and views must not reveal
-    // that part. For a finished recording, returns its end.
+    // Returns the latest time that has been shown. A simulation runs ahead of this time, and views must not
+    // reveal the later events. For a finished recording, returns the end of the recording.
     Instant seen() const { return recording_.isOver() ? recording_.end() : seen_; }
     bool plays() const { return plays_; }
     double slowness() const { return slowness_; }
-    // Returns the lag behind the end of the recording, not the clock, so it is zero for an idle ensemble.
+    // Returns how far playback is behind the end of the recording. This is not measured against the clock,
+    // so it does not grow while the ensemble is idle.
     Duration behind() const { return std::max(Duration(0), recording_.end() - moment_); }
     bool follows() const { return follows_; }
     // Converts screen time to recording time at the current speed.
@@ -50,7 +51,7 @@ class Playback : public QObject {
     void play();
     void pause();
     void setSlowness(double times);
-    // Turns on or off the following of a live ensemble. Turning it on jumps to the present.
+    // Sets whether playback keeps up with new events of a live ensemble. Enabling this jumps to the present.
     void setFollows(bool follows);
     void seek(Instant moment);
     // Returns true while moved() is being emitted because of seek(), rather than by playing.

@@ -19,7 +19,8 @@ namespace {
 constexpr std::size_t kKeepEvery = 512;
 constexpr Duration kLongestWay = std::chrono::seconds(2);
 constexpr std::size_t kMostFlights = 300;
-constexpr double kFallsFor = 1.6; // A lost message is shown this many times as long as an instant one.
+// How long a lost message stays visible, as a multiple of the minimum display time of a message.
+constexpr double kFallsFor = 1.6;
 
 // The other server of a send or receive event. mailOf() returns nothing for other events.
 struct Mail {

@@ -1,6 +1,6 @@
-// Recording stores the events of an ensemble in chronological order, and computes the scene and the messages
-// in flight for any point in time. The ensemble can be live, simulated (and therefore rewindable), or loaded
-// from a file.
+// Recording stores the events of an ensemble in chronological order. For any point in time, it computes the
+// scene (the state of all servers and links) and the messages in flight. The ensemble can be live, simulated
+// (and therefore rewindable), or loaded from a file.
 //
 // Events that arrive late are inserted in order. Use this class on the GUI thread only.
 #pragma once
@@ -94,7 +94,7 @@ class Recording : public QObject {
     const std::vector<Message>& messages() const { return messages_; }
     const std::vector<Link>& links() const { return links_; } // Links and notes are in chronological order.
     const std::vector<Note>& notes() const { return notes_; }
-    // Returns the indexes of the state changes of each server.
+    // Returns, for each server, the indexes into events() of its state changes.
     const std::map<Sid, std::vector<std::size_t>>& changes() const { return changes_; }
 
     // Returns the scene at this time. The reference is valid until the next call.

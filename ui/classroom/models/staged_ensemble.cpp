@@ -65,7 +65,7 @@ void StagedEnsemble::setWatched(bool watched) {
     if (!watched) return transactions_.reset();
     transactions_ = ensemble_->listenToTransactions();
     ensemble_->look();
-    std::vector<zk::trace::Event> reached; // Commits made while nobody was watching.
+    std::vector<zk::trace::Event> reached; // Catches up on commits made while the ensemble was hidden.
     for (const auto& server : ensemble_->view().servers)
         reached.push_back({clockNow(), {}, server.sid, zk::trace::Committed{server.zxid}});
     recording_.take(reached);

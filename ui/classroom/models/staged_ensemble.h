@@ -27,7 +27,7 @@ class StagedEnsemble : public QObject {
     using Verb = zk::ensemble::Verb;
 
     // Specifies what advances simulated time: playback (OfThePicture), or an external driver such as a lesson
-    // (Led). Led ends with the user's first action.
+    // (Led). The user's first action on the ensemble ends Led, and playback takes over.
     enum class Time { OfThePicture, Led };
     // The dialer, if not null, connects a client to the simulated ensemble.
     StagedEnsemble(LiveEnsemble& ensemble, std::shared_ptr<zk::ensemble::Dialer> dialer,
@@ -50,15 +50,16 @@ class StagedEnsemble : public QObject {
     bool offers(Verb verb) const { return ensemble_ && ensemble_->offers(verb); }
     // Returns true for a remote ensemble, whose servers are only polled for their status.
     bool isOnlyWatched() const { return ensemble_ && !takesActs(); }
-    // Sets the session that createZnode() uses. A lab passes the session of its tab, so the tab's lock
-    // applies.
+    // Sets the session that createZnode() uses. For a lab, this is the session of the lab's tab, so the write
+    // is refused while that tab is read-only.
     void setClient(Session* client) { lent_ = client; }
     bool hasClient() const { return lent_ != nullptr || dialer_ != nullptr; }
     bool isLed() const { return led_; }
     // The external driver calls this after it has run the simulation up to `until` and made these changes to
     // links. `done` is called when the events are ready to be shown.
     void catchUp(Instant until, const std::vector<Recording::Link>& links, std::function<void()> done);
-    // Sets whether the ensemble is visible. A lab's servers report individual transactions only while it is.
+    // Sets whether the ensemble is on screen. A lab's individual transactions are recorded only during that
+    // time.
     void setWatched(bool watched);
     // Returns true while the recording of a live ensemble grows without events, because a timeout is running.
     bool isPassingTime() const { return pass_.isActive() || awaitsTimeout(); }
@@ -79,8 +80,8 @@ class StagedEnsemble : public QObject {
     void tookOver();                    // A user action has ended Time::Led.
 
   private:
-    // Wraps a callback so that it does nothing if this object has been destroyed. The ensemble may outlive
-    // it.
+    // Wraps a callback so that it does nothing if this object has been destroyed. This is needed because the
+    // LiveEnsemble that calls it may outlive this object.
     template <class Done>
     auto whileHere(Done done) {
         return [alive = QPointer(this), done = std::move(done)] {

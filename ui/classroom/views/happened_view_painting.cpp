@@ -155,7 +155,7 @@ void HappenedView::drawEpochs(QPainter& painter) const {
     }
 }
 
-// Marks each change to a link with a half line, on the side of the receiving server.
+// Marks each cut or restored link with a dashed line from the receiver's lane halfway to the sender's.
 void HappenedView::drawCuts(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
     for (const Recording::Link& link : staged_->recording().links()) {

@@ -87,7 +87,7 @@ LessonPanel::LessonPanel(QWidget& page)
     for (QWidget* each : std::initializer_list<QWidget*>{text_, notice_, question_, clients_})
         wordsColumn->addWidget(each);
     wordsColumn->addStretch(1);
-    // Installed first, so that it runs after the scroll area has seen the new size.
+    // Qt runs the newest event filter first, so this one runs after the scroll area has seen the new size.
     words->installEventFilter(this);
     words_->setWidgetResizable(true);
     words_->setFrameShape(QFrame::NoFrame);

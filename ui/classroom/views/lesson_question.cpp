@@ -180,7 +180,7 @@ void LessonQuestion::beginToCount() {
     answers_.front().hands->setFocus(Qt::TabFocusReason); // Selects the old value for overwriting.
 }
 
-// Enter moves to the next count field.
+// Enter moves to the next field for the number of raised hands. In the last field, it emits counted().
 void LessonQuestion::keyPressEvent(QKeyEvent* event) {
     const auto at = std::ranges::find_if(answers_, [](const Answer& each) { return each.hands->hasFocus(); });
     if ((event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) || at == answers_.end())

@@ -1,5 +1,6 @@
 // LessonQuestion is the card that shows a lesson's question. The user answers with a click or a digit key,
-// and a teacher can first enter a show of hands. The card then shows the correct answer and explains it.
+// and a teacher can first enter how many students raised their hands for each answer. The card then shows the
+// correct answer and explains it.
 #pragma once
 
 #include "ui/classroom/models/lesson_play.h"
@@ -24,13 +25,14 @@ class LessonQuestion : public QFrame {
     explicit LessonQuestion(QWidget* parent);
     // Shows the lesson's current question. The card is hidden if `play` is null or there is no question.
     void follow(LessonPlay* play);
-    // Returns true while hands are being counted. Digit keys then enter counts instead of answering.
+    // Returns true if the fields for raised hands are shown. Digit keys then type into them and do not
+    // choose an answer.
     bool countsHands() const;
     void beginToCount();
 
   Q_SIGNALS:
     void countingChanged();
-    void counted(); // The count for the last answer was entered.
+    void counted(); // The user pressed Enter in the last field for raised hands.
 
   protected:
     void keyPressEvent(QKeyEvent* event) override;

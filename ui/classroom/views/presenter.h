@@ -1,8 +1,8 @@
 // Presenter shows a page in presentation mode: full screen, up to 1.6 times as large, with support for a
-// presentation remote and a pen. The page keeps its place in the window's layout and returns there.
+// presentation remote and a pen. When the presentation ends, the page returns to its place in the window.
 //
-// F5 starts presentation mode and Escape ends it. Page down and Page up step, the full stop key plays or
-// pauses, P toggles the pen, and E erases the drawing.
+// F5 starts presentation mode and Escape ends it. Page Down and Page Up step forwards and backwards, the full
+// stop key plays or pauses, P toggles the pen, and E erases the drawing.
 #pragma once
 
 #include <QFont>
@@ -26,7 +26,8 @@ class Presenter : public QObject {
     // `page` must be in a box or grid layout, because those ignore a widget that has become a window. `aside`
     // is a part of the page that is hidden during the presentation.
     Presenter(QWidget& page, QWidget& aside);
-    // Also returns true while the page is briefly hidden as it enters or leaves full screen.
+    // Returns true in presentation mode, including while the page is briefly hidden as it enters or leaves
+    // full screen.
     bool isOn() const { return factor_ != 1; }
     void begin();
     void end();

@@ -120,7 +120,7 @@ void RecordMenu::open(const QString& file) {
 
 void RecordMenu::openToCompare(const QString& file) {
     read(file, [this, file](const auto& recorded) {
-        coming_ = nameOr({}); // The current recording is reloaded and keeps its name.
+        coming_ = nameOr({}); // Comparing reloads the current recording, which must keep its name.
         Q_EMIT compared(recorded, plainName(file));
         coming_.clear();
     });

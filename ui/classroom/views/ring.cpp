@@ -8,8 +8,8 @@ namespace viv {
 
 namespace {
 constexpr double kLargestDisc = 46, kSmallestDisc = 18;
-constexpr double kShare = 0.62;   // A disc's share of the distance between neighbours.
-constexpr double kOfStage = 0.25; // Limits the discs, so that a small view has room for messages.
+constexpr double kShare = 0.62;   // A server disc's diameter, as a fraction of the distance to its neighbour.
+constexpr double kOfStage = 0.25; // The largest disc, as a fraction of the view. Leaves room for messages.
 constexpr double kWords = 26;     // Room for the labels above and below the ring.
 } // namespace
 

@@ -24,7 +24,8 @@ constexpr double kDot = 3.5;
 constexpr double kRingWidth = 4, kLane = 9; // kLane offsets a message to its direction's side of the link.
 constexpr double kLostAt = 0.35;            // The fraction of its route at which a lost message drops.
 constexpr std::size_t kCrowd = 14;          // With more messages in flight, envelopes are drawn smaller.
-// The area of a small envelope, and the share of the ring that all may cover.
+// The area of a small envelope, and the fraction of the ring's area that envelopes may cover before they are
+// drawn as dots.
 constexpr double kPaper = 600, kCovered = 0.2;
 
 using Look = Envelope::Look;
@@ -187,7 +188,7 @@ void Stage::server(Sid sid, const SceneServer& server) {
     const double side = ring_.isAtTop(sid) ? -1 : 1;
     const QPointF word = centre + QPointF(0, side * (radius + kRingWidth / 2 + height * 0.65));
     const QString state = stateWord(server.state);
-    // The label hides messages.
+    // The label has an opaque background, so that it stays readable when a message passes under it.
     const QSizeF size(QFontMetricsF(wordFont).horizontalAdvance(state) + 4, height);
     painter_.fillRect(QRectF(word - QPointF(size.width() / 2, size.height() / 2), size), theme_.ground);
     write(painter_, word, state, wordFont, colour);
@@ -333,7 +334,8 @@ std::vector<Envelope> envelopesOf(const Ring& ring, const StagePicture& picture)
     for (const Recording::Flight& flight : flights) {
         const Recording::Message& message = *flight.message;
         if (!servers.contains(message.from) || !servers.contains(message.to)) continue;
-        // Animations outlast the real latency. Skips a message whose receiver got it and has gone down since.
+        // The animation lasts longer than the real latency. A message is skipped if it has already arrived
+        // and its receiver has stopped since.
         const bool arrived = message.receiving != Recording::kNone && message.received <= picture.moment;
         if ((arrived && !servers.at(message.to).isUp()) || routeOf(ring, message).length() < 1) continue;
         const Look look = usual == Look::Whole && flight.lost ? Look::Small : usual;

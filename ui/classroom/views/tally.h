@@ -11,7 +11,8 @@ namespace viv {
 
 using zk::ensemble::Share;
 
-// Paints the bar for one share of the voters. See ElectionScene::shares().
+// Paints the bar for all voters, or for the voting group that `share` names. `votes` has the servers that
+// voted for the candidate. See ElectionScene::shares().
 void paintShare(QPainter& painter, const QRectF& bar, const ElectionScene& scene, const Share& share,
                 const std::set<Sid>& votes, const QColor& colour, const Theme& theme);
 

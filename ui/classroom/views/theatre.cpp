@@ -30,7 +30,7 @@ void Theatre::followModel() {
     connect(&model_, &ClassroomModel::ensembleChanged, this, &Theatre::showEnsemble);
     connect(&model_, &ClassroomModel::lessonChanged, this, &Theatre::showLesson);
     connect(&model_, &ClassroomModel::actionRefused, this, &Theatre::said);
-    // The menu asks before unsaved notes are lost, but only for recordings that it has seen.
+    // The Recording menu warns about unsaved notes only for recordings that were passed to its show().
     for (StagedEnsemble* each : {model_.hiddenRecording(), model_.staged()})
         records_->show(each);
     records_->show(nullptr);
@@ -89,7 +89,8 @@ void Theatre::showLesson() {
     hush();
 }
 
-// The presenter hides and shows this widget to move it to a window of its own, which does not count.
+// The presenter hides and shows this widget to move it to a window of its own. Those events must not add or
+// remove a viewer of the model.
 void Theatre::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     if (!presenter_->isOn()) setViewing(true);

@@ -36,7 +36,7 @@ class Theatre : public QWidget {
     ~Theatre() override;
 
     ClassroomModel& model() { return model_; }
-    // Continues where the page of a previous window was in the list of lessons.
+    // Copies the position in the list of lessons from the classroom page of a previous window.
     void takeOver(const Theatre& former);
     // Returns the ensemble that is shown, or null if there is none.
     StagedEnsemble* staged() const { return model_.staged(); }

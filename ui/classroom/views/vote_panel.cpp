@@ -100,7 +100,7 @@ double VotePanel::row(QPainter& painter, double top, Sid sid, const SceneServer&
         painter.setPen(theme.quiet);
         painter.setFont(baseFont());
         cell(painter, kFor, top, server.observer ? tr("observer, does not vote") : QStringLiteral("\u2013"));
-        // Shows the values that it will restart with.
+        // For a server that is down, shows the zxid and the epoch that it will restart with.
         if (!server.observer && !server.inferred && !server.isUp()) {
             painter.setFont(fixed);
             cell(painter, kZxid, top, zxidText(server.zxid));

@@ -14,7 +14,7 @@ class ZnodePanel : public Picture {
 
   public:
     explicit ZnodePanel(QWidget* parent = nullptr);
-    // Null: there is no lesson.
+    // Shows the znodes of a lesson. If `play` is null, the panel is hidden.
     void follow(LessonPlay* play);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -32,7 +32,7 @@ class ZnodePanel : public Picture {
 
     QPointer<LessonPlay> play_;
     zk::lesson::Znodes shown_;
-    std::size_t most_ = 0; // that there have been at once
+    std::size_t most_ = 0; // The largest number of znodes listed at once in this lesson.
 };
 
 } // namespace viv

@@ -14,7 +14,7 @@ namespace viv {
 namespace ini {
 namespace {
 
-// Each character of the first string is written as a backslash and the character of the second.
+// A character of kEscaped is written as a backslash and the letter at the same index in kEscapeLetters.
 constexpr QStringView kEscaped = u"\a\b\f\n\r\t\v\"\\", kEscapeLetters = u"abfnrtv\"\\";
 constexpr QStringView kBytes = u"@ByteArray(", kVariant = u"@Variant(", kString = u"@String(",
                       kInvalid = u"@Invalid()";
@@ -201,7 +201,8 @@ zk::Sentence readSection(std::string_view line, QString& prefix) {
     return zk::Core::tr("expected a section name in brackets, such as [connections]");
 }
 
-// The key of a line without "=" is returned too, because it may ask for protection.
+// Parses one line into `entry`, and returns the syntax error, if any. The key is set even if the line has no
+// "=", because it may be a safety setting such as readOnly.
 zk::Sentence readEntry(std::string_view line, IniEntry& entry) {
     const std::size_t equals = line.find('=');
     const bool valid = equals != std::string_view::npos && equals > 0;

@@ -143,7 +143,7 @@ class Reader {
             readEntry(entry);
         for (auto& [number, saved] : connections_)
             checkHosts(saved);
-        int count = 0; // The file's own "size" is ignored, because it is easily forgotten.
+        int count = 0; // Replaces the file's "connections/size", which users easily forget to update.
         for (auto& [number, saved] : connections_)
             store(++count, saved);
         if (count > 0) file_.values[QStringLiteral("connections/size")] = count;

@@ -1,5 +1,5 @@
 // Reads and validates the settings file, which users may edit by hand. Keys and values are accepted in any
-// case. A value that is not understood is replaced by the one that protects most, and is reported.
+// case. A value that is not understood is reported and replaced by the safest one, such as read-only.
 //
 // A file with a problem is never overwritten. The functions block, and may be called on any thread.
 #pragma once
@@ -15,8 +15,9 @@ namespace viv {
 // The largest settings file that is read, in bytes.
 inline constexpr std::uint64_t kSettingsFileLimit = 16 * 1024 * 1024;
 
-// These keys exist only in memory. The first is set if the file has a problem. The second is set too if the
-// problem may hide a saved connection, so that any server may be a production server.
+// These keys exist only in memory. kSettingsProblemKey is set if the file has a problem.
+// kConnectionsIncompleteKey is also set if the problem may have kept a saved connection from being read, in
+// which case any server may be a production server.
 inline constexpr QLatin1String kSettingsProblemKey("~problem"), kConnectionsIncompleteKey("~incomplete");
 
 // The contents of a settings file. The messages name the file and the line.

@@ -17,7 +17,7 @@ class Question : public QFrame {
   public:
     explicit Question(QWidget* parent = nullptr);
 
-    // A new prompt replaces the previous one. With Focus::Takes, it can be answered by keyboard at once.
+    // ask() replaces the previous prompt. With Focus::Takes, the prompt takes the keyboard focus.
     enum class Focus { Takes, Leaves };
     void ask(const QString& sentence, const QString& yes, std::function<void()> onYes, Focus focus);
     void end() { hide(); }

@@ -10,9 +10,9 @@ namespace viv {
 
 namespace {
 
-// Returns the item of an earlier version that can safely answer the question, or an empty text. A passphrase
-// never leaves this machine. A password is sent only to the host that the connection itself names, and so
-// never to a jump host.
+// Returns the name of the keychain item, written by an earlier version of the console, that can safely answer
+// ssh's prompt, or an empty string. A passphrase is safe because it never leaves this machine. A password is
+// sent only to the host that the connection itself names, and so never to a jump host.
 QString oldSshItemFor(const Connection::Tunnel& tunnel, const zk::TunnelQuestion& question) {
     if (!question.keyFile.empty()) return kOldSshPassphraseItem;
     const QString account = fromUtf8(question.account);

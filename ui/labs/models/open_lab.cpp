@@ -37,7 +37,7 @@ QString OpenLab::placeOf(const Options& lab) {
 
 void OpenLab::rename(const std::string& name) {
     asked_.name = name;
-    asked_.directory.clear(); // it was that of the old name
+    asked_.directory.clear(); // The directory belonged to the old name.
 }
 
 void OpenLab::open(When when) {
@@ -72,7 +72,7 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
     progress_.clear();
     log_.clear();
     standing_ = {};
-    if (ensemble_) ensemble_.release()->deleteLater(); // It may be the caller.
+    if (ensemble_) ensemble_.release()->deleteLater(); // This call may come from the old ensemble.
     ensemble_ = std::make_unique<LiveEnsemble>(opened.ensemble, opened.attached);
     dialer_ = opened.dialer;
     connect(ensemble_.get(), &LiveEnsemble::viewChanged, this, &OpenLab::onView);
@@ -82,7 +82,7 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
             [this] { progress_.setServers(ensemble_->view().servers, seconds(), true); });
     sampler_.start(Progress::kSampleEveryMs);
     closed_ = false;
-    if (isKept()) { // The lab now exists, with its own servers and ports.
+    if (isKept()) { // The lab is now saved, so reopening it must use its saved servers and ports.
         asked_.mustExist = true;
         asked_.clientPort.reset();
     }
@@ -132,7 +132,8 @@ zk::client::ConnectString OpenLab::addresses() const {
     return all;
 }
 
-// Points the session at the servers once one is serving. Until then, gives it the reason to display.
+// Gives the session the servers' addresses once one is serving. Until then, sets the message that explains
+// why the lab is unavailable.
 void OpenLab::updateSession() {
     if (!session_ || !ensemble_) return;
     const QString trouble = standing_.trouble();

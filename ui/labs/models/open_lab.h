@@ -1,5 +1,5 @@
-// OpenLab is a lab that is open in the console: its ensemble, the state of its servers, and the session of
-// its tab. Several labs can be open, and they are independent of each other.
+// OpenLab is a lab (a local ensemble) that is open in the console: its ensemble, the state of its servers,
+// and the session of its tab. Several labs can be open, and they are independent of each other.
 //
 // All calls must be made on the GUI thread. None of them blocks.
 #pragma once
@@ -30,8 +30,9 @@ class OpenLab : public QObject {
     OpenLab(zk::ensemble::Stage& stage, Options asked, QObject* parent = nullptr);
     ~OpenLab() override;
 
-    // Hosts the lab and starts its servers, or attaches if another process hosts it. Then emits opened() or
-    // refused(). With OnlyIfHosted, it emits refused() with an empty message if no process hosts the lab.
+    // open() runs the lab's servers in this process, or attaches to the process that already hosts them. It
+    // then emits opened() or refused(). With OnlyIfHosted, it emits refused() with an empty message if no
+    // process hosts the lab.
     enum class When { Always, OnlyIfHosted };
     void open(When when = When::Always);
     // Stops the servers, or detaches if another process hosts them, then calls `next`. Waits for an open or
@@ -48,7 +49,7 @@ class OpenLab : public QObject {
     QString name() const;
     bool isKept() const { return asked_.data == Options::Data::Kept; }
 
-    // Returns null until the lab has opened. After it closes, the last view remains available.
+    // Returns null until the lab has opened. After the lab closes, the object keeps the servers' last status.
     LiveEnsemble* ensemble() const { return ensemble_.get(); }
     bool isClosed() const { return closed_; }
     // Returns true if this process hosts the lab, so that closing it stops its servers.

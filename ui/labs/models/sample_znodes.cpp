@@ -30,7 +30,7 @@ std::vector<Op> sampleZnodes() {
     }
     add("/shop/locks");
     add("/shop/locks/nightly-report");
-    for (const char* holder : {"10.0.0.11", "10.0.0.12"}) // the first one holds it, the other waits
+    for (const char* holder : {"10.0.0.11", "10.0.0.12"}) // The first client holds the lock; the other waits.
         add("/shop/locks/nightly-report/lock-", holder, CreateMode::EphemeralSequential);
     add("/shop/orders");
     for (const char* order : {"{ \"item\": \"teapot\", \"count\": 1 }", "{ \"item\": \"cup\", \"count\": 6 }",

@@ -18,7 +18,8 @@ class Session;
 // are ephemeral znodes.
 std::vector<zk::client::Op> sampleZnodes();
 
-// Calls `done` on the GUI thread with an error message, or an empty string, unless `receiver` was destroyed.
+// Creates the sample znodes. Then calls `done` on the GUI thread with an error message, or with an empty
+// string on success, unless `receiver` has been destroyed.
 void addSampleZnodes(Session& session, QObject* receiver, std::function<void(const QString& problem)> done);
 
 } // namespace viv

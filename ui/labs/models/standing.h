@@ -56,7 +56,7 @@ class Standing {
     zk::Sid leader_ = 0;
     std::set<zk::Sid> voting_;
     std::map<zk::Sid, Candidate> came_;          // Each server's state at the start of its latest election.
-    std::map<zk::Sid, std::set<zk::Sid>> heard_; // The senders of the votes that each has received since.
+    std::map<zk::Sid, std::set<zk::Sid>> heard_; // Whose votes each server has received in that election.
     zk::Sid elected_ = 0;                        // The winner of the last observed election.
     QString reason_;
 };

@@ -1,5 +1,5 @@
-// EmptyLabBar: the first steps with a lab that has no znodes yet. It shows the connect string and offers to
-// add sample znodes. It hides itself as soon as the lab has a znode besides /zookeeper.
+// EmptyLabBar appears for a lab that has no znodes yet. It shows the connect string and offers to add sample
+// znodes. It hides itself as soon as the lab has a znode besides /zookeeper.
 #pragma once
 
 #include "ui/labs/models/open_lab.h"

@@ -11,7 +11,8 @@
 
 namespace viv {
 
-// Adds a checked box for each lab. A single lab needs none, because the buttons decide, so its box is hidden.
+// Adds a ticked checkbox for each lab. With only one lab, the dialog's buttons are enough, so the checkbox is
+// hidden.
 static QList<QCheckBox*> addLabBoxes(const QStringList& names, QVBoxLayout& column) {
     QList<QCheckBox*> boxes;
     for (const QString& name : names) {

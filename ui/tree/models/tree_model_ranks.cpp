@@ -1,5 +1,5 @@
-// The sort orders that need each child's stat. A stat is requested once, when the child first appears. The
-// level is sorted by name until the responses have arrived.
+// Implements the sort orders that need each child's stat. A stat is requested once, when the child first
+// appears. The children of a znode are sorted by name until the responses have arrived.
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/tree/models/tree_model.h"
@@ -8,7 +8,7 @@ namespace viv {
 
 namespace {
 
-constexpr std::size_t kRankedAtMost = 20'000; // The limit on the children of one znode.
+constexpr std::size_t kRankedAtMost = 20'000; // A znode with more children has them sorted by name.
 
 std::int64_t rankOf(TreeOrder order, const zk::jute::Stat& stat) {
     return order == TreeOrder::Modified ? std::int64_t(stat.mzxid.value)
@@ -66,7 +66,7 @@ void TreeModel::takeRanks(const std::string& path, std::uint32_t ticket, TreeOrd
     take(node, std::nullopt);
 }
 
-// A new node may reuse the address of a deleted one.
+// Removes the sort keys of deleted nodes. They are stored by pointer, and a new node may reuse the address.
 void TreeModel::forgetRanks(TreeLevel& level, const TreeRows& gone) {
     if (!level.ranks || gone.empty()) return;
     auto ranks = std::make_shared<TreeRanks>(*level.ranks);

@@ -28,7 +28,8 @@ QString fileKinds() {
     return NodeTree::tr("Diff-friendly text (*.txt);;JSON (*.json)");
 }
 
-// Returns an empty string if everybody may read all of the exported data on the server too.
+// Returns a warning if the export contains values with restricted read access, or ACLs with password digests.
+// Otherwise returns an empty string.
 QString exportWarning(const Images& znodes) {
     const Protection protection = protectionOf(znodes);
     if (protection.unreadable + protection.withDigests == 0) return {};
@@ -129,7 +130,7 @@ void NodeTree::bring(const CarriedZnodes& znodes, const std::string& parent) {
     std::vector<std::string> roots = znodes.paths;
     const bool moves = znodes.moves && !from->session_->readOnly();
     if (moves) std::erase_if(roots, [&](const std::string& root) { return !from->mayGo(root); });
-    if (moves && from == this) // The source is the destination.
+    if (moves && from == this) // Skips the znodes that are already children of the destination.
         std::erase_if(roots, [&](const std::string& root) { return zk::tree::parentOf(root) == parent; });
     if (roots.empty()) return;
     bringTo(*from, roots,

@@ -20,7 +20,7 @@ class PlaceDialog : public QDialog {
     struct Question {
         QString title, button;
         std::string path;
-        // Returns why a path is not allowed, or an empty string. If it is null, every path is allowed.
+        // Returns why a path is not allowed, or an empty string. If `fault` is null, every path is allowed.
         std::function<QString(const std::string& path)> fault;
     };
     explicit PlaceDialog(Question question, QWidget* parent = nullptr);

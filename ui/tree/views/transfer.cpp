@@ -91,7 +91,7 @@ void writeLoggedPlan(NodeTree& tree, const Journal::Interruption& found,
                                                                      : WriteDialog::Why::Copy,
                            {operation.roots, {}, 0, {}, 0},
                            operation.roots};
-    // The other images are ancestors, which the plan adds again.
+    // Takes only the znodes at or below the roots. The others are ancestors, which WriteDialog adds again.
     for (const Image& image : *found.plan)
         if (std::ranges::any_of(operation.roots, [&](const std::string& root) {
                 return zk::tree::isAtOrBelow(image.path, root);

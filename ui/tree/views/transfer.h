@@ -1,5 +1,5 @@
-// Runs a copy, move or import from its plan to its report, and finishes an operation that was interrupted.
-// GUI thread only.
+// Runs a copy, move or import: previews it, writes the znodes and reports the result. Also finishes an
+// operation that was interrupted. GUI thread only.
 #pragma once
 
 #include "ui/changes/views/write_dialog.h"

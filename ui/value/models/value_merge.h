@@ -9,7 +9,8 @@ namespace viv {
 
 class ValueMerge {
   public:
-    // Merges `mine` and `theirs`, which were both derived from `base`. Conflicts start with my version.
+    // Merges `mine` and `theirs`, which were both derived from `base`. Each conflict is resolved in favour of
+    // `mine` until choose() is called for it.
     ValueMerge(std::string base, std::string mine, std::string theirs);
 
     // Returns true if the texts are JSON and were merged by key.

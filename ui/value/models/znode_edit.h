@@ -21,7 +21,7 @@ class ZnodeEdit : public QObject {
     Q_OBJECT
 
   public:
-    // Shared with the threads that work on it.
+    // These are immutable and shared, because background threads read them.
     using Text = std::shared_ptr<const std::string>;
     using Document = std::shared_ptr<const ValueDocument>;
 
@@ -41,7 +41,7 @@ class ZnodeEdit : public QObject {
     bool modified() const { return typed_ != nullptr || !isOfBase_; }
     // Returns true if another client has changed the value since base() was read.
     bool outdated() const { return outdated_; }
-    bool underWay() const { return underWay_; } // True while decoding, when typing is not possible.
+    bool underWay() const { return underWay_; } // True while decoding or merging; typing is not possible.
     bool isWriting() const { return writing_ != nullptr; }
     bool lost() const { return lost_; } // True if the connection was lost before the response.
     bool isText() const;                // True if the value can be compared line by line.
@@ -70,7 +70,8 @@ class ZnodeEdit : public QObject {
         int documents = 0; // Incremented when the editor gets a new document.
         int bases = 0;     // Incremented when another client's value becomes the base.
     };
-    // The encoded bytes and their source. They are shared, because they may be large.
+    // The bytes to write, and the document and text that they were encoded from. The object is shared (see
+    // Ready), because it may be large.
     struct Prepared {
         zk::Buffer bytes;
         Document document;
@@ -94,11 +95,12 @@ class ZnodeEdit : public QObject {
     };
     // Reads the server's current version, and emits conflicted().
     void compare();
-    // Once the user has seen `theirs`, these make it the base, and either keep or drop the edit.
+    // Both functions make `theirs` the base. rebase() keeps the edit, and giveWayTo() discards it. Call them
+    // only after the user has seen `theirs`.
     void rebase(const zk::client::Data& theirs);
     void giveWayTo(const zk::client::Data& theirs);
-    // Replaces the edit with the merged text. It is based on `theirs`, and has its compression header, byte
-    // order mark and layout.
+    // Replaces the edit with the merged text. `theirs` becomes the base, and the text gets the compression
+    // header, byte order mark and layout of `theirs`.
     void takeMerged(const zk::client::Data& theirs, std::string text);
     // Like takeMerged(), and saves the result. If the value has changed again, it is merged and saved again,
     // up to kMergeAttempts times in all. A conflict or the last failed attempt emits overtaken().
@@ -128,7 +130,8 @@ class ZnodeEdit : public QObject {
     void came(const zk::jute::Stat& now); // `now` is the stat of base(), unless the edit is outdated.
     void unreadable(const zk::Error& error);
     void documentChanged(); // The editor must display new contents.
-    void changed();         // modified(), outdated(), underWay(), isWriting(), isMerging() or base()
+    // The result of modified(), outdated(), underWay(), isWriting(), isMerging() or base() may have changed.
+    void changed();
     void notReadSo(const QString& why);
     void faulty(const viv::Fault& fault);
     void refused(const QString& sentence);
@@ -167,11 +170,11 @@ class ZnodeEdit : public QObject {
     zk::client::Data base_;
     Document document_ = std::make_shared<ValueDocument>(); // From base_, or from a re-decoded edit.
     Text typed_;                                            // Null if nothing has been typed.
-    Text accepted_;                                         // Its syntax error has been reported.
+    Text accepted_;                                         // The text whose syntax error was last reported.
     bool isRead_ = false, isOfBase_ = true, outdated_ = false, underWay_ = false, lost_ = false;
     bool comparing_ = false, noticed_ = false;
     int decoding_ = 0;   // The number of the latest decoding job.
-    int mergesLeft_ = 0; // The attempts of mergeAndSave(), including the one in progress.
+    int mergesLeft_ = 0; // The remaining attempts of mergeAndSave(), including the one in progress.
     Count count_;
     std::shared_ptr<Writing> writing_, written_; // written_ is set until settle() has run.
     Ready next_;                                 // A save that waits for the write in flight.

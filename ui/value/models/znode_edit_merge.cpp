@@ -74,7 +74,8 @@ void ZnodeEdit::applyMerge(const zk::client::Data& theirs,
                 return write(
                     std::make_shared<const Prepared>(Prepared{document_->raw(), document_, nullptr, count_}));
             stopMerging();
-            // Without a fault there is nothing to write, but `theirs` may be out of date.
+            // If there is no syntax error, the merged value equals `theirs` and nothing needs to be written.
+            // Reload, because `theirs` may be out of date.
             merged.fault ? Q_EMIT faulty(*merged.fault) : reload();
         });
     if (underWay_) Q_EMIT changed();

@@ -54,7 +54,7 @@ ZnodeEdit& ZnodeEdits::add(const std::string& path) {
 
 void ZnodeEdits::dropIfDone(ZnodeEdit* edit) {
     if (edit == open_ || edit->modified() || edit->isWriting()) return;
-    if (all_.erase(edit->path()) > 0) edit->deleteLater(); // This call may come from its own signal.
+    if (all_.erase(edit->path()) > 0) edit->deleteLater(); // This call may come from a signal of `edit`.
 }
 
 int ZnodeEdits::unsaved() const {

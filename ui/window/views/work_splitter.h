@@ -16,7 +16,7 @@ class WorkSplitter : public QSplitter {
     // Takes ownership of the three widgets.
     WorkSplitter(QWidget* labs, QWidget* connections, QWidget* work, QWidget* parent);
 
-    // Sets whether any lab is open, and whether the sidebar shows the servers of one.
+    // Sets whether any lab is open, and whether the sidebar shows a lab's servers.
     void setLabs(bool anyOpen, bool showsServers);
     // Adapts the sidebar whenever the saved connections change. `saved` must outlive the splitter.
     void follow(const Connections& saved);
@@ -31,7 +31,7 @@ class WorkSplitter : public QSplitter {
     QVBoxLayout* column_;
     const Connections* saved_ = nullptr;
     bool anyLab_ = false, showsServers_ = false;
-    int defaultWidth_ = 0; // The user's own width is kept until this changes.
+    int defaultWidth_ = 0; // The sidebar's default width. A width set by the user lasts until this changes.
 };
 
 } // namespace viv

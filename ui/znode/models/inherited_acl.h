@@ -7,7 +7,8 @@
 namespace viv {
 
 // Reads the ACL of `parent`, or of its nearest existing ancestor if it does not exist. Fails with NoAuth if
-// the connection may not read the ACL, or if the server hides its digests: a copy would lock their users out.
+// the connection may not read the ACL. Also fails with NoAuth if the server hides the password digests,
+// because a copy of the ACL without them would lock those users out.
 void readInheritedAcl(Session& session, const std::string& parent, QObject* receiver,
                       Session::Done<std::vector<zk::jute::Acl>> done);
 

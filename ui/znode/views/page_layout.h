@@ -14,7 +14,7 @@ namespace viv {
 // A row of widgets that continues on the next line if it is too narrow.
 class PageRow : public QLayout {
   public:
-    // Whether the last widget follows the others or is aligned to the right edge.
+    // Specifies whether the last widget follows the others or is aligned to the right edge.
     enum class Last { Follows, AtRightEdge };
     explicit PageRow(Last last = Last::Follows, QWidget* parent = nullptr);
 

@@ -1,5 +1,5 @@
-// Names the connection and the path before a znode is written, and asks for confirmation on a production
-// connection. GUI thread only.
+// Dialog helpers that show which connection and path a write affects, and that ask for confirmation on a
+// production connection. GUI thread only.
 #pragma once
 
 #include <QString>
