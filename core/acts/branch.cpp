@@ -31,26 +31,25 @@ std::string underOther(const std::string& path, const std::string& place, const 
 } // namespace
 
 Subtree::Act reading(std::shared_ptr<BranchRead> read) {
-    return {
-        Deed::Read, false,
-        [read = std::move(read)](client::Client& client, const Subtree::Found& one, std::size_t,
-                                 const client::Callback<void>& done) {
-            if (tree::isReserved(one.path)) return ++read->reserved, done({});
-            if (one.session != 0) return ++read->ephemerals, done({});
-            if (one.isProtected)
-                return done(
-                    refusal(ErrorCode::NoAuth, Core::tr("its ACL does not allow this connection to list its "
-                                                        "children. Authenticate as another user.")));
-            readImage(client, one.path, [read, done](Result<Image> image) {
-                if (!image) return done(image.error());
-                if (hidesAcl(*image))
+    return {Deed::Read, false,
+            [read = std::move(read)](client::Client& client, const Subtree::Found& one, std::size_t,
+                                     const client::Callback<void>& done) {
+                if (tree::isReserved(one.path)) return ++read->reserved, done({});
+                if (one.session != 0) return ++read->ephemerals, done({});
+                if (one.isProtected)
                     return done(refusal(ErrorCode::NoAuth,
-                                        Core::tr("the server hides part of its ACL from this connection. "
-                                                 "Authenticate as a user with the admin permission.")));
-                read->znodes.push_back(std::move(*image));
-                done({});
-            });
-        }};
+                                        Core::tr("its ACL does not allow this connection to list its "
+                                                 "children. Authenticate as another user.")));
+                readImage(client, one.path, [read, done](Result<Image> image) {
+                    if (!image) return done(image.error());
+                    if (hidesAcl(*image))
+                        return done(refusal(ErrorCode::NoAuth,
+                                            Core::tr("the server hides part of its ACL from this connection. "
+                                                     "Authenticate as a user with the admin permission.")));
+                    read->znodes.push_back(std::move(*image));
+                    done({});
+                });
+            }};
 }
 
 Branch branchOf(std::vector<std::string> roots, BranchRead read, const Subtree::Report& report) {

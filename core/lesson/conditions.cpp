@@ -69,15 +69,15 @@ constexpr std::array kConditions{
                          return one.phase == Phase::Broadcast && one.isUp();
                      });
                  }},
-    ConditionRow{{"epoch is NUMBER", "epoch is 2",
-                  "The leader has this epoch, and a majority has accepted it."},
-                 [](const Given& given, const Situation& now) {
-                     return std::ranges::any_of(now.scene.servers, [&](const auto& each) {
-                         const SceneServer& one = each.second;
-                         return one.state == ServerState::Leading && one.epoch == given.number &&
-                                one.phase >= Phase::Synchronisation;
-                     });
-                 }},
+    ConditionRow{
+        {"epoch is NUMBER", "epoch is 2", "The leader has this epoch, and a majority has accepted it."},
+        [](const Given& given, const Situation& now) {
+            return std::ranges::any_of(now.scene.servers, [&](const auto& each) {
+                const SceneServer& one = each.second;
+                return one.state == ServerState::Leading && one.epoch == given.number &&
+                       one.phase >= Phase::Synchronisation;
+            });
+        }},
     ConditionRow{{"SERVERS is/are in round NUMBER", "1 is in round 2",
                   "These servers are voting in this election round (logical clock)."},
                  [](const Given& given, const Situation& now) {
