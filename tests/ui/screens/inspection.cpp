@@ -156,10 +156,7 @@ QString unmarked(QString text, const QSet<QString>& latin) {
     // Behind signs of another script the 0 of 0x1a2b is painted with them, and the rest apart.
     static const QRegularExpression kWithoutIts0(QStringLiteral("^x[0-9a-f]+\\b"));
     if (!latin.isEmpty()) text.remove(kWithoutIts0);
-    // A table may elide a server's version in the middle of a word.
-    static const QRegularExpression kElidedVersion(
-        QStringLiteral("[0-9]+(\\.[0-9]+)+-[\\w.-]*\u2026[\\w.-]*"));
-    text.remove(kElidedVersion).remove(kPath).remove(kNames);
+    text.remove(kPath).remove(kNames);
     for (auto each = kWord.globalMatch(text); each.hasNext();)
         if (const QString word = each.next().captured(); !latin.contains(word)) return word;
     return {};
@@ -173,6 +170,10 @@ QStringList paintedBy(QWidget& widget) {
     if (within != nullptr && within->objectName().startsWith(QLatin1String("manual"))) return {};
     Canvas canvas(widget.size());
     widget.render(&canvas, {}, {}, QWidget::RenderFlags());
+    // A table may elide a cell in the middle of a name or version, which leaves fragments of words.
+    static const QRegularExpression kAroundElision(QStringLiteral("[\\w.-]*\u2026[\\w.-]*"));
+    if (within != nullptr && within->inherits("QAbstractItemView"))
+        canvas.catcher.texts.replaceInStrings(kAroundElision, QStringLiteral("\u2026"));
     return canvas.catcher.texts;
 }
 
