@@ -84,7 +84,7 @@ int runCeiling(const BenchArguments& arguments) {
     const auto ceiling = load::Ceiling::open(loop, arguments.port, arguments.valueSize);
     if (!ceiling) return fail(ceiling.error().message());
     std::cout << "Listening on 127.0.0.1:" << (*ceiling)->port()
-              << ". Benchmark this address with viv bench --server. Press Ctrl+C to stop.\n"
+              << " (pass this address to viv bench --server). Press Ctrl+C to stop.\n"
               << std::flush;
     loop.run([] {});
     return 0;
