@@ -3,7 +3,7 @@ if(NOT WIN32)
   return()
 endif()
 find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
-set(ports 32000)
+set(ports 16000) # Below 32768, where the ports of outgoing connections begin: there a client can connect to itself.
 function(wine_test name file)
   add_test(NAME windows.${name} COMMAND ${PYTHON} -W ignore ${file})
   set_tests_properties(windows.${name} PROPERTIES LABELS windows TIMEOUT 1200 ENVIRONMENT
