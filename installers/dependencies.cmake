@@ -42,6 +42,8 @@ if(with_programs)
   find_path(YAML_INCLUDE yaml.h)
   find_library(YAML_LIBRARY yaml)
   zk_require(YAML_INCLUDE "libyaml" libyaml-devel libyaml)
+  find_package(SQLite3 QUIET)
+  zk_require(SQLite3_FOUND "SQLite 3" sqlite-devel sqlite)
   find_path(LIBEDIT_INCLUDE histedit.h) # Optional: line editing in viv shell.
   find_library(LIBEDIT edit)
 endif()

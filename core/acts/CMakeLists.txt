@@ -1,3 +1,4 @@
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 zk_module(acts
-  SOURCES branch.cpp branch_acts.cpp bulk_acts.cpp delete_branch.cpp image.cpp overwrite.cpp protection.cpp quota.cpp search.cpp source_changes.cpp subtree.cpp walk.cpp
+  SOURCES ${sources}
   DEPENDS client tree)

@@ -1,6 +1,7 @@
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 # File and value formats that the console and the command line share.
 zk_module(formats
-  SOURCES branch_file.cpp branch_json.cpp branch_lines.cpp json_merge.cpp packing.cpp
+  SOURCES ${sources}
   DEPENDS shell)
 if(TARGET Snappy::snappy)
   target_link_libraries(zk_formats PRIVATE Snappy::snappy)

@@ -21,14 +21,14 @@ zk_test(models SOURCES ${models} DEPENDS models sim EXTERNAL ui_test_support)
 zk_test(classroom SOURCES ${classroom} DEPENDS views sim EXTERNAL ui_test_support)
 zk_test(window
   SOURCES ${views} support/lab_window.cpp ../core/launch/sshd.cpp ../core/net/certificates.cpp
-  DEPENDS examine launch views
+  DEPENDS examine launch monitor views
   EXTERNAL vivarium_console ui_test_support)
 # Which ssh starts to ask.
 target_compile_definitions(window_test PRIVATE VIV_PROGRAM="$<TARGET_FILE:vivarium>" VIV_COMMAND="$<TARGET_FILE:viv>")
 add_dependencies(window_test vivarium viv)
 
 file(GLOB screens CONFIGURE_DEPENDS screens/*.cpp)
-zk_test(screens SOURCES ${screens} DEPENDS examine local sim views EXTERNAL vivarium_console ui_test_support)
+zk_test(screens SOURCES ${screens} DEPENDS examine local monitor sim views EXTERNAL vivarium_console ui_test_support)
 # Pictures of every screen in every theme, with a page that shows them side by side.
 add_custom_target(pictures
   COMMAND ${CMAKE_COMMAND} -E make_directory ${CMAKE_BINARY_DIR}/pictures

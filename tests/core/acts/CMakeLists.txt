@@ -1,3 +1,4 @@
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 zk_test(acts
-  SOURCES delete_branch_test.cpp natural_order_test.cpp quota_test.cpp search_test.cpp subtree_test.cpp walk_test.cpp
+  SOURCES ${sources}
   DEPENDS acts)

@@ -1,1 +1,2 @@
-zk_test(formats SOURCES branch_file_test.cpp json_merge_test.cpp packing_test.cpp DEPENDS formats EXTERNAL ZLIB::ZLIB)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+zk_test(formats SOURCES ${sources} DEPENDS formats EXTERNAL ZLIB::ZLIB)

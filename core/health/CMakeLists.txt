@@ -1,0 +1,5 @@
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+zk_module(health
+  SOURCES ${sources}
+  DEPENDS acts admin
+  EXTERNAL Boost::json SQLite::SQLite3)

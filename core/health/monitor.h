@@ -1,0 +1,65 @@
+// The interfaces through which the console and `viv` monitor ensembles. core/monitor implements them.
+//
+// Every function may be called on any thread and returns at once. Callbacks run on a thread of the
+// implementation, and must neither block nor destroy the monitor.
+#pragma once
+
+#include "health/report.h"
+#include "health/tracker.h"
+
+namespace zk::health {
+
+struct MonitorOptions {
+    // The connection's servers, chroot, identities, TLS and tunnel. The monitor opens its own read-only
+    // session with them, to read the membership and to survey the tree.
+    client::Options connection;
+    std::vector<client::Address> addedMembers; // Further client ports to poll.
+    // The complete membership, if the caller knows it. It is then not discovered.
+    std::optional<Membership> membership;
+    // The time between polls. If it is zero, the members are only discovered, for use with send().
+    Duration interval = std::chrono::seconds(5);
+    Duration timeout = std::chrono::seconds(4); // After this time, a silent member is NotResponding.
+    // The port of the members' AdminServers. It is never guessed: without it, no HTTP request is sent.
+    std::optional<std::uint16_t> adminPort;
+    std::int64_t packetLimit = kDefaultPacketLimit; // The ensemble's jute.maxbuffer, in bytes.
+    bool survey = true;                             // If false, the tree is not surveyed (see survey.h).
+};
+
+// A command that the user sends to a server.
+struct Command {
+    enum class Kind { Word, AdminServer };
+    Kind kind = Kind::Word;
+    std::string name; // A four-letter word, or an AdminServer command with an optional query string.
+};
+
+struct Reply {
+    MemberInfo member;
+    std::string text; // The response. Empty if `problem` is set.
+    Sentence problem; // Why there is no response, or why the server refused the command and how to allow it.
+    Duration took{};
+};
+
+// Monitors one ensemble until it is destroyed. No callback runs after the destructor has returned.
+class Monitor {
+  public:
+    virtual ~Monitor() = default;
+    // Replaces the options. The members' trends are kept, unless the interval changes.
+    virtual void configure(MonitorOptions options) = 0;
+    // Adds these znodes, which are relative to the chroot, to the survey.
+    virtual void includeInSurvey(std::vector<std::string> paths) = 0;
+    // Sends a command to one member, or to all members if `member` is empty. `each` is called as each reply
+    // arrives, so a silent member does not delay the others. `done` is called after the last one.
+    virtual void send(Command command, std::optional<client::Address> member, std::function<void(Reply)> each,
+                      std::function<void()> done) = 0;
+};
+
+// Starts monitors. It must outlive them.
+class MonitorService {
+  public:
+    virtual ~MonitorService() = default;
+    using OnReport = std::function<void(std::shared_ptr<const Report>)>;
+    // `onReport` is called soon after the start, about once per interval, and when a member's state changes.
+    virtual std::unique_ptr<Monitor> start(MonitorOptions options, OnReport onReport) = 0;
+};
+
+} // namespace zk::health

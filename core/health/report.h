@@ -1,0 +1,113 @@
+// A Report describes the health of an ensemble at one moment. Tracker produces it. The console, `viv health`
+// and the archive consume it. A report is immutable once published, so any thread may read it.
+#pragma once
+
+#include "health/sample.h"
+#include "health/sessions.h"
+
+#include <array>
+
+namespace zk::health {
+
+// The figures that are shown, charted and archived for each member. The archive stores them by name.
+enum class Metric {
+    Zxid,        // The counter of the zxid, which restarts with each epoch.
+    Lag,         // The transactions by which the member is behind the leader.
+    Latency,     // The mean request latency since the previous poll, in milliseconds.
+    Fsync,       // The mean time of a log sync since the previous poll, in milliseconds.
+    Outstanding, // The requests that are waiting for a response.
+    Connections,
+    Znodes,
+    Watches,
+    Writes,   // Transactions per second.
+    Requests, // Received packets per second.
+};
+inline constexpr std::size_t kMetrics = 10;
+// Returns the metric's name in JSON and CSV output and in the archive.
+constexpr std::string_view name(Metric metric) {
+    constexpr std::string_view kNames[kMetrics] = {
+        "zxid_counter", "lag",    "latency_ms", "fsync_ms",          "outstanding",
+        "connections",  "znodes", "watches",    "writes_per_second", "requests_per_second"};
+    return kNames[static_cast<int>(metric)];
+}
+
+struct Member : MemberInfo {
+    State state = State::Unknown;
+    WallTime since;   // When the monitor first saw this state.
+    WallTime polled;  // When the latest poll ended; 0 before the first one.
+    Sentence problem; // The cause, if the state is Unknown, Down or NotResponding.
+    Product product = Product::Unknown;
+    std::string version;
+    Sources sources;
+    std::optional<Zxid> zxid; // Empty unless the latest poll reported it.
+    std::optional<Duration> uptime;
+    std::array<std::optional<double>, kMetrics> values; // A figure is empty if it is unknown.
+
+    std::optional<double> value(Metric metric) const { return values[static_cast<std::size_t>(metric)]; }
+};
+
+enum class Severity { Info, Warning, Critical };
+// Returns "info", "warning" or "critical".
+constexpr std::string_view name(Severity severity) {
+    constexpr std::string_view kNames[] = {"info", "warning", "critical"};
+    return kNames[static_cast<int>(severity)];
+}
+
+// Something that is wrong now, with the evidence and the remedy.
+struct Finding {
+    // The page that helps to investigate the finding.
+    enum class Page { None, Sessions, Activity, Space, Commands };
+
+    std::string id; // The id of the rule, such as "member-down". The ids are stable.
+    Severity severity = Severity::Warning;
+    Sentence title;    // What is wrong, in one line without a full stop.
+    Sentence evidence; // The measurements, in whole sentences.
+    Sentence remedy;   // What to do, in whole sentences.
+    WallTime since;
+    std::optional<client::Address> member; // The member that the finding is about, if any.
+    std::optional<Metric> metric;          // The figure of that member to highlight, if any.
+    std::string path;                      // The znode that it is about, if any, without the chroot.
+    std::string client;                    // The IP address of the client that it is about, if any.
+    Page page = Page::None;
+};
+
+// Something that happened. The archive stores the kinds by number, so add new ones at the end.
+struct Event {
+    enum class Kind { Started, Election, StateChanged, FindingRaised, FindingCleared, SessionsEnded };
+    WallTime time;
+    Kind kind = Kind::Started;
+    Severity severity = Severity::Info;
+    Sentence text;
+};
+
+// Information that the servers do not provide, and how to enable it.
+struct Gap {
+    Sentence missing; // A whole sentence that names the members and what is missing.
+    Sentence remedy;  // Whole sentences.
+    std::string setting; // The line to add to the servers' configuration, if there is one.
+    bool affectsSessions = false;
+};
+
+struct Quorum {
+    std::size_t voters = 0;  // The size of the ensemble, as far as it is known.
+    std::size_t serving = 0; // The voters that are leading or following.
+    bool exists = false;     // True if the ensemble accepts writes.
+    std::size_t tolerated = 0; // How many more voters may fail.
+    Sentence summary;          // Such as "Quorum: 3 of 3 voters, tolerates 1 failure".
+};
+
+struct Report {
+    WallTime time;
+    Duration interval{}; // The time between polls.
+    // The number of polls that every member has completed, successfully or not. Rates need two.
+    std::size_t rounds = 0;
+    bool surveyed = false; // True once the first survey of the tree has ended, or if there will be none.
+    std::vector<Member> members; // Sorted by id, then by address.
+    Quorum quorum;
+    std::vector<Finding> findings; // The most severe one is first.
+    std::vector<Event> events;     // The events since the previous report, oldest first.
+    std::vector<Gap> gaps;
+    SessionList sessions; // Never null in a report from a Tracker.
+};
+
+} // namespace zk::health

@@ -1,0 +1,108 @@
+// A Sample is what one poll learned about one member of an ensemble. It has the same form whether the data
+// came from four-letter words or from the AdminServer, and whatever the server's version is.
+//
+// These are plain values that may be passed between threads. Every string in them comes from the server, so
+// treat it as untrusted text.
+#pragma once
+
+#include "base/ids.h"
+#include "base/time.h"
+#include "client/client.h"
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace zk::health {
+
+enum class State {
+    Unknown,       // Not polled yet, or the server responds but allows no command that reports its state.
+    Down,          // The connection was refused or could not be made.
+    NotResponding, // The connection or the request timed out.
+    Looking,       // The server runs, but is not part of a quorum. It may be serving in read-only mode.
+    Leading,
+    Following,
+    Observing,
+    Standalone,
+};
+
+// Returns true if a server in this state accepts reads and writes.
+constexpr bool isServing(State state) {
+    return state >= State::Leading;
+}
+// Returns the state's name as JSON and CSV output have it: "UNKNOWN", "DOWN", "NOT_RESPONDING", "LOOKING",
+// "LEADING", "FOLLOWING", "OBSERVING" or "STANDALONE".
+constexpr std::string_view name(State state) {
+    constexpr std::string_view kNames[] = {"UNKNOWN", "DOWN",      "NOT_RESPONDING", "LOOKING",
+                                           "LEADING", "FOLLOWING", "OBSERVING",      "STANDALONE"};
+    return kNames[static_cast<int>(state)];
+}
+
+enum class Product { Unknown, Apache, Vivarium, Keeper };
+
+// Where a sample's data came from.
+struct Sources {
+    bool srvr = false, mntr = false, cons = false, adminServer = false;
+    bool operator==(const Sources&) const = default;
+};
+
+// One connection of a client to a member, as `cons` reports it.
+struct ClientConnection {
+    SessionId session = 0; // 0 if the connection has no session.
+    std::string host;      // The client's IP address, without brackets.
+    std::uint16_t port = 0;
+    std::int64_t timeoutMs = 0;
+    std::int64_t received = 0, sent = 0; // The packets that the server has received and sent.
+    std::int64_t queued = 0;             // The requests that are waiting for a response.
+    WallTime established;                // By the server's clock; 0 if it is unknown.
+    std::string lastOperation;           // The server's abbreviation, such as "PING", "GETD" or "CREA".
+};
+
+struct Sample {
+    Instant at;    // When the first response arrived, or when the poll failed.
+    WallTime time; // The same moment by this machine's calendar clock.
+    State state = State::Unknown;
+    Sentence problem; // The cause, if the state is Unknown, Down or NotResponding.
+    Product product = Product::Unknown;
+    std::string version; // Such as "3.9.3". Empty if it is unknown.
+    std::optional<Zxid> zxid;
+    Sources sources;
+    // The metrics, under the names that `mntr` uses, without the prefix "zk_". The figures of `srvr` and
+    // `dirs` are stored under these names too: min_latency, avg_latency, max_latency, packets_received,
+    // packets_sent, num_alive_connections, outstanding_requests, znode_count, max_proposal_size,
+    // datadir_size and logdir_size. The name `followers` of older servers is stored as `learners`.
+    std::map<std::string, double, std::less<>> metrics;
+    // The settings that `conf` last reported, such as serverId, tickTime and maxClientCnxns. May be empty.
+    std::map<std::string, std::string, std::less<>> settings;
+    // The member's clients, without the monitor's own polls. Empty if the server does not report them.
+    std::optional<std::vector<ClientConnection>> connections;
+
+    // Returns the metric, or nothing if the server did not report it.
+    std::optional<double> metric(std::string_view key) const {
+        const auto found = metrics.find(key);
+        return found == metrics.end() ? std::nullopt : std::optional(found->second);
+    }
+};
+
+// A server that is known to belong to the ensemble.
+struct MemberInfo {
+    client::Address address; // The client port. It identifies the member.
+    std::optional<Sid> id;   // The server's myid, if it is known.
+    bool observer = false;
+    bool inConfiguration = false; // True if the ensemble's own configuration lists the server.
+    bool addedByUser = false;
+    bool operator==(const MemberInfo&) const = default;
+};
+
+// The servers to poll.
+struct Membership {
+    std::vector<MemberInfo> members;
+    // The number of voters in the ensemble's configuration, or nothing if it could not be read. It can exceed
+    // the voters in `members`, because a configuration need not have client ports.
+    std::optional<std::size_t> voters;
+    bool operator==(const Membership&) const = default;
+};
+
+} // namespace zk::health

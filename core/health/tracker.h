@@ -1,0 +1,31 @@
+// Tracker turns the samples of an ensemble's members into reports. It derives rates from consecutive samples,
+// applies the rules (rules.h) and records events. It performs no I/O, reads no clock and uses bounded memory.
+// Use it on one thread.
+#pragma once
+
+#include "health/report.h"
+#include "health/survey.h"
+
+namespace zk::health {
+
+// The default of jute.maxbuffer, in bytes.
+inline constexpr std::int64_t kDefaultPacketLimit = 0xfffff;
+
+class Tracker {
+  public:
+    // The time windows of the rules are multiples of `interval`, which is the time between polls.
+    // `packetLimit` is the ensemble's jute.maxbuffer in bytes, which servers do not report.
+    Tracker(Duration interval, std::int64_t packetLimit);
+
+    // Sets the servers. The state of those that remain is kept.
+    void setMembership(const Membership& membership);
+    // Records the result of one poll. A sample of an unknown member is ignored.
+    void take(const client::Address& member, Sample sample);
+    // Records the result of a survey. Pass an empty list if the tree cannot or must not be surveyed.
+    void take(std::vector<ZnodeSize> znodes, Instant now);
+    void setMonitorSession(SessionId id);
+    // Applies the rules and returns the report. The result does not depend on how often this is called.
+    Report report(Instant now, WallTime time);
+};
+
+} // namespace zk::health
