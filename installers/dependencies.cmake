@@ -42,8 +42,11 @@ if(with_programs)
   find_path(YAML_INCLUDE yaml.h)
   find_library(YAML_LIBRARY yaml)
   zk_require(YAML_INCLUDE "libyaml" libyaml-devel libyaml)
-  find_package(SQLite3 QUIET)
-  zk_require(SQLite3_FOUND "SQLite 3" sqlite-devel sqlite)
+  find_package(SQLite3 3.24 QUIET)
+  zk_require(SQLite3_FOUND "SQLite 3.24 or later" sqlite-devel sqlite)
+  if(SQLite3_FOUND AND NOT TARGET SQLite3::SQLite3) # The target had another name before CMake 4.3.
+    add_library(SQLite3::SQLite3 ALIAS SQLite::SQLite3)
+  endif()
   find_path(LIBEDIT_INCLUDE histedit.h) # Optional: line editing in viv shell.
   find_library(LIBEDIT edit)
 endif()

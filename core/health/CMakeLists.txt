@@ -2,4 +2,4 @@ file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 zk_module(health
   SOURCES ${sources}
   DEPENDS acts admin
-  EXTERNAL Boost::json SQLite::SQLite3)
+  EXTERNAL Boost::json SQLite3::SQLite3)

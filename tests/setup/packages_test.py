@@ -22,6 +22,7 @@ FORMULAS = {
     "Threads": None, "Boost": "boost", "ZLIB": None, "OpenSSL": "openssl@3", "Snappy": "snappy", "GIF": "giflib", "fmt": "fmt",
     "spdlog": "spdlog", "CLI11": "cli11", "Qt6": "qt", "Qt6Keychain": "qtkeychain", "GTest": "googletest", "Python3": None,
     "edit": None, "yaml": "libyaml", "qscintilla2_qt6": "qscintilla2", "zookeeper_mt": None, "ccache": "ccache",
+    "SQLite3": None,
 }
 
 
@@ -125,6 +126,12 @@ class Packages(unittest.TestCase):
                 self.assertIn(name, FORMULAS, "CMake looks for this. Add its Homebrew formula to this test.")
                 self.assertIn(FORMULAS[name], brew | {None}, "brew.txt lacks this formula")
 
+    def test_the_library_does_not_need_sqlite(self):
+        with tempfile.TemporaryDirectory() as folder:
+            done = subprocess.run(["cmake", "-G", "Ninja", "-B", folder, "-DVIV_LIBRARY_ONLY=ON",
+                                   "-DCMAKE_DISABLE_FIND_PACKAGE_SQLite3=ON"], cwd=ROOT, capture_output=True, text=True)
+        self.assertEqual(0, done.returncode, done.stderr)
+
 
 class OtherSystems(unittest.TestCase):
     """A system that has neither apt nor Homebrew."""
@@ -145,12 +152,13 @@ class OtherSystems(unittest.TestCase):
         self.assertIn("not found: ninja\n", done.stderr)
 
     def test_cmake_names_every_missing_library_with_its_packages(self):
-        hidden = [f"-DCMAKE_DISABLE_FIND_PACKAGE_{name}=ON" for name in ("CLI11", "Qt6Charts", "Qt6Keychain")]
+        hidden = [f"-DCMAKE_DISABLE_FIND_PACKAGE_{name}=ON" for name in ("CLI11", "SQLite3", "Qt6Charts", "Qt6Keychain")]
         with tempfile.TemporaryDirectory() as folder:
             done = subprocess.run(["cmake", "--preset", "release", "-B", folder, *hidden], cwd=ROOT, capture_output=True, text=True)
         self.assertNotEqual(0, done.returncode)
-        for words in ("CLI11", "Qt Charts", "QtKeychain", "dnf install cli11-devel qt6-qtcharts-devel qtkeychain-qt6-devel\n",
-                      "pacman -S --needed cli11 qt6-charts qtkeychain-qt6\n"):
+        for words in ("CLI11", "SQLite", "Qt Charts", "QtKeychain",
+                      "dnf install cli11-devel sqlite-devel qt6-qtcharts-devel qtkeychain-qt6-devel\n",
+                      "pacman -S --needed cli11 sqlite qt6-charts qtkeychain-qt6\n"):
             self.assertIn(words, done.stderr)
 
 

@@ -5,14 +5,15 @@ cache=${XDG_CACHE_HOME:-$HOME/.cache}/vivarium
 # conda_prefix NAME [OPTION...]: installs the packages of installers/packages/conda-NAME.txt into $cache/NAME, unless they
 # are there. Delete that folder to get newer versions.
 conda_prefix() {
-  local list=installers/packages/conda-$1.txt prefix=$cache/$1
+  local list=installers/packages/conda-$1.txt prefix=$cache/$1 action=create
   shift
   cmp -s "$list" "$prefix/packages.txt" && return
   if ! command -v micromamba >/dev/null; then
     echo "This check installs compilers and libraries from conda-forge. Install micromamba, and then run it again." >&2
     return 1
   fi
-  micromamba create --quiet --yes --override-channels --channel conda-forge --prefix "$prefix" --file "$list" "$@" &&
+  [ ! -d "$prefix/conda-meta" ] || action=install # The list has changed: add to the existing packages.
+  micromamba "$action" --quiet --yes --override-channels --channel conda-forge --prefix "$prefix" --file "$list" "$@" &&
     cp "$list" "$prefix/packages.txt"
 }
 

@@ -29,6 +29,12 @@ elseif(LIBRARY STREQUAL "zlib")
   install(TARGETS z)
   install(FILES ${SOURCE}/zlib.h ${SOURCE}/zconf.h DESTINATION include)
 
+elseif(LIBRARY STREQUAL "sqlite3")
+  add_library(sqlite3 ${SOURCE}/sqlite3.c)
+  target_compile_definitions(sqlite3 PRIVATE SQLITE_OMIT_LOAD_EXTENSION)
+  install(TARGETS sqlite3)
+  install(FILES ${SOURCE}/sqlite3.h DESTINATION include)
+
 elseif(LIBRARY STREQUAL "giflib")
   add_library(gif)
   foreach(part dgif_lib egif_lib gifalloc gif_err gif_hash openbsd-reallocarray quantize)

@@ -20,7 +20,11 @@ if(TARGET vivarium_console)
     SOURCES election_bench.cpp
     DEPENDS local models
     EXTERNAL Qt6::Widgets)
-  foreach(program tree_bench idle_bench value_bench recording_bench election_bench)
+  zk_program(history_bench
+    SOURCES history_bench.cpp
+    DEPENDS views
+    EXTERNAL Qt6::Widgets)
+  foreach(program history_bench tree_bench idle_bench value_bench recording_bench election_bench)
     target_include_directories(${program} PRIVATE ${PROJECT_SOURCE_DIR})
   endforeach()
 endif()

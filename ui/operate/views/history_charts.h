@@ -5,7 +5,13 @@
 
 #include "ui/operate/models/ensemble_health.h"
 
+#include <array>
+
+class QToolButton;
+
 namespace viv {
+
+class HistoryPlot;
 
 class HistoryCharts : public QWidget {
     Q_OBJECT
@@ -20,10 +26,50 @@ class HistoryCharts : public QWidget {
     void exportImage();
     void exportCsv();
     void saveReport();
+    // These write to the given file in the background, and then emit saved() or failed(). Only this user can
+    // read the file.
+    void exportImageTo(const QString& file);
+    void exportCsvTo(const QString& file);
+    void saveReportTo(const QString& file);
+
+    // Selects the metric of the chart at `position`, which is 0, 1 or 2.
+    void setMetric(std::size_t position, zk::health::Metric shown);
 
   Q_SIGNALS:
     void saved(const QString& message);
     void failed(const QString& message);
+    // Emitted when the charts have received new data.
+    void loaded();
+
+  protected:
+    void showEvent(QShowEvent* event) override;
+    void contextMenuEvent(QContextMenuEvent* event) override;
+
+  private:
+    struct Column {
+        zk::health::Metric metric{};
+        QToolButton* title = nullptr;
+        HistoryPlot* plot = nullptr;
+    };
+
+    QToolButton* makeTitle(std::size_t position);
+    zk::WallTime now() const;
+    QString ensembleName() const;
+    void query(std::size_t maxPoints, std::function<void(zk::health::History)> done);
+    void takeReport();
+    void reload();
+    void display(const Column& column);
+    void askForFile(const QString& title, const QString& filter, const QString& suffix,
+                    void (HistoryCharts::*save)(const QString&));
+    bool canExport(const zk::health::History& history);
+    // Calls `content` and writes its result, both in the background.
+    void write(const QString& file, std::function<QByteArray()> content);
+
+    EnsembleHealth& health_;
+    std::array<Column, 3> columns_;
+    std::chrono::seconds range_ = std::chrono::hours(1);
+    std::shared_ptr<const zk::health::History> history_;
+    bool loading_ = false, outdated_ = false; // `outdated_`: another load is needed after the current one.
 };
 
 } // namespace viv

@@ -1,0 +1,208 @@
+#include "health/chart.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+namespace zk::health {
+namespace {
+
+constexpr std::int64_t kShortestChartMs = 60'000, kChartDayMs = 86'400'000;
+
+// Returns the number of transactions that precede each epoch. An epoch starts at the highest progress that
+// any member had reached when the epoch first appeared.
+std::map<std::int64_t, double> chartEpochOffsets(const History& history) {
+    struct Seen {
+        std::int64_t time;
+        Zxid zxid;
+        std::int64_t previousEpoch;
+        double highestCounter;
+    };
+    std::vector<Seen> all;
+    for (const MemberHistory& member : history.members) {
+        std::optional<std::int64_t> previous;
+        for (const HistoryPoint& point : member.points) {
+            if (!point.zxid) continue;
+            all.push_back({point.time.ms, *point.zxid, previous.value_or(point.zxid->epoch()),
+                           point.value(Metric::Zxid).value_or(Extremes{}).high});
+            previous = point.zxid->epoch();
+        }
+    }
+    std::ranges::sort(all, {}, [](const Seen& seen) { return std::pair(seen.time, seen.zxid.value); });
+    std::map<std::int64_t, double> offsets;
+    double highest = 0;
+    for (const Seen& seen : all) {
+        // In a period that spans an election, a counter above the zxid's belongs to the earlier epoch.
+        if (seen.previousEpoch != seen.zxid.epoch() && seen.highestCounter > seen.zxid.counter())
+            highest = std::max(highest, offsets[seen.previousEpoch] + seen.highestCounter);
+        const double offset = offsets.try_emplace(seen.zxid.epoch(), highest).first->second;
+        highest = std::max(highest, offset + seen.zxid.counter());
+    }
+    return offsets;
+}
+
+// Adds one period to a run. If `bothExtremes` is true, the one nearer to the previous point comes first.
+void extendChartRun(ChartRun& run, WallTime start, WallTime middle, Extremes range, bool bothExtremes) {
+    if (!bothExtremes || range.low == range.high) return run.points.push_back({start, range.high});
+    const bool falls = !run.points.empty() && run.points.back().value > (range.low + range.high) / 2;
+    run.points.push_back({start, falls ? range.high : range.low});
+    run.points.push_back({middle, falls ? range.low : range.high});
+}
+
+std::vector<ChartRun> chartRuns(const History& history, Metric metric) {
+    const bool isLevel =
+        metric == Metric::Connections || metric == Metric::Znodes || metric == Metric::Watches;
+    std::map<std::int64_t, double> offsets;
+    if (metric == Metric::Zxid) offsets = chartEpochOffsets(history);
+    const auto valueOf = [&](const HistoryPoint& point) -> std::optional<Extremes> {
+        if (metric != Metric::Zxid) return point.value(metric);
+        if (!point.zxid) return std::nullopt;
+        const double progress = offsets[point.zxid->epoch()] + point.zxid->counter();
+        return Extremes{progress, progress};
+    };
+    const auto visible = [&](std::int64_t ms) {
+        return WallTime{std::min(std::max(ms, history.from.ms), history.to.ms)};
+    };
+    std::vector<ChartRun> runs;
+    for (std::size_t member = 0; member < history.members.size(); ++member) {
+        const HistoryPoint* previous = nullptr;
+        for (const HistoryPoint& point : history.members[member].points) {
+            const auto range = valueOf(point);
+            if (range) {
+                // A line continues over one late or missed poll, but not over a poll without a value.
+                if (previous == nullptr ||
+                    point.time.ms - previous->time.ms >
+                        (history.step + 2 * std::max(point.interval, previous->interval)).count())
+                    runs.push_back({member, {}});
+                extendChartRun(runs.back(), visible(point.time.ms),
+                               visible(point.time.ms + history.step.count() / 2), *range, isLevel);
+            }
+            previous = range ? &point : nullptr;
+        }
+    }
+    return runs;
+}
+
+// Abbreviates thousands and millions, if labels that are `step` apart remain exact.
+std::string chartAxisLabel(double value, double step) {
+    for (const auto& [unit, suffix] : {std::pair(1e9, "G"), std::pair(1e6, "M"), std::pair(1e3, "k")})
+        if (value >= unit && value >= 1e4 && std::fmod(step, unit / 10) == 0)
+            return plainNumber(value / unit, 1) + suffix;
+    return figureLabel(value);
+}
+
+// Chooses a value axis of two equal, round steps that covers the values.
+void scaleChart(Chart& chart, double lowest, double highest, double smallestPower) {
+    for (double power = smallestPower;; power *= 10)
+        for (const double factor : {1.0, 1.5, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 8.0}) {
+            const double step = factor * power, low = std::floor(lowest / step) * step;
+            if ((power < 10 && factor != std::floor(factor)) || low + 2 * step < highest) continue;
+            chart.low = low;
+            chart.high = low + 2 * step;
+            for (std::size_t i = 0; i < chart.labels.size(); ++i)
+                chart.labels[i] = chartAxisLabel(low + double(i) * step, step);
+            return;
+        }
+}
+
+} // namespace
+
+Sentence metricTitle(Metric metric) {
+    switch (metric) {
+    case Metric::Zxid: return Core::tr("Zxid progress");
+    case Metric::Lag: return Core::tr("Lag, transactions");
+    case Metric::Latency: return Core::tr("Latency, ms");
+    case Metric::Fsync: return Core::tr("Fsync time, ms");
+    case Metric::Outstanding: return Core::tr("Outstanding requests");
+    case Metric::Connections: return Core::tr("Clients");
+    case Metric::Znodes: return Core::tr("Znodes");
+    case Metric::Watches: return Core::tr("Watches");
+    case Metric::Writes: return Core::tr("Writes per second");
+    case Metric::Requests: return Core::tr("Requests per second");
+    }
+    return {};
+}
+
+std::string figureLabel(double value) {
+    const double size = std::abs(value);
+    std::string text = plainNumber(value, size < 1 ? 2 : size < 100 ? 1 : 0);
+    const std::size_t sign = text.starts_with('-') ? 1 : 0;
+    for (std::size_t at = std::min(text.find('.'), text.size()); at > sign + 3; at -= 3)
+        text.insert(at - 3, ",");
+    return text;
+}
+
+std::string zxidLabel(Zxid zxid) {
+    return std::to_string(zxid.epoch()) + "\u00b7" + figureLabel(zxid.counter());
+}
+
+Chart chartOf(const History& history, Metric metric) {
+    Chart chart;
+    chart.from = {std::min(history.from.ms, history.to.ms - kShortestChartMs)};
+    chart.to = history.to;
+    chart.runs = chartRuns(history, metric);
+    double lowest = chart.runs.empty() ? 0 : std::numeric_limits<double>::max(), highest = 0;
+    for (const ChartRun& run : chart.runs)
+        for (const ChartPoint& point : run.points) {
+            lowest = std::min(lowest, point.value);
+            highest = std::max(highest, point.value);
+        }
+    if (metric == Metric::Zxid) {
+        for (ChartRun& run : chart.runs)
+            for (ChartPoint& point : run.points)
+                point.value -= lowest;
+        highest -= lowest;
+        lowest = 0;
+    }
+    // The growth of a large tree would be invisible on an axis that starts at zero.
+    if (metric != Metric::Znodes) lowest = std::min(lowest, 0.0);
+    const bool isTime = metric == Metric::Latency || metric == Metric::Fsync;
+    scaleChart(chart, lowest, highest, isTime && highest > 0 ? 0.1 : 1);
+    return chart;
+}
+
+std::vector<ChartKey> chartKeys(const History& history, const std::vector<Member>& rows) {
+    std::vector<ChartKey> keys;
+    auto lastRow = static_cast<Sid>(rows.size());
+    for (const MemberHistory& member : history.members) {
+        const auto row =
+            std::ranges::find_if(rows, [&](const Member& each) { return each.address == member.address; });
+        const std::optional<Sid> id = row == rows.end() ? member.id : row->id;
+        const std::string address = client::toString(member.address);
+        if (id)
+            keys.push_back({*id, std::to_string(*id), std::to_string(*id) + "  " + address});
+        else
+            keys.push_back({row == rows.end() ? ++lastRow : Sid(row - rows.begin() + 1), address, address});
+    }
+    return keys;
+}
+
+std::vector<ChartTick> chartTicks(WallTime from, WallTime to, int limit,
+                                  const std::function<std::chrono::seconds(WallTime)>& utcOffset) {
+    const std::int64_t spanMs = to.ms - from.ms;
+    std::int64_t stepMs = 0;
+    for (const std::int64_t seconds : {10, 15, 30, 60, 120, 300, 600, 900, 1200, 1800, 3600, 2 * 3600,
+                                       3 * 3600, 6 * 3600, 12 * 3600, 24 * 3600, 48 * 3600, 96 * 3600}) {
+        stepMs = seconds * 1000;
+        if (spanMs <= stepMs * limit) break;
+    }
+    const auto offsetMs = [&](std::int64_t ms) {
+        return std::int64_t(utcOffset(WallTime{ms}).count()) * 1000;
+    };
+    const std::int64_t firstOffset = offsetMs(from.ms);
+    std::vector<ChartTick> ticks;
+    std::int64_t local = periodStart({from.ms + firstOffset}, std::chrono::milliseconds(stepMs)).ms;
+    for (; std::ssize(ticks) < limit; local += stepMs) {
+        const std::int64_t time = local - offsetMs(local - firstOffset);
+        if (time > to.ms) break;
+        if (time < from.ms || (!ticks.empty() && time <= ticks.back().time.ms)) continue;
+        using Shows = ChartTick::Shows;
+        const bool isDate = local % kChartDayMs == 0 && stepMs >= 3'600'000;
+        ticks.push_back({WallTime{time}, isDate            ? Shows::Date
+                                         : stepMs < 60'000 ? Shows::Seconds
+                                                           : Shows::Minutes});
+    }
+    return ticks;
+}
+
+} // namespace zk::health

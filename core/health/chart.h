@@ -1,0 +1,60 @@
+// Turns a History into the lines, axes and labels of a chart. The console and the HTML report draw the same
+// charts from these values. The functions may be called on any thread.
+#pragma once
+
+#include "health/history.h"
+
+#include <functional>
+
+namespace zk::health {
+
+// Returns the title of the metric's chart, with its unit.
+Sentence metricTitle(Metric metric);
+// Returns a value as charts and reports show it, such as "0.05", "1.2" or "1,204".
+std::string figureLabel(double value);
+// Returns a zxid as its epoch and counter, such as "7·918,402".
+std::string zxidLabel(Zxid zxid);
+
+struct ChartPoint {
+    WallTime time;
+    double value = 0;
+};
+
+// A part of a member's line without a gap. It has at least one point.
+struct ChartRun {
+    std::size_t member = 0; // An index into History::members.
+    std::vector<ChartPoint> points;
+};
+
+struct Chart {
+    WallTime from, to; // The time axis. It spans at least a minute.
+    double low = 0, high = 2;
+    std::array<std::string, 3> labels; // The labels of the bottom, middle and top of the value axis.
+    std::vector<ChartRun> runs;
+};
+
+// Returns the chart of one metric. Lines follow the highest value of each period. For connections, znodes and
+// watches, they also pass through the lowest one. Metric::Zxid shows the transactions since the start of the
+// chart, so its lines continue across epochs.
+Chart chartOf(const History& history, Metric metric);
+
+// Identifies a member in a chart.
+struct ChartKey {
+    Sid style = 0;         // Selects the line's colour: the member's id or, if it has none, its row from 1.
+    std::string shortName; // The member's id or, if it has none, its address.
+    std::string name;      // The id and the address.
+};
+// Returns one key for each member of the history. `rows` has the current members, in their displayed order.
+std::vector<ChartKey> chartKeys(const History& history, const std::vector<Member>& rows);
+
+// A label on a time axis.
+struct ChartTick {
+    enum class Shows { Seconds, Minutes, Date };
+    WallTime time;
+    Shows shows = Shows::Minutes;
+};
+// Returns at most `limit` ticks at round local times. `utcOffset` returns the time zone's offset at a time.
+std::vector<ChartTick> chartTicks(WallTime from, WallTime to, int limit,
+                                  const std::function<std::chrono::seconds(WallTime)>& utcOffset);
+
+} // namespace zk::health

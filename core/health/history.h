@@ -1,0 +1,66 @@
+// History is the stored record of an ensemble's members over a span of time. Archive (archive.h) loads it,
+// and the charts and exports show it. These are plain values that may be passed between threads.
+#pragma once
+
+#include "health/report.h"
+
+#include <chrono>
+
+namespace zk::health {
+
+// The lowest and the highest value of a metric during a period.
+struct Extremes {
+    double low = 0, high = 0;
+    bool operator==(const Extremes&) const = default;
+};
+
+// What the polls of one member found during one period.
+struct HistoryPoint {
+    WallTime time;                        // The start of the period.
+    std::chrono::milliseconds interval{}; // The longest configured time between polls.
+    unsigned states = 0;                  // Bit n is set if the member was in State n.
+    std::optional<Zxid> zxid;             // The highest zxid.
+    std::array<std::optional<Extremes>, kMetrics> values;
+
+    bool was(State state) const { return (states >> static_cast<int>(state) & 1U) != 0; }
+    const std::optional<Extremes>& value(Metric metric) const {
+        return values[static_cast<std::size_t>(metric)];
+    }
+    // Extends this point by the states, the zxid and the extremes of another. Its time does not change.
+    void merge(const HistoryPoint& other);
+};
+
+struct MemberHistory {
+    client::Address address;
+    std::optional<Sid> id;            // The latest known myid.
+    std::vector<HistoryPoint> points; // Oldest first. A period without polls has no point.
+};
+
+struct History {
+    WallTime from, to;                    // `from` is later than requested if the record starts later.
+    std::chrono::milliseconds step{1000}; // The length of each point's period.
+    std::vector<MemberHistory> members;   // Sorted by id, then by address.
+    std::vector<WallTime> elections;      // Oldest first.
+};
+
+// Returns the start of the period of length `step` that contains `time`. Periods are counted from 1970.
+WallTime periodStart(WallTime time, std::chrono::milliseconds step);
+
+// Returns the names of the point's states, separated by spaces.
+std::string stateNames(const HistoryPoint& point);
+
+// Returns a time in UTC in the format of ISO 8601, such as "2025-03-01T14:05:00Z".
+std::string isoUtcTime(WallTime time);
+
+// The largest magnitude of a value that is stored or formatted.
+inline constexpr double kLargestFigure = 1e15;
+
+// Returns a number with a decimal point in any locale, without an exponent and without trailing zeros.
+// `decimals` is between 0 and 3.
+std::string plainNumber(double value, int decimals = 3);
+
+// Returns the text as one line of valid UTF-8. Control characters become spaces, and invalid bytes become
+// U+FFFD. Text that is longer than `limit` bytes is shortened, and ends with an ellipsis.
+std::string singleLineUtf8(std::string_view text, std::size_t limit = std::string_view::npos);
+
+} // namespace zk::health

@@ -1,0 +1,85 @@
+// HistoryPlot draws one metric of a History, with a line for each member and a band for each election. The
+// pointer and the arrow keys select a time, for which the plot shows the members' values.
+#pragma once
+
+#include <QtCharts/QChartView>
+
+#include "health/chart.h"
+#include "ui/common/models/theme.h"
+
+class QLineSeries;
+class QValueAxis;
+
+namespace viv {
+
+// Returns the pen of a member's line.
+QPen historyPen(const zk::health::ChartKey& key, const Theme& theme);
+// Returns the colour of an election's band.
+QColor historyElectionColour(const Theme& theme);
+
+class HistoryPlot : public QChartView {
+    Q_OBJECT
+
+  public:
+    // A series of Qt Charts cannot have gaps, and each one is expensive. If the lines have more parts than
+    // this, the shortest parts are painted directly.
+    static constexpr std::size_t kMaxSeries = 32;
+
+    explicit HistoryPlot(QWidget* parent = nullptr);
+
+    // `keys` has one entry for each member of the history.
+    void display(std::shared_ptr<const zk::health::History> history, std::vector<zk::health::ChartKey> keys,
+                 zk::health::Metric shown);
+    // Shows the values of the period that starts at this time, or hides them.
+    void select(std::optional<zk::WallTime> time);
+    // If this is false, the right end of the time axis is not labelled "now".
+    void setLive(bool live) { live_ = live; }
+
+    QSize sizeHint() const override { return {320, 150}; }
+    QSize minimumSizeHint() const override { return {160, 110}; }
+
+  Q_SIGNALS:
+    // Emitted when the user selects a time or clears the selection.
+    void selectionRequested(std::optional<zk::WallTime> time);
+
+  protected:
+    void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void leaveEvent(QEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    void focusOutEvent(QFocusEvent* event) override;
+    void drawBackground(QPainter* painter, const QRectF& exposed) override;
+    void drawForeground(QPainter* painter, const QRectF& exposed) override;
+
+  private:
+    // One member's line in the box of selected values.
+    struct Reading {
+        std::size_t member;
+        QString name, value;
+    };
+
+    QFont labelFont() const;
+    void layOut();
+    void recolour();
+    QPointF positionOf(const zk::health::ChartPoint& point) const;
+    double xOf(zk::WallTime time) const;
+    QString selectedTimeText() const;
+    std::vector<Reading> readings() const;
+    void drawTimeAxis(QPainter& painter) const;
+    void drawElections(QPainter& painter, const Theme& theme) const;
+    void drawSelection(QPainter& painter, const Theme& theme) const;
+
+    QValueAxis *timeAxis_, *valueAxis_;
+    std::vector<QLineSeries*> series_; // Series n shows run n of `lines_`.
+    std::shared_ptr<const zk::health::History> history_;
+    std::vector<zk::health::ChartKey> keys_;
+    zk::health::Metric metric_{};
+    zk::health::Chart lines_;           // Its runs are sorted, the longest first.
+    std::vector<std::int64_t> periods_; // The sorted times at which any member has a point.
+    std::optional<zk::WallTime> selected_;
+    QRectF area_; // The rectangle between the axes.
+    bool live_ = true;
+};
+
+} // namespace viv
