@@ -38,7 +38,7 @@ class OperationLog {
 
     // Records what it takes to finish the operation. Call it at most once, before announce(). For Import,
     // Copy and Move these are the znodes to write; for DeleteSource, the znodes as they were read; and for
-    // SetAcl, the root with the new ACL.
+    // SetAcl, the root with the new ACL. A Delete has a plan only if it is limited to these znodes.
     Result<void> plan(const acts::Images& wanted);
     // Records a znode's state before it is changed. See acts::Kept::beforeChange.
     Result<void> announce(const acts::Image& before);

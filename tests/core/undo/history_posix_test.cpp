@@ -25,30 +25,53 @@ TEST(HistoryFiles, ArePrivateWhateverTheUmask) {
     EXPECT_GE(entries, 4);
 }
 
+class KilledProcess : public testing::TestWithParam<Operation::Kind> {};
+
 // The fake server ends with the child, so the parent repeats the same requests to get its state. The recovery
 // uses only the files that the child wrote.
-TEST(KilledProcess, LeavesAMoveThatCanBeRolledBack) {
+TEST_P(KilledProcess, LeavesAnOperationThatCanBeRolledBackOrFinished) {
+    const ScratchFolder undisturbedHome;
+    Scenario undisturbed(GetParam(), undisturbedHome.path);
+    const Scenario::Contents initial = undisturbed.contents();
+    ASSERT_TRUE(undisturbed.run());
+    const Scenario::Contents intended = undisturbed.contents();
+    ASSERT_NE(initial, intended);
+
+    int partlyDone = 0;
     for (int step = 0;; ++step) {
-        SCOPED_TRACE(step);
-        const ScratchFolder ofChild, ofParent;
-        Scenario child(Operation::Kind::Move, ofChild.path), parent(Operation::Kind::Move, ofParent.path);
-        const Scenario::Contents initial = parent.contents();
-        for (Scenario* each : {&child, &parent}) {
+        SCOPED_TRACE(testing::Message() << "killed at request " << step);
+        const ScratchFolder ofChild, copyOfChild, unused, alsoUnused;
+        Scenario child(GetParam(), ofChild.path);
+        Scenario rolledBack(GetParam(), unused.path), finished(GetParam(), alsoUnused.path);
+        for (Scenario* each : {&child, &rolledBack, &finished}) {
             each->client.fate = FlakyClient::Fault::FirstResponseLost;
             each->client.faultAt = step;
             each->client.dies = true;
         }
-        if (parent.run()) {
-            EXPECT_GT(step, 30);
-            break;
-        }
+        if (rolledBack.run()) break;
+        ASSERT_FALSE(finished.run());
         child.atDeath = [] { std::raise(SIGKILL); };
         ASSERT_EXIT(child.run(), testing::KilledBySignal(SIGKILL), "");
-        parent.recover(ofChild.path);
-        parent.rollBack();
-        ASSERT_EQ(parent.contents(), initial);
+
+        if (rolledBack.contents() != initial) {
+            ++partlyDone;
+            ASSERT_EQ(OperationLog::findInterrupted(ofChild.path).size(), 1U);
+        }
+        if (std::filesystem::exists(ofChild.path)) // Recovery deletes the log, and both outcomes need it.
+            std::filesystem::copy(ofChild.path, copyOfChild.path, std::filesystem::copy_options::recursive);
+        rolledBack.recover(ofChild.path);
+        rolledBack.rollBack();
+        ASSERT_EQ(rolledBack.contents(), initial);
+        finished.recover(copyOfChild.path);
+        ASSERT_TRUE(finished.finish());
+        ASSERT_EQ(finished.contents(), intended);
+        for (const std::string& home : {ofChild.path, copyOfChild.path})
+            ASSERT_TRUE(OperationLog::findInterrupted(home).empty());
     }
+    EXPECT_GE(partlyDone, 4);
 }
+
+INSTANTIATE_TEST_SUITE_P(Operations, KilledProcess, testing::ValuesIn(kScenarioKinds), nameOfScenario);
 
 } // namespace
 } // namespace zk::undo

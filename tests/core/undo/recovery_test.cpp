@@ -63,20 +63,12 @@ TEST_P(EveryStep, CanBeRolledBackAfterACrash) {
 TEST_P(EveryStep, CanBeFinishedAfterACrash) {
     withEachFault(true, [this](Scenario& scenario, const std::string& home) {
         scenario.recover(home);
-        EXPECT_TRUE(scenario.run());
+        EXPECT_TRUE(scenario.finish());
         EXPECT_EQ(scenario.contents(), finished);
     });
 }
 
-std::string nameOfKind(const testing::TestParamInfo<Operation::Kind>& kind) {
-    const std::vector<std::string> names{"Delete", "Import", "Copy", "Move"};
-    return names.at(static_cast<std::size_t>(kind.param));
-}
-
-INSTANTIATE_TEST_SUITE_P(Operations, EveryStep,
-                         testing::Values(Operation::Kind::Import, Operation::Kind::Copy,
-                                         Operation::Kind::Move, Operation::Kind::Delete),
-                         nameOfKind);
+INSTANTIATE_TEST_SUITE_P(Operations, EveryStep, testing::ValuesIn(kScenarioKinds), nameOfScenario);
 
 TEST(Recovery, DoesNotClaimWhatAnotherClientWrote) {
     FlakyClient client;

@@ -13,6 +13,14 @@
 
 namespace zk::undo {
 
+inline constexpr Operation::Kind kScenarioKinds[] = {Operation::Kind::Import, Operation::Kind::Copy,
+                                                     Operation::Kind::Move, Operation::Kind::Delete};
+
+inline std::string nameOfScenario(const testing::TestParamInfo<Operation::Kind>& kind) {
+    const std::vector<std::string> names{"Delete", "Import", "Copy", "Move"};
+    return names.at(static_cast<std::size_t>(kind.param));
+}
+
 class Scenario {
   public:
     using Kind = Operation::Kind;
@@ -39,8 +47,8 @@ class Scenario {
     // Runs the operation, or whatever is left of it. Returns false if the process has ended.
     bool run() {
         if (kind_ != Kind::Import && !client.znodes.contains("/src")) return true;
-        const auto kept = std::make_shared<acts::Kept>();
         if (kind_ == Kind::Delete) {
+            const auto kept = std::make_shared<acts::Kept>();
             const auto log = begin({Kind::Delete, {"/src"}}, nullptr, *kept);
             return perform({}, acts::deletion(kept)) && record(Change::Kind::Delete, *kept, *log);
         }
@@ -50,13 +58,7 @@ class Scenario {
             if (!perform({}, acts::reading(read))) return false;
             source = acts::branchOf({"/src"}, std::move(*read), report_);
         }
-        const auto wanted = std::make_shared<const acts::Images>(acts::placedAt(source, {"/dst"}));
-        const auto how = std::make_shared<acts::BranchWriting>();
-        how->overwrites = true;
-        const auto log = begin({kind_, {"/dst"}}, wanted, *kept);
-        if (!perform(acts::asPlanned(wanted), acts::writing(wanted, how, kept))) return false;
-        EXPECT_EQ(how->whole.size(), wanted->size());
-        record(Change::Kind::Write, *kept, *log);
+        if (!write(acts::placedAt(source, {"/dst"}))) return false;
         if (kind_ != Kind::Move) return true;
         const auto copied = std::make_shared<const acts::Images>(source.znodes);
         const auto deleted = std::make_shared<acts::Kept>();
@@ -70,12 +72,20 @@ class Scenario {
         history_ = History(home, "servers");
         const auto log = OperationLog::takeInterrupted(history_);
         if (!log) return; // The process ended while it was still reading.
+        loggedPlan_ = log->read().wanted;
         findWhatWasDone(client, log->operation(), log->read(), [this](Result<Change> done) {
             ASSERT_TRUE(done);
             if (done->before) save(std::move(*done));
         });
         EXPECT_TRUE(client.run());
         log->finish();
+    }
+
+    // Finishes the operation after recover(). Like the console, it takes the znodes of an import or a copy
+    // from the log, not from their source. Without a log nothing was changed, and the user starts again.
+    bool finish() {
+        const bool usesLog = (kind_ == Kind::Import || kind_ == Kind::Copy) && loggedPlan_;
+        return usesLog ? write(*loggedPlan_) : run();
     }
 
     // Undoes everything in the history, newest first.
@@ -100,6 +110,16 @@ class Scenario {
                                                [](const Error& error) { ADD_FAILURE() << error.message(); });
         kept.beforeChange = [log](const acts::Image& before) { log->announce(before); };
         return log;
+    }
+    bool write(acts::Images images) {
+        const auto kept = std::make_shared<acts::Kept>();
+        const auto wanted = std::make_shared<const acts::Images>(std::move(images));
+        const auto how = std::make_shared<acts::BranchWriting>();
+        how->overwrites = true;
+        const auto log = begin({kind_, {"/dst"}}, wanted, *kept);
+        if (!perform(acts::asPlanned(wanted), acts::writing(wanted, how, kept))) return false;
+        EXPECT_EQ(how->whole.size(), wanted->size());
+        return record(Change::Kind::Write, *kept, *log);
     }
     bool exchange() {
         if (client.run()) return true;
@@ -136,6 +156,7 @@ class Scenario {
     const Kind kind_;
     History history_;
     acts::Branch file_;
+    std::optional<acts::Images> loggedPlan_; // Set if recover() found a log.
     acts::Subtree::Report report_;
 };
 

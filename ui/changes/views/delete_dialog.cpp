@@ -1,5 +1,6 @@
 #include "ui/changes/views/delete_dialog.h"
 
+#include "tree/path.h"
 #include "ui/bridge/shell_script.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
@@ -49,10 +50,46 @@ BulkAct actFor(Session& session, const std::vector<std::string>& paths, DeleteDi
     return act;
 }
 
+std::vector<std::string> topmostPathsOf(const Images& znodes) {
+    std::vector<std::string> roots;
+    for (const Image& znode : znodes)
+        if (roots.empty() || !zk::tree::isAtOrBelow(znode.path, roots.back())) roots.push_back(znode.path);
+    return roots;
+}
+
+BulkAct exactDeletionOf(Session& session, const std::shared_ptr<const Images>& znodes,
+                        DeleteDialog::Asks asks) {
+    const std::vector<std::string> roots = topmostPathsOf(*znodes);
+    BulkAct act = actFor(session, roots, asks, 0);
+    act.heading = rootsText(roots);
+    act.title = DeleteDialog::tr("Delete %1?").arg(act.heading);
+    act.script = [znodes](const std::vector<std::string>&) { return exactDeletionScript(*znodes); };
+    act.plan = znodes; // After a crash, finishing must not delete the whole subtrees.
+    return act;
+}
+
+// Applies the same test as deletion(), so that the preview is accurate.
+Subtree::Obstacle obstacleToDeletion(const Image& seen, const std::optional<zk::jute::Stat>& now) {
+    if (!now) return Subtree::Obstacle::Gone;
+    return isSameValue(*now, seen.stat) ? Subtree::Obstacle::None : Subtree::Obstacle::Changed;
+}
+
 } // namespace
+
+QString exactDeletionScript(const Images& znodes) {
+    std::vector<zk::client::Op> ops;
+    for (auto znode = znodes.rbegin(); znode != znodes.rend(); ++znode)
+        ops.emplace_back(zk::client::DeleteOp{znode->path, znode->stat.version});
+    return changesScript(ops);
+}
 
 DeleteDialog::DeleteDialog(Session& session, const std::vector<std::string>& paths, Asks asks,
                            QWidget* parent, int undoes)
     : PreviewDialog(session, paths, {}, actFor(session, paths, asks, undoes), parent) {}
+
+DeleteDialog::DeleteDialog(Session& session, Asks asks, const std::shared_ptr<const Images>& znodes,
+                           QWidget* parent)
+    : PreviewDialog(session, topmostPathsOf(*znodes), {znodes, obstacleToDeletion},
+                    exactDeletionOf(session, znodes, asks), parent) {}
 
 } // namespace viv

@@ -16,6 +16,12 @@ class DeleteDialog : public PreviewDialog {
                  QWidget* parent = nullptr, int undoes = 0);
     DeleteDialog(Session& session, const std::string& path, Asks asks, QWidget* parent = nullptr)
         : DeleteDialog(session, std::vector<std::string>{path}, asks, parent) {}
+    // Deletes exactly these znodes, which must be in tree order, and each only if it still has the czxid and
+    // the version of its image. A znode that has any other child is not deleted.
+    DeleteDialog(Session& session, Asks asks, const std::shared_ptr<const Images>& znodes, QWidget* parent);
 };
+
+// Returns the shell commands that delete these znodes, children first, each in the version of its image.
+QString exactDeletionScript(const Images& znodes);
 
 } // namespace viv

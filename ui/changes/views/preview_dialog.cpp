@@ -90,6 +90,7 @@ PreviewDialog::PreviewDialog(Session& session, std::vector<std::string> roots, S
     keep_->hide();
     connect(keep_, &QCheckBox::toggled, this, &PreviewDialog::refresh);
     overwrite_->setObjectName(QStringLiteral("overwrite"));
+    overwrite_->setChecked(act_.writing && act_.writing->overwrites);
     overwrite_->hide();
     connect(overwrite_, &QCheckBox::toggled, this, [this](bool on) {
         act_.writing->overwrites = on;
@@ -99,7 +100,8 @@ PreviewDialog::PreviewDialog(Session& session, std::vector<std::string> roots, S
     name_->hide();
     if (act_.careful && !several()) {
         const std::string& root = subtree_->roots().front();
-        askFor({fromUtf8(root.substr(root.rfind('/') + 1))}, tr("Type \"%1\" to confirm"));
+        askFor({fromUtf8(root == "/" ? root : root.substr(root.rfind('/') + 1))},
+               tr("Type \"%1\" to confirm"));
     }
     connect(name_, &QLineEdit::textChanged, this, &PreviewDialog::refresh);
     progress_->setTextVisible(false);
@@ -278,6 +280,9 @@ void PreviewDialog::showSurvey() {
         sentences += tr("Only %Ln znodes are listed.", nullptr, int(rows.size()));
     if (act_.writing)
         sentences += offerToOverwrite(survey);
+    else if (survey.obstacles > 0 && act_.operation && act_.operation->kind == Operation::Kind::Delete)
+        sentences += tr("%Ln znodes are skipped, because they were modified or deleted in the meantime.",
+                        nullptr, int(survey.obstacles));
     else if (survey.obstacles > 0)
         sentences += tr("%Ln znodes cannot be fully restored.", nullptr, int(survey.obstacles));
     if (act_.remark) sentences += act_.remark(survey);

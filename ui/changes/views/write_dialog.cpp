@@ -27,6 +27,7 @@ struct WriteDialog::Work {
         Images placed = placedAt(plan.branch, plan.targets);
         ancestors = addAncestors(placed, plan.targets, plan.exists);
         wanted = std::make_shared<const Images>(std::move(placed));
+        writing->overwrites = plan.overwrites;
     }
     void compare(Session& session, const std::string& path) const;
 };

@@ -1,13 +1,29 @@
 // The Compare page of Operate: compares two subtrees, and applies the selected differences.
+//
+// The page writes nothing itself. It hands the selected znodes to the usual previews of the connection that
+// is changed, so that its lock, its confirmations and its undo history apply. GUI thread only.
 #pragma once
 
 #include <QWidget>
 
+#include "acts/compare_apply.h"
+#include "ui/bridge/compare.h"
 #include "ui/operate/models/ensemble_health.h"
+
+class QHBoxLayout;
+class QLabel;
+class QProgressBar;
+class QPushButton;
 
 namespace viv {
 
+class CompareDetails;
+class CompareForm;
+class CompareList;
 class ConnectionTabs;
+class DifferenceModel;
+class Journal;
+class NodeTree;
 
 class ComparePage : public QWidget {
     Q_OBJECT
@@ -19,6 +35,53 @@ class ComparePage : public QWidget {
   Q_SIGNALS:
     // Emitted when the user wants to open a znode in Browse.
     void znodeRequested(viv::Session* session, const std::string& path);
+
+  private:
+    QHBoxLayout* makeActions();
+    void makeMessageBar();
+
+    // Starts a comparison. The differences in `checked` are checked again if they still exist.
+    void start(const ComparisonJob::Request& request, std::vector<Difference> checked);
+    void watch(Session& session);
+    void cancel();
+    // Cancels whatever is in progress, and shows the text instead of the list.
+    void discard(const QString& emptyText);
+    void showStatus();
+    void showProgress();
+    QString resultText() const;
+    void showActions();
+
+    // Shows the outcome of an action. If `undoable` is set, a button undoes that journal's newest change.
+    void showMessage(const QString& text, Journal* undoable = nullptr);
+    // These two receive the signals of the journals of the compared connections.
+    void takeChange(const QString& what);
+    void takeUndoResult(const QString& sentence);
+
+    NodeTree* writableTree(WhichSide side) const;
+    void copyTo(WhichSide target);
+    void previewCopy(WhichSide target, const Branch& branch, const CopySelection& selection,
+                     const ComparisonJob::Reader& reader);
+    void stopReading();
+    void deleteOn(WhichSide side);
+
+    ConnectionTabs& tabs_;
+    DifferenceModel* model_;
+    CompareForm* form_;
+    QLabel* status_;
+    QProgressBar* progress_;
+    CompareList* list_ = nullptr;
+    CompareDetails* details_ = nullptr;
+    PerSide<QPushButton*> copy_, delete_; // Indexed by the side that they change.
+    QWidget* messageBar_ = nullptr;
+    QLabel* message_ = nullptr;
+    QPushButton* undo_ = nullptr;
+
+    std::optional<ComparisonJob::Request> request_; // The comparison to repeat after a change.
+    ComparisonJob* comparison_ = nullptr;
+    std::vector<Difference> checkedBefore_; // See start().
+    QPointer<QObject> reading_;             // Exists while the znodes of a copy are being read.
+    QPointer<Journal> undoable_;
+    bool outdated_ = false; // True if the user changed znodes while the page was hidden.
 };
 
 } // namespace viv

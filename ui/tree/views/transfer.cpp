@@ -1,10 +1,10 @@
 #include "ui/tree/views/transfer.h"
 
 #include "tree/path.h"
-#include "ui/bridge/shell_script.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/source_deletion.h"
 #include "ui/changes/views/acl_below_dialog.h"
+#include "ui/changes/views/delete_dialog.h"
 #include "ui/changes/views/remainder_dialog.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/tree_bar.h"
@@ -116,12 +116,7 @@ void confirmSourceDeletion(NodeTree& tree, const Journal::Interruption& found,
         return NodeTree::tr("The destination is on another connection, so the console does not verify that "
                             "the copy still exists.");
     };
-    act.script = [plan = found.plan](const std::vector<std::string>&) {
-        std::vector<zk::client::Op> ops;
-        for (auto image = plan->rbegin(); image != plan->rend(); ++image)
-            ops.emplace_back(zk::client::DeleteOp{image->path, image->stat.version});
-        return changesScript(ops);
-    };
+    act.script = [plan = found.plan](const std::vector<std::string>&) { return exactDeletionScript(*plan); };
     auto* dialog = new PreviewDialog(*tree.session(), found.operation.roots, asWritten(found.plan),
                                      std::move(act), &tree);
     QObject::connect(dialog, &QDialog::accepted, &tree, [&tree, found, worked] {
@@ -180,6 +175,15 @@ void showPlan(NodeTree& target, WriteDialog::Plan plan, NodeTree* source,
     dialog->open();
 }
 
+PreviewDialog* showExactDeletion(NodeTree& tree, const std::shared_ptr<const Images>& znodes) {
+    const auto asks = tree.isCareful() ? DeleteDialog::Asks::ForTheName : DeleteDialog::Asks::Once;
+    auto* dialog = new DeleteDialog(*tree.session(), asks, znodes, &tree);
+    QObject::connect(dialog, &PreviewDialog::worked, &tree,
+                     [&tree, dialog] { refreshParents(tree, dialog->roots()); });
+    dialog->open();
+    return dialog;
+}
+
 void finishInterrupted(NodeTree& tree) {
     if (tree.session() == nullptr || !Journal::of(*tree.session()).interruption()) return;
     const QPointer<Journal> journal(&Journal::of(*tree.session()));
@@ -193,7 +197,9 @@ void finishInterrupted(NodeTree& tree) {
         return Q_EMIT tree.done(NodeTree::tr("The operation was already complete."));
     }
     if (operation.kind == Operation::Kind::Delete) {
-        QObject::connect(tree.confirmDelete(operation.roots), &PreviewDialog::worked, &tree, resolve);
+        QObject::connect(found.plan->empty() ? tree.confirmDelete(operation.roots)
+                                             : showExactDeletion(tree, found.plan),
+                         &PreviewDialog::worked, &tree, resolve);
     } else if (operation.sameConnection && operation.others.size() == operation.roots.size()) {
         repeatMove(tree, operation, resolve);
     } else if (found.plan->empty()) {

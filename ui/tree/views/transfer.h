@@ -19,6 +19,10 @@ WriteDialog::Plan planTransfer(NodeTree& source, const Branch& branch,
 void showPlan(NodeTree& target, WriteDialog::Plan plan, NodeTree* source,
               const std::function<void()>& worked = {});
 
+// Previews the deletion of exactly these znodes, without their other descendants; see DeleteDialog. The tree
+// must have a session.
+PreviewDialog* showExactDeletion(NodeTree& tree, const std::shared_ptr<const Images>& znodes);
+
 // Shows a plan for the rest of the interrupted operation of the tree's connection.
 void finishInterrupted(NodeTree& tree);
 

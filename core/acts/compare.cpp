@@ -1,0 +1,373 @@
+#include "acts/compare.h"
+
+#include "acts/znode_kind.h"
+#include "tree/path.h"
+
+#include <algorithm>
+#include <set>
+
+namespace zk::acts {
+namespace {
+
+using ReplyStatus = ZnodeReply::Status;
+
+bool isUnreadable(const ZnodeReply& reply) {
+    return reply.status == ReplyStatus::Denied || reply.status == ReplyStatus::TooLarge;
+}
+
+Sentence whyUnreadable(WhichSide side, ReplyStatus status) {
+    if (status == ReplyStatus::TooLarge)
+        return side == WhichSide::Left
+                   ? Core::tr("The value or the list of children on the left is too large.")
+                   : Core::tr("The value or the list of children on the right is too large.");
+    return side == WhichSide::Left
+               ? Core::tr("The ACL on the left denies reading. Authenticate as a user who may read it.")
+               : Core::tr("The ACL on the right denies reading. Authenticate as a user who may read it.");
+}
+
+// Servers replace the hash of a digest entry with "x" unless the client has the admin permission.
+bool hasMaskedDigest(const std::vector<jute::Acl>& acl) {
+    return hidesAcl({{}, {}, acl, {}});
+}
+
+std::vector<jute::Acl> withDigestsMasked(std::vector<jute::Acl> acl) {
+    for (jute::Acl& entry : acl)
+        if (entry.id.scheme == "digest") entry.id.id = entry.id.id.substr(0, entry.id.id.find(':')) + ":x";
+    return acl;
+}
+
+// A path of the current batch, with what each side has reported about it.
+struct ComparedPath {
+    std::string path;          // Relative to the roots.
+    PerSide<bool> listed = {}; // False if the parent's list of children shows that the znode is missing.
+    PerSide<ZnodeReply> znode = {};
+    bool sameValue = false;
+
+    bool foundOnBoth() const {
+        return znode.left.status == ReplyStatus::Found && znode.right.status == ReplyStatus::Found;
+    }
+    bool needsValues() const {
+        return foundOnBoth() && znode.left.stat.dataLength == znode.right.stat.dataLength;
+    }
+};
+
+// Returns the difference between two readable znodes, or null if they are equal.
+std::optional<Difference> differenceOfContents(const ComparedPath& each) {
+    using enum Difference::Kind;
+    const std::vector<jute::Acl>& left = each.znode.left.acl;
+    const std::vector<jute::Acl>& right = each.znode.right.acl;
+    const bool masked = hasMaskedDigest(left) || hasMaskedDigest(right);
+    const auto comparable = [masked](const std::vector<jute::Acl>& acl) {
+        return normalisedAcl(masked ? withDigestsMasked(acl) : acl);
+    };
+    if (left != right && comparable(left) != comparable(right))
+        return Difference{each.path, each.sameValue ? Acl : ValueAndAcl};
+    if (masked)
+        return Difference{each.path, each.sameValue ? Unreadable : Value,
+                          Core::tr("The ACLs cannot be compared, because the server hides their password "
+                                   "digests. Authenticate as a user with the admin permission.")};
+    if (each.sameValue) return std::nullopt;
+    return Difference{each.path, Value};
+}
+
+std::optional<Difference> differenceAt(const ComparedPath& each) {
+    for (const WhichSide side : kBothSides)
+        if (isUnreadable(each.znode[side]))
+            return Difference{each.path, Difference::Kind::Unreadable,
+                              whyUnreadable(side, each.znode[side].status)};
+    if (each.foundOnBoth()) return differenceOfContents(each);
+    for (const WhichSide side : kBothSides)
+        if (const ZnodeReply& znode = each.znode[side];
+            znode.status == ReplyStatus::Found && each.znode[otherSide(side)].status == ReplyStatus::Missing)
+            return Difference{each.path, onlyOn(side), {}, znode.stat.czxid, znode.stat.version};
+    return std::nullopt; // The znode is missing on both sides, or an export file only implies it.
+}
+
+// A znode whose children remain to be compared.
+struct ComparedParent {
+    std::string path;
+    bool differs = false;               // True if it has been counted as a difference.
+    PerSide<std::size_t> expected = {}; // The numbers of children according to the stats.
+    bool listed = false;
+    PerSide<std::string> children = {}; // See ZnodeReply::children.
+    PerSide<std::size_t> offset = {};   // The position of the next name in `children`.
+
+    std::string_view nextName(WhichSide side) const {
+        const std::string_view rest = std::string_view(children[side]).substr(offset[side]);
+        return rest.substr(0, rest.find('/'));
+    }
+    // Merges the two sorted lists, one name per call. Returns null after the last name.
+    std::optional<ComparedPath> takeChild() {
+        const PerSide<std::string_view> names{nextName(WhichSide::Left), nextName(WhichSide::Right)};
+        const std::string_view name = names.left.empty() || names.right.empty()
+                                          ? std::max(names.left, names.right)
+                                          : std::min(names.left, names.right);
+        if (name.empty()) return std::nullopt;
+        ComparedPath child{path + '/' + std::string(name), {names.left == name, names.right == name}};
+        for (const WhichSide side : kBothSides)
+            if (child.listed[side]) offset[side] += name.size() + 1;
+        return child;
+    }
+};
+
+struct DifferenceOrder {
+    bool operator()(const Difference& left, const Difference& right) const {
+        return tree::inTreeOrder(left.path, right.path);
+    }
+};
+
+// A state machine. Each step may send a batch to each side, and names the step that follows the replies.
+class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison> {
+  public:
+    SubtreeComparison(CompareScope scope, PerSide<SideReader> readers, CompareOptions options,
+                      client::Callback<CompareResult> done)
+        : scope_(std::move(scope)), readers_(std::move(readers)), options_(std::move(options)),
+          done_(std::move(done)) {
+        batch_.push_back({"", {true, true}});
+    }
+
+    // Runs steps until one has to wait. If a reader replies at once, the loop continues instead of recursing.
+    void run() {
+        if (std::exchange(running_, true)) return;
+        while (done_ && awaited_ == 0) {
+            if (isStopped(options_.stopped))
+                finish(stoppedError(Core::tr("the comparison is incomplete")));
+            else
+                (this->*next_)();
+        }
+        running_ = false;
+    }
+
+  private:
+    using Step = void (SubtreeComparison::*)();
+
+    // Starts a batch for one side. `index` identifies the path or parent that a query belongs to.
+    void add(WhichSide side, std::size_t index, const std::string& path, ZnodeQuery::Property property) {
+        queries_[side].push_back({scope_.pathOn(side, path), property});
+        owners_[side].push_back(index);
+    }
+
+    void send(Step next) {
+        next_ = next;
+        for (const WhichSide side : kBothSides) {
+            if (queries_[side].empty() || !done_) continue;
+            ++awaited_;
+            readers_[side](std::exchange(queries_[side], {}),
+                           [self = shared_from_this(), side](Result<ZnodeReplies> replies) {
+                               if (!replies) return self->finish(replies.error());
+                               self->replies_[side] = std::move(*replies);
+                               --self->awaited_;
+                               self->run();
+                           });
+        }
+    }
+
+    // Calls `use` with each reply of one side and the index that was given to add().
+    template <class Use>
+    void receive(WhichSide side, const Use& use) {
+        ZnodeReplies replies = std::exchange(replies_[side], {});
+        const std::vector<std::size_t> owners = std::exchange(owners_[side], {});
+        for (std::size_t at = 0; at < owners.size(); ++at)
+            use(owners[at], replies[at]);
+    }
+
+    void readAcls() {
+        for (std::size_t index = 0; index < batch_.size(); ++index)
+            for (const WhichSide side : kBothSides)
+                if (const ComparedPath& each = batch_[index];
+                    each.listed[side] && !scope_.excludes(side, scope_.pathOn(side, each.path)))
+                    add(side, index, each.path, ZnodeQuery::Property::Acl);
+        send(&SubtreeComparison::takeAcls);
+    }
+
+    void takeAcls() {
+        for (const WhichSide side : kBothSides)
+            receive(side, [&](std::size_t index, ZnodeReply& reply) {
+                if (isEphemeral(reply.stat))
+                    ++counts_.ephemerals;
+                else
+                    batch_[index].znode[side] = std::move(reply);
+            });
+        nextValue_ = 0;
+        next_ = &SubtreeComparison::readValues;
+    }
+
+    void readValues() {
+        for (std::size_t bytes = 0; nextValue_ < batch_.size() && bytes < kCompareBatchBytes; ++nextValue_) {
+            const ComparedPath& each = batch_[nextValue_];
+            if (!each.needsValues()) continue;
+            bytes += static_cast<std::size_t>(each.znode.left.stat.dataLength);
+            for (const WhichSide side : kBothSides)
+                add(side, nextValue_, each.path, ZnodeQuery::Property::Value);
+        }
+        send(queries_.left.empty() ? &SubtreeComparison::finishBatch : &SubtreeComparison::takeValues);
+    }
+
+    void takeValues() {
+        for (std::size_t at = 0; at < owners_.left.size(); ++at)
+            batch_[owners_.left[at]].sameValue = replies_.left[at].value == replies_.right[at].value;
+        for (const WhichSide side : kBothSides)
+            receive(side, [&](std::size_t index, const ZnodeReply& reply) {
+                batch_[index].znode[side].status = reply.status;
+            });
+        next_ = &SubtreeComparison::readValues;
+    }
+
+    void finishBatch() {
+        for (const ComparedPath& each : std::exchange(batch_, {})) {
+            const ZnodeReply &left = each.znode.left, &right = each.znode.right;
+            if (left.status == ReplyStatus::Missing && right.status == ReplyStatus::Missing) continue;
+            ++counts_.compared;
+            std::optional<Difference> difference = differenceAt(each);
+            const bool differs = difference.has_value();
+            if (differs) record(std::move(*difference), true);
+            // If one side denies reading, it is unknown which children exist there.
+            if (left.status == ReplyStatus::Denied || right.status == ReplyStatus::Denied) continue;
+            const PerSide<std::size_t> children{static_cast<std::size_t>(left.stat.numChildren),
+                                                static_cast<std::size_t>(right.stat.numChildren)};
+            if (children.left > 0 || children.right > 0) parents_.push_back({each.path, differs, children});
+        }
+        if (options_.progressed) options_.progressed(counts_);
+        next_ = &SubtreeComparison::startBatch;
+    }
+
+    // Takes the children of the deepest parents first, so that few lists of children are in memory.
+    void startBatch() {
+        while (!parents_.empty() && parents_.back().listed && batch_.size() < kCompareBatchZnodes) {
+            if (std::optional<ComparedPath> child = parents_.back().takeChild())
+                batch_.push_back(std::move(*child));
+            else
+                parents_.pop_back();
+        }
+        if (!batch_.empty()) return readAcls();
+        if (parents_.empty()) return complete();
+        std::size_t names = 0;
+        firstListed_ = parents_.size();
+        while (firstListed_ > 0 && !parents_[firstListed_ - 1].listed && names < kCompareBatchNames &&
+               parents_.size() - firstListed_ < kCompareBatchZnodes) {
+            const ComparedParent& parent = parents_[--firstListed_];
+            names += std::max(parent.expected.left, parent.expected.right);
+        }
+        list(WhichSide::Left, &SubtreeComparison::listRight);
+    }
+
+    // The sides are listed one after the other, because decoding a long list briefly takes much memory.
+    void listRight() { list(WhichSide::Right, &SubtreeComparison::takeChildren); }
+
+    void list(WhichSide side, Step next) {
+        for (std::size_t index = firstListed_; index < parents_.size(); ++index)
+            if (parents_[index].expected[side] > 0)
+                add(side, index, parents_[index].path, ZnodeQuery::Property::Children);
+        send(next);
+    }
+
+    void takeChildren() {
+        for (const WhichSide side : kBothSides)
+            receive(side, [&](std::size_t index, ZnodeReply& reply) {
+                ComparedParent& parent = parents_[index];
+                if (parent.listed) return; // The other side could not be listed.
+                parent.children[side] = std::move(reply.children);
+                if (!isUnreadable(reply)) return;
+                record({parent.path, Difference::Kind::Unreadable, whyUnreadable(side, reply.status)},
+                       !parent.differs);
+                parent.children = {};
+                parent.listed = true;
+            });
+        for (std::size_t index = firstListed_; index < parents_.size(); ++index)
+            parents_[index].listed = true;
+        next_ = &SubtreeComparison::startBatch;
+    }
+
+    // If `isNew` is false, the difference replaces an earlier one with the same path.
+    void record(Difference difference, bool isNew) {
+        if (isNew)
+            ++counts_.differing;
+        else
+            differences_.erase(difference);
+        differences_.insert(differences_.end(), std::move(difference));
+        if (differences_.size() > options_.maxDifferences) differences_.erase(std::prev(differences_.end()));
+    }
+
+    void complete() {
+        if (counts_.compared == 0)
+            return finish(refusal(jute::ErrorCode::NoNode,
+                                  counts_.ephemerals > 0
+                                      ? Core::tr("Ephemeral znodes are not compared. Choose other paths.")
+                                      : Core::tr("Neither %1 nor %2 exists. Check both paths.",
+                                                 scope_.roots.left, scope_.roots.right)));
+        counts_.differences.reserve(differences_.size());
+        while (!differences_.empty())
+            counts_.differences.push_back(std::move(differences_.extract(differences_.begin()).value()));
+        finish(std::move(counts_));
+    }
+
+    void finish(Result<CompareResult> result) {
+        if (done_) std::exchange(done_, nullptr)(std::move(result));
+    }
+
+    const CompareScope scope_;
+    const PerSide<SideReader> readers_;
+    const CompareOptions options_;
+    client::Callback<CompareResult> done_; // Null after the end.
+
+    Step next_ = &SubtreeComparison::readAcls;
+    bool running_ = false;
+    int awaited_ = 0; // The number of sides that have not replied yet.
+    PerSide<ZnodeQueries> queries_;
+    PerSide<std::vector<std::size_t>> owners_;
+    PerSide<ZnodeReplies> replies_;
+
+    std::vector<ComparedPath> batch_;
+    std::size_t nextValue_ = 0;           // The first path of the batch whose values have not been read.
+    std::vector<ComparedParent> parents_; // A stack.
+    std::size_t firstListed_ = 0;         // The parents from this index on are being listed.
+    CompareResult counts_;
+    std::set<Difference, DifferenceOrder> differences_;
+};
+
+SideReader readerOfSide(const CompareSide& side) {
+    if (side.client == nullptr)
+        return [file = side.file](const ZnodeQueries& queries, const client::Callback<ZnodeReplies>& done) {
+            done(queryFile(*file, queries));
+        };
+    side.client->sync(side.root, [](const auto&) {}); // The server that responds may lag behind the leader.
+    return [&client = *side.client](ZnodeQueries queries, client::Callback<ZnodeReplies> done) {
+        queryServer(client, std::move(queries), std::move(done));
+    };
+}
+
+} // namespace
+
+std::string CompareScope::pathOn(WhichSide side, std::string_view relative) const {
+    return relative.empty() ? roots[side] : tree::join(roots[side], relative.substr(1));
+}
+
+bool CompareScope::excludes(WhichSide side, std::string_view path) const {
+    const auto isInside = [&](std::string_view subtree) {
+        return tree::isAtOrBelow(path, subtree) && !tree::isAtOrBelow(roots[side], subtree);
+    };
+    return isInside("/zookeeper") || (sameTree && isInside(roots[otherSide(side)]));
+}
+
+void compareSubtrees(CompareSide left, CompareSide right, Stopped stopped,
+                     client::Callback<CompareResult> done) {
+    const bool sameTree = left.client == right.client && left.file == right.file;
+    compareSubtrees(CompareScope{{left.root, right.root}, sameTree},
+                    {readerOfSide(left), readerOfSide(right)}, CompareOptions{std::move(stopped)},
+                    std::move(done));
+}
+
+void compareSubtrees(CompareScope scope, PerSide<SideReader> readers, CompareOptions options,
+                     client::Callback<CompareResult> done) {
+    std::make_shared<SubtreeComparison>(std::move(scope), std::move(readers), std::move(options),
+                                        std::move(done))
+        ->run();
+}
+
+std::vector<jute::Acl> normalisedAcl(std::vector<jute::Acl> acl) {
+    std::sort(acl.begin(), acl.end());
+    acl.erase(std::unique(acl.begin(), acl.end()), acl.end());
+    return acl;
+}
+
+} // namespace zk::acts

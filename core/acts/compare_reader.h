@@ -1,0 +1,52 @@
+// How a comparison (compare.h) reads one of its two sides. It sends batches of queries and receives batches
+// of replies. Both are plain values, so the two sides may be read on different threads.
+#pragma once
+
+#include "acts/branch.h"
+
+namespace zk::acts {
+
+// Asks for one property of a znode. It corresponds to one request to a server.
+struct ZnodeQuery {
+    enum class Property { Acl, Value, Children };
+    std::string path;
+    Property property = Property::Acl;
+};
+
+// The response to a query. Only the stat and the requested property are set.
+struct ZnodeReply {
+    enum class Status {
+        Missing,
+        Found,
+        Implied,  // An export file contains descendants of the znode, but not the znode itself.
+        Denied,   // The ACL does not allow the request.
+        TooLarge, // The response exceeds the client's limit.
+    };
+    Status status = Status::Missing;
+    // A file has no stats. It reports the value's length, the type, and 1 for any number of children.
+    jute::Stat stat;
+    std::vector<jute::Acl> acl;
+    Buffer value;
+    // The sorted names, each followed by a slash. One string takes far less memory than a million.
+    std::string children;
+};
+
+using ZnodeQueries = std::vector<ZnodeQuery>;
+using ZnodeReplies = std::vector<ZnodeReply>;
+
+// Answers a batch with one reply per query, in the same order. It calls `done` at most once, on the calling
+// thread, and may do so before it returns. An error ends the comparison.
+using SideReader = std::function<void(ZnodeQueries queries, client::Callback<ZnodeReplies> done)>;
+
+// Sends all queries to the server at once. After a lost connection, a query is repeated up to
+// Subtree::kRetries times. Fails with the first error that a reply's status cannot express. Call it on the
+// client's thread.
+void queryServer(client::Client& client, ZnodeQueries queries, client::Callback<ZnodeReplies> done);
+
+// Answers the queries from an export file, whose znodes must be in tree order. May be called on any thread.
+ZnodeReplies queryFile(const Branch& file, const ZnodeQueries& queries);
+
+// Returns true if the export file contains the znode or one of its descendants.
+bool fileContains(const Branch& file, const std::string& path);
+
+} // namespace zk::acts

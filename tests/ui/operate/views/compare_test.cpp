@@ -1,0 +1,261 @@
+// The Compare page in the real window. The lab's session and the second connection use different threads.
+#include "tests/ui/support/shop_window.h"
+#include "tests/ui/support/tree_window.h"
+
+#include "ui/common/views/file_field.h"
+#include "ui/common/views/style.h"
+#include "ui/operate/models/compare_model.h"
+#include "ui/operate/views/compare_page.h"
+#include "ui/value/views/code_editor.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QDateTime>
+#include <QFile>
+
+namespace viv::test {
+namespace {
+
+class CompareWindow : public TreeWindow {
+  protected:
+    void SetUp() override {
+        TreeWindow::SetUp();
+        for (const char* path : {"/a", "/b", "/b/old", "/b/old/one", "/b/old/two"})
+            make(path);
+        make("/a/config", "host=db1\nport=5432\n");
+        make("/b/config", "host=db2\nport=5432\n");
+        make("/a/new", "parent", zk::jute::CreateMode::Persistent, restricted);
+        make("/a/new/leaf", "leaf");
+    }
+
+    template <class T>
+    T& part(const char* name) {
+        return *child<T>(name, compare);
+    }
+    void open() { compare = &operate<ComparePage>(OperatePage::Compare); }
+    void start(const char* left = "/a", const char* right = "/b") {
+        part<QLineEdit>("leftPath").setText(QString::fromLatin1(left));
+        part<QLineEdit>("rightPath").setText(QString::fromLatin1(right));
+        QTest::keyClick(&part<QLineEdit>("rightPath"), Qt::Key_Return);
+    }
+    testing::AssertionResult reports(const char* text, const char* label = "comparisonStatus") {
+        const bool found = wait([&] { return part<QLabel>(label).text().contains(QString::fromUtf8(text)); });
+        return testing::AssertionResult(found) << part<QLabel>(label).text().toStdString();
+    }
+    // Waits for a finished comparison whose list has these paths.
+    testing::AssertionResult lists(const std::string& expected) {
+        std::string paths;
+        const bool found = wait([&] {
+            paths.clear();
+            for (const Difference& each : compare->findChild<DifferenceModel*>()->differences())
+                paths += (paths.empty() ? "" : " ") + each.path;
+            return paths == expected && part<QLabel>("comparisonStatus").text().startsWith(u"Compared");
+        });
+        return testing::AssertionResult(found) << paths;
+    }
+    void toggle(const std::string& path) {
+        auto& table = part<QTreeView>("differences");
+        table.setCurrentIndex(table.model()->index(compare->findChild<DifferenceModel*>()->rowNear(path), 1));
+        QTest::keyClick(&table, Qt::Key_Space);
+    }
+    // Waits until the preview is ready, types the confirmation if one is given, and confirms.
+    void confirm(const char* button, const char* typed = nullptr) {
+        auto* dialog = shown<PreviewDialog>();
+        ASSERT_NE(dialog, nullptr);
+        ASSERT_TRUE(wait([&] { return child<QLabel>("detail", dialog)->text().startsWith(u"Znodes: "); }));
+        if (typed != nullptr) {
+            EXPECT_FALSE(child<QPushButton>(button, dialog)->isEnabled());
+            child<QLineEdit>("name", dialog)->setText(QString::fromLatin1(typed));
+        }
+        ASSERT_TRUE(press(child<QPushButton>(button, dialog)));
+    }
+
+    const std::vector<zk::jute::Acl> restricted{zk::jute::openAcl().front(), {1, {"ip", "10.0.0.1"}}};
+    ComparePage* compare = nullptr;
+};
+
+TEST_F(CompareWindow, CopiesTheSelectionToAnotherConnectionAndUndoesIt) {
+    Session* const lab = console->session();
+    connectAgain(false);
+    open();
+    start();
+    ASSERT_TRUE(lists("/config /new /new/leaf /old /old/one /old/two"));
+    ASSERT_TRUE(wait([&] { return part<CodeEditor>("leftValue").text() == "host=db1\nport=5432"; }));
+    EXPECT_EQ(part<CodeEditor>("rightValue").text(), "host=db2\nport=5432");
+
+    for (const char* path : {"/old/one", "/new/leaf", "/config"})
+        toggle(path);
+    press("copyToRight");
+    confirm("write");
+    ASSERT_TRUE(lists("/old /old/one /old/two"));
+    EXPECT_EQ(bytesOf("/b/config"), "host=db1\nport=5432\n");
+    EXPECT_EQ(bytesOf("/b/new/leaf"), "leaf");
+    EXPECT_TRUE(aclOf("/b/new").acl == restricted) << "A missing parent gets the ACL of its source.";
+    EXPECT_EQ(part<QPushButton>("deleteOnRight").text(), QStringLiteral("Delete on right (1)…"));
+    EXPECT_EQ(Journal::of(*lab).rowCount(), 1);
+    EXPECT_TRUE(reports("3 znodes written", "comparisonMessage"));
+
+    press("undoApplied");
+    confirm("undo");
+    ASSERT_TRUE(lists("/config /new /new/leaf /old /old/one /old/two"));
+    EXPECT_EQ(bytesOf("/b/config"), "host=db2\nport=5432\n");
+    EXPECT_TRUE(compare->isVisible());
+}
+
+TEST_F(CompareWindow, DeletesNothingThatWasNotListed) {
+    open();
+    start();
+    ASSERT_TRUE(lists("/config /new /new/leaf /old /old/one /old/two"));
+    make("/b/old/late");
+    setByOther("/b/old/two", "changed");
+    part<QCheckBox>("selectAllDifferences").click();
+    press("deleteOnRight");
+    confirm("delete");
+    ASSERT_TRUE(lists("/config /new /new/leaf /old /old/late /old/two"));
+    auto* report = shown<PreviewDialog>();
+    ASSERT_NE(report, nullptr);
+    report->reject();
+
+    press("undoApplied");
+    EXPECT_TRUE(lists("/config /new /new/leaf /old /old/late /old/one /old/two"));
+}
+
+TEST_F(CompareWindow, ObeysTheLockAndTheConfirmationsOfProduction) {
+    connectToProduction();
+    open();
+    start();
+    ASSERT_TRUE(lists("/config /new /new/leaf /old /old/one /old/two"));
+    toggle("/config");
+    toggle("/new");
+    console->session()->setReadOnly(true);
+    EXPECT_FALSE(part<QPushButton>("copyToLeft").isEnabled());
+    EXPECT_FALSE(part<QPushButton>("deleteOnLeft").isEnabled());
+    EXPECT_TRUE(part<QPushButton>("copyToRight").isEnabled());
+
+    console->session()->setReadOnly(false);
+    press("copyToLeft");
+    confirm("write", "a");
+    ASSERT_TRUE(lists("/new /new/leaf /old /old/one /old/two"));
+    press("deleteOnLeft");
+    confirm("delete", "new");
+    EXPECT_TRUE(lists("/old /old/one /old/two"));
+}
+
+TEST_F(CompareWindow, RestoresFromAnExportFile) {
+    open();
+    auto& source = part<QComboBox>("rightSource");
+    source.setCurrentIndex(source.count() - 1);
+    QFile file(folder.filePath(QStringLiteral("export.txt")));
+    part<FileField>("rightFile").setPath(file.fileName());
+    start("", "");
+    EXPECT_TRUE(reports("export.txt"));
+
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.write("vivarium-branch 1\n/a\n  |\n/a/config\n  | restored\n/a/lost\n");
+    file.close();
+    start("", "");
+    ASSERT_TRUE(lists("/config /lost /new /new/leaf"));
+    part<QCheckBox>("selectAllDifferences").click();
+    EXPECT_FALSE(part<QPushButton>("copyToRight").isEnabled());
+    press("copyToLeft");
+    confirm("write");
+    ASSERT_TRUE(lists("/new /new/leaf"));
+    EXPECT_EQ(bytesOf("/a/config"), "restored");
+}
+
+TEST_F(CompareWindow, ReportsBadInputCancellationAndAClosedConnection) {
+    Session* const lab = console->session();
+    makeMany("/a", 0, 5000);
+    giveToJoe("/b/old");
+    connectAgain(false);
+    Session* const other = console->session();
+    console->window().connections().bringToFront(lab);
+    open();
+    start("a", "/b");
+    EXPECT_TRUE(reports("“a” is not a valid path", "comparisonMessage"));
+    start("/none", "");
+    EXPECT_TRUE(reports("Neither /none nor /none exists."));
+    start();
+    ASSERT_TRUE(reports("Differences: 5004."));
+
+    start();
+    press("runComparison");
+    EXPECT_EQ(part<QPushButton>("runComparison").text(), QStringLiteral("&Compare"));
+    start();
+    const QPointer<ComparisonJob> running = compare->findChildren<ComparisonJob*>().last();
+    while (running && running->isRunning() && running->counts().compared == 0) // Stops between two batches.
+        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+    Q_EMIT console->window().closeSessionAsked(other);
+    EXPECT_TRUE(reports("was closed"));
+    EXPECT_EQ(part<QTreeView>("differences").model()->rowCount(), 0);
+}
+
+TEST_F(CompareWindow, TempPictures) {
+    if (qEnvironmentVariableIsEmpty("PICS")) return;
+    const auto shot = [&](const char* name, QWidget* w = nullptr) {
+        QTest::qWait(300);
+        (w ? w : &console->window())
+            ->grab()
+            .save(QStringLiteral("/var/tmp/m/pics/compare-%1.png").arg(QLatin1String(name)));
+    };
+    const std::string json =
+        R"({"host":"db1.example.org","port":5432,"pool":{"min":2,"max":20,"idle":30},"tls":true,"replicas":["a","b"],"timeout":30})";
+    std::string other = json;
+    other.replace(other.find("20"), 2, "50,\"queue\":100");
+    make("/a/db", json, zk::jute::CreateMode::Persistent, restricted);
+    make("/b/db", other);
+    make("/a/secret");
+    make("/b/secret");
+    giveToJoe("/b/secret");
+    connectToProduction();
+    console->window().resize(1280, 720);
+    open();
+    shot("empty");
+    start();
+    reports("Compared");
+    toggle("/new");
+    toggle("/db");
+    shot("list");
+    press("copyToRight");
+    shot("plan", shown<PreviewDialog>());
+    confirm("write");
+    reports("written", "comparisonMessage");
+    QTest::qWait(300);
+    toggle("/old");
+    toggle("/secret");
+    applyTheme(*qApp, darkTheme());
+    console->window().resize(960, 540);
+    shot("small");
+    press("deleteOnRight");
+    shot("delete", shown<PreviewDialog>());
+    shown<PreviewDialog>()->reject();
+}
+
+using CompareRecovery = ShopWindow;
+
+TEST_F(CompareRecovery, FinishingADeletionKeepsToTheSelectedZnodes) {
+    Images selected;
+    dialer.inZooKeeper([&](FakeZooKeeper& keeper) {
+        for (const std::string path : {"/app/a", "/app/a/x"})
+            selected.push_back({path, {}, {}, keeper.find(path)->stat});
+    });
+    {
+        const auto log =
+            zk::undo::OperationLog::begin(zk::undo::History(console->history().path(), "127.0.0.1:2181"),
+                                          {.kind = Operation::Kind::Delete,
+                                           .roots = {"/app/a"},
+                                           .atMs = QDateTime::currentMSecsSinceEpoch()});
+        ASSERT_TRUE(log);
+        ASSERT_TRUE((*log)->plan(selected));
+    }
+    make("/app/a/later");
+    connectTo(shop);
+    click("finishOperation");
+    click("delete");
+    ASSERT_TRUE(wait([this] { return !journal().interruption(); }));
+    EXPECT_FALSE(exists("/app/a/x"));
+    EXPECT_TRUE(exists("/app/a/later"));
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,182 @@
+#include "ui/bridge/compare.h"
+
+#include "acts/compare_apply.h"
+#include "formats/branch_file.h"
+#include "ui/bridge/text.h"
+#include "undo/history.h"
+
+#include <QFileInfo>
+#include <QLocale>
+#include <QThreadPool>
+
+namespace viv {
+namespace {
+
+constexpr int kCompareProgressMs = 100;
+
+bool reachSameTree(const Session& left, const Session& right) {
+    const auto keyOf = [](const zk::client::Options& options) {
+        return zk::undo::historyKey(options.connect, options.tunnel ? options.tunnel->host : std::string());
+    };
+    return keyOf(left.options()) == keyOf(right.options());
+}
+
+// Makes the znodes that were read suitable for a plan.
+Branch prepareForPlan(Branch branch) {
+    // A znode may have been replaced by an ephemeral one since the comparison.
+    branch.ephemerals +=
+        std::erase_if(branch.znodes, [](const Image& znode) { return isEphemeral(znode.stat); });
+    // A plan skips a target with the source's zxids as a copy onto itself, but a cloned ensemble has the same
+    // zxids too. These znodes are known to differ from their targets.
+    for (Image& znode : branch.znodes)
+        znode.stat.czxid = {};
+    return branch;
+}
+
+void readListedZnodes(Session& session, const std::string& root, const std::vector<std::string>& paths,
+                      QObject* receiver, const ComparisonJob::Read& done) {
+    auto znodes = std::make_shared<Images>();
+    for (const std::string& path : paths)
+        znodes->push_back({path, {}, {}, {}});
+    const auto noObstacle = [](const Image&, const auto&) { return Subtree::Obstacle::None; };
+    auto* subtree = new Subtree(session, {root}, Subtree::Known{std::move(znodes), noObstacle}, receiver);
+    const auto end = [subtree, receiver, done](const Branch& branch, const QString& problem) {
+        subtree->disconnect(receiver);
+        subtree->deleteLater();
+        done(branch, problem);
+    };
+    const auto read = std::make_shared<BranchRead>();
+    QObject::connect(subtree, &Subtree::progressed, receiver, [subtree, read, end] {
+        if (!subtree->resting()) return;
+        if (subtree->stage() == Subtree::Stage::Finished)
+            return end(prepareForPlan(branchOf(subtree->roots(), std::move(*read), subtree->report())), {});
+        if (subtree->stage() == Subtree::Stage::Failed) return end({}, subtree->problem());
+        if (subtree->stage() != Subtree::Stage::Counted)
+            return end({},
+                       ComparisonJob::tr("The session expired while the znodes were being read. Try again."));
+        if (subtree->survey().bytes <= BranchReader::kBytesAtMost) return subtree->perform(reading(read));
+        end({}, ComparisonJob::tr("The values total more than %1. Select fewer znodes.")
+                    .arg(QLocale().formattedDataSize(BranchReader::kBytesAtMost, 0,
+                                                     QLocale::DataSizeTraditionalFormat)));
+    });
+    QObject::connect(&session, &QObject::destroyed, subtree,
+                     [end] { end({}, ComparisonJob::tr("The connection has been closed.")); });
+}
+
+} // namespace
+
+ComparisonJob::ComparisonJob(Request request, QObject* parent)
+    : QObject(parent), request_(std::move(request)) {
+    progressTimer_.setSingleShot(true);
+    progressTimer_.setInterval(kCompareProgressMs);
+    connect(&progressTimer_, &QTimer::timeout, this, &ComparisonJob::progressed);
+    for (const WhichSide side : kBothSides) {
+        if (session(side) == nullptr) continue;
+        connect(session(side), &QObject::destroyed, this, [this, name = session(side)->name()] {
+            fail(
+                tr("The connection “%1” was closed. Choose another connection and compare again.").arg(name));
+        });
+        connect(session(side), &Session::renewed, this, [this] {
+            if (running_) fail(tr("The session expired during the comparison. Compare again."));
+        });
+    }
+    QTimer::singleShot(0, this, request_.file.isEmpty() ? &ComparisonJob::start : &ComparisonJob::openFile);
+}
+
+QString ComparisonJob::describe(WhichSide side, const std::string& relative) const {
+    const QString path = fromUtf8(scope_.pathOn(side, relative));
+    if (session(side) != nullptr) return session(side)->describe(path);
+    return tr("%1: %2").arg(QFileInfo(request_.file).fileName(), path);
+}
+
+void ComparisonJob::openFile() {
+    const auto opened = guarded(this, [this](zk::formats::BranchFile file) {
+        if (file.problem) return fail(fromCore(file.problem));
+        file_ = std::make_shared<const Branch>(std::move(file.branch));
+        start();
+    });
+    QThreadPool::globalInstance()->start(
+        [name = request_.file.toStdString(), opened] { opened(zk::formats::openBranchFile(name)); });
+}
+
+void ComparisonJob::start() {
+    if (!running_) return;
+    PerSide<std::string>& roots = scope_.roots = request_.paths;
+    if (roots.right.empty() && file_ && (roots.left.empty() || !fileContains(*file_, roots.left)))
+        roots.right = commonPlace(file_->roots);
+    if (roots.left.empty()) roots.left = roots.right.empty() ? "/" : roots.right;
+    if (roots.right.empty()) roots.right = roots.left;
+    scope_.sameTree = !file_ && reachSameTree(*session(WhichSide::Left), *session(WhichSide::Right));
+    if (session(WhichSide::Left) == session(WhichSide::Right) && roots.left == roots.right)
+        return fail(tr("Both sides are the same subtree. Choose another connection or another path."));
+
+    PerSide<SideReader> readers;
+    for (const WhichSide side : kBothSides) {
+        // The server that responds may lag behind the leader.
+        if (session(side) != nullptr)
+            session(side)->use(
+                [root = roots[side]](zk::client::Client& client) { client.sync(root, [](const auto&) {}); });
+        readers[side] = [this, side](ZnodeQueries queries, Session::Done<ZnodeReplies> done) {
+            query(side, std::move(queries), std::move(done));
+        };
+    }
+    // The comparison advances only in the callbacks of query(), so it cannot use `this` after its end.
+    CompareOptions options{[this] { return !running_; },
+                           [this](const CompareResult& counts) {
+                               counts_ = counts;
+                               if (!progressTimer_.isActive()) progressTimer_.start();
+                           }};
+    compareSubtrees(scope_, std::move(readers), std::move(options),
+                    [this](zk::Result<CompareResult> result) { finish(std::move(result)); });
+}
+
+void ComparisonJob::query(WhichSide side, ZnodeQueries queries, Session::Done<ZnodeReplies> done) {
+    const auto answered = guarded(this, std::move(done));
+    const auto batch = std::make_shared<ZnodeQueries>(std::move(queries));
+    if (session(side) != nullptr)
+        session(side)->use([batch, answered](zk::client::Client& client) {
+            queryServer(client, std::move(*batch), answered);
+        });
+    else if (side == WhichSide::Right && file_)
+        QThreadPool::globalInstance()->start([file = file_, batch, answered] {
+            answered(zk::Result<ZnodeReplies>(queryFile(*file, *batch)));
+        });
+}
+
+ComparisonJob::Reader ComparisonJob::readerOf(WhichSide side, std::vector<std::string> paths) const {
+    const auto shared = std::make_shared<const std::vector<std::string>>(std::move(paths));
+    const std::string& root = scope_.roots[side];
+    if (side == WhichSide::Right && file_)
+        return [file = file_, root, shared](QObject* receiver, const Read& done) {
+            QThreadPool::globalInstance()->start([file, root, shared, picked = guarded(receiver, done)] {
+                picked(pickFromFile(*file, root, *shared), QString());
+            });
+        };
+    return [source = request_.sessions[side], root, shared](QObject* receiver, const Read& done) {
+        if (!source) return done({}, tr("The connection has been closed."));
+        readListedZnodes(*source, root, *shared, receiver, done);
+    };
+}
+
+void ComparisonJob::finish(zk::Result<CompareResult> result) {
+    if (!running_) return;
+    if (!result) {
+        const QString cause = fromCore(result.error().sentence());
+        if (zk::client::is(result.error(), zk::jute::ErrorCode::NoNode)) return fail(cause);
+        return fail(tr("The comparison did not finish. Check both connections and compare again. Cause: %1")
+                        .arg(cause));
+    }
+    running_ = false;
+    progressTimer_.stop();
+    std::vector<Difference> differences = std::exchange(result->differences, {});
+    counts_ = *result;
+    Q_EMIT finished(differences);
+}
+
+void ComparisonJob::fail(const QString& problem) {
+    running_ = false;
+    progressTimer_.stop();
+    if (!std::exchange(failed_, true)) Q_EMIT failed(problem);
+}
+
+} // namespace viv

@@ -1,0 +1,167 @@
+#include "ui/operate/models/compare_text.h"
+
+#include "ui/value/models/hex_text.h"
+#include "ui/value/models/java_stream.h"
+#include "ui/value/models/line_diff.h"
+#include "ui/value/models/value_document.h"
+#include "ui/znode/models/acl_model.h"
+#include "ui/znode/models/stat_model.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace viv {
+namespace {
+
+struct CompareText {
+    Q_DECLARE_TR_FUNCTIONS(CompareText)
+};
+
+constexpr std::size_t kAlignedContextLines = 3;               // Identical lines kept next to a change.
+constexpr std::size_t kMaxComparedHexBytes = 4 * 1024 * 1024; // A hex dump is five times as large.
+
+class LineAligner {
+  public:
+    LineAligner(std::string_view left, std::string_view right) : lines_{linesOf(left), linesOf(right)} {}
+
+    PerSide<AlignedText> align() {
+        const std::vector<Change> changes = changesBetween(lines_.left, lines_.right);
+        std::size_t next = 0; // The next line of the left text.
+        for (const Change& change : changes) {
+            addIdentical(next, change.aFrom, rows_ == 0 ? 0 : kAlignedContextLines, kAlignedContextLines);
+            addChange(change);
+            next = change.aTo;
+        }
+        addIdentical(next, lines_.left.size(), changes.empty() ? lines_.left.size() : kAlignedContextLines,
+                     0);
+        if (rows_ > kMaxAlignedRows)
+            for (const WhichSide side : kBothSides)
+                texts_[side].text += '\n' + CompareText::tr("… The rest is not shown.").toStdString();
+        return std::move(texts_);
+    }
+
+  private:
+    // Adds the first `head` and the last `tail` of these lines of the left text to both sides.
+    void addIdentical(std::size_t from, std::size_t to, std::size_t head, std::size_t tail) {
+        const std::size_t omitted =
+            to - from > head + tail + kAlignedContextLines ? to - from - head - tail : 0;
+        for (std::size_t line = from; line < to; ++line) {
+            if (omitted == 0 || line != from + head) {
+                addRow({lines_.left[line], lines_.left[line]}, false);
+                continue;
+            }
+            const std::string note =
+                CompareText::tr("… %Ln identical lines", nullptr, int(omitted)).toStdString();
+            addRow({note, note}, false);
+            line += omitted - 1;
+        }
+    }
+
+    void addChange(const Change& change) {
+        for (std::size_t left = change.aFrom, right = change.bFrom; left < change.aTo || right < change.bTo;
+             ++left, ++right)
+            addRow({left < change.aTo ? lines_.left[left] : std::string_view(),
+                    right < change.bTo ? lines_.right[right] : std::string_view()},
+                   true);
+    }
+
+    // A real line includes its line end, so an empty one is only padding.
+    void addRow(const PerSide<std::string_view>& row, bool changed) {
+        if (++rows_ > kMaxAlignedRows) return;
+        for (const WhichSide side : kBothSides) {
+            AlignedText& aligned = texts_[side];
+            if (rows_ > 1) aligned.text += '\n';
+            if (changed && !row[side].empty()) aligned.changedRows.push_back(rows_ - 1);
+            for (const char character : row[side]) {
+                if (character == '\r')
+                    aligned.text += "\u240d"; // The editor would start a new row.
+                else if (character != '\n')
+                    aligned.text += character;
+            }
+        }
+    }
+
+    const PerSide<std::vector<std::string_view>> lines_;
+    PerSide<AlignedText> texts_;
+    int rows_ = 0;
+};
+
+// Returns null if the value can be shown only as bytes.
+std::optional<std::string> decodedForComparison(const ValueDocument& document) {
+    if (document.content().empty()) return std::string();
+    if (document.reading().face == Face::Text) return document.text();
+    if (document.reading().face != Face::Java) return std::nullopt;
+    std::string text;
+    for (const OutlineLine& line : outlineOf(document.content()).lines)
+        text += std::string(std::size_t(line.depth) * 2, ' ') + line.text.toStdString() + '\n';
+    return text;
+}
+
+PerSide<std::string> textsForComparison(const PerSide<ValueDocument>& documents) {
+    const bool sameBytes = documents.left.raw().value_or("") == documents.right.raw().value_or("");
+    auto left = decodedForComparison(documents.left), right = decodedForComparison(documents.right);
+    if (left && right && (sameBytes || *left != *right)) return {std::move(*left), std::move(*right)};
+    const bool onlyCompressionDiffers = !sameBytes && documents.left.content() == documents.right.content();
+    PerSide<std::string> dumps;
+    for (const WhichSide side : kBothSides) {
+        const std::string bytes =
+            onlyCompressionDiffers ? documents[side].raw().value_or("") : documents[side].content();
+        dumps[side] = hexDump(std::string_view(bytes).substr(0, kMaxComparedHexBytes)).toStdString();
+        if (bytes.size() > kMaxComparedHexBytes)
+            dumps[side] += '\n' + CompareText::tr("… The rest is not shown.").toStdString();
+    }
+    return dumps;
+}
+
+QString summaryForComparison(const ZnodeReply& reply, const ValueDocument& document) {
+    switch (reply.status) {
+    case ZnodeReply::Status::Missing: return CompareText::tr("The znode does not exist.");
+    case ZnodeReply::Status::Implied: return CompareText::tr("The file contains only its descendants.");
+    case ZnodeReply::Status::Denied: return CompareText::tr("The ACL denies reading.");
+    case ZnodeReply::Status::TooLarge: return CompareText::tr("The value is too large to read.");
+    case ZnodeReply::Status::Found: break;
+    }
+    QStringList parts{reply.value ? document.words() : CompareText::tr("null")};
+    if (reply.value && !reply.value->empty()) parts += sizeText(qint64(reply.value->size()));
+    if (isEphemeral(reply.stat)) parts += CompareText::tr("ephemeral");
+    return parts.join(QStringLiteral(" \u00b7 "));
+}
+
+// Marks nothing if one side cannot be read, because it is then unknown which lines differ.
+PerSide<AlignedText> alignReadable(const PerSide<ZnodeReply>& replies, const PerSide<std::string>& texts) {
+    PerSide<AlignedText> aligned = alignLines(texts.left, texts.right);
+    for (const WhichSide side : kBothSides) {
+        const ZnodeReply::Status status = replies[side].status;
+        if (status == ZnodeReply::Status::Found) continue;
+        aligned[side] = {};
+        if (status != ZnodeReply::Status::Missing) aligned[otherSide(side)].changedRows.clear();
+    }
+    return aligned;
+}
+
+} // namespace
+
+PerSide<AlignedText> alignLines(std::string_view left, std::string_view right) {
+    return LineAligner(left, right).align();
+}
+
+PerSide<ComparedZnode> compareForDisplay(const PerSide<ZnodeReply>& values, const PerSide<ZnodeReply>& acls,
+                                         const PerSide<std::string>& paths) {
+    PerSide<ValueDocument> documents;
+    PerSide<std::string> entries;
+    for (const WhichSide side : kBothSides) {
+        documents[side] = documentOf(values[side].value, paths[side], std::nullopt);
+        entries[side] = aclLines(normalisedAcl(acls[side].acl));
+    }
+    PerSide<AlignedText> valueRows = alignReadable(values, textsForComparison(documents));
+    PerSide<AlignedText> aclRows = alignReadable(acls, entries);
+    PerSide<ComparedZnode> znodes;
+    for (const WhichSide side : kBothSides)
+        znodes[side] = {values[side].status != ZnodeReply::Status::Missing,
+                        summaryForComparison(values[side], documents[side]), std::move(valueRows[side]),
+                        std::move(aclRows[side])};
+    return znodes;
+}
+
+} // namespace viv

@@ -1,0 +1,35 @@
+// Prepares the values and ACLs of two znodes for display side by side. Values are decoded as in the editor.
+// The functions can take long for large values, and may be called on any thread.
+#pragma once
+
+#include <QString>
+
+#include "acts/compare.h"
+#include "ui/bridge/acts.h"
+
+namespace viv {
+
+// One of two texts whose lines have been aligned, so that both have the same number of rows.
+struct AlignedText {
+    std::string text;
+    std::vector<int> changedRows; // Counted from 0.
+};
+inline constexpr int kMaxAlignedRows = 5000;
+
+// Aligns two texts line by line. If they differ, long runs of identical lines are replaced by one row that
+// counts them. After kMaxAlignedRows rows, a last row reports that the rest is not shown.
+PerSide<AlignedText> alignLines(std::string_view left, std::string_view right);
+
+// What is displayed of one znode.
+struct ComparedZnode {
+    bool exists = false;
+    QString summary; // The format and size of the value, or the reason why there is no value.
+    AlignedText value, acl;
+};
+
+// Returns the display of both znodes from the replies to their Value and Acl queries. If the decoded values
+// would look the same although their bytes differ, both are shown as hex dumps.
+PerSide<ComparedZnode> compareForDisplay(const PerSide<ZnodeReply>& values, const PerSide<ZnodeReply>& acls,
+                                         const PerSide<std::string>& paths);
+
+} // namespace viv

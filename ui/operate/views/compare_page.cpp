@@ -1,0 +1,348 @@
+#include "ui/operate/views/compare_page.h"
+
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/moving_bar.h"
+#include "ui/common/views/style.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/operate/views/compare_details.h"
+#include "ui/operate/views/compare_form.h"
+#include "ui/operate/views/compare_list.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/transfer.h"
+
+#include <QFrame>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QSplitter>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace viv {
+
+ComparePage::ComparePage(EnsembleHealth& health, ConnectionTabs& tabs, QWidget* parent)
+    : QWidget(parent), tabs_(tabs), model_(new DifferenceModel(this)),
+      form_(new CompareForm(health.session(), tabs, this)), status_(new QLabel(this)),
+      progress_(new MovingBar(this)) {
+    status_->setObjectName(QStringLiteral("comparisonStatus"));
+    status_->setWordWrap(true);
+    makeQuiet(*status_);
+    progress_->setAccessibleName(tr("Progress"));
+    progress_->setRange(0, 0);
+    progress_->setTextVisible(false);
+    progress_->setFixedWidth(100);
+    auto* statusRow = new QHBoxLayout;
+    statusRow->addWidget(status_, 1);
+    statusRow->addWidget(progress_);
+
+    auto* splitter = new QSplitter(Qt::Horizontal, this);
+    splitter->setChildrenCollapsible(false);
+    splitter->setHandleWidth(1);
+    list_ = new CompareList(*model_, splitter);
+    details_ = new CompareDetails(splitter);
+    splitter->setSizes({400, 620});
+
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(20, 12, 20, 12);
+    column->setSpacing(8);
+    column->addWidget(form_);
+    column->addLayout(statusRow);
+    column->addWidget(splitter, 1);
+    column->addLayout(makeActions());
+    makeMessageBar();
+    column->addWidget(messageBar_);
+
+    connect(form_, &CompareForm::compareRequested, this, [this](const ComparisonJob::Request& request) {
+        showMessage({});
+        start(request, {});
+    });
+    connect(form_, &CompareForm::cancelRequested, this, &ComparePage::cancel);
+    connect(form_, &CompareForm::inputRejected, this,
+            [this](const QString& problem) { showMessage(problem); });
+    connect(model_, &DifferenceModel::selectionChanged, this, &ComparePage::showActions);
+    connect(list_, &CompareList::currentChanged, this, [this] {
+        const Difference* current = list_->current();
+        current != nullptr ? details_->showDifference(*comparison_, *current) : details_->clear();
+    });
+    connect(details_, &CompareDetails::znodeRequested, this, &ComparePage::znodeRequested);
+    discard(tr("Choose two subtrees and click Compare. The znodes whose values or ACLs differ appear here."));
+}
+
+QHBoxLayout* ComparePage::makeActions() {
+    const auto add = [this](const char* name, void (ComparePage::*action)(WhichSide), WhichSide side) {
+        auto* button = new QPushButton(this);
+        button->setObjectName(QString::fromLatin1(name));
+        connect(button, &QPushButton::clicked, this, [this, action, side] { (this->*action)(side); });
+        return button;
+    };
+    copy_.left = add("copyToLeft", &ComparePage::copyTo, WhichSide::Left);
+    copy_.right = add("copyToRight", &ComparePage::copyTo, WhichSide::Right);
+    delete_.left = add("deleteOnLeft", &ComparePage::deleteOn, WhichSide::Left);
+    delete_.right = add("deleteOnRight", &ComparePage::deleteOn, WhichSide::Right);
+    auto* row = new QHBoxLayout;
+    row->addWidget(copy_.left);
+    row->addWidget(copy_.right);
+    row->addStretch(1);
+    row->addWidget(delete_.left);
+    row->addWidget(delete_.right);
+    return row;
+}
+
+void ComparePage::makeMessageBar() {
+    messageBar_ = new QFrame(this);
+    messageBar_->setObjectName(QStringLiteral("quietMessage")); // For the style sheet.
+    message_ = new QLabel(messageBar_);
+    message_->setObjectName(QStringLiteral("comparisonMessage"));
+    message_->setWordWrap(true);
+    undo_ = new QPushButton(icon(QStringLiteral("undo")), tr("&Undo…"), messageBar_);
+    undo_->setObjectName(QStringLiteral("undoApplied"));
+    connect(undo_, &QPushButton::clicked, this, [this] {
+        if (undoable_) undoable_->undo(0);
+    });
+    auto* dismiss = new QToolButton(messageBar_);
+    dismiss->setIcon(icon(QStringLiteral("close")));
+    dismiss->setToolTip(tr("Dismiss the message"));
+    dismiss->setAccessibleName(dismiss->toolTip());
+    connect(dismiss, &QToolButton::clicked, this, [this] { showMessage({}); });
+    auto* row = new QHBoxLayout(messageBar_);
+    row->setContentsMargins(12, 4, 4, 4);
+    row->addWidget(message_, 1);
+    row->addWidget(undo_);
+    row->addWidget(dismiss);
+    messageBar_->hide();
+}
+
+void ComparePage::start(const ComparisonJob::Request& request, std::vector<Difference> checked) {
+    discard(tr("Comparing…"));
+    checkedBefore_ = std::move(checked);
+    comparison_ = new ComparisonJob(request, this);
+    request_ = comparison_->request();
+    connect(comparison_, &ComparisonJob::progressed, this, &ComparePage::showStatus);
+    connect(comparison_, &ComparisonJob::finished, this, [this](std::vector<Difference>& differences) {
+        list_->setEmptyText(tr("The two subtrees have the same znodes, values and ACLs."));
+        model_->setDifferences(std::move(differences), std::exchange(checkedBefore_, {}));
+        showStatus();
+    });
+    connect(comparison_, &ComparisonJob::failed, this, [this](const QString& problem) {
+        discard(tr("There is no result."));
+        status_->setText(problem);
+    });
+    for (const WhichSide side : kBothSides)
+        if (Session* session = comparison_->session(side)) watch(*session);
+    showStatus();
+}
+
+void ComparePage::watch(Session& session) {
+    const Journal* journal = &Journal::of(session);
+    connect(&session, &Session::statusChanged, this, &ComparePage::showProgress, Qt::UniqueConnection);
+    connect(&session, &Session::lockChanged, this, &ComparePage::showActions, Qt::UniqueConnection);
+    connect(journal, &Journal::entered, this, &ComparePage::takeChange, Qt::UniqueConnection);
+    connect(journal, &Journal::undone, this, &ComparePage::takeUndoResult, Qt::UniqueConnection);
+    connect(journal, &Journal::refused, this, &ComparePage::takeUndoResult, Qt::UniqueConnection);
+}
+
+void ComparePage::cancel() {
+    if (reading_) {
+        stopReading();
+    } else {
+        request_.reset();
+        discard(tr("The comparison was cancelled."));
+    }
+}
+
+void ComparePage::discard(const QString& emptyText) {
+    if (comparison_ != nullptr) {
+        comparison_->disconnect(this);
+        std::exchange(comparison_, nullptr)->deleteLater(); // This may be called from one of its signals.
+    }
+    checkedBefore_.clear();
+    outdated_ = false;
+    list_->setEmptyText(emptyText);
+    model_->setDifferences({});
+    stopReading();
+}
+
+void ComparePage::showStatus() {
+    const bool comparing = comparison_ != nullptr && comparison_->isRunning();
+    form_->setRunning(comparing || reading_);
+    progress_->setVisible(comparing || reading_);
+    if (comparing) return showProgress();
+    status_->setText(reading_                 ? tr("Reading the selected znodes…")
+                     : comparison_ != nullptr ? resultText()
+                                              : QString());
+}
+
+void ComparePage::showProgress() {
+    if (comparison_ == nullptr || !comparison_->isRunning()) return;
+    const CompareResult& counts = comparison_->counts();
+    QStringList sentences{tr("Znodes compared so far: %1. Differences: %2.")
+                              .arg(countText(counts.compared), countText(counts.differing))};
+    for (const WhichSide side : kBothSides)
+        if (const Session* session = comparison_->session(side); session != nullptr && !session->connected())
+            sentences += tr("Waiting for the connection “%1”.").arg(session->name());
+    sentences.removeDuplicates();
+    status_->setText(oneAfterTheOther(sentences));
+}
+
+QString ComparePage::resultText() const {
+    const CompareResult& counts = comparison_->counts();
+    const std::vector<Difference>& differences = model_->differences();
+    const CompareScope& scope = comparison_->scope();
+    QStringList sentences{tr("Compared %1 with %2. Znodes: %3. Differences: %4.")
+                              .arg(comparison_->describe(WhichSide::Left, ""),
+                                   comparison_->describe(WhichSide::Right, ""), countText(counts.compared),
+                                   countText(counts.differing))};
+    if (counts.differing > differences.size())
+        sentences += tr("Only the first %1 are listed.").arg(countText(differences.size()));
+    for (const WhichSide side : kBothSides) {
+        if (!differences.empty() && differences[0].path.empty() &&
+            differences[0].kind == onlyOn(otherSide(side)))
+            sentences += tr("%1 does not exist.").arg(comparison_->describe(side, ""));
+        const std::string& other = scope.roots[otherSide(side)];
+        if (scope.sameTree && scope.excludes(side, other))
+            sentences +=
+                tr("%1 is not compared as a part of %2.").arg(fromUtf8(other), fromUtf8(scope.roots[side]));
+    }
+    if (const int unreadable = model_->count(DifferenceModel::Filter::Unreadable); unreadable > 0)
+        sentences += tr("%Ln znodes could not be fully compared.", nullptr, unreadable);
+    if (counts.ephemerals > 0)
+        sentences += tr("%Ln ephemeral znodes were skipped.", nullptr, int(counts.ephemerals));
+    if (outdated_) sentences += tr("You have changed znodes since then, so the result may be out of date.");
+    return oneAfterTheOther(sentences);
+}
+
+void ComparePage::showActions() {
+    using Kind = Difference::Kind;
+    const int changed =
+        model_->selected(Kind::Value) + model_->selected(Kind::Acl) + model_->selected(Kind::ValueAndAcl);
+    for (const WhichSide side : kBothSides) {
+        const bool left = side == WhichSide::Left;
+        const Session* session = comparison_ != nullptr ? comparison_->session(side) : nullptr;
+        QString obstacle;
+        if (comparison_ != nullptr && session == nullptr) obstacle = tr("An export file cannot be changed.");
+        if (session != nullptr && session->readOnly())
+            obstacle =
+                tr("The connection “%1” is read-only. Unlock it to make changes.").arg(session->name());
+        const auto update = [&](QPushButton& button, int count, const QString& label, const QString& help) {
+            button.setText(label.arg(countText(std::size_t(count))));
+            button.setEnabled(count > 0 && obstacle.isEmpty() && !reading_);
+            button.setToolTip(obstacle.isEmpty() ? help : obstacle);
+        };
+        update(*copy_[side], changed + model_->selected(onlyOn(otherSide(side))),
+               left ? tr("Copy to l&eft (%1)…") : tr("Copy to r&ight (%1)…"),
+               tr("Create or overwrite the selected znodes on that side. Nothing is deleted."));
+        update(*delete_[side], model_->selected(onlyOn(side)),
+               left ? tr("Delete on left (%1)…") : tr("Delete on right (%1)…"),
+               tr("Delete the selected znodes that exist only on that side."));
+    }
+}
+
+void ComparePage::showMessage(const QString& text, Journal* undoable) {
+    undoable_ = undoable;
+    message_->setText(text);
+    undo_->setVisible(undoable != nullptr);
+    messageBar_->setVisible(!text.isEmpty());
+}
+
+// The window reports only the changes of the connection in front, so the page reports those of both sides.
+void ComparePage::takeChange(const QString& what) {
+    auto* journal = static_cast<Journal*>(sender());
+    const auto* session = static_cast<const Session*>(journal->parent());
+    const bool involved = request_ && request_->sessions.left &&
+                          (request_->sessions.right || !request_->file.isEmpty()) &&
+                          (request_->sessions.left == session || request_->sessions.right == session);
+    if (!isVisible()) {
+        showMessage({});
+        outdated_ = outdated_ || involved;
+        if (comparison_ != nullptr) showStatus();
+        return;
+    }
+    showMessage(session->describe(what), journal->newest() == 0 ? journal : nullptr);
+    if (involved) start(*request_, model_->differences().empty() ? checkedBefore_ : model_->checked());
+}
+
+void ComparePage::takeUndoResult(const QString& sentence) {
+    if (isVisible()) showMessage(sentence);
+}
+
+NodeTree* ComparePage::writableTree(WhichSide side) const {
+    const Session* session = comparison_->session(side);
+    if (session == nullptr || session->readOnly()) return nullptr;
+    for (Browser* browser : tabs_.browsers())
+        if (browser->session() == session) return &browser->tree();
+    return nullptr;
+}
+
+void ComparePage::copyTo(WhichSide target) {
+    CopySelection selection =
+        selectForCopy(comparison_->scope(), model_->differences(), model_->selection(), target);
+    if (selection.paths.empty())
+        return showMessage(
+            tr("Nothing was copied. Znodes cannot be copied to or from /zookeeper, or into the "
+               "subtree that is being copied."));
+    showMessage({});
+    const ComparisonJob::Reader reader = comparison_->readerOf(otherSide(target), std::move(selection.paths));
+    reading_ = new QObject(this);
+    showStatus();
+    showActions();
+    reader(reading_, [this, mine = reading_.data(), target, selection, reader](const Branch& branch,
+                                                                               const QString& problem) {
+        if (reading_ != mine) return;
+        stopReading();
+        if (problem.isEmpty() && !branch.znodes.empty())
+            return previewCopy(target, branch, selection, reader);
+        showMessage(oneAfterTheOther({tr("Nothing was copied."), problem, leftOutText(branch)}));
+    });
+}
+
+void ComparePage::stopReading() {
+    if (reading_) reading_->deleteLater();
+    reading_.clear();
+    showStatus();
+    showActions();
+}
+
+void ComparePage::previewCopy(WhichSide target, const Branch& branch, const CopySelection& selection,
+                              const ComparisonJob::Reader& reader) {
+    NodeTree* tree = writableTree(target);
+    if (tree == nullptr) return showMessage(tr("Nothing was copied, because the connection is read-only."));
+    const WhichSide source = otherSide(target);
+    const PerSide<std::string>& roots = comparison_->scope().roots;
+    const bool fromFile = comparison_->session(source) == nullptr;
+    WriteDialog::Plan plan{fromFile ? WriteDialog::Why::Import : WriteDialog::Why::Copy, branch,
+                           movedFrom(roots[source], branch.roots, roots[target])};
+    plan.source = comparison_->describe(source, "");
+    plan.overwrites = selection.overwrites;
+    plan.careful = selection.overwrites && tree->isCareful();
+    if (!fromFile) plan.reread = reader;
+    QStringList notes;
+    if (selection.parents > 0)
+        notes += tr("%Ln parent znodes are copied too, because they are missing at the destination.", nullptr,
+                    int(selection.parents));
+    if (selection.refused > 0)
+        notes +=
+            tr("%Ln selected znodes are skipped, because they belong to /zookeeper or would overwrite the "
+               "source.",
+               nullptr, int(selection.refused));
+    plan.warning = oneAfterTheOther(notes);
+    showPlan(*tree, std::move(plan), nullptr);
+}
+
+void ComparePage::deleteOn(WhichSide side) {
+    NodeTree* tree = writableTree(side);
+    if (tree == nullptr) return;
+    DeletionSelection selection =
+        selectForDeletion(comparison_->scope(), model_->differences(), model_->selection(), side);
+    showMessage(selection.refused == 0
+                    ? QString()
+                    : tr("%Ln selected znodes cannot be deleted, because they have descendants that are not "
+                         "selected, or are reserved.",
+                         nullptr, int(selection.refused)));
+    if (!selection.znodes.empty())
+        showExactDeletion(*tree, std::make_shared<const Images>(std::move(selection.znodes)));
+}
+
+} // namespace viv
