@@ -230,9 +230,14 @@ void SessionMachine::getChildren(std::string path, Watcher watcher, Callback<Chi
 }
 
 void SessionMachine::getAcl(std::string path, Callback<AclAndStat> done) {
-    call<jute::GetAclResponse, AclAndStat>(
-        OpCode::GetAcl, path, jute::PathRecord{toServer(path)}, std::move(done),
-        [](jute::GetAclResponse response) { return AclAndStat{std::move(response.acl), response.stat}; });
+    call<jute::GetAclResponse, AclAndStat>(OpCode::GetAcl, path, jute::PathRecord{toServer(path)},
+                                           std::move(done), [this](jute::GetAclResponse response) {
+                                               // Keeper does not store the open ACL, and returns an empty
+                                               // list for it.
+                                               if (thirdParty_ && response.acl.empty())
+                                                   response.acl = jute::openAcl();
+                                               return AclAndStat{std::move(response.acl), response.stat};
+                                           });
 }
 
 void SessionMachine::setAcl(std::string path, std::vector<jute::Acl> acl, std::int32_t version,
@@ -308,6 +313,12 @@ void SessionMachine::multi(std::vector<Op> ops, Callback<std::vector<OpOutcome>>
     };
     const std::string body = bodyWith(OpCode::Create2);
     enqueue(OpCode::Multi, "", body, std::move(answer));
+    for (const Op& op : ops)
+        if (const auto* create = std::get_if<CreateOp>(&op)) {
+            if (hasLifetime(create->mode)) pending_.back().contains = OpCode::CreateTtl;
+            if (create->mode == CreateMode::Container) pending_.back().contains = OpCode::CreateContainer;
+        }
+    adapt(pending_.back());
     const auto creates = [](const Op& op) { return std::holds_alternative<CreateOp>(op); };
     if (!mayNeedOlder() || std::none_of(ops.begin(), ops.end(), creates)) return;
     if (const std::string older = bodyWith(OpCode::Create); older != body) offerOlder(OpCode::Multi, older);

@@ -150,8 +150,14 @@ bool SessionMachine::frame(std::string_view bytes) {
 bool SessionMachine::welcome(std::string_view bytes) {
     const auto response = jute::decodeConnectResponse(bytes);
     if (!response) return drop(Core::tr("%1 does not use the ZooKeeper protocol", toString(server_)));
-    if (response->timeoutMs <= 0)
+    // ClickHouse Keeper refuses a client with another protocol version, and never resumes a session.
+    if (response->protocolVersion != 0)
+        return drop(Core::tr("%1 refused the session, probably because its ensemble has no leader",
+                             toString(server_)));
+    const bool replaced = everWritable_ && response->sessionId != session_;
+    if (response->timeoutMs <= 0 || replaced)
         return finish(SessionState::Expired, ErrorCode::SessionExpired, Core::tr("the session has expired"));
+    adaptTo(*response);
     phase_ = Phase::Running;
     state_ = SessionState::Connected;
     if (silentAt_ == kNever) lastError_ = {}; // it was only slow
@@ -234,6 +240,7 @@ bool SessionMachine::reply(const jute::ReplyHeader& header, std::string_view bod
     pending_.pop_front();
     --awaited_;
     roundTrip_ = now_ - pending.sentAt;
+    if (isNewer(pending.op) && !pending.isOlder) supported_.insert(pending.op);
     if (closing_ && header.xid == closeXid_)
         return finish(SessionState::Closed, ErrorCode::SessionExpired, Core::tr("the session is closed"));
     const auto alive = alive_;
@@ -289,6 +296,8 @@ bool SessionMachine::answerRefusals() {
 }
 
 void SessionMachine::disconnected(Instant now, const Sentence& why) {
+    now_ = now;
+    if (phase_ == Phase::Running) noteClosedByServer();
     connectFailed(now, Core::tr("%1: %2", toString(server_), why));
 }
 

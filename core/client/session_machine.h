@@ -29,6 +29,8 @@ inline constexpr std::chrono::seconds kSilenceNoted{2}; // of who has taken the 
 
 // What leaves the data as it is; not numbers that we do not know.
 bool isRead(jute::OpCode op);
+// Returns true for an operation that ZooKeeper 3.4 does not have.
+bool isNewer(jute::OpCode op);
 
 class SessionMachine final : public SessionClient {
   public:
@@ -91,6 +93,8 @@ class SessionMachine final : public SessionClient {
         std::optional<Error> refusal; // never sent; answered when its turn comes
         std::string older;            // the frame for servers of 3.4, while this one may be of them
         bool isOlder = false;         // `frame` is that one now
+        // For a multi: an operation in it that has no older form, if there is one.
+        std::optional<jute::OpCode> contains;
         Instant sentAt{};
         void useOlder() {
             frame = std::exchange(older, {});
@@ -123,6 +127,13 @@ class SessionMachine final : public SessionClient {
     // Of a znode whose creation is being answered: what is known of it where the answer has no Stat.
     void completeStat(jute::Stat& stat, jute::CreateMode mode) const;
     std::optional<int> releaseLacking(const jute::ReplyHeader& header) const;
+    // Restricts the session to the operations of ZooKeeper 3.4 if the handshake is not ZooKeeper's own.
+    void adaptTo(const jute::ConnectResponse& response);
+    // Called when the server closes the connection. Detects an operation that it rejects in this way.
+    void noteClosedByServer();
+    // Refuses a request that the servers cannot execute, or converts it to its older form. Returns true if
+    // it did either.
+    bool adapt(Pending& pending) const;
 
     // Each returns false where a callback has destroyed this object: then nothing of it may be touched any
     // more.
@@ -186,6 +197,10 @@ class SessionMachine final : public SessionClient {
     std::size_t awaited_ = 0;
     bool hasCreate2_ = false;             // a server has carried one out
     std::optional<int> lacking_;          // the first release that the servers are known to be older than
+    bool thirdParty_ = false;             // True for ClickHouse Keeper and similar servers.
+    std::set<jute::OpCode> supported_;    // The newer operations to which a server has replied.
+    std::set<jute::OpCode> rejected_;     // The newer operations on which the servers close the connection.
+    std::optional<jute::OpCode> suspect_; // The operation on which the previous connection was closed.
     std::deque<Answer> cancelled_;        // to be told so
     std::deque<Instant> pings_;           // sent and not answered
     std::deque<std::size_t> authAwaited_; // indices of identities_

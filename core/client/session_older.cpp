@@ -1,6 +1,9 @@
 // Handles servers that are too old for a request. The handshake does not reveal a server's version. Such a
 // server replies Unimplemented, ahead of the replies to earlier requests, and closes the connection (see
 // UnimplementedRequestProcessor). If a multi contains an unknown operation, it replies MarshallingError.
+//
+// Third-party servers, such as ClickHouse Keeper, send no reply to an unknown request. They close the
+// connection, and Keeper also ends the session (see its KeeperTCPHandler.cpp).
 #include "client/session_machine.h"
 
 #include <algorithm>
@@ -32,7 +35,20 @@ int releaseOf(OpCode op) {
 
 } // namespace
 
+bool isNewer(OpCode op) {
+    return op == OpCode::Create2 || releaseOf(op) > kFirstRelease;
+}
+
 std::optional<Error> SessionMachine::tooNew(OpCode op) const {
+    if (releaseOf(op) == kFirstRelease) return std::nullopt;
+    if (thirdParty_)
+        return Error{toErrorCode(ErrorCode::Unimplemented),
+                     Core::tr("%1 is not available with ClickHouse Keeper and other third-party servers",
+                              jute::name(op))};
+    if (rejected_.contains(op))
+        return Error{toErrorCode(ErrorCode::Unimplemented),
+                     Core::tr("the server does not support %1: it closes the connection instead of replying",
+                              jute::name(op))};
     if (!lacking_ || releaseOf(op) < *lacking_) return std::nullopt;
     return Error{toErrorCode(ErrorCode::Unimplemented),
                  Core::tr("%1 requires ZooKeeper 3.%2 or later, but these servers are older", jute::name(op),
@@ -42,7 +58,45 @@ std::optional<Error> SessionMachine::tooNew(OpCode op) const {
 void SessionMachine::offerOlder(OpCode op, std::string_view body) {
     Pending& asked = pending_.back();
     asked.older = frameOf(asked.xid, op, body);
-    if (lacking_ == kCreate2Release) asked.useOlder();
+    adapt(asked);
+}
+
+bool SessionMachine::adapt(Pending& pending) const {
+    if (!pending.refusal) pending.refusal = tooNew(pending.contains.value_or(pending.op));
+    if (pending.refusal) return true;
+    const bool lacksCreate2 =
+        thirdParty_ || lacking_ == kCreate2Release || rejected_.contains(OpCode::Create2);
+    if (!lacksCreate2 || pending.older.empty()) return false;
+    pending.useOlder();
+    return true;
+}
+
+// Since 3.4, ZooKeeper returns the read-only flag that the client has sent, and it derives a password for
+// each session. Keeper omits the flag and sends zeros.
+void SessionMachine::adaptTo(const jute::ConnectResponse& response) {
+    const bool hasPassword = response.password.value_or("").find_first_not_of('\0') != std::string::npos;
+    if (response.readOnly.has_value() && hasPassword) return;
+    thirdParty_ = true;
+    for (Pending& pending : pending_)
+        adapt(pending);
+}
+
+// A server can also close the connection because it is stopping. An operation is therefore given up only if
+// no server has ever replied to it, and two connections in a row were closed right after it was sent. Writes
+// without an older form are never given up, because the caller must learn that their outcome is unknown.
+void SessionMachine::noteClosedByServer() {
+    std::optional<OpCode> culprit;
+    for (std::size_t index = 0; index < awaited_ && !culprit; ++index) {
+        const Pending& pending = pending_[index];
+        const OpCode op = pending.older.empty() ? pending.op : OpCode::Create2;
+        if (!pending.refusal && !pending.isOlder && isNewer(op) && !supported_.contains(op) &&
+            (isRead(op) || !pending.older.empty()) && now_ - pending.sentAt < kSettled)
+            culprit = op;
+    }
+    if (std::exchange(suspect_, culprit) != culprit || !culprit) return;
+    rejected_.insert(*culprit);
+    for (Pending& pending : pending_)
+        adapt(pending);
 }
 
 // Fills in the Stat that an old server does not return. The reply to a write carries the write's own zxid.
@@ -74,12 +128,7 @@ bool SessionMachine::doWithout(int release) {
     std::size_t lost = 0;
     for (std::size_t index = 0; index < pending_.size(); ++index) {
         Pending& pending = pending_[index];
-        if (!pending.refusal) pending.refusal = tooNew(pending.op);
-        if (pending.refusal) continue;
-        if (release == kCreate2Release && !pending.older.empty())
-            pending.useOlder();
-        else if (index < awaited_ && !isRead(pending.op))
-            lost = index + 1;
+        if (!adapt(pending) && index < awaited_ && !isRead(pending.op)) lost = index + 1;
     }
     awaited_ = lost;
     hosts_.worked();

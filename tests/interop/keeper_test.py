@@ -1,0 +1,85 @@
+"""Tests the shell, viv health and the console against a stand-in for ClickHouse Keeper (see keeper.py)."""
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+import console_test
+import peers
+from keeper import Keeper
+
+# The tests of the window that browse and edit without the features that Keeper lacks.
+WINDOW_TESTS = ("TreeLive.*",)
+
+
+def viv(*arguments, lines=()):
+    return subprocess.run([peers.VIV, *arguments], input="".join(line + "\n" for line in lines), stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, text=True, timeout=120)
+
+
+class OnKeeper(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.ensemble = peers.Ensemble(["vivarium"], extra=f"DigestAuthenticationProvider.superDigest={console_test.SUPERUSER}")
+        cls.addClassCleanup(cls.ensemble.__exit__, None)
+        cls.backend = cls.ensemble.start()
+
+    def health(self, keepers):
+        ran = viv("health", "-server", ",".join(keeper.address for keeper in keepers), "--json")
+        return ran.returncode, json.loads(ran.stdout)
+
+    def test_the_shell_edits_in_one_session(self):
+        keeper = Keeper(self.backend)
+        with tempfile.TemporaryDirectory() as folder:
+            file = pathlib.Path(folder) / "a.txt"
+            printed = viv("shell", "-server", keeper.address, lines=[
+                "create /a one", "whoami", "create -c /container", "addWatch /a", "create -s /a/b- two", "set /a three",
+                "get /a", "getAcl /a", "cp -r /a /copy", f"export /copy {file}", "deleteall /a", "ls -R /copy"]).stdout
+            self.assertIn("world:anyone", file.read_text())
+        self.assertEqual((keeper.unknown, keeper.sessions), ([], 1), printed)
+        self.assertEqual(printed.count("not available with ClickHouse Keeper"), 3, printed)
+        for expected in ("Created /a\n", "\nthree\n", "'world,'anyone", "/copy/b-0000000000"):
+            self.assertIn(expected, printed)
+
+    def test_a_lost_connection_is_reported_as_an_expired_session(self):
+        keeper = Keeper(self.backend)
+        with tempfile.TemporaryFile("w+") as output, subprocess.Popen(
+                [peers.VIV, "shell", "-server", keeper.address], stdin=subprocess.PIPE, stdout=output, stderr=output, text=True) as shell:
+            print("create -e /mine", "get -w /mine", sep="\n", file=shell.stdin, flush=True)
+            peers.wait_for("the watch", lambda: peers.mntr(self.backend.client_port)["zk_watch_count"] == "1", 30)
+            keeper.cut()
+            peers.wait_for("the reconnection", lambda: keeper.sessions > 1 and not keeper.clients, 30)
+            shell.communicate("get /mine\n", timeout=60)
+            output.seek(0)
+            self.assertIn("expired", output.read())
+        self.assertEqual(keeper.unknown, [])
+
+    def test_health_reports_the_members_and_a_lost_quorum(self):
+        keepers = [Keeper(self.backend, "leader"), Keeper(self.backend, "follower"), Keeper(self.backend, "follower", True)]
+        status, report = self.health(keepers)
+        self.assertEqual(status, 0, report)
+        members = {member["address"]: member for member in report["members"]}
+        self.assertEqual([members[keeper.address]["state"] for keeper in keepers], ["LEADING", "FOLLOWING", "FOLLOWING"])
+        self.assertEqual(len({member["zxid"] for member in members.values()}), 1, report)
+        self.assertEqual([keeper.unknown for keeper in keepers], [[], [], []])
+        for keeper in keepers:
+            keeper.role = None
+        status, report = self.health(keepers)
+        self.assertEqual((status, {member["state"] for member in report["members"]}), (4, {"LOOKING"}))
+        self.assertIn("no-quorum", [finding["id"] for finding in report["findings"]])
+
+    @unittest.skipUnless("WINDOW_TEST" in os.environ, "this build has no console")
+    def test_the_console_browses_and_edits(self):
+        keeper = Keeper(self.backend)
+        ran = subprocess.run([console_test.PROGRAM, "--gtest_filter=" + ":".join(WINDOW_TESTS)], capture_output=True, text=True,
+                             timeout=300, env={**os.environ, "VIV_SERVER": keeper.address})
+        self.assertEqual(ran.returncode, 0, ran.stdout[-8000:])
+        for pattern in WINDOW_TESTS:
+            self.assertIn(f"[       OK ] {pattern.rstrip('*')}", ran.stdout)
+        self.assertEqual(keeper.unknown, [])
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
