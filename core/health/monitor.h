@@ -30,6 +30,7 @@ struct Command {
     enum class Kind { Word, AdminServer };
     Kind kind = Kind::Word;
     std::string name; // A four-letter word, or an AdminServer command with an optional query string.
+    std::optional<std::uint16_t> adminPort = {}; // Overrides MonitorOptions::adminPort.
 };
 
 struct Reply {
@@ -49,6 +50,9 @@ class Monitor {
     virtual void includeInSurvey(std::vector<std::string> paths) = 0;
     // Sends a command to one member, or to all members if `member` is empty. `each` is called as each reply
     // arrives, so a silent member does not delay the others. `done` is called after the last one.
+    // Both may call send() again. A command for all members first waits for the discovery of the members, for
+    // at most the timeout. An invalid command, or an address that is not a member, gives a reply with a
+    // problem.
     virtual void send(Command command, std::optional<client::Address> member, std::function<void(Reply)> each,
                       std::function<void()> done) = 0;
 };

@@ -64,15 +64,17 @@ struct Sample {
     Instant at;    // When the first response arrived, or when the poll failed.
     WallTime time; // The same moment by this machine's calendar clock.
     State state = State::Unknown;
-    Sentence problem; // The cause, if the state is Unknown, Down or NotResponding.
+    // The cause, if the state is Unknown, Down or NotResponding. It starts in lower case and has no full
+    // stop.
+    Sentence problem;
     Product product = Product::Unknown;
-    std::string version; // Such as "3.9.3". Empty if it is unknown.
+    std::string version; // The product's own version, such as "3.9.3". Empty if it is unknown.
     std::optional<Zxid> zxid;
     Sources sources;
-    // The metrics, under the names that `mntr` uses, without the prefix "zk_". The figures of `srvr` and
-    // `dirs` are stored under these names too: min_latency, avg_latency, max_latency, packets_received,
-    // packets_sent, num_alive_connections, outstanding_requests, znode_count, max_proposal_size,
-    // datadir_size and logdir_size. The name `followers` of older servers is stored as `learners`.
+    // The metrics that responses.cpp lists, under the names that `mntr` uses, without the prefix "zk_". The
+    // figures of `srvr` and `dirs` are stored under these names too: avg_latency, packets_received,
+    // packets_sent, num_alive_connections, outstanding_requests, znode_count, datadir_size and logdir_size.
+    // If two responses have a figure, that of `srvr` is kept, so that it matches `zxid` and `at`.
     std::map<std::string, double, std::less<>> metrics;
     // The settings that `conf` last reported, such as serverId, tickTime and maxClientCnxns. May be empty.
     std::map<std::string, std::string, std::less<>> settings;
@@ -91,7 +93,7 @@ struct MemberInfo {
     client::Address address; // The client port. It identifies the member.
     std::optional<Sid> id;   // The server's myid, if it is known.
     bool observer = false;
-    bool inConfiguration = false; // True if the ensemble's own configuration lists the server.
+    bool inConfiguration = false; // True if the server is known to be in the ensemble's configuration.
     bool addedByUser = false;
     bool operator==(const MemberInfo&) const = default;
 };
