@@ -1,0 +1,45 @@
+// Parses the responses of servers to four-letter words and AdminServer commands into a Sample. It supports
+// Apache ZooKeeper 3.4 to 3.9, Vivarium and ClickHouse Keeper.
+//
+// The functions accept any bytes, keep no state and may be called on any thread.
+#pragma once
+
+#include "health/sample.h"
+
+namespace zk::health {
+
+// What a monitor asks a server, in the order in which it asks.
+enum class Topic { Status, Metrics, Settings, Clients, Directories };
+inline constexpr std::size_t kTopics = 5;
+
+// Returns the topic's four-letter word, which is also the short name of its AdminServer command.
+constexpr std::string_view wordOf(Topic topic) {
+    constexpr std::string_view kWords[kTopics] = {"srvr", "mntr", "conf", "cons", "dirs"};
+    return kWords[static_cast<int>(topic)];
+}
+
+enum class Parsed {
+    Accepted,
+    Refused,    // The command is not in the server's whitelist.
+    NotServing, // The server runs, but is not part of a quorum.
+    Invalid,    // The text is not a response to this command.
+};
+
+// Adds the response to a four-letter word to the sample. A state or metric that the sample already has is
+// kept. If the server is not serving, an Unknown state becomes Looking. Connections that only send a
+// four-letter word are not listed as clients, and the one that asked is not counted.
+Parsed parseWordResponse(Topic topic, std::string_view text, Sample& sample);
+// Does the same for the JSON body of an AdminServer response.
+Parsed parseAdminResponse(Topic topic, std::string_view json, Sample& sample);
+
+// Returns true if the text says that a four-letter word is not in the whitelist.
+bool isWhitelistRefusal(std::string_view text);
+// Returns the message in the "error" field of a short AdminServer response, or "" if there is none.
+std::string adminErrorOf(std::string_view json);
+
+using ServerSettings = decltype(Sample::settings);
+// Parses lines of the form key=value. It keeps at most kMaxSettings lines, and ignores very long ones.
+ServerSettings parseSettings(std::string_view text);
+inline constexpr std::size_t kMaxSettings = 256;
+
+} // namespace zk::health

@@ -1,0 +1,270 @@
+#include "health/roster.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace zk::health {
+
+namespace {
+
+constexpr std::size_t kMaxRememberedAddresses = 1024;
+
+template <class Number>
+std::optional<Number> rosterNumber(std::string_view text) {
+    Number value = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+    return error == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
+}
+
+std::string rosterKey(const client::Address& address) {
+    return client::toString({canonicalHost(address.host), address.port});
+}
+
+bool isLoopbackHost(std::string_view host) {
+    return canonicalHost(host).starts_with("127.");
+}
+
+// Returns the host at the start of "host:..." or "[host]:...", or "" if it is a wildcard or invalid. The text
+// comes from a server, and ends up in the arguments of ssh and in HTTP requests.
+std::string leadingHost(std::string_view text) {
+    const std::string_view host =
+        text.starts_with('[') ? text.substr(1, text.find(']') - 1) : text.substr(0, text.find(':'));
+    const bool valid = std::ranges::all_of(host, [](char each) {
+        return (each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z') || (each >= '0' && each <= '9') ||
+               each == '.' || each == '-' || each == '_' || each == ':';
+    });
+    const bool wildcard = host.find_first_not_of("0.:") == std::string_view::npos;
+    return valid && !wildcard ? std::string(host) : std::string();
+}
+
+// ZooKeeper writes "host:2888:3888:participant;0.0.0.0:2181", and Keeper "host:9234;participant;1".
+ConfiguredServer parseConfiguredServer(Sid id, std::string_view value) {
+    ConfiguredServer server;
+    server.id = id;
+    server.host = leadingHost(value);
+    const std::string_view peer = value.substr(0, value.find(';'));
+    const std::string_view rest = value.substr(std::min(peer.size() + 1, value.size()));
+    server.observer = peer.ends_with(":observer") || rest.starts_with("learner;");
+    if (rest.starts_with("participant;") || rest.starts_with("learner;")) return server;
+    const std::string_view client = rest.substr(0, rest.find(';'));
+    const std::size_t colon = client.rfind(':');
+    if (const auto port = rosterNumber<std::uint16_t>(client.substr(colon + 1)); port && *port != 0)
+        server.clientPort = port;
+    const std::string host = colon == std::string_view::npos ? std::string() : leadingHost(client);
+    if (!host.empty() && (server.host.empty() || !isLoopbackHost(host))) server.host = host;
+    return server;
+}
+
+// The id alone is not enough, because a server of another ensemble can have the same one.
+std::string fingerprintOf(const ServerSettings& settings, const std::string& id) {
+    std::string fingerprint = id;
+    for (const std::string_view key : {"clientPort", "secureClientPort", "quorumPort", "dataDir"})
+        if (const auto found = settings.find(key); found != settings.end())
+            fingerprint += '\n' + found->second;
+    if (const auto own = settings.find("server." + id); own != settings.end())
+        fingerprint += '\n' + leadingHost(own->second);
+    return fingerprint;
+}
+
+} // namespace
+
+std::vector<ConfiguredServer> configuredServers(const ServerSettings& lines) {
+    constexpr std::string_view kPrefix = "server.";
+    std::map<Sid, ConfiguredServer> byId;
+    for (const auto& [key, value] : lines) {
+        if (!key.starts_with(kPrefix) || value.find(':') == std::string::npos) continue;
+        const auto id = rosterNumber<Sid>(std::string_view(key).substr(kPrefix.size()));
+        if (id && byId.size() < kMaxConfiguredServers) byId.emplace(*id, parseConfiguredServer(*id, value));
+    }
+    std::vector<ConfiguredServer> servers;
+    for (auto& [id, server] : byId)
+        servers.push_back(std::move(server));
+    return servers;
+}
+
+std::string canonicalHost(std::string_view host) {
+    std::string name(host);
+    for (char& each : name)
+        if (each >= 'A' && each <= 'Z') each += 'a' - 'A';
+    return name == "localhost" || name == "::1" || name == "0:0:0:0:0:0:0:1" ? "127.0.0.1" : name;
+}
+
+bool Roster::Candidate::isSameAs(const Candidate& other) const {
+    return key == other.key || (!facts->endpoint.empty() && facts->endpoint == other.facts->endpoint) ||
+           (!facts->fingerprint.empty() && facts->fingerprint == other.facts->fingerprint);
+}
+
+bool Roster::Candidate::represents(const Candidate& configured) const {
+    const bool comparable = !facts->fingerprint.empty() && !configured.facts->fingerprint.empty();
+    return isSameAs(configured) || (!comparable && info.id == configured.info.id);
+}
+
+void Roster::setAddresses(std::vector<client::Address> connectString, std::vector<client::Address> added,
+                          bool tls) {
+    connectString_ = std::move(connectString);
+    added_ = std::move(added);
+    tls_ = tls;
+}
+
+void Roster::setConfiguration(std::vector<ConfiguredServer> servers, const client::Address& source,
+                              std::optional<Sid> creator) {
+    if (servers.empty()) return;
+    fromZnode_ = true;
+    if (servers != servers_) source_ = source;
+    servers_ = std::move(servers);
+    if (creator && std::ranges::find(servers_, *creator, &ConfiguredServer::id) != servers_.end())
+        facts_[rosterKey(source)].sessionId = creator;
+}
+
+bool Roster::take(const client::Address& address, const Sample& sample, const std::string& ip) {
+    Facts& facts = facts_[rosterKey(address)];
+    const Facts before = facts;
+    facts.polled = true;
+    if (sample.state < State::Looking) return facts != before;
+    facts.responded = true;
+    facts.standalone = sample.state == State::Standalone;
+    if (!ip.empty()) facts.endpoint = rosterKey({ip, address.port});
+    // Standalone servers have no meaningful id, and independent ones often have identical settings.
+    const auto id = sample.settings.find("serverId");
+    const bool hasId = id != sample.settings.end() && !facts.standalone;
+    facts.reportedId = hasId ? rosterNumber<Sid>(id->second) : std::nullopt;
+    facts.fingerprint = hasId ? fingerprintOf(sample.settings, id->second) : std::string();
+    if (!fromZnode_ && (servers_.empty() || address == source_)) {
+        auto servers = configuredServers(sample.settings);
+        if (!servers.empty() && servers != servers_) {
+            servers_ = std::move(servers);
+            source_ = address;
+            return true;
+        }
+    }
+    return facts != before;
+}
+
+Roster::Candidate Roster::candidate(const client::Address& address) {
+    Candidate made;
+    made.info.address = address;
+    made.key = rosterKey(address);
+    made.facts = &facts_[made.key];
+    return made;
+}
+
+// A configuration often has no client ports. Its servers then probably use the same port as `source_`.
+std::vector<Roster::Candidate> Roster::configuredCandidates(std::vector<client::Address>& probes) {
+    // The ports in a configuration are normally not the TLS ports.
+    const bool portsApply = !tls_ || std::ranges::any_of(servers_, [&](const auto& each) {
+        return each.clientPort == source_.port;
+    });
+    std::vector<Candidate> all;
+    for (const ConfiguredServer& server : servers_) {
+        if (server.host.empty()) continue;
+        const bool hasPort = server.clientPort && portsApply;
+        const bool remoteLoopback = isLoopbackHost(server.host) && !isLoopbackHost(source_.host);
+        all.push_back(candidate(
+            {remoteLoopback ? source_.host : server.host, hasPort ? *server.clientPort : source_.port}));
+        all.back().info.id = server.id;
+        all.back().guessed = !hasPort || remoteLoopback;
+    }
+    // Servers that share a machine cannot all have the guessed port.
+    std::vector<Candidate> distinct;
+    for (const Candidate& each : all) {
+        if (std::ranges::count(all, each.key, &Candidate::key) > 1) continue;
+        if (each.guessed &&
+            std::ranges::count_if(all, [&](const auto& other) { return each.isSameAs(other); }) > 1)
+            probes.push_back(each.info.address);
+        else
+            distinct.push_back(each);
+    }
+    return distinct;
+}
+
+std::vector<Roster::Candidate> Roster::givenCandidates(const std::vector<Candidate>& configured,
+                                                       std::vector<client::Address>& probes) {
+    std::vector<client::Address> addresses = connectString_;
+    addresses.insert(addresses.end(), added_.begin(), added_.end());
+    std::vector<Candidate> distinct;
+    for (const client::Address& address : addresses) {
+        Candidate given = candidate(address);
+        given.info.addedByUser = std::ranges::find(added_, address) != added_.end();
+        std::optional<Sid> namedId;
+        for (const Candidate& server : configured) {
+            if (server.key == given.key) namedId = server.info.id;
+            if (server.isSameAs(given)) given.facts->matchedId = server.info.id;
+        }
+        for (const auto& id :
+             {given.facts->reportedId, namedId, given.facts->sessionId, given.facts->matchedId})
+            if (!given.info.id) given.info.id = id;
+        const auto twin =
+            std::ranges::find_if(distinct, [&](const auto& other) { return given.isSameAs(other); });
+        if (twin == distinct.end()) {
+            distinct.push_back(std::move(given));
+            continue;
+        }
+        if (!twin->info.id) twin->info.id = given.info.id;
+        if (twin->key != given.key) probes.push_back(address);
+    }
+    return distinct;
+}
+
+// Decides whether to list a server of the configuration that no listed address is known to represent.
+bool Roster::mayList(const Candidate& server, const std::vector<Candidate>& configured,
+                     const std::vector<Candidate>& listed) {
+    // An unidentified address might be this server under another name.
+    if (server.facts->responded)
+        return std::ranges::none_of(listed, [](const Candidate& each) {
+            return each.isUnidentified() && !each.info.addedByUser &&
+                   (each.facts->responded || !each.facts->polled);
+        });
+    if (std::ranges::any_of(listed, &Candidate::isUnidentified)) return false;
+    // A server that never responded is down if the addresses of others work. One right guess proves nothing,
+    // because the guess was derived from that server.
+    const auto working =
+        std::ranges::count_if(configured, [](const auto& each) { return each.facts->responded; });
+    return working >= (server.guessed ? 2 : 1);
+}
+
+Roster::Plan Roster::plan() {
+    if (facts_.size() > kMaxRememberedAddresses)
+        std::erase_if(facts_, [](const auto& each) { return !each.second.responded; });
+    if (facts_.size() > kMaxRememberedAddresses) facts_.clear();
+    // A standalone server can still have the configuration znode of an ensemble that it once belonged to.
+    if (facts_[rosterKey(source_)].standalone) servers_.clear();
+    Plan made;
+    const std::vector<Candidate> configured = configuredCandidates(made.probes);
+    std::vector<Candidate> listed = givenCandidates(configured, made.probes);
+    const auto representativeOf = [&listed](const Candidate& server) {
+        return std::ranges::find_if(listed, [&](const Candidate& each) { return each.represents(server); });
+    };
+    // An incomplete connect string may name a load balancer, which is not always the same server. The
+    // server's own address is therefore preferred if it works.
+    const bool incomplete = listed.size() < servers_.size();
+    for (const Candidate& server : configured) {
+        const auto given = representativeOf(server);
+        if (!incomplete || given == listed.end() || given->key == server.key || given->info.addedByUser)
+            continue;
+        made.probes.push_back(server.facts->responded ? given->info.address : server.info.address);
+        if (server.facts->responded) *given = server;
+    }
+    for (const Candidate& server : configured) {
+        if (representativeOf(server) != listed.end()) continue;
+        if (mayList(server, configured, listed))
+            listed.push_back(server);
+        else
+            made.probes.push_back(server.info.address);
+    }
+    for (Candidate& member : listed) {
+        for (const ConfiguredServer& server : servers_) {
+            if (member.info.id != server.id) continue;
+            member.info.inConfiguration = true;
+            member.info.observer = server.observer;
+        }
+        std::erase_if(made.probes, [&](const auto& probe) { return rosterKey(probe) == member.key; });
+        made.membership.members.push_back(std::move(member.info));
+    }
+    made.configured = servers_.size();
+    if (!servers_.empty())
+        made.membership.voters =
+            static_cast<std::size_t>(std::ranges::count(servers_, false, &ConfiguredServer::observer));
+    return made;
+}
+
+} // namespace zk::health

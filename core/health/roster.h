@@ -1,0 +1,91 @@
+// Roster decides which addresses are the members of an ensemble. It combines the addresses that the user
+// gave, the ensemble's configuration, and what polls have revealed. It performs no I/O. Use it on one thread.
+//
+// It follows two rules, which prevent false alarms:
+// - A server is listed once, however many names it has. Two addresses are the same server if they lead to the
+//   same IP address and port, or if `conf` reports the same id, ports and directory for both.
+// - An address from the configuration is listed only if there is evidence that it works from this machine.
+// With
+//   Docker or NAT it does not, and the server would appear to be down.
+#pragma once
+
+#include "health/responses.h"
+
+namespace zk::health {
+
+// One server.N line of an ensemble's configuration.
+struct ConfiguredServer {
+    Sid id = 0;
+    std::string host; // The host of the client port, or else of the quorum port. Empty if it is a wildcard.
+    std::optional<std::uint16_t> clientPort;
+    bool observer = false;
+    bool operator==(const ConfiguredServer&) const = default;
+};
+
+inline constexpr std::size_t kMaxConfiguredServers = 64;
+
+// Returns the servers in the lines of /zookeeper/config, /keeper/config or `conf`, sorted by id. Invalid
+// lines, and those beyond kMaxConfiguredServers, are ignored.
+std::vector<ConfiguredServer> configuredServers(const ServerSettings& lines);
+
+// Returns the host in lower case. "localhost" and "::1" become "127.0.0.1".
+std::string canonicalHost(std::string_view host);
+
+class Roster {
+  public:
+    struct Plan {
+        Membership membership;
+        // Addresses that are not members now, but should be polled occasionally because that may change.
+        std::vector<client::Address> probes;
+        std::size_t configured = 0; // The number of servers in the configuration, or 0 if it is unknown.
+    };
+
+    // Sets the addresses that the user gave. `tls` is true if the connection uses TLS.
+    void setAddresses(std::vector<client::Address> connectString, std::vector<client::Address> added,
+                      bool tls);
+    // Records the configuration znode as read from `source`. `creator` is the top byte of the id of a session
+    // that `source` created, which is that server's id.
+    void setConfiguration(std::vector<ConfiguredServer> servers, const client::Address& source,
+                          std::optional<Sid> creator);
+    // Records a poll. `ip` is the IP address that responded, or "" if it is unknown. Returns false if the
+    // plan cannot have changed.
+    bool take(const client::Address& address, const Sample& sample, const std::string& ip);
+    Plan plan();
+
+  private:
+    // What is known about one address.
+    struct Facts {
+        bool polled = false, responded = false, standalone = false;
+        std::string endpoint;                                // The IP address and port that last responded.
+        std::string fingerprint;                             // The settings that identify the server.
+        std::optional<Sid> reportedId, sessionId, matchedId; // From `conf`, a session, and an equal endpoint.
+        bool operator==(const Facts&) const = default;
+    };
+    struct Candidate {
+        MemberInfo info;
+        std::string key;
+        Facts* facts = nullptr;
+        bool guessed = false; // True if the configuration does not state the host or the port.
+
+        bool isSameAs(const Candidate& other) const;
+        // Returns true if this is, or has the id of, a server of the configuration.
+        bool represents(const Candidate& configured) const;
+        bool isUnidentified() const { return !info.id && !facts->standalone; }
+    };
+
+    Candidate candidate(const client::Address& address);
+    std::vector<Candidate> configuredCandidates(std::vector<client::Address>& probes);
+    std::vector<Candidate> givenCandidates(const std::vector<Candidate>& configured,
+                                           std::vector<client::Address>& probes);
+    static bool mayList(const Candidate& server, const std::vector<Candidate>& configured,
+                        const std::vector<Candidate>& listed);
+
+    std::vector<client::Address> connectString_, added_;
+    bool tls_ = false;
+    std::vector<ConfiguredServer> servers_;
+    client::Address source_; // The server that reported `servers_`.
+    bool fromZnode_ = false;
+    std::map<std::string, Facts> facts_; // By canonical address.
+};
+
+} // namespace zk::health

@@ -1,0 +1,185 @@
+// Which addresses become members, on the kinds of networks in which ensembles run.
+#include "health/roster.h"
+
+#include <gtest/gtest.h>
+
+#include <set>
+
+namespace zk::health {
+namespace {
+
+constexpr std::string_view kWithClientPorts = "server.1=zk1:2888:3888:participant;0.0.0.0:2181\n"
+                                              "server.2=zk2:2888:3888:participant;0.0.0.0:2181\n"
+                                              "server.3=zk3:2888:3888:participant;0.0.0.0:2181\nversion=0";
+constexpr std::string_view kWithoutClientPorts = "server.1=zk1:2888:3888:participant\n"
+                                                 "server.2=zk2:2888:3888:participant\n"
+                                                 "server.3=zk3:2888:3888:participant\nversion=0";
+
+class RosterTest : public testing::Test {
+  protected:
+    using Listed = std::set<std::string>;
+
+    static std::vector<client::Address> addresses(std::string_view text) {
+        return text.empty() ? std::vector<client::Address>() : client::parseConnectString(text)->servers;
+    }
+    // The first address reports the configuration.
+    void connect(std::string_view servers, std::string_view configuration, std::optional<Sid> creator = {},
+                 std::string_view added = {}, bool tls = false) {
+        roster.setAddresses(addresses(servers), addresses(added), tls);
+        roster.setConfiguration(configuredServers(parseSettings(configuration)), addresses(servers)[0],
+                                creator);
+    }
+    void responds(const std::string& address, const std::string& ip, std::string_view conf = {},
+                  State state = State::Following) {
+        network[address] = {ip, parseSettings(conf), state};
+    }
+    // Polls as a monitor would, and returns the members as "id=address".
+    Listed members() {
+        for (bool changed = true; std::exchange(changed, false);) {
+            plan = roster.plan();
+            for (const MemberInfo& member : plan.membership.members)
+                plan.probes.push_back(member.address);
+            for (const client::Address& address : plan.probes) {
+                const Server& server = network[client::toString(address)];
+                Sample sample;
+                sample.state = server.state;
+                sample.settings = server.settings;
+                changed |= roster.take(address, sample, server.ip);
+            }
+        }
+        Listed listed;
+        for (const MemberInfo& member : plan.membership.members)
+            listed.insert((member.id ? std::to_string(*member.id) : "?") + "=" +
+                          client::toString(member.address));
+        return listed;
+    }
+
+    struct Server {
+        std::string ip;
+        ServerSettings settings;
+        State state = State::Down;
+    };
+    std::map<std::string, Server> network;
+    Roster roster;
+    Roster::Plan plan;
+};
+
+TEST_F(RosterTest, ServerLinesOfAllForms) {
+    const std::vector<ConfiguredServer> expected{
+        {1, "a", 2181, false}, {2, "fd00::2", 2182, true}, {3, "client", 2183, false}, {4, "d", 2184, false},
+        {5, "", {}, false},    {6, "keeper", {}, true},    {7, "", 2181, false},       {10, "j", {}, false}};
+    EXPECT_EQ(configuredServers(
+                  parseSettings("server.10=j:1:2\nserver.1=a:1:2|b:1:2:participant;2181\n"
+                                "server.2=[fd00::2]:1:2:observer;[0:0:0:0:0:0:0:0]:2182\n"
+                                "server.3=c:1:2:participant;client:2183\n"
+                                "server.4=d:1:2:participant;localhost:2184\n"
+                                "server.5=0.0.0.0:1:2:participant\nserver.6=keeper:9234;learner;1\n"
+                                "server.7=/run/socket:1:2;2181\nserver.x=x:1:2\nserver.8=\nversion=0")),
+              expected);
+}
+
+TEST_F(RosterTest, OneServerRevealsTheOthersIncludingOneThatIsDown) {
+    for (const std::string_view configuration : {kWithClientPorts, kWithoutClientPorts}) {
+        roster = {};
+        responds("zk1:2181", "10.0.0.1");
+        responds("zk2:2181", "10.0.0.2");
+        connect("zk1", configuration);
+        EXPECT_EQ(members(), (Listed{"1=zk1:2181", "2=zk2:2181", "3=zk3:2181"}));
+        EXPECT_EQ(plan.membership.voters, 3u);
+    }
+}
+
+TEST_F(RosterTest, AWrongGuessOfThePortListsNobody) {
+    responds("zk1:2181", "10.0.0.1");
+    connect("zk1", kWithoutClientPorts);
+    EXPECT_EQ(members(), (Listed{"1=zk1:2181"}));
+    EXPECT_EQ(plan.configured, 3u);
+}
+
+TEST_F(RosterTest, UnreachableContainerNamesAreNotListed) {
+    responds("localhost:2181", "127.0.0.1");
+    connect("localhost:2181", kWithClientPorts, 2);
+    EXPECT_EQ(members(), (Listed{"2=localhost:2181"}));
+    EXPECT_EQ(plan.membership.voters, 3u);
+    responds("localhost:2182", "127.0.0.1");
+    connect("localhost:2181,localhost:2182,localhost:2183", kWithClientPorts, 2);
+    EXPECT_EQ(members(), (Listed{"2=localhost:2181", "?=localhost:2182", "?=localhost:2183"}));
+}
+
+TEST_F(RosterTest, PublishedPortsAreNotListedTwiceIfTheContainersAreReachableToo) {
+    for (const std::string number : {"1", "2", "3"}) {
+        responds("localhost:218" + number, "127.0.0.1");
+        responds("zk" + number + ":2181", "172.17.0." + number);
+    }
+    connect("localhost:2181,localhost:2182,localhost:2183", kWithClientPorts, 1);
+    EXPECT_EQ(members(), (Listed{"1=localhost:2181", "?=localhost:2182", "?=localhost:2183"}));
+}
+
+TEST_F(RosterTest, ACompleteConnectStringKeepsItsNamesAndLearnsTheIds) {
+    for (const std::string number : {"1", "2", "3"}) {
+        responds("10.0.0." + number + ":2181", "10.0.0." + number);
+        responds("zk" + number + ":2181", "10.0.0." + number);
+    }
+    connect("10.0.0.1,10.0.0.2,10.0.0.3", kWithClientPorts);
+    EXPECT_EQ(members(), (Listed{"1=10.0.0.1:2181", "2=10.0.0.2:2181", "3=10.0.0.3:2181"}));
+}
+
+TEST_F(RosterTest, ALoadBalancerIsReplacedByTheServers) {
+    responds("zk:2181", "10.96.0.1");
+    for (const std::string number : {"1", "2", "3"})
+        responds("zk" + number + ":2181", "10.0.0." + number);
+    connect("zk", kWithoutClientPorts, 3);
+    EXPECT_EQ(members(), (Listed{"1=zk1:2181", "2=zk2:2181", "3=zk3:2181"}));
+}
+
+TEST_F(RosterTest, AliasesCountOnce) {
+    responds("a:2181", "10.0.0.1");
+    responds("10.0.0.1:2181", "10.0.0.1");
+    responds("b:2181", "", "serverId=2\ndataDir=/data\n");
+    responds("nat:12181", "", "serverId=2\ndataDir=/data\n");
+    connect("a,10.0.0.1,b,nat:12181,LocalHost,127.0.0.1", "");
+    EXPECT_EQ(members(), (Listed{"?=a:2181", "2=b:2181", "?=LocalHost:2181"}));
+    EXPECT_FALSE(plan.membership.voters);
+}
+
+TEST_F(RosterTest, DifferentServersWithTheSameIdStayApart) {
+    responds("old:2181", "10.0.0.1", "serverId=1\nserver.1=old:2888:3888\n");
+    responds("new:2181", "10.0.0.2", "serverId=1\nserver.1=new:2888:3888\n");
+    responds("a:2181", "10.0.0.3", "serverId=0\n", State::Standalone);
+    responds("b:2181", "10.0.0.4", "serverId=0\n", State::Standalone);
+    connect("old,new,a,b", "");
+    EXPECT_EQ(members(), (Listed{"1=old:2181", "1=new:2181", "?=a:2181", "?=b:2181"}));
+}
+
+TEST_F(RosterTest, ConfRevealsTheMembersWithoutASession) {
+    responds("zk1:2181", "10.0.0.1", "serverId=1\n" + std::string(kWithClientPorts));
+    connect("zk1", "");
+    EXPECT_EQ(members(), (Listed{"1=zk1:2181", "2=zk2:2181", "3=zk3:2181"}));
+}
+
+TEST_F(RosterTest, WithTlsThePlainPortsAreNotUsed) {
+    responds("zk1:2281", "10.0.0.1");
+    responds("zk2:2281", "10.0.0.2");
+    connect("zk1:2281", kWithClientPorts, {}, {}, true);
+    EXPECT_EQ(members(), (Listed{"1=zk1:2281", "2=zk2:2281", "3=zk3:2281"}));
+    EXPECT_FALSE(network.contains("zk2:2181"));
+}
+
+TEST_F(RosterTest, AnAddedMemberReplacesAnUnreachableAddress) {
+    responds("zk1:2181", "10.0.0.1");
+    responds("zk2:2181", "10.0.0.2");
+    responds("gateway:12183", "10.1.0.1");
+    connect("zk1", kWithClientPorts, {}, "gateway:12183");
+    EXPECT_EQ(members(), (Listed{"1=zk1:2181", "2=zk2:2181", "?=gateway:12183"}));
+    EXPECT_TRUE(plan.membership.members[1].addedByUser);
+}
+
+TEST_F(RosterTest, AStandaloneServersOldConfigurationIsIgnored) {
+    responds("zk1:2181", "10.0.0.1", {}, State::Standalone);
+    connect("zk1", kWithClientPorts);
+    EXPECT_EQ(members().size(), 1u);
+    EXPECT_FALSE(plan.membership.voters);
+}
+
+} // namespace
+} // namespace zk::health
