@@ -7,7 +7,8 @@
 namespace zk::monitor {
 
 // `tunnels` opens the SSH tunnels that connections ask for. If it is null, the members of such a connection
-// are reported as down, and are never contacted directly.
+// are reported as down, and are never contacted directly. Destroying the service waits at most a second
+// for the sessions of its monitors to close.
 std::unique_ptr<health::MonitorService> makeService(net::Tunnels tunnels = nullptr);
 
 } // namespace zk::monitor

@@ -1,0 +1,109 @@
+#include "monitor/access.h"
+
+#include "health/roster.h"
+
+#include <algorithm>
+#include <mutex>
+#include <set>
+#include <tuple>
+
+namespace zk::monitor {
+
+namespace {
+
+constexpr std::size_t kForwardsKept = 64; // One ssh forwards no more ports than this.
+
+void addOnce(std::vector<client::Address>& addresses, const client::Address& address) {
+    if (std::ranges::find(addresses, address) == addresses.end()) addresses.push_back(address);
+}
+
+} // namespace
+
+// The user's answers to ssh, by prompt. An answer may arrive on any thread.
+struct Access::Secrets {
+    std::mutex mutex;
+    std::map<std::string, std::string> byPrompt;
+};
+
+Access::Access(net::Loop& loop, client::Options connection, net::Tunnels tunnels)
+    : loop_(loop), connection_(std::move(connection)), tunnels_(std::move(tunnels)),
+      secrets_(std::make_shared<Secrets>()) {}
+
+bool Access::isFor(const client::Options& other) const {
+    const auto basics = [](const client::Options& of) {
+        return std::tie(of.connect.servers, of.connect.chroot, of.identities, of.tls);
+    };
+    const auto tunnel = [](const TunnelOptions& of) {
+        return std::tie(of.host, of.port, of.user, of.keyFile, of.knownHosts);
+    };
+    return basics(connection_) == basics(other) &&
+           connection_.tunnel.has_value() == other.tunnel.has_value() &&
+           (!other.tunnel || tunnel(*connection_.tunnel) == tunnel(*other.tunnel));
+}
+
+bool Access::setServers(const std::vector<client::Address>& members,
+                        const std::vector<client::Address>& probes, std::optional<std::uint16_t> adminPort) {
+    members_ = members;
+    if (!connection_.tunnel || !tunnels_) return false;
+    std::vector<client::Address> wanted;
+    for (const auto* const addresses : {&connection_.connect.servers, &members, &probes}) {
+        for (const client::Address& address : *addresses) {
+            addOnce(wanted, address);
+            if (adminPort) addOnce(wanted, {address.host, *adminPort});
+        }
+    }
+    wanted.resize(std::min(wanted.size(), kForwardsKept));
+    const auto isForwarded = [this](const auto& each) {
+        return std::ranges::find(forwarded_, each) != forwarded_.end();
+    };
+    if (route_ && std::ranges::all_of(wanted, isForwarded)) return false;
+    for (const client::Address& address : forwarded_)
+        if (wanted.size() < kForwardsKept) addOnce(wanted, address);
+    forwarded_ = std::move(wanted);
+    route_ = tunnels_(loop_, tunnelOptions(), forwarded_);
+    return true;
+}
+
+// A stored secret is used once per tunnel. If ssh asks again, it was wrong, and the user is asked.
+TunnelOptions Access::tunnelOptions() const {
+    TunnelOptions options = *connection_.tunnel;
+    if (!options.ask) return options;
+    options.ask = [ask = options.ask, secrets = secrets_, seen = std::make_shared<std::set<std::string>>()](
+                      const TunnelQuestion& question, TunnelOptions::Answer answer) {
+        if (question.keyFile.empty() && question.account.empty()) return ask(question, std::move(answer));
+        std::unique_lock lock(secrets->mutex);
+        const auto known = secrets->byPrompt.find(question.prompt);
+        const bool reuse = seen->insert(question.prompt).second && known != secrets->byPrompt.end();
+        const std::string secret = reuse ? known->second : std::string();
+        lock.unlock();
+        if (reuse) return answer(secret);
+        ask(question, [secrets, prompt = question.prompt, answer](const std::optional<std::string>& text) {
+            if (text) {
+                const std::lock_guard storing(secrets->mutex);
+                secrets->byPrompt[prompt] = *text;
+            }
+            answer(text);
+        });
+    };
+    return options;
+}
+
+bool Access::sharesHost(const client::Address& member) const {
+    const std::string host = health::canonicalHost(member.host);
+    return std::ranges::any_of(members_, [&](const client::Address& other) {
+        return other.port != member.port && health::canonicalHost(other.host) == host;
+    });
+}
+
+Result<std::shared_ptr<const net::TlsContext>> Access::tls() {
+    if (!connection_.tls) return std::shared_ptr<const net::TlsContext>();
+    if (!tls_) {
+        auto opened = net::TlsSource::open(*connection_.tls, net::TlsContext::Side::Client);
+        if (!opened) return opened.error();
+        tls_ = std::move(*opened);
+    }
+    Sentence trouble, news; // If new files are unusable, the previous context stays in use.
+    return tls_->context(trouble, news);
+}
+
+} // namespace zk::monitor

@@ -1,0 +1,48 @@
+// Access holds what all connections of one monitor share: the TLS context, the SSH tunnel and the timeout.
+// Use it on the loop's thread.
+#pragma once
+
+#include "net/route.h"
+#include "net/tls.h"
+
+namespace zk::monitor {
+
+class Access {
+  public:
+    Access(net::Loop& loop, client::Options connection, net::Tunnels tunnels);
+
+    net::Loop& loop() const { return loop_; }
+    const client::Options& connection() const { return connection_; }
+    // Returns true if `other` has the same servers, chroot, identities, TLS settings and tunnel.
+    bool isFor(const client::Options& other) const;
+
+    // Sets the addresses that will be contacted. A running ssh cannot forward further ports, so the tunnel is
+    // replaced if it lacks one. The function then returns true. The old ssh ends with its last user. The new
+    // one receives the password or passphrase that the user has already given.
+    bool setServers(const std::vector<client::Address>& members, const std::vector<client::Address>& probes,
+                    std::optional<std::uint16_t> adminPort);
+    // Returns true if another member runs on the same host.
+    bool sharesHost(const client::Address& member) const;
+
+    // Returns the tunnel, or null if the connection has none or the program does not support tunnels.
+    const std::shared_ptr<net::Route>& route() const { return route_; }
+    // Returns the TLS context, or null for a plain connection. Fails if the key or trust store cannot be
+    // read.
+    Result<std::shared_ptr<const net::TlsContext>> tls();
+
+    Duration timeout{}; // How long a server may be silent.
+
+  private:
+    struct Secrets;
+    TunnelOptions tunnelOptions() const;
+
+    net::Loop& loop_;
+    const client::Options connection_;
+    const net::Tunnels tunnels_;
+    const std::shared_ptr<Secrets> secrets_;
+    std::vector<client::Address> members_, forwarded_;
+    std::shared_ptr<net::Route> route_;
+    std::unique_ptr<net::TlsSource> tls_;
+};
+
+} // namespace zk::monitor

@@ -1,0 +1,33 @@
+// A Broadcast sends one of the user's commands to several members at once. Use it on the loop's thread.
+// Destroying it cancels the replies that have not arrived.
+#pragma once
+
+#include "health/monitor.h"
+#include "monitor/channel.h"
+
+namespace zk::monitor {
+
+// Returns why the command cannot be sent, in whole sentences, or an empty message if it is valid.
+Sentence problemOf(const health::Command& command);
+
+class Broadcast {
+  public:
+    // The command must be valid, and `members` must not be empty. The callbacks run in later turns of the
+    // loop. `done` may destroy the broadcast.
+    Broadcast(const std::shared_ptr<Access>& access, health::Command command,
+              const std::vector<health::MemberInfo>& members, std::function<void(health::Reply)> each,
+              std::function<void()> done);
+
+  private:
+    void received(const health::MemberInfo& member, Response response);
+    Sentence refusalIn(const Response& response) const;
+
+    const health::Command command_;
+    const Instant started_;
+    const std::function<void(health::Reply)> each_;
+    std::function<void()> done_;
+    std::vector<std::unique_ptr<Channel>> channels_;
+    std::size_t awaited_;
+};
+
+} // namespace zk::monitor

@@ -1,0 +1,278 @@
+#include "monitor/ensemble_monitor.h"
+
+#include "net/clock.h"
+
+#include <algorithm>
+
+namespace zk::monitor {
+
+namespace {
+
+constexpr std::uint64_t kSurveyPeriod = 6, kProbePeriod = 12; // In ticks.
+// A report and the discovery wait this long for silent members.
+constexpr Duration kStragglerWait = std::chrono::seconds(1);
+
+} // namespace
+
+EnsembleMonitor::EnsembleMonitor(net::Loop& loop, net::Tunnels tunnels, ClosingSessions& closing,
+                                 health::MonitorOptions options, health::MonitorService::OnReport onReport)
+    : loop_(loop), tunnels_(std::move(tunnels)), closing_(closing), onReport_(std::move(onReport)),
+      tick_(loop), report_(loop), discovery_(loop) {
+    configure(std::move(options));
+}
+
+void EnsembleMonitor::configure(health::MonitorOptions options) {
+    const bool newInterval = !tracker_ || options.interval != options_.interval;
+    options_ = std::move(options);
+    if (newInterval) {
+        tracker_ = std::make_unique<health::Tracker>(
+            isPolling() ? options_.interval : health::MonitorOptions().interval, options_.packetLimit);
+        surveyed_ = false;
+    }
+    tracker_->setPacketLimit(options_.packetLimit);
+    targets_.clear();
+    if (!access_ || !access_->isFor(options_.connection)) {
+        session_.reset();
+        access_ = std::make_shared<Access>(loop_, options_.connection, tunnels_);
+        roster_ = {};
+        configurationKnown_ = discovered_ = false;
+        firstReportAt_ = net::now() + (isPolling() ? kStragglerWait : options_.timeout);
+        discoveryEndsAt_ = net::now() + options_.timeout;
+        discovery_.at(discoveryEndsAt_, [this] { endDiscovery(); });
+    }
+    access_->timeout = options_.timeout;
+    roster_.setAddresses(options_.connection.connect.servers, options_.addedMembers,
+                         options_.connection.tls.has_value());
+    applyPlan();
+    if (!session_ || !options_.survey || !isPolling()) takeSurvey({});
+    ticks_ = 0;
+    nextTick_ = net::now();
+    tick();
+    if (options_.membership || !session_) endDiscovery();
+}
+
+void EnsembleMonitor::applyPlan() {
+    const health::Membership before = plan_.membership;
+    plan_ = options_.membership ? health::Roster::Plan{*options_.membership, {}, 0} : roster_.plan();
+    tracker_->setMembership(plan_.membership);
+    if (plan_.membership != before && !roundOpen_) reportBy(net::now() + kStragglerWait);
+    updateAccess(options_.adminPort);
+    updateTargets();
+}
+
+void EnsembleMonitor::updateAccess(std::optional<std::uint16_t> adminPort) {
+    std::vector<client::Address> members;
+    for (const health::MemberInfo& member : plan_.membership.members)
+        members.push_back(member.address);
+    // The session moves to the new tunnel, so that the old ssh can end.
+    if (access_->setServers(members, plan_.probes, adminPort)) session_.reset();
+    updateSession();
+}
+
+void EnsembleMonitor::updateTargets() {
+    std::map<std::string, Target> old = std::exchange(targets_, {});
+    const auto keep = [&](const client::Address& address, bool isMember) {
+        const std::string name = client::toString(address);
+        if (targets_.contains(name)) return;
+        Target& target = targets_[name] = std::move(old[name]);
+        if (!target.poller) target.poller = std::make_unique<Poller>(access_, address, options_.adminPort);
+        target.address = address;
+        target.isMember = isMember;
+        if (!isMember) target.state.reset();
+        if (!target.polled || (isMember && isPolling() && !target.state)) poll(target);
+    };
+    for (const health::MemberInfo& member : plan_.membership.members)
+        keep(member.address, true);
+    for (const client::Address& probe : plan_.probes)
+        keep(probe, false);
+}
+
+void EnsembleMonitor::updateSession() {
+    const bool needed = !options_.membership || (options_.survey && isPolling());
+    if (!needed || options_.connection.connect.servers.empty()) return session_.reset();
+    if (session_) return;
+    OwnSession::Events events;
+    events.connected = [this](std::vector<health::ConfiguredServer> servers, const client::Address& source,
+                              std::optional<Sid> creator) {
+        roster_.setConfiguration(std::move(servers), source, creator);
+        applyPlan();
+        configurationKnown();
+        survey();
+    };
+    events.unavailable = [this] {
+        configurationKnown();
+        if (!surveyed_) takeSurvey({});
+    };
+    events.surveyed = [this](std::vector<health::ZnodeSize> znodes) {
+        if (options_.survey) takeSurvey(std::move(znodes));
+    };
+    session_ = std::make_unique<OwnSession>(*access_, closing_, std::move(events));
+}
+
+// All members are polled at the same moment, so that their zxids can be compared.
+void EnsembleMonitor::tick() {
+    const Instant now = net::now();
+    if (!isPolling()) {
+        tick_.cancel();
+        roundOpen_ = false;
+        return reportBy(now);
+    }
+    for (auto& [name, target] : targets_)
+        if (target.isMember || ticks_ % kProbePeriod == 0) poll(target);
+    if (ticks_ % kSurveyPeriod == 0) survey();
+    ++ticks_;
+    roundOpen_ = true;
+    reportBy(now + std::min(options_.interval / 2, kStragglerWait));
+    nextTick_ += options_.interval;
+    if (nextTick_ <= now) nextTick_ = now + options_.interval; // The process was suspended.
+    tick_.at(nextTick_, [this] { tick(); });
+}
+
+void EnsembleMonitor::poll(Target& target) {
+    if (target.poller->busy() || (options_.membership && !isPolling())) return;
+    const bool full = target.isMember && isPolling();
+    target.poller->poll(full ? Poller::Depth::Full : Poller::Depth::Identity,
+                        [this, address = target.address, full](health::Sample sample, const std::string& ip) {
+                            polled(address, full, std::move(sample), ip);
+                        });
+}
+
+void EnsembleMonitor::polled(const client::Address& address, bool full, health::Sample sample,
+                             const std::string& ip) {
+    const std::string name = client::toString(address);
+    Target& source = targets_.at(name);
+    source.polled = true;
+    const bool changed = full && std::exchange(source.state, sample.state) != sample.state;
+    // The plan is updated first, so that the tracker never sees one server under two names.
+    if (!options_.membership && roster_.take(address, sample, ip)) applyPlan();
+    if (const auto found = targets_.find(name); found != targets_.end() && found->second.isMember) {
+        if (full)
+            tracker_->take(address, std::move(sample));
+        else if (isPolling())
+            poll(found->second); // It became a member during the probe.
+    }
+    if (plan_.configured > 0) configurationKnown();
+    endDiscoveryIfComplete();
+    if (roundOpen_ ? !awaitsMember() : changed) reportBy(net::now());
+}
+
+bool EnsembleMonitor::awaitsMember() const {
+    return std::ranges::any_of(
+        targets_, [](const auto& each) { return each.second.isMember && each.second.poller->busy(); });
+}
+
+void EnsembleMonitor::includeInSurvey(const std::vector<std::string>& paths) {
+    for (const std::string& path : paths) {
+        std::erase(included_, path);
+        if (included_.size() == kMaxIncludedPaths) included_.erase(included_.begin());
+        included_.push_back(path);
+    }
+    survey();
+}
+
+void EnsembleMonitor::survey() {
+    if (session_ && options_.survey && isPolling()) session_->survey(included_);
+}
+
+void EnsembleMonitor::takeSurvey(std::vector<health::ZnodeSize> znodes) {
+    tracker_->take(std::move(znodes), net::now());
+    surveyed_ = true;
+}
+
+void EnsembleMonitor::configurationKnown() {
+    if (!std::exchange(configurationKnown_, true) && !discovered_)
+        discovery_.at(std::min(discoveryEndsAt_, net::now() + kStragglerWait), [this] { endDiscovery(); });
+    endDiscoveryIfComplete();
+}
+
+void EnsembleMonitor::endDiscoveryIfComplete() {
+    if (configurationKnown_ &&
+        std::ranges::all_of(targets_, [](const auto& each) { return each.second.polled; }))
+        endDiscovery();
+}
+
+void EnsembleMonitor::endDiscovery() {
+    if (std::exchange(discovered_, true)) return;
+    discovery_.cancel();
+    if (!roundOpen_ || !awaitsMember()) reportBy(net::now());
+    for (const auto& command : std::exchange(afterDiscovery_, {}))
+        command();
+}
+
+// The first report waits briefly for the discovery, which may rename or merge members.
+void EnsembleMonitor::reportBy(Instant when) {
+    if (!discovered_) when = std::max(when, firstReportAt_);
+    if (when >= reportAt_) return;
+    reportAt_ = when;
+    report_.at(when, [this] { publish(); });
+}
+
+void EnsembleMonitor::publish() {
+    reportAt_ = kNever;
+    roundOpen_ = false;
+    if (session_ && session_->id() != 0) tracker_->setMonitorSession(session_->id());
+    health::Report report = tracker_->report(net::now(), net::wallNow());
+    if (isPolling() && discovered_) addGaps(report);
+    onReport_(std::make_shared<const health::Report>(std::move(report)));
+}
+
+void EnsembleMonitor::addGaps(health::Report& report) const {
+    const auto add = [&report](Sentence missing, Sentence remedy) {
+        report.gaps.push_back({std::move(missing), std::move(remedy), {}, false});
+    };
+    if (plan_.configured > plan_.membership.members.size())
+        add(Core::tr("Only %1 of the %2 servers in the ensemble's configuration can be monitored. The client "
+                     "addresses of the others are unknown or unreachable from this machine.",
+                     plan_.membership.members.size(), plan_.configured),
+            Core::tr("Add the client address of every server to the connect string."));
+    const auto failed = std::ranges::find_if(targets_, [](const auto& each) {
+        return each.second.isMember && !each.second.poller->adminProblem().empty();
+    });
+    if (failed != targets_.end())
+        add(Core::tr("The AdminServer of %1 cannot be used: %2.", failed->first,
+                     failed->second.poller->adminProblem()),
+            options_.connection.tls
+                ? Core::tr(
+                      "Check the AdminServer port. Because the connection uses TLS, the AdminServer must "
+                      "accept HTTPS (admin.forceHttps or admin.portUnification).")
+                : Core::tr("Check the AdminServer port, and admin.enableServer and admin.serverAddress in "
+                           "zoo.cfg."));
+    if (session_ && session_->problem() && report.quorum.exists)
+        add(Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1.",
+                     session_->problem()),
+            Core::tr("Check the connect string and the credentials."));
+}
+
+void EnsembleMonitor::send(health::Command command, const std::optional<client::Address>& member,
+                           const std::function<void(health::Reply)>& each,
+                           const std::function<void()>& done) {
+    if (!command.adminPort) command.adminPort = options_.adminPort;
+    Sentence problem = problemOf(command);
+    if (broadcasts_.size() + afterDiscovery_.size() >= kMaxCommands)
+        problem = Core::tr("Too many commands are in progress. Try again when they have finished.");
+    std::vector<health::MemberInfo> members = plan_.membership.members;
+    if (member) std::erase_if(members, [&](const auto& other) { return other.address != *member; });
+    if (!problem && !discovered_ && (!member || members.empty()))
+        return afterDiscovery_.push_back(
+            [this, command, member, each, done] { send(command, member, each, done); });
+    if (member && members.empty()) {
+        members.emplace_back().address = *member;
+        // An address from the connect string stays usable if its server is listed under another name.
+        if (!problem && !targets_.contains(client::toString(*member)))
+            problem = Core::tr("%1 is not a member of this ensemble.", client::toString(*member));
+    }
+    if (problem || members.empty()) {
+        for (const health::MemberInfo& target : members)
+            each({target, {}, problem, {}});
+        return done();
+    }
+    if (command.adminPort != options_.adminPort) updateAccess(command.adminPort);
+    const std::uint64_t id = ++lastBroadcast_;
+    broadcasts_[id] =
+        std::make_unique<Broadcast>(access_, std::move(command), members, each, [this, id, done] {
+            broadcasts_.erase(id);
+            done();
+        });
+}
+
+} // namespace zk::monitor

@@ -1,0 +1,81 @@
+// EnsembleMonitor does the work of one health::Monitor. It polls the addresses that the Roster chooses, feeds
+// the Tracker and publishes its reports. Use it on the loop's thread.
+#pragma once
+
+#include "monitor/broadcast.h"
+#include "monitor/own_session.h"
+#include "monitor/poller.h"
+
+namespace zk::monitor {
+
+inline constexpr std::size_t kMaxCommands = 64;        // The commands that may be in progress at once.
+inline constexpr std::size_t kMaxIncludedPaths = 1000; // The znodes that can be added to the survey.
+
+class EnsembleMonitor {
+  public:
+    // `closing` must outlive the monitor. No callback may destroy it.
+    EnsembleMonitor(net::Loop& loop, net::Tunnels tunnels, ClosingSessions& closing,
+                    health::MonitorOptions options, health::MonitorService::OnReport onReport);
+
+    // See health::Monitor.
+    void configure(health::MonitorOptions options);
+    void includeInSurvey(const std::vector<std::string>& paths);
+    void send(health::Command command, const std::optional<client::Address>& member,
+              const std::function<void(health::Reply)>& each, const std::function<void()>& done);
+
+  private:
+    // An address that is polled, either as a member or as a probe.
+    struct Target {
+        client::Address address;
+        std::unique_ptr<Poller> poller;
+        bool isMember = false;
+        bool polled = false;
+        std::optional<health::State> state; // From the last sample that the tracker received.
+    };
+
+    bool isPolling() const { return options_.interval > Duration::zero(); }
+    void applyPlan();
+    void updateAccess(std::optional<std::uint16_t> adminPort);
+    void updateTargets();
+    void updateSession();
+    void tick();
+    void poll(Target& target);
+    void polled(const client::Address& address, bool full, health::Sample sample, const std::string& ip);
+    bool awaitsMember() const;
+    void survey();
+    void takeSurvey(std::vector<health::ZnodeSize> znodes);
+    void configurationKnown();
+    void endDiscoveryIfComplete();
+    void endDiscovery();
+    void reportBy(Instant when);
+    void publish();
+    void addGaps(health::Report& report) const;
+
+    net::Loop& loop_;
+    const net::Tunnels tunnels_;
+    ClosingSessions& closing_;
+    const health::MonitorService::OnReport onReport_;
+    health::MonitorOptions options_;
+    std::shared_ptr<Access> access_;
+    health::Roster roster_;
+    health::Roster::Plan plan_;
+    std::unique_ptr<health::Tracker> tracker_;
+    std::map<std::string, Target> targets_; // By address.
+    std::unique_ptr<OwnSession> session_;
+    std::vector<std::string> included_;
+
+    std::map<std::uint64_t, std::unique_ptr<Broadcast>> broadcasts_;
+    std::uint64_t lastBroadcast_ = 0;
+    std::vector<std::function<void()>> afterDiscovery_;
+
+    // The first discovery ends when the configuration is known and all addresses were polled, or at a
+    // deadline.
+    bool configurationKnown_ = false, discovered_ = false;
+    bool surveyed_ = false;
+    bool roundOpen_ = false; // True from a tick until the next report.
+    std::uint64_t ticks_ = 0;
+    Instant nextTick_{}, reportAt_ = kNever, firstReportAt_{}, discoveryEndsAt_{};
+    net::Timer tick_, report_, discovery_;
+};
+
+} // namespace zk::monitor

@@ -1,0 +1,113 @@
+#include "monitor/exchange.h"
+
+#include "net/clock.h"
+
+#include <algorithm>
+
+namespace zk::monitor {
+
+namespace {
+
+constexpr int kTimeoutsPerExchange = 8;
+// ssh closes a forwarded connection first, and prints the reason afterwards.
+constexpr std::chrono::milliseconds kTunnelReasonDelay{100};
+
+} // namespace
+
+Exchange::Exchange(Access& access, client::Address server, const std::string& ip, std::string request,
+                   Done done)
+    : access_(access), server_(std::move(server)), route_(access.route()),
+      giveUpAt_(net::now() + kTimeoutsPerExchange * access.timeout), done_(std::move(done)),
+      out_(std::move(request)), timer_(access.loop()) {
+    timer_.at(net::now() + access.timeout, [this] { timedOut(); });
+    if (auto tls = access.tls(); tls) {
+        tls_ = std::move(*tls);
+    } else {
+        finish(Response::Outcome::Failed, tls.error().sentence());
+        return;
+    }
+    if (route_) {
+        route_->find(server_, [this, alive = std::weak_ptr(alive_)](const Result<client::Address>& at) {
+            if (alive.expired()) return;
+            if (!at) return finish(Response::Outcome::Failed, at.error().sentence());
+            dial(*at, {}, false);
+        });
+    } else if (access.connection().tunnel) {
+        finish(
+            Response::Outcome::Failed,
+            Core::tr(
+                "this program does not support SSH tunnels; connect directly or use the Vivarium console"));
+    } else if (!ip.empty()) {
+        dial({ip, server_.port}, {}, true);
+    } else {
+        const net::ProxySettings proxies = net::systemProxies();
+        dial(server_, proxies, !net::proxyFor(server_.host, proxies));
+    }
+}
+
+// The dial and the handshake get a longer timeout than timer_, so that timedOut() reports every silence.
+void Exchange::dial(const client::Address& at, const net::ProxySettings& proxies, bool direct) {
+    const Duration longer = 2 * access_.timeout;
+    const auto dialled = [this, direct, longer](Result<std::unique_ptr<net::Stream>> stream) {
+        if (!stream) return finish(Response::Outcome::Failed, stream.error().sentence());
+        stream_ = std::move(*stream);
+        if (direct) response_.ip = stream_->address();
+        securing_ = tls_ != nullptr;
+        if (tls_) stream_->secure({tls_, server_.host, false, longer});
+        stream_->start(*this, out_);
+        if (stream_ && stream_->isOpen()) stream_->flush();
+    };
+    dial_ = std::make_unique<net::ClientDial>(access_.loop(), at, longer, dialled, 0, proxies);
+}
+
+void Exchange::received(std::string_view bytes) {
+    if (response_.text.size() + bytes.size() > kResponseLimitMiB * 1024 * 1024)
+        return finish(Response::Outcome::TooLarge, Core::tr("the response of %1 exceeds the limit of %2 MiB",
+                                                            client::toString(server_), kResponseLimitMiB));
+    response_.text += bytes;
+    timer_.at(std::min(net::now() + access_.timeout, giveUpAt_), [this] { timedOut(); });
+}
+
+void Exchange::lost(const Sentence& why) {
+    if (!response_.text.empty()) return finish(Response::Outcome::Received);
+    const auto outcome = securing_ ? Response::Outcome::Failed : Response::Outcome::Closed;
+    const std::string name = client::toString(server_);
+    // With TLS 1.3, a server rejects the client's certificate only after the handshake.
+    const Sentence cause = tls_ ? Core::tr("the TLS connection to %1 failed: %2", name, why)
+                                : Core::tr("%1 closed the connection without responding", name);
+    if (!route_) return finish(outcome, cause);
+    timer_.at(net::now() + kTunnelReasonDelay, [this, outcome, cause] {
+        const Sentence trouble = route_->trouble(server_);
+        trouble ? finish(Response::Outcome::Failed, trouble) : finish(outcome, cause);
+    });
+}
+
+void Exchange::timedOut() {
+    const std::string name = client::toString(server_);
+    const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(access_.timeout).count();
+    if (!dial_)
+        finish(Response::Outcome::NoTunnel, Core::tr("the SSH tunnel is not open yet"));
+    else if (!stream_)
+        finish(Response::Outcome::TimedOut, Core::tr("cannot connect to %1 within %2 ms", name, ms));
+    else if (response_.text.empty())
+        finish(Response::Outcome::TimedOut,
+               Core::tr("%1 accepted the connection but did not respond within %2 ms", name, ms));
+    else
+        finish(Response::Outcome::TimedOut, Core::tr("%1 did not finish its response in time", name));
+}
+
+// The callback is posted, because it may destroy the tunnel, which must not happen in the tunnel's own call.
+void Exchange::finish(Response::Outcome outcome, Sentence problem) {
+    timer_.cancel();
+    dial_.reset();
+    stream_.reset();
+    alive_ = std::make_shared<bool>(true); // A late answer of the tunnel is now ignored.
+    response_.outcome = outcome;
+    response_.problem = std::move(problem);
+    if (outcome != Response::Outcome::Received) response_.text = std::string();
+    access_.loop().post([this, alive = std::weak_ptr(alive_)] {
+        if (!alive.expired()) std::exchange(done_, nullptr)(std::move(response_));
+    });
+}
+
+} // namespace zk::monitor

@@ -1,0 +1,159 @@
+#include "monitor/own_session.h"
+
+#include "net/clock.h"
+
+#include <algorithm>
+
+namespace zk::monitor {
+
+namespace {
+
+// A client waits for a silent server for its share of this time, so a long timeout would delay the discovery.
+constexpr std::chrono::seconds kOwnSessionTimeout{10};
+constexpr Duration kCloseTimeout = std::chrono::seconds(1);
+constexpr Duration kFirstReopenDelay = std::chrono::milliseconds(250),
+                   kLongestReopenDelay = std::chrono::minutes(1);
+
+} // namespace
+
+void ClosingSessions::close(std::unique_ptr<net::Transport> transport) {
+    const auto entry = transports_.insert(transports_.end(), std::move(transport));
+    (*entry)->close(kCloseTimeout, [this, entry] {
+        transports_.erase(entry);
+        if (transports_.empty() && emptied_) std::exchange(emptied_, nullptr)();
+    });
+}
+
+void ClosingSessions::whenEmpty(std::function<void()> done) {
+    if (transports_.empty()) return done();
+    emptied_ = std::move(done);
+}
+
+// Returns a callback that runs `work` in a later turn, unless the transport has been closed by then. A
+// transport must not be used or destroyed in its own callbacks.
+template <class Work>
+auto OwnSession::deferred(Work work) {
+    return [loop = &access_.loop(), alive = std::weak_ptr(alive_), work](const auto&... values) {
+        loop->post([alive, work, values...] {
+            if (!alive.expired()) work(values...);
+        });
+    };
+}
+
+OwnSession::OwnSession(Access& access, ClosingSessions& closing, Events events)
+    : access_(access), closing_(closing), events_(std::move(events)), reopenDelay_(kFirstReopenDelay),
+      reopen_(access.loop()) {
+    open();
+}
+
+OwnSession::~OwnSession() {
+    close();
+}
+
+void OwnSession::open() {
+    client::Options options = access_.connection();
+    survey_ = std::make_unique<health::Survey>(std::exchange(options.connect.chroot, {}));
+    options.sessionTimeout = kOwnSessionTimeout;
+    options.readOnly = options.acceptReadOnly = true;
+    options.expiresByItself = true; // Servers that lost their data would refuse the old session for ever.
+    alive_ = std::make_shared<bool>(true);
+    transport_ = std::make_unique<net::Transport>(
+        access_.loop(), std::move(options),
+        deferred([this](const client::Status& status) { statusChanged(status); }),
+        [route = access_.route()](net::Loop&, const TunnelOptions&, const std::vector<client::Address>&) {
+            return route;
+        });
+}
+
+void OwnSession::close() {
+    alive_.reset();
+    survey_.reset();
+    watching_ = surveying_ = false;
+    server_.reset();
+    if (!transport_) return;
+    bool connected = false;
+    transport_->use([&](client::Client& client) {
+        connected = client.status().state == client::SessionState::Connected;
+    });
+    if (connected) closing_.close(std::move(transport_));
+    transport_.reset();
+}
+
+void OwnSession::statusChanged(const client::Status& status) {
+    server_ = status.server;
+    if (server_) {
+        if (std::exchange(id_, status.session) != status.session) creator_ = *server_;
+        return readConfiguration();
+    }
+    interrupted_ = true;
+    if (status.state == client::SessionState::Connecting) {
+        if (status.failedAttempts < access_.connection().connect.servers.size()) return;
+    } else {
+        close();
+        if (status.state == client::SessionState::AuthFailed) {
+            hasWorked_ = false;
+        } else {
+            reopen_.at(net::now() + reopenDelay_, [this] { open(); });
+            reopenDelay_ = std::min(2 * reopenDelay_, kLongestReopenDelay);
+        }
+    }
+    if (!hasWorked_) problem_ = status.lastError;
+    const auto notify = events_.unavailable;
+    notify();
+}
+
+// The znode is read after every connection, because a restart with another zoo.cfg triggers no watch.
+void OwnSession::readConfiguration() {
+    client::Watcher watcher;
+    if (!watching_)
+        watcher = deferred([this](const client::WatchEvent&) {
+            watching_ = false;
+            readConfiguration();
+        });
+    transport_->use([&](client::Client& client) {
+        client.getData("/zookeeper/config", watcher, deferred([this](const Result<client::Data>& data) {
+                           watching_ = watching_ || data.has_value();
+                           configurationRead(data, false);
+                       }));
+    });
+}
+
+void OwnSession::configurationRead(const Result<client::Data>& data, bool fromKeeper) {
+    const auto failedWith = [&](jute::ErrorCode code) { return !data && client::is(data.error(), code); };
+    if (failedWith(jute::ErrorCode::NoNode) && !fromKeeper)
+        return transport_->use([this](client::Client& client) {
+            client.getData("/keeper/config", {}, deferred([this](const Result<client::Data>& next) {
+                               configurationRead(next, true);
+                           }));
+        });
+    // After other errors, the status changes and the znode is read again.
+    if (!server_ || !(data || failedWith(jute::ErrorCode::NoNode) || failedWith(jute::ErrorCode::NoAuth)))
+        return;
+    hasWorked_ = true;
+    problem_ = {};
+    reopenDelay_ = kFirstReopenDelay;
+    std::optional<Sid> creator;
+    if (!fromKeeper && *server_ == creator_)
+        creator = static_cast<Sid>(static_cast<std::uint64_t>(id_) >> 56);
+    const std::string text = data ? data->bytes.value_or("") : "";
+    const client::Address source = *server_;
+    const auto notify = events_.connected;
+    notify(health::configuredServers(health::parseSettings(text)), source, creator);
+}
+
+void OwnSession::survey(const std::vector<std::string>& paths) {
+    if (!server_ || surveying_) return;
+    surveying_ = true;
+    interrupted_ = false;
+    survey_->include(paths);
+    // A lost connection fails the requests first and changes the status afterwards. The second deferral lets
+    // statusChanged() run first, so that the incomplete result is dropped.
+    const auto ended = deferred([this](const std::vector<health::ZnodeSize>& znodes) {
+        surveying_ = false;
+        const auto notify = events_.surveyed;
+        if (!interrupted_) notify(znodes);
+    });
+    transport_->use([&](client::Client& client) { survey_->run(client, net::now(), deferred(ended)); });
+}
+
+} // namespace zk::monitor

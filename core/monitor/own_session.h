@@ -1,0 +1,75 @@
+// OwnSession is the monitor's read-only session. It reads and watches the ensemble's configuration, surveys
+// the tree, and opens a new session after an expiry. Use it on the loop's thread.
+#pragma once
+
+#include "health/roster.h"
+#include "health/survey.h"
+#include "monitor/access.h"
+#include "net/transport.h"
+
+#include <list>
+
+namespace zk::monitor {
+
+// Keeps sessions alive while they are being closed, which takes at most a second.
+class ClosingSessions {
+  public:
+    void close(std::unique_ptr<net::Transport> transport);
+    // Calls `done` as soon as no session is left.
+    void whenEmpty(std::function<void()> done);
+
+  private:
+    std::list<std::unique_ptr<net::Transport>> transports_;
+    std::function<void()> emptied_;
+};
+
+class OwnSession {
+  public:
+    // Each callback runs in its own turn of the loop, and may destroy the session.
+    struct Events {
+        // Called after each connection and each change of the configuration. `servers` is empty if the server
+        // has no configuration znode. See Roster::setConfiguration() for the other arguments.
+        std::function<void(std::vector<health::ConfiguredServer> servers, const client::Address& source,
+                           std::optional<Sid> creator)>
+            connected;
+        // Called when no server has accepted the session, or when it has ended.
+        std::function<void()> unavailable;
+        std::function<void(std::vector<health::ZnodeSize>)> surveyed;
+    };
+
+    // `access` and `closing` must outlive the session. The connect string must have at least one server.
+    OwnSession(Access& access, ClosingSessions& closing, Events events);
+    ~OwnSession();
+
+    // Starts a survey that includes these znodes, unless the session is disconnected or a survey is in
+    // progress.
+    void survey(const std::vector<std::string>& paths);
+    SessionId id() const { return id_; } // Is 0 until a server has accepted the session.
+    // Returns why the servers refuse the session, or an empty message. A lost connection does not count.
+    const Sentence& problem() const { return problem_; }
+
+  private:
+    template <class Work>
+    auto deferred(Work work);
+    void open();
+    void close();
+    void statusChanged(const client::Status& status);
+    void readConfiguration();
+    void configurationRead(const Result<client::Data>& data, bool fromKeeper);
+
+    Access& access_;
+    ClosingSessions& closing_;
+    const Events events_;
+    std::unique_ptr<net::Transport> transport_;
+    std::unique_ptr<health::Survey> survey_;
+    std::optional<client::Address> server_; // Empty while the session is disconnected.
+    client::Address creator_;               // The server that created the session.
+    SessionId id_ = 0;
+    bool watching_ = false, surveying_ = false, interrupted_ = false, hasWorked_ = false;
+    Sentence problem_;
+    Duration reopenDelay_;
+    net::Timer reopen_;
+    std::shared_ptr<bool> alive_; // Guards the callbacks of the current transport.
+};
+
+} // namespace zk::monitor

@@ -1,0 +1,173 @@
+#include "monitor/poller.h"
+
+#include "net/clock.h"
+
+namespace zk::monitor {
+
+using health::Parsed;
+using health::State;
+using health::Topic;
+
+namespace {
+
+std::size_t indexOf(Topic topic) {
+    return static_cast<std::size_t>(topic);
+}
+
+Sentence unexpectedResponse(const client::Address& member, std::string_view text) {
+    const std::string name = client::toString(member);
+    if (text.starts_with("HTTP/")) return Core::tr("%1 is an HTTP server, not ZooKeeper's client port", name);
+    if (text.starts_with("\x15\x03"))
+        return Core::tr("%1 requires TLS, but the connection is plaintext", name);
+    return Core::tr("the response of %1 is not from a ZooKeeper server", name);
+}
+
+} // namespace
+
+Poller::Poller(std::shared_ptr<Access> access, client::Address member, std::optional<std::uint16_t> adminPort)
+    : member_(std::move(member)), adminPort_(adminPort), channel_(std::move(access), member_) {}
+
+void Poller::poll(Depth depth, Done done) {
+    depth_ = depth;
+    done_ = std::move(done);
+    sample_ = {};
+    closed_ = false;
+    ++polls_;
+    channel_.forgetIp();
+    channel_.sendWord(health::wordOf(Topic::Status),
+                      [this](const Response& response) { statusReceived(response); });
+}
+
+void Poller::statusReceived(const Response& response) {
+    sample_.at = net::now();
+    sample_.time = net::wallNow();
+    sample_.problem = response.problem;
+    switch (response.outcome) {
+    case Response::Outcome::Received: break;
+    case Response::Outcome::Closed: closed_ = true; return askAdmin(Topic::Status);
+    case Response::Outcome::Failed:
+    case Response::Outcome::TooLarge: sample_.state = State::Down; return finish();
+    case Response::Outcome::TimedOut: sample_.state = State::NotResponding; return finish();
+    case Response::Outcome::NoTunnel: return finish();
+    }
+    const Parsed parsed = health::parseWordResponse(Topic::Status, response.text, sample_);
+    if (parsed == Parsed::Refused) {
+        sample_.problem = Core::tr("%1 does not allow srvr; add it to 4lw.commands.whitelist in zoo.cfg",
+                                   client::toString(member_));
+        return askAdmin(Topic::Status);
+    }
+    if (parsed == Parsed::Invalid) {
+        sample_.state = State::Down;
+        sample_.problem = unexpectedResponse(member_, response.text);
+    }
+    continueAfter(Topic::Status);
+}
+
+void Poller::continueAfter(Topic topic) {
+    // If srvr did not reveal the state, mntr may.
+    if (topic == Topic::Status && sample_.state == State::Unknown) return ask(Topic::Metrics);
+    if (!health::isServing(sample_.state)) return finish();
+    for (std::size_t next = indexOf(topic) + 1; next < health::kTopics; ++next)
+        if (isDue(static_cast<Topic>(next))) return ask(static_cast<Topic>(next));
+    finish();
+}
+
+bool Poller::isDue(Topic topic) const {
+    if (depth_ == Depth::Identity) return topic == Topic::Settings;
+    // ZooKeeper 3.4 does not know dirs, and would log a warning about an invalid packet.
+    const bool isOld = sample_.product == health::Product::Apache && sample_.version.starts_with("3.4.");
+    return polls_ >= topicDue_[indexOf(topic)] && !(topic == Topic::Directories && isOld);
+}
+
+void Poller::ask(Topic topic) {
+    if (topic == Topic::Settings || topic == Topic::Directories)
+        topicDue_[indexOf(topic)] = polls_ + kRareTopicPeriod;
+    if (polls_ < wordDue_[indexOf(topic)]) return askAdmin(topic);
+    channel_.sendWord(health::wordOf(topic),
+                      [this, topic](const Response& response) { wordReceived(topic, response); });
+}
+
+void Poller::wordReceived(Topic topic, const Response& response) {
+    if (response.outcome == Response::Outcome::TooLarge) {
+        topicDue_[indexOf(topic)] = polls_ + kRefusalPeriod;
+        return continueAfter(topic);
+    }
+    bool refused = false;
+    if (response.outcome == Response::Outcome::Received) {
+        const Parsed parsed = health::parseWordResponse(topic, response.text, sample_);
+        if (parsed == Parsed::Accepted) return continueAfter(topic);
+        if (parsed == Parsed::NotServing) return finish();
+        refused = parsed == Parsed::Refused;
+    } else if (response.outcome == Response::Outcome::Closed) {
+        // Keeper refuses a word by closing the connection, which also looks like an empty list of clients.
+        refused = sample_.product == health::Product::Keeper;
+        if (refused && topic == Topic::Clients && sample_.metric("num_alive_connections") == 0.0) {
+            sample_.connections.emplace();
+            sample_.sources.cons = true;
+            return continueAfter(topic);
+        }
+    } else {
+        return finish(); // The next poll shows whether the server has failed.
+    }
+    if (refused) wordDue_[indexOf(topic)] = polls_ + kRefusalPeriod;
+    askAdmin(topic);
+}
+
+void Poller::askAdmin(Topic topic) {
+    if (!adminPort_ || polls_ < adminDue_) return continueAfter(topic);
+    channel_.sendAdmin(*adminPort_, std::string(health::wordOf(topic)),
+                       [this, topic](const Response& response) { adminReceived(topic, response); });
+}
+
+void Poller::adminReceived(Topic topic, const Response& response) {
+    if (response.outcome == Response::Outcome::TooLarge) {
+        topicDue_[indexOf(topic)] = polls_ + kRefusalPeriod;
+        return continueAfter(topic);
+    }
+    adminProblem_ = response.problem;
+    if (!adminProblem_ && health::parseAdminResponse(topic, response.text, sample_) == Parsed::Invalid)
+        adminProblem_ = Core::tr("the response of %1 is not from a ZooKeeper AdminServer",
+                                 client::toString({member_.host, *adminPort_}));
+    if (adminProblem_) adminDue_ = polls_ + kAdminRetryPeriod;
+    continueAfter(topic);
+}
+
+// Adds what earlier polls learned and this one did not ask.
+void Poller::completeSample() {
+    if (sample_.product == health::Product::Unknown) sample_.product = remembered_.product;
+    if (sample_.version.empty()) sample_.version = remembered_.version;
+    remembered_.product = sample_.product;
+    remembered_.version = sample_.version;
+    if (sample_.settings.empty())
+        sample_.settings = remembered_.settings;
+    else
+        remembered_.settings = sample_.settings;
+    if (!health::isServing(sample_.state)) return;
+    for (const char* const name : {"datadir_size", "logdir_size"}) {
+        if (const auto size = sample_.metric(name)) remembered_.metrics[name] = *size;
+        if (const auto size = remembered_.metric(name)) sample_.metrics[name] = *size;
+    }
+}
+
+void Poller::finish() {
+    if (sample_.state == State::Unknown && closed_) {
+        sample_.state = State::Down;
+        sample_.problem =
+            Core::tr("%1. The TLS settings may not match the port, this machine may have reached "
+                     "maxClientCnxns, or a proxy may be unable to reach the server",
+                     sample_.problem);
+    }
+    if (sample_.state >= State::Looking) sample_.problem = {};
+    if (sample_.state != State::Unknown && !health::isServing(sample_.state)) {
+        // The server may be restarting with another configuration.
+        topicDue_ = wordDue_ = {};
+        adminDue_ = 0;
+        adminProblem_ = {};
+        remembered_.metrics.clear();
+    }
+    completeSample();
+    const std::string ip = channel_.ip();
+    std::exchange(done_, nullptr)(std::move(sample_), ip);
+}
+
+} // namespace zk::monitor

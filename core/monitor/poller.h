@@ -1,0 +1,61 @@
+// A Poller polls one address, independently of all others. A poll sends srvr, mntr and cons, and occasionally
+// conf and dirs, one after the other. If the server refuses a word, the poller asks the AdminServer instead,
+// and rarely tries the word again. Use it on the loop's thread. Destroying it cancels the poll.
+#pragma once
+
+#include "health/responses.h"
+#include "monitor/channel.h"
+
+#include <array>
+
+namespace zk::monitor {
+
+// These periods are numbers of polls.
+inline constexpr std::uint64_t kRareTopicPeriod = 12; // Between two readings of conf and dirs.
+inline constexpr std::uint64_t kRefusalPeriod = 60;   // Until a refused word is sent again.
+inline constexpr std::uint64_t kAdminRetryPeriod = 6; // Until an AdminServer that failed is asked again.
+
+class Poller {
+  public:
+    enum class Depth {
+        Identity, // Only finds out whether a server is there, and which one it is.
+        Full,
+    };
+    // Receives the sample, and the IP address that responded if it is known. It may destroy the poller.
+    using Done = std::function<void(health::Sample, const std::string& ip)>;
+
+    Poller(std::shared_ptr<Access> access, client::Address member, std::optional<std::uint16_t> adminPort);
+
+    // Starts a poll. The poller must not be busy.
+    void poll(Depth depth, Done done);
+    bool busy() const { return done_ != nullptr; }
+    // Returns why the AdminServer could not be used when it was last needed, or an empty message.
+    const Sentence& adminProblem() const { return adminProblem_; }
+
+  private:
+    bool isDue(health::Topic topic) const;
+    void ask(health::Topic topic);
+    void statusReceived(const Response& response);
+    void wordReceived(health::Topic topic, const Response& response);
+    void askAdmin(health::Topic topic);
+    void adminReceived(health::Topic topic, const Response& response);
+    void continueAfter(health::Topic topic);
+    void completeSample();
+    void finish();
+
+    const client::Address member_;
+    const std::optional<std::uint16_t> adminPort_;
+    Channel channel_;
+    Depth depth_ = Depth::Full;
+    Done done_;
+    health::Sample sample_;
+    health::Sample remembered_; // The version, settings and directory sizes from earlier polls.
+    bool closed_ = false;       // True if the server closed the connection in response to srvr.
+    std::uint64_t polls_ = 0;
+    // The numbers of the polls from which a topic is due, its word is tried, and the AdminServer is tried.
+    std::array<std::uint64_t, health::kTopics> topicDue_{}, wordDue_{};
+    std::uint64_t adminDue_ = 0;
+    Sentence adminProblem_;
+};
+
+} // namespace zk::monitor

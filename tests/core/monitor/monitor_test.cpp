@@ -1,0 +1,482 @@
+// Monitors real Vivarium servers, and fake servers that hang or refuse commands.
+#include "monitor/service.h"
+
+#include "monitor/exchange.h"
+#include "monitor/poller.h"
+#include "net/loop_thread.h"
+#include "tests/core/host/hosts.h"
+#include "tests/core/net/certificates.h"
+
+#ifndef _WIN32
+#include "launch/tunnel.h"
+#include "tests/core/launch/sshd.h"
+#endif
+
+#include <algorithm>
+#include <atomic>
+#include <deque>
+#include <fstream>
+#include <list>
+#include <set>
+
+namespace zk::monitor {
+namespace {
+
+using namespace std::chrono_literals;
+using health::Command;
+using health::Report;
+using health::State;
+using host::eventually;
+
+// Responds to the first bytes of each connection and closes it. It refuses sessions.
+class FakeServer {
+  public:
+    // Returns the response, or nothing to stay silent.
+    using Respond = std::function<std::optional<std::string>(const std::string& request)>;
+
+    explicit FakeServer(Respond respond) : respond_(std::move(respond)) {
+        std::promise<std::uint16_t> opened;
+        thread_.post([&] {
+            listener_ = *net::Listener::open(thread_.loop(), "127.0.0.1", 0, 64, Sentence::data("fake port"));
+            listener_->accept([this](auto stream) { connections_.emplace_back(*this, std::move(stream)); },
+                              [](const Sentence&) {});
+            opened.set_value(listener_->port());
+        });
+        address = {"127.0.0.1", opened.get_future().get()};
+    }
+    ~FakeServer() {
+        thread_.post([this] {
+            connections_.clear();
+            listener_.reset();
+        });
+        thread_.finish();
+    }
+    // Returns how often each request has arrived.
+    std::map<std::string, std::uint64_t> requests() const {
+        const std::lock_guard lock(mutex_);
+        return requests_;
+    }
+
+    client::Address address;
+
+  private:
+    struct Connection : net::StreamUser {
+        Connection(FakeServer& of, std::unique_ptr<net::Stream> open) : server(of), stream(std::move(open)) {
+            stream->start(*this, out);
+        }
+        void received(std::string_view bytes) override {
+            if (bytes.starts_with('\0')) return stream->close();
+            {
+                const std::lock_guard lock(server.mutex_);
+                ++server.requests_[std::string(bytes)];
+            }
+            const auto response = server.respond_(std::string(bytes));
+            if (!response) return;
+            out = *response;
+            stream->closeWhenWritten(host::kPatience);
+        }
+        void lost(const Sentence&) override {}
+
+        FakeServer& server;
+        std::string out;
+        std::unique_ptr<net::Stream> stream;
+    };
+
+    const Respond respond_;
+    mutable std::mutex mutex_;
+    std::map<std::string, std::uint64_t> requests_;
+    net::LoopThread thread_;
+    std::unique_ptr<net::Listener> listener_;
+    std::list<Connection> connections_;
+};
+
+std::optional<std::string> onlySrvr(const std::string& word) {
+    if (word != "srvr") return word + " is not executed because it is not in the whitelist.\n";
+    return "Zookeeper version: 3.9.3-c26634f\nConnections: 1\nZxid: 0x7\nMode: standalone\nNode count: 5\n";
+}
+
+std::optional<std::string> staySilent(const std::string&) {
+    return std::nullopt;
+}
+
+// Forwards to the servers' own addresses, after asking for a password as ssh does.
+class FakeTunnel : public net::Route {
+  public:
+    FakeTunnel(const TunnelOptions& options, std::vector<client::Address> servers, std::atomic<int>& running)
+        : servers_(std::move(servers)), running_(running) {
+        ++running_;
+        TunnelQuestion question;
+        question.prompt = "jo@jump's password: ";
+        question.account = "jo@jump";
+        options.ask(question,
+                    [this](const std::optional<std::string>& answer) { open_ = answer == "secret"; });
+    }
+    ~FakeTunnel() override { --running_; }
+    void find(const client::Address& server, Found found) override {
+        EXPECT_NE(std::ranges::find(servers_, server), servers_.end()) << client::toString(server);
+        if (open_) found(client::Address{"127.0.0.1", server.port});
+    }
+    Sentence trouble(const client::Address&) override { return {}; }
+
+  private:
+    const std::vector<client::Address> servers_;
+    std::atomic<int>& running_;
+    bool open_ = false;
+};
+
+bool mentions(const Sentence& message, std::string_view part) {
+    return message.english().find(part) != std::string::npos;
+}
+
+class MonitorTest : public testing::Test {
+  protected:
+    MonitorTest() {
+        options.interval = 20ms;
+        options.timeout = host::kPatience;
+    }
+    void start(std::vector<client::Address> servers, net::Tunnels tunnels = nullptr) {
+        monitor.reset();
+        published_.reset();
+        options.connection.connect.servers = std::move(servers);
+        service = makeService(std::move(tunnels));
+        monitor = service->start(options, [this](std::shared_ptr<const Report> next) {
+            const std::lock_guard lock(mutex_);
+            mostLeaders = std::max(mostLeaders.load(), count(*next, State::Leading));
+            published_ = std::move(next);
+        });
+    }
+    // Waits until the latest report satisfies the condition, which finds it in `report`.
+    testing::AssertionResult reports(const std::function<bool()>& condition) {
+        const bool met = eventually([&] {
+            const std::lock_guard lock(mutex_);
+            if (published_) report = *published_;
+            return published_ && condition();
+        });
+        auto result = testing::AssertionResult(met);
+        for (const health::Member& each : report.members)
+            result << client::toString(each.address) << " " << health::name(each.state) << " " << each.problem
+                   << "\n";
+        return result;
+    }
+    static int count(const Report& in, State state) {
+        return static_cast<int>(std::ranges::count(in.members, state, &health::Member::state));
+    }
+    bool has(int members, State state) const { return count(report, state) == members; }
+    bool hasGap(std::string_view part) const {
+        return std::ranges::any_of(report.gaps,
+                                   [&](const health::Gap& gap) { return mentions(gap.missing, part); });
+    }
+    std::vector<health::Reply> send(Command command, std::optional<client::Address> member = {}) {
+        std::vector<health::Reply> replies;
+        std::promise<void> done;
+        monitor->send(
+            std::move(command), std::move(member),
+            [&](health::Reply reply) { replies.push_back(std::move(reply)); }, [&] { done.set_value(); });
+        done.get_future().wait();
+        return replies;
+    }
+    Sentence problemOf(Command command, std::optional<client::Address> member = {}) {
+        return send(std::move(command), std::move(member)).at(0).problem;
+    }
+    // Starts three servers whose configuration has client ports, and returns their addresses.
+    std::vector<client::Address> startEnsemble() {
+        config::ServerConfig config = host::standalone(directory);
+        config.whitelist = {"*"};
+        std::vector<client::Address> addresses;
+        for (Sid id = 1; id <= 3; ++id) {
+            const auto endpoint = [] { return config::Endpoint{"127.0.0.1", host::freePort()}; };
+            config.servers[id] = {id, endpoint(), endpoint(), config::Role::Participant, endpoint()};
+            addresses.push_back({"127.0.0.1", config.servers[id].client->port});
+        }
+        for (const auto& [id, server] : config.servers) {
+            config.self = id;
+            config.client = *server.client;
+            config.dataDir = directory / std::to_string(id);
+            host::Host& started = hosts.emplace_back(id, events);
+            EXPECT_EQ(host::outcome([&](auto done) { started.start(config, done); }), "");
+        }
+        EXPECT_TRUE(eventually([&] {
+            return std::ranges::all_of(hosts, [](host::Host& each) { return each.view().serving; });
+        }));
+        return addresses;
+    }
+    std::string stop(std::size_t index) {
+        return host::outcome([&](auto done) { hosts.at(index).stop(done); });
+    }
+
+  private:
+    std::mutex mutex_;
+    std::shared_ptr<const Report> published_;
+
+  protected:
+    host::Directory directory;
+    host::Record events;
+    std::deque<host::Host> hosts;
+    health::MonitorOptions options;
+    Report report;
+    std::atomic<int> mostLeaders = 0, tunnelsRunning = 0, passwordPrompts = 0;
+    std::unique_ptr<health::MonitorService> service;
+    std::unique_ptr<health::Monitor> monitor;
+};
+
+TEST_F(MonitorTest, DiscoversAnEnsembleAndFollowsItsMembers) {
+    const auto servers = startEnsemble();
+    std::size_t leader = 0;
+    while (hosts.at(leader).view().state != trace::ServerState::Leading)
+        ++leader;
+    const std::uint16_t port = servers[leader].port;
+    options.connection.connect.chroot = "/missing";
+    start({{"localhost", port}, {"127.0.0.1", port}});
+    ASSERT_TRUE(reports([&] {
+        return has(1, State::Leading) && has(2, State::Following) && report.surveyed &&
+               report.sessions->size() == 1 && report.sessions->front().isMonitor;
+    }));
+    ASSERT_EQ(report.members.size(), 3u);
+    EXPECT_EQ(mostLeaders, 1);
+    for (const health::Member& member : report.members) {
+        EXPECT_TRUE(member.id && member.inConfiguration && member.zxid);
+        EXPECT_EQ(member.product, health::Product::Vivarium);
+        EXPECT_EQ(member.sources, (health::Sources{true, true, true, false}));
+    }
+    ASSERT_EQ(stop((leader + 1) % 3), "");
+    ASSERT_TRUE(reports([&] { return has(1, State::Down); }));
+    ASSERT_EQ(stop(leader), "");
+    ASSERT_TRUE(reports([&] { return has(2, State::Down) && has(1, State::Looking); }));
+}
+
+TEST_F(MonitorTest, AHungMemberDoesNotDelayTheOthers) {
+    const FakeServer hung(staySilent), healthy(onlySrvr);
+    options.timeout = 1h;
+    start({hung.address, healthy.address});
+    ASSERT_TRUE(reports([&] { return has(1, State::Standalone) && healthy.requests()["srvr"] > 5; }));
+    EXPECT_TRUE(has(1, State::Unknown));
+    EXPECT_EQ(hung.requests()["srvr"], 1u);
+    options.timeout = 200ms;
+    monitor->configure(options);
+    EXPECT_TRUE(reports([&] { return has(1, State::Standalone) && has(1, State::NotResponding); }));
+}
+
+TEST_F(MonitorTest, SendsOnlyCheapWordsAndRemembersRefusals) {
+    const FakeServer server(onlySrvr);
+    start({server.address});
+    ASSERT_TRUE(reports([&] { return report.rounds > kRareTopicPeriod + 2; }));
+    EXPECT_EQ(report.members[0].zxid, Zxid(7));
+    EXPECT_EQ(report.members[0].sources, (health::Sources{true, false, false, false}));
+    auto requests = server.requests();
+    EXPECT_EQ(requests.size(), 5u) << "neither wchc, wchp nor dump";
+    for (const char* const word : {"mntr", "cons", "conf", "dirs"}) {
+        EXPECT_GE(requests[word], 1u) << word;
+        EXPECT_LE(requests[word], 1 + requests["srvr"] / kRefusalPeriod) << word;
+    }
+}
+
+TEST_F(MonitorTest, KeeperRefusesByClosingTheConnection) {
+    const FakeServer keeper([](const std::string& word) {
+        return word == "srvr"
+                   ? "ClickHouse Keeper version: v24.8.4.13-lts\nConnections: 0\nZxid: 9\nMode: leader\n"
+                   : "";
+    });
+    start({keeper.address});
+    ASSERT_TRUE(reports([&] { return report.rounds > 3; }));
+    EXPECT_TRUE(has(1, State::Leading));
+    EXPECT_TRUE(report.members[0].sources.cons) << "a Keeper without clients has nothing to list";
+    auto requests = keeper.requests();
+    EXPECT_LE(requests["mntr"], 1 + requests["srvr"] / kRefusalPeriod);
+}
+
+TEST_F(MonitorTest, ExplainsPortsThatAreNotZooKeeper) {
+    const FakeServer web([](const std::string&) { return "HTTP/1.1 400 Bad Request\r\n\r\n"; });
+    const FakeServer closing([](const std::string&) { return ""; });
+    start({web.address, closing.address});
+    ASSERT_TRUE(reports([&] { return has(2, State::Down) && report.surveyed; }));
+    for (const health::Member& member : report.members)
+        EXPECT_TRUE(
+            mentions(member.problem, member.address == web.address ? "HTTP server" : "maxClientCnxns"))
+            << member.problem;
+}
+
+TEST_F(MonitorTest, UsesTheAdminServerOnlyForItsOwnMember) {
+    host::Server server(host::standalone(directory));
+    server.config.client.port = host::freePort();
+    server.config.whitelist = {"ruok"};
+    server.config.admin.enabled = true;
+    server.config.admin.at.port = host::freePort();
+    ASSERT_EQ(server.start(), "");
+    const client::Address address{"127.0.0.1", server.port()};
+    start({address});
+    ASSERT_TRUE(reports([&] { return report.rounds > 0; }));
+    EXPECT_TRUE(has(1, State::Unknown));
+    EXPECT_TRUE(mentions(report.members[0].problem, "4lw.commands.whitelist"));
+
+    options.adminPort = server.config.admin.at.port;
+    monitor->configure(options);
+    ASSERT_TRUE(reports([&] { return has(1, State::Standalone) && report.sessions->size() == 1; }));
+    EXPECT_EQ(report.members[0].sources, (health::Sources{false, false, false, true}));
+    EXPECT_TRUE(report.members[0].value(health::Metric::Watches));
+    EXPECT_TRUE(send({Command::Kind::AdminServer, "stmk?traceMask=7"}).at(0).text.find("\"tracemask\" : 7") !=
+                std::string::npos);
+    EXPECT_TRUE(mentions(problemOf({Command::Kind::AdminServer, "nothing"}), "Unknown command"));
+    EXPECT_TRUE(mentions(problemOf({Command::Kind::AdminServer, "snapshot"}), "HTTP status 401"));
+
+    const FakeServer neighbour(onlySrvr);
+    options.addedMembers = {neighbour.address};
+    monitor->configure(options);
+    ASSERT_TRUE(reports([&] { return has(2, State::Standalone) && hasGap("several members run on"); }));
+    for (const health::Member& member : report.members)
+        EXPECT_EQ(member.sources.adminServer, member.address == address);
+}
+
+TEST_F(MonitorTest, UsesTlsForEveryConnection) {
+    const net::Authority authority;
+    std::ofstream(directory / "server.pem") << authority.issue().both();
+    std::ofstream(directory / "trust.pem") << authority.certificate();
+    host::Server server(host::standalone(directory));
+    server.config.secureClient = {"127.0.0.1", 0};
+    server.config.tls.keyStore.location = directory / "server.pem";
+    server.config.tls.trustStore.location = directory / "trust.pem";
+    server.config.tls.clientAuth = ClientAuth::None;
+    ASSERT_EQ(server.start(), "");
+    const client::Address secure{"localhost", server.host.view().secureClientPort};
+    const FakeServer plainAdmin([](const std::string&) { return "HTTP/1.1 400 Bad Request\r\n\r\n"; });
+    options.adminPort = plainAdmin.address.port;
+    options.connection.tls.emplace().trustStore = server.config.tls.trustStore;
+    start({secure});
+    ASSERT_TRUE(reports([&] { return has(1, State::Standalone) && hasGap("AdminServer of"); }));
+    for (const auto& [request, times] : plainAdmin.requests())
+        EXPECT_EQ(request[0], net::kTlsHandshakeByte) << request;
+
+    options.connection.tls->trustStore.location = directory / "missing.pem";
+    monitor->configure(options);
+    ASSERT_TRUE(reports([&] { return has(1, State::Down); }));
+    EXPECT_TRUE(mentions(report.members[0].problem, "missing.pem")) << report.members[0].problem;
+}
+
+TEST_F(MonitorTest, DiscoveredMembersShareOneTunnelAndOnePassword) {
+    const auto servers = startEnsemble();
+    options.connection.tunnel.emplace().ask = [this](const TunnelQuestion&,
+                                                     const TunnelOptions::Answer& answer) {
+        ++passwordPrompts;
+        answer("secret");
+    };
+    // The name works only through the tunnel.
+    start({{"behind.invalid", servers[0].port}},
+          [this](net::Loop&, const TunnelOptions& tunnel, const std::vector<client::Address>& forwarded) {
+              return std::make_shared<FakeTunnel>(tunnel, forwarded, tunnelsRunning);
+          });
+    ASSERT_TRUE(reports([&] {
+        return has(1, State::Leading) && has(2, State::Following) && report.surveyed && tunnelsRunning == 1;
+    }));
+    EXPECT_EQ(report.members.size(), 3u);
+    EXPECT_EQ(passwordPrompts, 1);
+    monitor.reset();
+    service.reset();
+    EXPECT_EQ(tunnelsRunning, 0);
+}
+
+#ifndef _WIN32
+TEST_F(MonitorTest, DiscoversAndPollsThroughARealSsh) {
+    if (!launch::Sshd::installed()) GTEST_SKIP() << "This test requires openssh-server.";
+    launch::Sshd sshd(directory / "ssh");
+    ASSERT_EQ(sshd.start(), "");
+    sshd.know(sshd.hostKey());
+    options.connection.tunnel = {"127.0.0.1", sshd.port(),       launch::Sshd::user(),
+                                 sshd.key(),  sshd.knownHosts(), {}};
+    start({startEnsemble().front()}, launch::makeTunnels({"ssh", {}, {"-F", "none"}}));
+    ASSERT_TRUE(
+        reports([&] { return has(1, State::Leading) && has(2, State::Following) && report.surveyed; }));
+    ASSERT_EQ(stop(2), "");
+    EXPECT_TRUE(
+        reports([&] { return has(1, State::Down) && mentions(report.members[2].problem, "was refused"); }));
+    monitor.reset();
+    service.reset();
+}
+#endif
+
+TEST_F(MonitorTest, ATunnelThatIsNotOpenIsNeverBypassed) {
+    const FakeServer server(onlySrvr);
+    options.connection.tunnel.emplace().ask = [](const TunnelQuestion&, const TunnelOptions::Answer&) {};
+    start({server.address});
+    ASSERT_TRUE(reports([&] { return has(1, State::Down); }));
+    EXPECT_TRUE(mentions(problemOf({Command::Kind::Word, "srvr"}), "does not support SSH tunnels"));
+
+    options.timeout = 50ms;
+    start({server.address}, [this](net::Loop&, const TunnelOptions& tunnel, const auto& forwarded) {
+        return std::make_shared<FakeTunnel>(tunnel, forwarded, tunnelsRunning);
+    });
+    ASSERT_TRUE(reports([&] { return report.rounds > 0; }));
+    EXPECT_TRUE(has(1, State::Unknown)) << "the user may still be typing the password";
+    EXPECT_TRUE(server.requests().empty());
+}
+
+TEST_F(MonitorTest, OpensANewSessionAfterTheServerLostItsData) {
+    host::Server server(host::standalone(directory));
+    server.config.client.port = host::freePort();
+    server.config.whitelist = {"*"};
+    server.config.tickTime = 20ms;
+    ASSERT_EQ(server.start(), "");
+    start({{"127.0.0.1", server.port()}});
+    SessionId first = 0, current = 0;
+    const auto hasNewSession = [&] {
+        for (const health::SessionInfo& session : *report.sessions)
+            if (session.isMonitor && session.id != first) current = session.id;
+        return current != first;
+    };
+    ASSERT_TRUE(reports(hasNewSession));
+    first = current;
+    ASSERT_EQ(server.stop(), "");
+    server.config.dataDir = directory / "empty";
+    ASSERT_EQ(server.start(), "");
+    EXPECT_TRUE(reports(hasNewSession));
+}
+
+TEST_F(MonitorTest, WithoutAnIntervalCommandsReachAllDiscoveredMembers) {
+    options.interval = {};
+    start({startEnsemble().front()});
+    std::set<Sid> ids;
+    for (const health::Reply& reply : send({Command::Kind::Word, "ruok"})) {
+        EXPECT_EQ(reply.text, "imok") << reply.problem;
+        ids.insert(reply.member.id.value_or(0));
+    }
+    EXPECT_EQ(ids, (std::set<Sid>{1, 2, 3}));
+}
+
+TEST_F(MonitorTest, CommandsAreValidatedAndRefusalsExplained) {
+    const FakeServer server([](const std::string& word) {
+        return word == "dump" ? std::string(kResponseLimitMiB * 1024 * 1024 + 1, 'x') : onlySrvr(word);
+    });
+    const FakeServer stranger(onlySrvr);
+    options.interval = {};
+    options.membership.emplace().members.emplace_back().address = server.address;
+    start({server.address});
+    EXPECT_TRUE(mentions(problemOf({Command::Kind::Word, "srvr\n"}), "not a valid four-letter word"));
+    EXPECT_TRUE(
+        mentions(problemOf({Command::Kind::AdminServer, "ruok?a b", server.address.port}), "not a valid"));
+    EXPECT_TRUE(
+        mentions(problemOf({Command::Kind::AdminServer, "../x", server.address.port}), "not a valid"));
+    EXPECT_TRUE(mentions(problemOf({Command::Kind::AdminServer, "ruok"}), "port is not set"));
+    EXPECT_TRUE(mentions(problemOf({Command::Kind::Word, "srvr"}, stranger.address), "not a member"));
+    EXPECT_TRUE(server.requests().empty() && stranger.requests().empty());
+    EXPECT_TRUE(mentions(problemOf({Command::Kind::Word, "wchc"}), "4lw.commands.whitelist"));
+    EXPECT_TRUE(mentions(problemOf({Command::Kind::Word, "dump"}), "exceeds the limit of 16 MiB"));
+}
+
+TEST_F(MonitorTest, RepliesDoNotWaitForAHungMemberAndEndWithTheMonitor) {
+    const FakeServer hung(staySilent), healthy(onlySrvr);
+    options.interval = {};
+    options.timeout = 1h;
+    options.membership.emplace().members.resize(2);
+    options.membership->members[0].address = hung.address;
+    options.membership->members[1].address = healthy.address;
+    start({});
+    std::atomic<int> replies = 0;
+    monitor->send(
+        {Command::Kind::Word, "srvr"}, {}, [&](const health::Reply&) { ++replies; },
+        [] { ADD_FAILURE() << "the hung member has not replied"; });
+    EXPECT_TRUE(eventually([&] { return replies == 1; }));
+    monitor.reset();
+    service.reset();
+    EXPECT_EQ(replies, 1);
+}
+
+} // namespace
+} // namespace zk::monitor
