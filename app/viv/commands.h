@@ -9,6 +9,7 @@
 #include <functional>
 #include <iostream>
 #include <string>
+#include <vector>
 
 namespace zk::viv {
 
@@ -29,9 +30,13 @@ std::string askAndWait(const Request& request) {
 
 void addServerCommand(CLI::App& program, Action& chosen);
 void addShellCommand(CLI::App& program, Action& chosen);
+void addHealthCommand(CLI::App& program, Action& chosen);
 void addBenchCommand(CLI::App& program, Action& chosen);
 void addEnsembleCommand(CLI::App& program, Action& chosen);
 void addSimulateCommand(CLI::App& program, Action& chosen);
 void addLessonCommand(CLI::App& program, Action& chosen);
+
+// Adds the second dash to -server and -client-configuration if the words are a viv health command.
+std::vector<std::string> withLongHealthOptions(std::vector<std::string> words);
 
 } // namespace zk::viv

@@ -23,8 +23,10 @@ Exit status:
   0    success
   1    failure; the cause is printed on standard error
   2    invalid command line
-  3    cannot connect to a server (viv shell only)
-  127  unknown shell command (viv shell only))";
+  3    cannot connect to a server (viv shell and viv health only)
+  4    the ensemble has a warning or a critical finding (viv health only)
+  127  unknown shell command (viv shell only)
+  130  the command was interrupted (viv shell only))";
 
 // As CLI11 says it, but where a subcommand is missing, what stands in its place is named.
 std::string faultText(const CLI::App* program, const CLI::Error& error) {
@@ -55,6 +57,7 @@ int main(int count, char** arguments) {
     zk::viv::Action chosen;
     zk::viv::addServerCommand(program, chosen);
     zk::viv::addShellCommand(program, chosen);
+    zk::viv::addHealthCommand(program, chosen);
     zk::viv::addEnsembleCommand(program, chosen);
     zk::viv::addBenchCommand(program, chosen);
     zk::viv::addSimulateCommand(program, chosen);
@@ -62,7 +65,8 @@ int main(int count, char** arguments) {
     zk::viv::addCompleteCommand(program, chosen);
     program.footer(kFooter); // Set last, so that the subcommands do not inherit it.
     try {
-        std::vector<std::string> words = zk::viv::withLongOptions({arguments + 1, arguments + count});
+        std::vector<std::string> words =
+            zk::viv::withLongHealthOptions(zk::viv::withLongOptions({arguments + 1, arguments + count}));
         program.parse(std::vector<std::string>(words.rbegin(), words.rend()));
     } catch (const CLI::ParseError& error) {
         return program.exit(error) == 0 ? 0 : 2;

@@ -1,0 +1,23 @@
+// The options of a command that authenticates its session.
+#pragma once
+
+#include "client/client.h"
+
+namespace CLI {
+class App;
+}
+
+namespace zk::viv {
+
+struct AuthArguments {
+    std::vector<std::string> identities, files;
+};
+
+// Adds --auth and --auth-file.
+void addAuthOptions(CLI::App& command, AuthArguments& to);
+
+// Returns the credentials, and prompts for missing passwords. Warnings go to standard error. Fails with
+// Errc::Malformed if an entry is invalid or a file cannot be read.
+Result<std::vector<client::Identity>> identitiesOf(const AuthArguments& arguments);
+
+} // namespace zk::viv

@@ -1,0 +1,106 @@
+"""Tests the options, the output and the exit statuses of `viv health` on Apache servers. incidents_test.py tests the findings."""
+import json
+import signal
+import subprocess
+import unittest
+
+import peers
+
+
+def health(servers, *options):
+    return subprocess.run([peers.VIV, "health", "-server", servers, "--interval", "0.25", *options],
+                          capture_output=True, text=True, timeout=120)
+
+
+class OnApache(unittest.TestCase):
+    """Three servers with Apache's default whitelist. The first one has an AdminServer."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.ensemble = peers.Ensemble(["apache"] * 3)
+        cls.addClassCleanup(cls.ensemble.__exit__, None)
+        cls.admin_port, = peers.free_ports(1)
+        for server in cls.ensemble.servers:
+            text = server.config.read_text().replace(peers.WORDS, "").replace("clientPortAddress=127.0.0.1", "")
+            text = text.replace(f"clientPort={server.client_port}", "")
+            lines = [line + f";127.0.0.1:{cls.ensemble[int(line[7])].client_port}" if line.startswith("server.") else line
+                     for line in text.splitlines()]
+            if server.sid == 1:
+                lines += ["admin.enableServer=true", "admin.serverAddress=127.0.0.1", f"admin.serverPort={cls.admin_port}"]
+            server.config.write_text("\n".join(lines) + "\n")
+        cls.ensemble.start()
+        cls.first = cls.ensemble[1].address
+
+    def report(self, status, *options, timeout="30"):
+        ran = health(self.first, "--json", "--timeout", timeout, *options)
+        self.assertEqual(ran.returncode, status, ran.stdout + ran.stderr)
+        return json.loads(ran.stdout)
+
+    def test_one_address_and_srvr_are_enough(self):
+        report = self.report(0)
+        self.assertEqual([(member["id"], member["address"]) for member in report["members"]],
+                         [(server.sid, server.address) for server in self.ensemble.servers])
+        self.assertEqual(sorted(member["state"] for member in report["members"]), ["FOLLOWING", "FOLLOWING", "LEADING"])
+        for member in report["members"]:
+            self.assertRegex(member["zxid"], "^0x[0-9a-f]+$")
+            self.assertEqual(member["version"], ".".join(map(str, peers.APACHE)))
+            self.assertIsInstance(member["znodes"], int)
+            self.assertIsNone(member["watches"])
+            self.assertIsNotNone(member["requests_per_second"])
+        self.assertEqual([report["quorum"][key] for key in ("exists", "voters", "serving", "tolerated")], [True, 3, 3, 1])
+        self.assertIn("4lw.commands.whitelist", " ".join(gap["setting"] or "" for gap in report["missing"]))
+
+    def test_the_admin_server_replaces_refused_words_of_its_own_member(self):
+        report = self.report(0, "--admin-port", str(self.admin_port))
+        self.assertEqual([member["watches"] is not None for member in report["members"]], [True, False, False], report)
+
+    def test_text_and_html(self):
+        file = self.ensemble.folder / "report.html"
+        ran = health(self.first, "--timeout", "30", "--report", str(file))
+        self.assertEqual(ran.returncode, 0, ran.stdout + ran.stderr)
+        self.assertRegex(ran.stdout, rf"(?m)^1 +{self.first} +(LEADING|FOLLOWING) +0x")
+        self.assertIn(self.ensemble[3].address, file.read_text())
+        ran = health(self.first, "--report", str(file / "below a file"))
+        self.assertEqual((ran.returncode, ran.stderr[:9]), (1, "--report:"))
+
+    def test_a_frozen_member_is_named(self):
+        frozen = next(server for server in self.ensemble.servers[1:] if server.mode() == "follower")
+        frozen.freeze()
+        self.addCleanup(self.ensemble.wait_serving)
+        self.addCleanup(frozen.thaw)
+        report = self.report(4, timeout="1.5")
+        states = {member["address"]: (member["state"], member["zxid"]) for member in report["members"]}
+        self.assertEqual(states[frozen.address], ("NOT_RESPONDING", None))
+        self.assertIn(frozen.address, [finding["member"] for finding in report["findings"]])
+        for finding in report["findings"]:
+            self.assertTrue(finding["id"] and finding["message"] and finding["remedy"], finding)
+
+    def test_watch_prints_lines_until_it_is_interrupted(self):
+        with subprocess.Popen([peers.VIV, "health", "-server", self.first, "--watch", "--json", "--interval", "0.1"],
+                              stdout=subprocess.PIPE, text=True) as process:
+            self.addCleanup(process.kill)
+            times = [json.loads(process.stdout.readline())["time"] for _ in range(3)]
+            process.send_signal(signal.SIGINT)
+            process.communicate(timeout=60)
+        self.assertEqual((process.returncode, times), (0, sorted(times)))
+
+
+class WithoutServers(unittest.TestCase):
+    def setUp(self):
+        self.address = f"127.0.0.1:{peers.free_ports(1)[0]}"
+
+    def test_no_server_is_reachable(self):
+        ran = health(self.address, "--json")
+        self.assertEqual(ran.returncode, 3, ran.stderr)
+        member, = json.loads(ran.stdout)["members"]
+        self.assertEqual((member["address"], member["state"], member["zxid"]), (self.address, "DOWN", None))
+        self.assertIn("connection refused", member["problem"])
+
+    def test_invalid_options(self):
+        self.assertEqual(health("127.0.0.1:x").returncode, 2)
+        for options in (["--timeout", "nan"], ["--timeout", "30000"], ["--admin-port", "0"], ["--auth", "nonsense"], ["stray"]):
+            self.assertEqual(health(self.address, *options).returncode, 2, options)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
