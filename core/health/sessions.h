@@ -32,11 +32,48 @@ class SessionBook {
     // The number of ended sessions that are kept in memory. The oldest ones are dropped first.
     static constexpr std::size_t kEndedKept = 10'000;
 
-    // Records a member's sample. Returns the sessions that are now known to have ended.
+    // The number of sessions that have not ended. Further ones are ignored.
+    static constexpr std::size_t kOpenKept = 100'000;
+    // A session may be alive on a member that does not respond or does not list its clients. It is then
+    // Unknown for this long, and afterwards Ended without being returned by take().
+    static constexpr Duration kUnknownFor = std::chrono::minutes(10);
+
+    // Records a member's sample, including a failed one. Returns the sessions that are now known to have
+    // ended, whether they were closed or have expired. No session ends while no member is serving.
     std::vector<SessionInfo> take(const client::Address& member, const Sample& sample);
+    // Forgets a member that is no longer polled. Its sessions are Ended until another member reports them.
+    void remove(const client::Address& member);
     void setMonitorSession(SessionId id);
     // Returns the current and the ended sessions. The result is never null.
     SessionList list();
+
+  private:
+    struct Source {
+        client::Address address;
+        bool serving = false, listsClients = false;
+    };
+    struct Entry {
+        SessionInfo info;
+        std::uint64_t sample = 0; // The number of the last sample that listed the session.
+        Instant seen;             // The time of that sample.
+        std::int64_t received = 0;
+        WallTime established;
+        std::optional<Instant> missingSince;
+        std::uint64_t ending = 0; // The key in `ended_`, if the session has ended.
+    };
+
+    void note(const client::Address& member, const Sample& sample);
+    void see(const client::Address& member, const Sample& sample, const ClientConnection& connection);
+    void end(Entry& entry);
+    void dropOldestEnded();
+
+    std::vector<Source> sources_;
+    std::optional<Instant> servingSince_; // Empty while no member is serving.
+    std::map<SessionId, Entry> entries_;
+    std::map<std::uint64_t, SessionId> ended_; // In the order in which the sessions ended.
+    std::uint64_t samples_ = 0, endings_ = 0;
+    SessionId monitor_ = 0;
+    SessionList list_; // Null if the entries have changed since the last call of list().
 };
 
 } // namespace zk::health
