@@ -3,9 +3,21 @@
 
 #include <QWidget>
 
+#include "acts/activity.h"
 #include "ui/operate/models/ensemble_health.h"
 
+class QLabel;
+class QLineEdit;
+class QPushButton;
+
 namespace viv {
+
+class ActivityDetails;
+class ActivityFeed;
+class ActivityTable;
+class BusiestTable;
+class SessionNotice;
+class Table;
 
 class ActivityPage : public QWidget {
     Q_OBJECT
@@ -13,13 +25,38 @@ class ActivityPage : public QWidget {
   public:
     explicit ActivityPage(EnsembleHealth& health, QWidget* parent = nullptr);
 
-    // Starts following the changes under this path.
+    // Starts following the changes under this path. The feed continues while the page is hidden.
     void follow(const std::string& path);
 
   Q_SIGNALS:
     // Emitted when the user wants to open a znode in Browse.
     void znodeRequested(const std::string& path);
     void sessionRequested(zk::SessionId id);
+
+  private:
+    void setUpControls();
+    void setUpTables();
+    void arrange();
+    void start();
+    void stop();
+    void setPaused(bool paused);
+    void clear();
+    void refreshControls();
+    void take(const zk::acts::Activity::Update& update);
+    QString statusText(const zk::acts::Activity::Status& status) const;
+
+    EnsembleHealth& health_;
+    ActivityFeed* feed_ = nullptr; // Null unless the page is following a path.
+    std::string root_;
+    bool paused_ = false;
+    ActivityTable* changes_;
+    BusiestTable* busiest_;
+    QLineEdit *path_, *filter_;
+    QPushButton *start_, *pause_, *clear_;
+    QLabel* status_;
+    SessionNotice* notice_;
+    Table *changesView_, *busiestView_;
+    ActivityDetails* details_;
 };
 
 } // namespace viv

@@ -5,7 +5,17 @@
 
 #include "ui/operate/models/ensemble_health.h"
 
+class QComboBox;
+class QHBoxLayout;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+
 namespace viv {
+
+class ResponsePane;
+class Question;
+class SessionNotice;
 
 class CommandsPage : public QWidget {
     Q_OBJECT
@@ -16,6 +26,36 @@ class CommandsPage : public QWidget {
   Q_SIGNALS:
     // Emitted when the user wants to set the port of the AdminServer.
     void settingsRequested();
+
+  protected:
+    void showEvent(QShowEvent* event) override;
+
+  private:
+    void setUpControls();
+    void arrange();
+    void refresh();
+    void offerCommands();
+    void describe();
+    zk::health::Command command() const;
+    std::optional<zk::client::Address> target() const;
+    bool isAllowed(const zk::health::Command& wanted);
+    void submit();
+    void send(const zk::health::Command& wanted, const std::optional<zk::client::Address>& member);
+    ResponsePane& responseOf(const zk::health::MemberInfo& member);
+    void copy();
+
+    EnsembleHealth& health_;
+    QComboBox *kind_, *command_, *member_;
+    QPushButton *send_, *settings_, *copy_;
+    QLineEdit* filter_;
+    QLabel *description_, *empty_;
+    Question* question_;
+    SessionNotice* notice_;
+    QHBoxLayout* columns_;
+    std::vector<zk::health::MemberInfo> members_; // The items of `member_` after the first.
+    std::vector<ResponsePane*> responses_;
+    bool isKeeper_ = false, scrolling_ = false;
+    int sent_ = 0; // The replies to earlier commands are ignored.
 };
 
 } // namespace viv

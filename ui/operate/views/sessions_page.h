@@ -5,7 +5,19 @@
 
 #include "ui/operate/models/ensemble_health.h"
 
+class QCheckBox;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+
 namespace viv {
+
+class Question;
+class SessionDetails;
+class SessionNotice;
+class SessionOwnership;
+class SessionTable;
+class Table;
 
 class SessionsPage : public QWidget {
     Q_OBJECT
@@ -21,6 +33,35 @@ class SessionsPage : public QWidget {
   Q_SIGNALS:
     // Emitted when the user wants to open a znode in Browse.
     void znodeRequested(const std::string& path);
+
+  protected:
+    void showEvent(QShowEvent* event) override;
+
+  private:
+    void arrange();
+    void refresh();
+    void refreshSummary();
+    void refreshNotice();
+    void fitColumns();
+    void select(zk::SessionId id);
+    void loadStored();
+    void loadWatches();
+
+    EnsembleHealth& health_;
+    SessionOwnership* ownership_;
+    SessionTable* model_;
+    QLineEdit* filter_;
+    QCheckBox* withEnded_;
+    QLabel* summary_;
+    QPushButton *loadEphemerals_, *loadWatches_, *copy_;
+    Question* question_;
+    SessionNotice* notice_;
+    Table* table_;
+    SessionDetails* details_;
+    zk::health::SessionList stored_; // The sessions that were loaded from the archive.
+    zk::SessionId selected_ = 0;     // It need not have a row.
+    bool refreshing_ = false;
+    std::map<int, int> fitted_; // The widest contents that each column has had, in pixels.
 };
 
 } // namespace viv

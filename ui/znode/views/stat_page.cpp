@@ -17,19 +17,25 @@ namespace viv {
 
 StatPage::StatPage(QWidget* parent)
     : QWidget(parent), model_(new StatModel(this)), table_(new Table(tr("Stat"), {StatModel::Raw}, this)),
+      showSession_(new QPushButton(tr("Show sessio&n"), this)),
       owned_(new QPushButton(tr("&Other ephemerals of this session\u2026"), this)),
       copyAll_(new QPushButton(icon(QStringLiteral("copy")), tr("&Copy all fields"), this)) {
     table_->setModel(model_);
     table_->header()->resizeSection(0, 130);
     table_->header()->resizeSection(1, 270);
+    showSession_->setObjectName(QStringLiteral("showSession"));
+    showSession_->setToolTip(tr("Show the session that owns this znode, with its client's address."));
     owned_->setObjectName(QStringLiteral("owned"));
     copyAll_->setObjectName(QStringLiteral("copyStat"));
     copyAll_->setToolTip(
         tr("Copy all fields, formatted and raw. To copy one field, select it and press Ctrl+C."));
+    connect(showSession_, &QPushButton::clicked, this,
+            [this] { Q_EMIT sessionRequested(stat_.ephemeralOwner); });
     connect(owned_, &QPushButton::clicked, this, &StatPage::showOwned);
     connect(copyAll_, &QPushButton::clicked, this, &StatPage::copyAll);
     auto* row = new PageRow(PageRow::Last::AtRightEdge);
     row->setContentsMargins(12, 0, 12, 12);
+    row->addWidget(showSession_);
     row->addWidget(owned_);
     row->addWidget(copyAll_);
     shrinkBeforePageScrolls(*table_, 72);
@@ -49,6 +55,7 @@ void StatPage::show(const zk::jute::Stat& stat) {
     stat_ = stat;
     if (stat.czxid.value != 0 || stat.ctime != 0 || stat.numChildren != 0)
         model_->setStat(stat, QDateTime::currentMSecsSinceEpoch());
+    showSession_->setVisible(isEphemeral(stat));
     owned_->setVisible(isEphemeral(stat));
 }
 

@@ -30,13 +30,15 @@ class StatPage : public QWidget {
 
   Q_SIGNALS:
     void openAsked(const std::string& path);
+    // Emitted when the user wants to see the session that owns the ephemeral znode.
+    void sessionRequested(zk::SessionId id);
 
   private:
     QPointer<Session> session_;
     zk::jute::Stat stat_;
     StatModel* model_;
     Table* table_;
-    QPushButton *owned_, *copyAll_;
+    QPushButton *showSession_, *owned_, *copyAll_;
 };
 
 } // namespace viv

@@ -1,0 +1,177 @@
+// The Activity page with a real server, and its table and comparison on their own.
+#include "tests/ui/support/lab_window.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/views/table.h"
+#include "ui/operate/models/activity_difference.h"
+#include "ui/operate/models/activity_tables.h"
+#include "ui/operate/views/activity_page.h"
+
+#include <QAbstractItemModelTester>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+
+namespace viv::test {
+namespace {
+
+zk::acts::SharedValue activityValue(const std::string& bytes) {
+    zk::acts::ObservedValue value;
+    value.bytes = bytes;
+    value.stat.dataLength = std::int32_t(bytes.size());
+    return std::make_shared<const zk::acts::ObservedValue>(std::move(value));
+}
+
+// Returns the text, with the parts that differ in brackets.
+std::string withDifferencesInBrackets(const std::vector<ActivityDifference::Part>& parts) {
+    std::string text;
+    for (const ActivityDifference::Part& part : parts)
+        text += part.differs ? '[' + part.text.toStdString() + ']' : part.text.toStdString();
+    return text;
+}
+
+TEST(ActivityValuesShown, OnlyWholeCharactersThatDifferAreMarked) {
+    const ActivityDifference found =
+        activityDifference(activityValue("a=1\nb=中\nc=é"), activityValue("a=1\nb=丰\nc=ĩ"));
+    EXPECT_EQ(withDifferencesInBrackets(found.before), "a=1\nb=[中\nc=é]");
+    EXPECT_EQ(withDifferencesInBrackets(found.after), "a=1\nb=[丰\nc=ĩ]");
+    EXPECT_EQ(withDifferencesInBrackets(activityDifference(nullptr, activityValue("new")).after), "new");
+}
+
+TEST(ActivityValuesShown, ALongValueIsCutAroundItsDifferenceAndABinaryOneIsHex) {
+    const std::string filler(200'000, 'x');
+    const std::string shown = withDifferencesInBrackets(
+        activityDifference(activityValue(filler + "1" + filler), activityValue(filler + "2" + filler)).after);
+    EXPECT_NE(shown.find("x[2]x"), std::string::npos);
+    EXPECT_LE(shown.size(), ActivityDifference::kShownBytes + 8);
+    EXPECT_TRUE(activityDifference(activityValue("\x01"), nullptr)
+                    .before[0]
+                    .text.startsWith(QLatin1String("00000000")));
+    EXPECT_EQ(valuePreview(*activityValue("\x01\x02")), QStringLiteral("(binary, 2 B)"));
+}
+
+TEST(ActivityRows, AreBoundedFilteredAndHeldWhilePaused) {
+    ActivityTable table;
+    const QAbstractItemModelTester tester(&table, QAbstractItemModelTester::FailureReportingMode::Fatal);
+    const auto append = [&](std::size_t count, const char* path, const zk::acts::SharedValue& value) {
+        zk::acts::ActivityEntry entry;
+        entry.path = path;
+        entry.after = value;
+        table.append(std::vector(count, entry));
+    };
+    append(3, "/old", nullptr);
+    table.setPaused(true);
+    append(ActivityTable::kEntriesKept - 1, "/new", nullptr);
+    EXPECT_EQ(table.rowCount(), 3);
+    table.setPaused(false);
+    EXPECT_EQ(table.rowCount(), int(ActivityTable::kEntriesKept));
+    EXPECT_EQ(table.at(table.index(0, 0))->path, "/new");
+    table.setFilter(QStringLiteral("OLD"));
+    EXPECT_EQ(table.rowCount(), 1);
+    append(100, "/large", activityValue(std::string(1 << 20, 'x')));
+    EXPECT_EQ(table.rowCount(), 0);
+    table.setFilter({});
+    EXPECT_EQ(table.rowCount(), 63);
+}
+
+class ActivityLive : public LabWindow {
+  protected:
+    void follow(const std::string& path) {
+        activity = &operate<ActivityPage>(OperatePage::Activity);
+        changes = child<Table>("activityTable", activity);
+        activity->follow(path);
+        ASSERT_TRUE(wait([&] { return status().startsWith(QLatin1String("Following")); }));
+        ASSERT_TRUE(wait([&] { return !status().contains(QLatin1String("Reading")); }));
+    }
+    QString status() { return child<QLabel>("activityStatus", activity)->text(); }
+    // Returns a row without its time, with bars between the cells.
+    std::string row(int number) {
+        std::string text;
+        for (int column = ActivityTable::Kind; column < ActivityTable::Columns; ++column)
+            text += changes->model()->index(number, column).data().toString().toStdString() + '|';
+        return text;
+    }
+    bool newestIs(const std::string& text) {
+        return wait([&] { return row(0) == text; });
+    }
+
+    ActivityPage* activity = nullptr;
+    Table* changes = nullptr;
+};
+
+TEST_F(ActivityLive, ListsChangesWithTheirValuesAndLeavesTheTreesWatchesAlone) {
+    make("/app");
+    make("/app/db", R"({"host": "10.0.0.7", "port": 5432})");
+    ASSERT_TRUE(go("/app"));
+    follow("/app");
+    setByOther("/app/db", R"({"host": "10.0.0.8", "port": 5432})");
+    ASSERT_TRUE(newestIs(
+        R"(Changed|/app/db|{"host": "10.0.0.7", "port": 5432}|{"host": "10.0.0.8", "port": 5432}||)"))
+        << row(0);
+    changes->setCurrentIndex(changes->model()->index(0, 0));
+    make("/elsewhere");
+    make("/app/lock", "me", zk::jute::CreateMode::Ephemeral);
+    ASSERT_TRUE(newestIs("Created|/app/lock||me|" + zk::hex(second->status().session) + '|')) << row(0);
+    EXPECT_EQ(changes->model()->rowCount(), 2);
+    EXPECT_TRUE(child<QPlainTextEdit>("activityOld", activity)->toPlainText().contains(QLatin1String("0.7")));
+    console->window().resize(1280, 720);
+    QTest::qWait(1200);
+    console->window().grab().save(QStringLiteral("/var/tmp/m/pics/sessions-activity.png")); // SNAP
+
+    // The watch on Browse's session still fires after the feed has stopped.
+    Session& browse = *console->session();
+    bool listed = false, fired = false;
+    QObject receiver;
+    QObject::connect(&browse, &Session::watchFired, &receiver,
+                     [&](zk::jute::EventType type, const std::string& path) {
+                         fired |= type == zk::jute::EventType::ChildrenChanged && path == "/app";
+                     });
+    browse.children("/app", true, &receiver, [&](const auto&) { listed = true; });
+    ASSERT_TRUE(wait([&] { return listed; }));
+    press("activityStart");
+    ASSERT_TRUE(wait([&] { return browse.findChildren<Session*>().isEmpty(); }));
+    make("/app/later");
+    EXPECT_TRUE(wait([&] { return fired; }));
+    EXPECT_EQ(changes->model()->rowCount(), 2);
+}
+
+TEST_F(ActivityLive, CountsAFloodUnderItsParentAndListsOnlyAPartOfIt) {
+    const int flood =
+        qEnvironmentVariableIsSet("VIV_FLOOD") ? qEnvironmentVariableIntValue("VIV_FLOOD") : 5'000;
+    make("/queue");
+    follow("/");
+    const std::vector<zk::client::Op> batch(
+        1000, zk::client::CreateOp{
+                  "/queue/job-", "x", zk::jute::openAcl(), zk::jute::CreateMode::PersistentSequential, {}});
+    for (int made = 0; made < flood; made += 1000) {
+        ASSERT_TRUE(ask<std::vector<zk::client::OpOutcome>>(
+            [&](auto& client, auto done) { client.multi(batch, done); }));
+        QCoreApplication::processEvents();
+    }
+    const QAbstractItemModel& busiest = *child<Table>("busiestTable", activity)->model();
+    ASSERT_TRUE(wait([&] {
+        return busiest.index(0, BusiestTable::Total).data().toString() == countText(std::size_t(flood));
+    }));
+    EXPECT_EQ(busiest.index(0, BusiestTable::Path).data().toString(), QStringLiteral("/queue/*"));
+    EXPECT_LT(changes->model()->rowCount(), flood / 2);
+    child<QLineEdit>("activityFilter", activity)->setText(QStringLiteral("no such path"));
+    EXPECT_TRUE(wait([&] { return row(0).find("changes not listed") != std::string::npos; })) << row(0);
+}
+
+TEST_F(ActivityLive, MarksTheGapAndContinuesInANewSession) {
+    make("/a", "one");
+    follow("/a");
+    Session& own = *console->session()->findChild<Session*>();
+    EXPECT_TRUE(own.readOnly());
+    own.goTo(own.options().connect.servers); // Replaces the session, as an expiry does.
+    ASSERT_TRUE(newestIs("Gap|Reconnected||||")) << row(0);
+    EXPECT_EQ(row(1), "Gap|Connection lost||||");
+    ASSERT_TRUE(wait([&] { return !status().contains(QLatin1String("Reading")); }));
+    setByOther("/a", "two");
+    EXPECT_TRUE(newestIs("Changed|/a|one|two||")) << row(0);
+    activity->follow("no/slash");
+    EXPECT_TRUE(child<QLabel>("pageNotice", activity)->text().contains(QLatin1String("no/slash")));
+}
+
+} // namespace
+} // namespace viv::test

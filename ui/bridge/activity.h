@@ -1,0 +1,41 @@
+// ActivityFeed runs an acts::Activity on a session of its own, and delivers its updates to the GUI thread
+// five times a second. Destroying the feed closes that session, which removes the watch. GUI thread only.
+#pragma once
+
+#include <QObject>
+#include <QPointer>
+#include <QTimer>
+
+#include "acts/activity.h"
+#include "ui/bridge/session.h"
+
+namespace viv {
+
+class ActivityFeed : public QObject {
+    Q_OBJECT
+
+  public:
+    // Starts following `root`, which must be a valid path. The feed's session is read-only, and has the
+    // options of `connection`. It is a QObject child of `connection`, so it never outlives it.
+    ActivityFeed(Session& connection, zk::ensemble::Dialer& dialer, const std::string& root,
+                 QObject* parent = nullptr);
+    ~ActivityFeed() override;
+
+    // Returns the reason why the feed's session is not connected, or an empty string.
+    QString connectionError() const;
+    void resetCounts();
+
+  Q_SIGNALS:
+    void updated(const zk::acts::Activity::Update& update);
+
+  private:
+    void start();
+    void poll();
+    void followConnection(const Session& connection);
+
+    const std::shared_ptr<zk::acts::Activity> activity_;
+    QPointer<Session> session_;
+    QTimer timer_;
+};
+
+} // namespace viv

@@ -1,0 +1,197 @@
+#include "ui/operate/models/activity_tables.h"
+
+#include "ui/bridge/text.h"
+#include "ui/operate/models/activity_difference.h"
+
+#include <QDateTime>
+#include <QLocale>
+
+#include <algorithm>
+
+namespace viv {
+namespace {
+
+std::size_t activityEntryBytes(const zk::acts::ActivityEntry& entry) {
+    return entry.path.size() + (entry.before ? entry.before->bytes.size() : 0) +
+           (entry.after ? entry.after->bytes.size() : 0);
+}
+
+} // namespace
+
+void ActivityTable::Entries::push(const zk::acts::ActivityEntry& entry) {
+    bytes += activityEntryBytes(entry);
+    all.push_back(entry);
+}
+
+void ActivityTable::Entries::pop() {
+    bytes -= activityEntryBytes(all.front());
+    all.pop_front();
+}
+
+std::size_t ActivityTable::Entries::excess() const {
+    std::size_t count = 0;
+    for (std::size_t left = bytes; all.size() - count > kEntriesKept || left > kBytesKept; ++count)
+        left -= activityEntryBytes(all[count]);
+    return count;
+}
+
+void ActivityTable::append(const std::vector<zk::acts::ActivityEntry>& entries) {
+    if (paused_) {
+        for (const zk::acts::ActivityEntry& entry : entries)
+            held_.push(entry);
+        for (std::size_t count = held_.excess(); count > 0; --count) {
+            held_.pop();
+            heldOverflowed_ = true;
+        }
+        return;
+    }
+    std::vector<const zk::acts::ActivityEntry*> added;
+    for (const zk::acts::ActivityEntry& entry : entries) {
+        shown_.push(entry);
+        if (accepts(entry)) added.push_back(&shown_.all.back());
+    }
+    if (!added.empty()) {
+        beginInsertRows({}, 0, int(added.size()) - 1);
+        rows_.insert(rows_.begin(), added.rbegin(), added.rend());
+        endInsertRows();
+    }
+    const std::size_t excess = shown_.excess();
+    const auto dropped = std::count_if(shown_.all.begin(), shown_.all.begin() + std::ptrdiff_t(excess),
+                                       [this](const auto& entry) { return accepts(entry); });
+    if (dropped > 0) {
+        beginRemoveRows({}, rowCount() - int(dropped), rowCount() - 1);
+        rows_.erase(rows_.end() - dropped, rows_.end());
+        endRemoveRows();
+    }
+    for (std::size_t count = 0; count < excess; ++count)
+        shown_.pop();
+}
+
+void ActivityTable::clear() {
+    beginResetModel();
+    rows_.clear();
+    shown_ = held_ = Entries();
+    heldOverflowed_ = false;
+    endResetModel();
+}
+
+void ActivityTable::setFilter(const QString& text) {
+    beginResetModel();
+    filter_ = text.trimmed();
+    rows_.clear();
+    for (const zk::acts::ActivityEntry& entry : shown_.all)
+        if (accepts(entry)) rows_.push_front(&entry);
+    endResetModel();
+}
+
+void ActivityTable::setPaused(bool paused) {
+    paused_ = paused;
+    if (paused) return;
+    const Entries held = std::exchange(held_, Entries());
+    // If held entries were dropped, the older rows are dropped too, so that the feed has no unmarked gap.
+    if (heldOverflowed_) clear();
+    append({held.all.begin(), held.all.end()});
+}
+
+bool ActivityTable::accepts(const zk::acts::ActivityEntry& entry) const {
+    return filter_.isEmpty() || !entry.isChange() ||
+           fromUtf8(entry.path).contains(filter_, Qt::CaseInsensitive);
+}
+
+const zk::acts::ActivityEntry* ActivityTable::at(const QModelIndex& index) const {
+    return index.isValid() && index.row() < rowCount() ? rows_[std::size_t(index.row())] : nullptr;
+}
+
+int ActivityTable::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : int(rows_.size());
+}
+
+int ActivityTable::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : Columns;
+}
+
+QString ActivityTable::cell(const zk::acts::ActivityEntry& entry, int column) const {
+    using Type = zk::acts::ActivityEntry::Kind;
+    switch (column) {
+    case Time: return QDateTime::fromMSecsSinceEpoch(entry.time.ms).toString(QStringLiteral("HH:mm:ss.zzz"));
+    case Kind:
+        if (entry.kind == Type::Created) return tr("Created");
+        if (entry.kind == Type::Changed) return tr("Changed");
+        return entry.kind == Type::Deleted ? tr("Deleted") : tr("Gap");
+    case Path:
+        if (entry.kind == Type::Skipped) return tr("%Ln changes not listed", nullptr, int(entry.count));
+        if (entry.kind == Type::ConnectionLost) return tr("Connection lost");
+        return entry.kind == Type::Resumed ? tr("Reconnected") : fromUtf8(entry.path);
+    case OldValue:
+        if (entry.kind != Type::Changed && entry.kind != Type::Deleted) return {};
+        if (!entry.before) return tr("(unknown)");
+        return entry.beforeIsExact ? valuePreview(*entry.before)
+                                   : tr("(earlier) %1").arg(valuePreview(*entry.before));
+    case NewValue:
+        if (entry.kind != Type::Created && entry.kind != Type::Changed) return {};
+        return entry.after ? valuePreview(*entry.after) : tr("(unknown)");
+    default: return entry.owner() != 0 ? fromUtf8(zk::hex(entry.owner())) : QString();
+    }
+}
+
+QVariant ActivityTable::data(const QModelIndex& index, int role) const {
+    const zk::acts::ActivityEntry* const entry = at(index);
+    return entry != nullptr && role == Qt::DisplayRole ? QVariant(cell(*entry, index.column())) : QVariant();
+}
+
+QVariant ActivityTable::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
+    return QStringList{tr("Time"), tr("Event"), tr("Path"), tr("Old value"), tr("New value"), tr("Session")}
+        .value(section);
+}
+
+void BusiestTable::setPaths(std::vector<zk::acts::BusyPath> paths) {
+    Q_EMIT layoutAboutToBeChanged();
+    const QModelIndexList before = persistentIndexList();
+    paths_.swap(paths);
+    QModelIndexList after;
+    for (const QModelIndex& each : before) {
+        const zk::acts::BusyPath& old = paths[std::size_t(each.row())];
+        const auto found = std::ranges::find_if(
+            paths_, [&](const auto& busy) { return busy.path == old.path && busy.isGroup == old.isGroup; });
+        after += index(int(found - paths_.begin()), each.column()); // Invalid if the path is not listed.
+    }
+    changePersistentIndexList(before, after);
+    Q_EMIT layoutChanged();
+}
+
+const zk::acts::BusyPath* BusiestTable::at(const QModelIndex& index) const {
+    return index.isValid() && index.row() < rowCount() ? &paths_[std::size_t(index.row())] : nullptr;
+}
+
+int BusiestTable::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : int(paths_.size());
+}
+
+int BusiestTable::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : Columns;
+}
+
+QVariant BusiestTable::data(const QModelIndex& index, int role) const {
+    const zk::acts::BusyPath* const busy = at(index);
+    if (busy == nullptr) return {};
+    if (role == Qt::TextAlignmentRole) return headerData(index.column(), Qt::Horizontal, role);
+    if (role == Qt::ToolTipRole && index.column() == Total)
+        return tr("Created: %1, changed: %2, deleted: %3")
+            .arg(countText(std::size_t(busy->created)), countText(std::size_t(busy->changed)),
+                 countText(std::size_t(busy->deleted)));
+    if (role != Qt::DisplayRole) return {};
+    if (index.column() == Rate) return QLocale().toString(busy->perSecond, 'f', 0);
+    if (index.column() == Total) return countText(std::size_t(busy->total()));
+    return fromUtf8(!busy->isGroup ? busy->path : busy->path == "/" ? "/*" : busy->path + "/*");
+}
+
+QVariant BusiestTable::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal) return {};
+    if (role == Qt::TextAlignmentRole)
+        return int(Qt::AlignVCenter | (section == Path ? Qt::AlignLeft : Qt::AlignRight));
+    if (role != Qt::DisplayRole) return {};
+    return QStringList{tr("Busiest paths"), tr("Changes/s"), tr("Total")}.value(section);
+}
+
+} // namespace viv

@@ -1,0 +1,81 @@
+// The two tables of the Activity page: the feed of changes and the busiest paths. GUI thread only.
+#pragma once
+
+#include <QAbstractTableModel>
+
+#include "acts/activity.h"
+
+#include <deque>
+
+namespace viv {
+
+// The changes, newest first.
+class ActivityTable : public QAbstractTableModel {
+    Q_OBJECT
+
+  public:
+    enum Column { Time, Kind, Path, OldValue, NewValue, Owner, Columns };
+    // Beyond these limits, the oldest entries are dropped.
+    static constexpr std::size_t kEntriesKept = 10'000, kBytesKept = 64 << 20;
+
+    using QAbstractTableModel::QAbstractTableModel;
+
+    // Adds entries, which are given oldest first.
+    void append(const std::vector<zk::acts::ActivityEntry>& entries);
+    void clear();
+    // Lists only the changes whose path contains the text, ignoring case. Gaps are always listed.
+    void setFilter(const QString& text);
+    // While the table is paused, its rows do not change. New entries are held back, within the same limits.
+    void setPaused(bool paused);
+    // Returns the entry in a row, or null. The pointer is valid until the rows change.
+    const zk::acts::ActivityEntry* at(const QModelIndex& index) const;
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+  private:
+    // Entries, oldest first, with their total size.
+    struct Entries {
+        void push(const zk::acts::ActivityEntry& entry);
+        void pop();
+        // Returns the number of old entries that exceed the limits.
+        std::size_t excess() const;
+
+        std::deque<zk::acts::ActivityEntry> all;
+        std::size_t bytes = 0;
+    };
+
+    bool accepts(const zk::acts::ActivityEntry& entry) const;
+    QString cell(const zk::acts::ActivityEntry& entry, int column) const;
+
+    Entries shown_, held_;
+    std::deque<const zk::acts::ActivityEntry*> rows_; // They point into `shown_`.
+    QString filter_;
+    bool paused_ = false, heldOverflowed_ = false;
+};
+
+// The busiest paths. An update is a layout change, so the selection follows its path.
+class BusiestTable : public QAbstractTableModel {
+    Q_OBJECT
+
+  public:
+    enum Column { Path, Rate, Total, Columns };
+
+    using QAbstractTableModel::QAbstractTableModel;
+
+    void setPaths(std::vector<zk::acts::BusyPath> paths);
+    // Returns the path in a row, or null.
+    const zk::acts::BusyPath* at(const QModelIndex& index) const;
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+  private:
+    std::vector<zk::acts::BusyPath> paths_;
+};
+
+} // namespace viv

@@ -1,0 +1,29 @@
+// The commands that the Commands page offers, and the filter for their responses. May be used on any thread.
+#pragma once
+
+#include <QString>
+#include <QStringList>
+
+#include "health/monitor.h"
+
+namespace viv {
+
+// Returns the sorted names of the known commands of one kind. `keeper` selects ClickHouse Keeper's words.
+QStringList serverCommandNames(zk::health::Command::Kind kind, bool keeper);
+// Returns a sentence that describes the command, or an empty string if the command is unknown.
+QString serverCommandDescription(const zk::health::Command& command);
+// Returns the reason why the command cannot be sent as it is written, or an empty string.
+QString serverCommandFault(const zk::health::Command& command);
+
+// The lines of a response that contain a text.
+struct ResponseLines {
+    static constexpr std::size_t kShownLines = 3'000, kShownBytes = 256 * 1024, kShownLineBytes = 2'000;
+
+    std::string matching; // All of them, with their control characters escaped.
+    QString shown;        // As many as the limits allow.
+    std::size_t matches = 0, shownLines = 0;
+};
+// The case of ASCII letters is ignored. An empty filter matches every line.
+ResponseLines filterResponse(std::string_view response, std::string_view filter);
+
+} // namespace viv

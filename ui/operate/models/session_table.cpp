@@ -1,0 +1,205 @@
+#include "ui/operate/models/session_table.h"
+
+#include "base/bytes.h"
+#include "ui/bridge/text.h"
+
+#include <QDateTime>
+#include <QLocale>
+
+#include <algorithm>
+#include <tuple>
+
+namespace viv {
+
+QString clientAddressText(const zk::health::SessionInfo& session) {
+    return fromUtf8(zk::withoutControls(zk::client::toString({session.host, session.port})));
+}
+
+QString lastSeenText(const zk::health::SessionInfo& session) {
+    const QDateTime time = QDateTime::fromMSecsSinceEpoch(session.lastSeen.ms);
+    return time.toString(time.date() == QDate::currentDate() ? QStringLiteral("HH:mm:ss")
+                                                             : QStringLiteral("yyyy-MM-dd HH:mm:ss"));
+}
+
+SessionTable::SessionTable(const SessionOwnership& ownership, QObject* parent)
+    : QAbstractTableModel(parent), ownership_(ownership) {}
+
+void SessionTable::setContents(Contents contents) {
+    Q_EMIT layoutAboutToBeChanged();
+    const QModelIndexList before = persistentIndexList();
+    std::vector<zk::SessionId> ids;
+    for (const QModelIndex& each : before)
+        ids.push_back(at(each) != nullptr ? at(each)->id : 0);
+    contents_ = std::move(contents);
+    rows_ = matching(listed());
+    sortRows(rows_);
+    QModelIndexList after;
+    for (qsizetype each = 0; each < before.size(); ++each)
+        after += indexOf(ids[std::size_t(each)]).siblingAtColumn(before[each].column());
+    changePersistentIndexList(before, after);
+    Q_EMIT layoutChanged();
+}
+
+void SessionTable::sort(int column, Qt::SortOrder order) {
+    sortColumn_ = column;
+    sortOrder_ = order;
+    setContents(contents_);
+}
+
+SessionTable::Rows SessionTable::listed() const {
+    using zk::health::SessionInfo;
+    Rows rows;
+    if (!contents_.report) return rows;
+    const std::vector<SessionInfo>& reported = *contents_.report->sessions;
+    for (const SessionInfo& session : reported)
+        if (session.status != SessionInfo::Status::Ended || contents_.withEnded ||
+            session.id == contents_.kept)
+            rows.push_back(&session);
+    if (contents_.stored)
+        for (const SessionInfo& session : *contents_.stored)
+            if ((contents_.withEnded || session.id == contents_.kept) &&
+                !std::ranges::binary_search(reported, session.id, {}, &SessionInfo::id))
+                rows.push_back(&session);
+    return rows;
+}
+
+SessionTable::Rows SessionTable::matching(Rows rows) const {
+    const std::string wanted = contents_.filter.trimmed().toLower().toStdString();
+    if (wanted.empty()) return rows;
+    Rows exact, partial;
+    for (const zk::health::SessionInfo* session : rows) {
+        const std::string client = zk::client::toString({session->host, session->port});
+        std::string server = zk::client::toString(session->server);
+        for (char& each : server)
+            if (each >= 'A' && each <= 'Z') each = char(each - 'A' + 'a');
+        if (session->host == wanted || client == wanted || server == wanted)
+            exact.push_back(session);
+        else if ((zk::hex(session->id) + '\n' + client + '\n' + server).find(wanted) != std::string::npos)
+            partial.push_back(session);
+    }
+    return exact.empty() ? partial : exact;
+}
+
+SessionTable::SortKey SessionTable::sortKey(const zk::health::SessionInfo& session) const {
+    const auto number = [](auto value) { return SortKey(0.0, std::string_view(), std::int64_t(value)); };
+    // Shorter hosts go first, so that 10.0.0.9 precedes 10.0.0.10.
+    const auto address = [](const std::string& host, std::uint16_t port) {
+        return SortKey(double(host.size()), host, port);
+    };
+    const bool isConnected = session.status == zk::health::SessionInfo::Status::Connected;
+    switch (sortColumn_) {
+    case Client: return address(session.host, session.port);
+    case Server: return address(session.server.host, session.server.port);
+    case Timeout: return number(session.timeoutMs);
+    case Rate: return {session.requestsPerSecond.value_or(-1), std::string_view(), session.queued};
+    case Queued: return number(session.queued);
+    case Operation: return {0.0, session.lastOperation, 0};
+    case Ephemerals:
+    case Watches: return number(owned(session, sortColumn_).value_or(0));
+    case Status: return number(isConnected ? 0 : session.lastSeen.ms);
+    default: return number(session.id);
+    }
+}
+
+void SessionTable::sortRows(Rows& rows) const {
+    using Keyed = std::pair<SortKey, const zk::health::SessionInfo*>;
+    std::vector<Keyed> keyed;
+    for (const zk::health::SessionInfo* session : rows)
+        keyed.emplace_back(sortKey(*session), session);
+    std::sort(keyed.begin(), keyed.end(), [this](const Keyed& left, const Keyed& right) {
+        if (left.first != right.first)
+            return (left.first < right.first) == (sortOrder_ == Qt::AscendingOrder);
+        // Equal rows keep a fixed order, so that they do not move with each update.
+        return std::tie(left.second->status, left.second->id) <
+               std::tie(right.second->status, right.second->id);
+    });
+    std::ranges::transform(keyed, rows.begin(), &Keyed::second);
+}
+
+const zk::health::SessionInfo* SessionTable::at(const QModelIndex& index) const {
+    return index.isValid() && index.row() < rowCount() ? rows_[std::size_t(index.row())] : nullptr;
+}
+
+QModelIndex SessionTable::indexOf(zk::SessionId id) const {
+    const auto found = std::ranges::find(rows_, id, &zk::health::SessionInfo::id);
+    return found == rows_.end() ? QModelIndex() : index(int(found - rows_.begin()), 0);
+}
+
+QString SessionTable::asText() const {
+    QString text;
+    for (int row = -1; row < rowCount(); ++row)
+        for (int column = 0; column < Columns; ++column) {
+            text += row < 0 ? headerData(column, Qt::Horizontal, Qt::DisplayRole).toString()
+                            : cell(*rows_[std::size_t(row)], column);
+            text += QLatin1Char(column + 1 < Columns ? '\t' : '\n');
+        }
+    return text;
+}
+
+int SessionTable::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : int(rows_.size());
+}
+
+int SessionTable::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : Columns;
+}
+
+std::optional<std::size_t> SessionTable::owned(const zk::health::SessionInfo& session, int column) const {
+    return ownership_.count(column == Watches ? SessionOwnership::Watches : SessionOwnership::Ephemerals,
+                            session);
+}
+
+QString SessionTable::cell(const zk::health::SessionInfo& session, int column) const {
+    const QString unknown = QStringLiteral("\u2013");
+    switch (column) {
+    case Id: return fromUtf8(zk::hex(session.id));
+    case Client: return clientAddressText(session);
+    case Server: return fromUtf8(zk::client::toString(session.server));
+    case Timeout: return tr("%1 s").arg(QLocale().toString(double(session.timeoutMs) / 1000));
+    case Rate:
+        if (!session.requestsPerSecond) return unknown;
+        return QLocale().toString(*session.requestsPerSecond, 'f', *session.requestsPerSecond < 100 ? 1 : 0);
+    case Queued:
+        if (session.status != zk::health::SessionInfo::Status::Connected) return unknown;
+        return QLocale().toString(qlonglong(session.queued));
+    case Operation: return fromUtf8(zk::withoutControls(session.lastOperation));
+    case Status: return statusText(session);
+    default: {
+        const std::optional<std::size_t> count = owned(session, column);
+        return count ? countText(*count) : unknown;
+    }
+    }
+}
+
+QString SessionTable::statusText(const zk::health::SessionInfo& session) const {
+    using State = zk::health::SessionInfo::Status;
+    if (session.status == State::Ended) return tr("Ended %1").arg(lastSeenText(session));
+    if (session.status == State::Unknown) return tr("Seen %1").arg(lastSeenText(session));
+    return session.isMonitor || contents_.own.contains(session.id) ? tr("This console") : tr("Connected");
+}
+
+QVariant SessionTable::data(const QModelIndex& index, int role) const {
+    const zk::health::SessionInfo* const session = at(index);
+    if (session == nullptr) return {};
+    if (role == Qt::TextAlignmentRole) return headerData(index.column(), Qt::Horizontal, role);
+    return role == Qt::DisplayRole ? QVariant(cell(*session, index.column())) : QVariant();
+}
+
+QVariant SessionTable::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal || section < 0 || section >= Columns) return {};
+    if (role == Qt::TextAlignmentRole) {
+        const bool isNumber = section >= Timeout && section <= Watches && section != Operation;
+        return int(Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft));
+    }
+    if (role == Qt::ToolTipRole && section == Rate) return tr("Requests per second, including pings");
+    if (role == Qt::ToolTipRole && section == Queued) return tr("Requests that are waiting for a response");
+    if (role == Qt::ToolTipRole && section == Operation)
+        return tr("The last operation, as the server names it");
+    if (role == Qt::ToolTipRole && section == Watches) return tr("Data watches only");
+    if (role != Qt::DisplayRole) return {};
+    return QStringList{tr("Session"), tr("Client"),  tr("Server"),     tr("Timeout"), tr("Requests/s"),
+                       tr("Queued"),  tr("Last op"), tr("Ephemerals"), tr("Watches"), tr("Status")}
+        .at(section);
+}
+
+} // namespace viv

@@ -1,0 +1,173 @@
+#include "ui/operate/views/activity_details.h"
+
+#include "ui/bridge/beside.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/style.h"
+#include "ui/znode/models/stat_model.h"
+
+#include <QEvent>
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTextCursor>
+
+namespace viv {
+namespace {
+
+// Replaces the text of the view, and scrolls to the first difference.
+void showDifferenceParts(QPlainTextEdit& view, const std::vector<ActivityDifference::Part>& parts,
+                         const QColor& mark) {
+    view.clear();
+    QTextCharFormat marked;
+    marked.setBackground(mark);
+    marked.setFontUnderline(true);
+    QTextCursor cursor(view.document());
+    std::optional<int> first;
+    cursor.beginEditBlock();
+    for (const ActivityDifference::Part& part : parts) {
+        if (part.differs && !first) first = cursor.position();
+        cursor.insertText(part.text, part.differs ? marked : QTextCharFormat());
+    }
+    cursor.endEditBlock();
+    cursor.setPosition(first.value_or(0));
+    view.setTextCursor(cursor);
+}
+
+} // namespace
+
+ActivityDetails::ActivityDetails(QWidget* parent)
+    : QWidget(parent), title_(new CutLabel(this)), oldCaption_(new CutLabel(this)),
+      newCaption_(new CutLabel(this)), explanation_(new QLabel(this)),
+      session_(new QPushButton(tr("Show session"), this)), open_(new QPushButton(tr("Open in Browse"), this)),
+      old_(new QPlainTextEdit(this)), new_(new QPlainTextEdit(this)) {
+    title_->setFont(fixedFont());
+    makeCaption(*oldCaption_);
+    makeCaption(*newCaption_);
+    explanation_->setObjectName(QStringLiteral("activityExplanation"));
+    explanation_->setWordWrap(true);
+    makeQuiet(*explanation_);
+    session_->setObjectName(QStringLiteral("activitySession"));
+    open_->setObjectName(QStringLiteral("activityOpen"));
+    old_->setObjectName(QStringLiteral("activityOld"));
+    old_->setAccessibleName(tr("Old value"));
+    new_->setObjectName(QStringLiteral("activityNew"));
+    new_->setAccessibleName(tr("New value"));
+    for (QPlainTextEdit* view : {old_, new_}) {
+        view->setReadOnly(true);
+        view->setUndoRedoEnabled(false);
+        view->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+        view->setFont(fixedFont());
+        view->setMinimumHeight(48);
+    }
+    connect(session_, &QPushButton::clicked, this, [this] { Q_EMIT sessionRequested(entry_->owner()); });
+    connect(open_, &QPushButton::clicked, this, [this] { Q_EMIT znodeRequested(std::string(entry_->path)); });
+    auto* top = new QHBoxLayout;
+    top->setSpacing(8);
+    top->addWidget(title_, 1);
+    top->addWidget(session_);
+    top->addWidget(open_);
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(0, 8, 12, 0);
+    grid->setHorizontalSpacing(8);
+    grid->setVerticalSpacing(4);
+    grid->addLayout(top, 0, 0, 1, 2);
+    grid->addWidget(oldCaption_, 1, 0);
+    grid->addWidget(newCaption_, 1, 1);
+    grid->addWidget(old_, 2, 0);
+    grid->addWidget(new_, 2, 1);
+    grid->addWidget(explanation_, 3, 0, 1, 2);
+    grid->setColumnStretch(0, 1);
+    grid->setColumnStretch(1, 1);
+    grid->setRowStretch(2, 1);
+    setEntry(nullptr);
+}
+
+void ActivityDetails::setEntry(const zk::acts::ActivityEntry* entry) {
+    entry_ = entry != nullptr ? std::optional(*entry) : std::nullopt;
+    title_->setText(entry_ ? fromUtf8(entry_->path) : QString());
+    oldCaption_->setText(oldCaption());
+    newCaption_->setText(newCaption());
+    explanation_->setText(explanation());
+    explanation_->setVisible(!explanation_->text().isEmpty());
+    session_->setVisible(entry_ && entry_->owner() != 0);
+    open_->setEnabled(entry_ && entry_->isChange() && entry_->kind != zk::acts::ActivityEntry::Kind::Deleted);
+    difference_ = {};
+    display();
+    const int current = ++shown_;
+    if (!entry_) return;
+    const zk::acts::SharedValue before = entry_->before, after = entry_->after;
+    workOn((before ? before->bytes.size() : 0) + (after ? after->bytes.size() : 0), this,
+           [before, after] { return activityDifference(before, after); },
+           [this, current](ActivityDifference found) {
+               if (current != shown_) return;
+               difference_ = std::move(found);
+               display();
+           });
+}
+
+QString ActivityDetails::oldCaption() const {
+    if (!entry_ || !entry_->before) return tr("Old value");
+    const zk::jute::Stat& stat = entry_->before->stat;
+    return (entry_->beforeIsExact ? tr("Old value: version %1, %2") : tr("Earlier value: version %1, %2"))
+        .arg(stat.version)
+        .arg(sizeText(stat.dataLength));
+}
+
+QString ActivityDetails::newCaption() const {
+    if (!entry_ || !entry_->after) return tr("New value");
+    const zk::jute::Stat& stat = entry_->after->stat;
+    return tr("New value: version %1, %2").arg(stat.version).arg(sizeText(stat.dataLength));
+}
+
+QString ActivityDetails::explanation() const {
+    using Kind = zk::acts::ActivityEntry::Kind;
+    if (!entry_) return tr("Select a change to compare its old and new value.");
+    if (entry_->kind == Kind::Skipped)
+        return tr("The changes came too fast to list them all. They are counted in the busiest paths. To see "
+                  "more of them, follow a smaller subtree.");
+    if (!entry_->isChange())
+        return tr("Changes that were made while the connection was lost are missing from the feed.");
+    QStringList sentences;
+    if (entry_->kind != Kind::Created && !entry_->before)
+        sentences += tr("The old value is unknown, because it was not read before this change.");
+    if (entry_->before && !entry_->beforeIsExact)
+        sentences += tr("The znode may have had other values after the earlier one. They were not read.");
+    if (entry_->kind != Kind::Deleted && !entry_->after) sentences += whyUnread();
+    const auto isCut = [](const zk::acts::SharedValue& value) {
+        return value && std::size_t(value->stat.dataLength) > value->bytes.size();
+    };
+    if (isCut(entry_->before) || isCut(entry_->after))
+        sentences += tr("Only the first %1 of each value were compared.")
+                         .arg(sizeText(zk::acts::ObservedValue::kBytesKept));
+    else if (entry_->before && entry_->after && entry_->before->bytes == entry_->after->bytes)
+        sentences += tr("The values are the same.");
+    return oneAfterTheOther(sentences);
+}
+
+QString ActivityDetails::whyUnread() const {
+    using Unread = zk::acts::ActivityEntry::Unread;
+    switch (entry_->unread) {
+    case Unread::Overwritten: return tr("The new value was overwritten before it could be read.");
+    case Unread::Deleted: return tr("The znode was deleted before its value could be read.");
+    case Unread::Denied: return tr("The ACL does not allow reading the new value.");
+    case Unread::TooBusy: return tr("The new value was not read, to limit the load on the server.");
+    case Unread::Failed: break;
+    }
+    return tr("The new value could not be read.");
+}
+
+void ActivityDetails::display() {
+    const Theme& theme = themeOf(*this);
+    showDifferenceParts(*old_, difference_.before, mixed(theme.ground, theme.crashed, 0.25));
+    showDifferenceParts(*new_, difference_.after, mixed(theme.ground, theme.leading, 0.25));
+}
+
+void ActivityDetails::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange) display();
+}
+
+} // namespace viv

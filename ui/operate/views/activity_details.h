@@ -1,0 +1,47 @@
+// ActivityDetails shows the selected entry of the Activity feed: its old and new value side by side with the
+// differences marked, or the reason why a value is unknown.
+#pragma once
+
+#include <QWidget>
+
+#include "acts/activity.h"
+#include "ui/operate/models/activity_difference.h"
+
+class QLabel;
+class QPlainTextEdit;
+class QPushButton;
+
+namespace viv {
+
+class ActivityDetails : public QWidget {
+    Q_OBJECT
+
+  public:
+    explicit ActivityDetails(QWidget* parent = nullptr);
+
+    // Shows a copy of the entry, or a hint if it is null.
+    void setEntry(const zk::acts::ActivityEntry* entry);
+
+  Q_SIGNALS:
+    void znodeRequested(const std::string& path);
+    void sessionRequested(zk::SessionId id);
+
+  protected:
+    void changeEvent(QEvent* event) override;
+
+  private:
+    QString oldCaption() const;
+    QString newCaption() const;
+    QString explanation() const;
+    QString whyUnread() const;
+    void display();
+
+    std::optional<zk::acts::ActivityEntry> entry_;
+    ActivityDifference difference_;
+    int shown_ = 0; // Counts the entries, so that the late comparison of an earlier one is ignored.
+    QLabel *title_, *oldCaption_, *newCaption_, *explanation_;
+    QPushButton *session_, *open_;
+    QPlainTextEdit *old_, *new_;
+};
+
+} // namespace viv

@@ -1,0 +1,42 @@
+#include "ui/operate/views/session_notice.h"
+
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/style.h"
+
+#include <QClipboard>
+#include <QGridLayout>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QPushButton>
+
+namespace viv {
+
+SessionNotice::SessionNotice(QWidget* parent)
+    : QFrame(parent), text_(new QLabel(this)), setting_(new CutLabel(this)),
+      copy_(new QPushButton(tr("Copy setting"), this)) {
+    setObjectName(QStringLiteral("notice")); // For the style sheet.
+    text_->setObjectName(QStringLiteral("pageNotice"));
+    text_->setWordWrap(true);
+    setting_->setFont(fixedFont());
+    copy_->setObjectName(QStringLiteral("copySetting"));
+    connect(copy_, &QPushButton::clicked, this,
+            [this] { QGuiApplication::clipboard()->setText(setting_->text()); });
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(12, 8, 12, 8);
+    grid->setVerticalSpacing(4);
+    grid->addWidget(text_, 0, 0);
+    grid->addWidget(setting_, 1, 0);
+    grid->addWidget(copy_, 0, 1, 2, 1);
+    grid->setColumnStretch(0, 1);
+    hide();
+}
+
+void SessionNotice::setText(const QString& text, const QString& setting) {
+    text_->setText(text);
+    setting_->setText(setting);
+    setting_->setVisible(!setting.isEmpty());
+    copy_->setVisible(!setting.isEmpty());
+    setVisible(!text.isEmpty());
+}
+
+} // namespace viv

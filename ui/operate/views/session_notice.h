@@ -1,0 +1,25 @@
+// SessionNotice is a bar on an Operate page that explains a problem, with an optional configuration line that
+// can be copied. It is hidden while it has no text.
+#pragma once
+
+#include <QFrame>
+
+class QLabel;
+class QPushButton;
+
+namespace viv {
+
+class SessionNotice : public QFrame {
+    Q_OBJECT
+
+  public:
+    explicit SessionNotice(QWidget* parent = nullptr);
+
+    void setText(const QString& text, const QString& setting = {});
+
+  private:
+    QLabel *text_, *setting_;
+    QPushButton* copy_;
+};
+
+} // namespace viv

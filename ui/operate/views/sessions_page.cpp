@@ -1,0 +1,247 @@
+#include "ui/operate/views/sessions_page.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/question.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+#include "ui/operate/models/session_table.h"
+#include "ui/operate/views/session_details.h"
+#include "ui/operate/views/session_notice.h"
+
+#include <QCheckBox>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScopedValueRollback>
+#include <QSplitter>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace viv {
+namespace {
+
+constexpr std::size_t kStoredSessionsListed = 10'000;
+constexpr double kManyWatchesToList = 100'000; // On one member. Listing this many needs a confirmation.
+
+} // namespace
+
+SessionsPage::SessionsPage(EnsembleHealth& health, QWidget* parent)
+    : QWidget(parent), health_(health), ownership_(new SessionOwnership(health, this)),
+      model_(new SessionTable(*ownership_, this)), filter_(new QLineEdit(this)),
+      withEnded_(new QCheckBox(tr("Show ended"), this)), summary_(new CutLabel(this)),
+      loadEphemerals_(new QPushButton(tr("Load ephemerals (dump)"), this)),
+      loadWatches_(new QPushButton(tr("Load watches (wchc)"), this)),
+      copy_(new QPushButton(icon(QStringLiteral("copy")), tr("Copy"), this)), question_(new Question(this)),
+      notice_(new SessionNotice(this)),
+      table_(new Table(tr("Sessions"), {SessionTable::Id, SessionTable::Client}, this)),
+      details_(new SessionDetails(health, *ownership_, this)) {
+    arrange();
+    connect(&health_, &EnsembleHealth::updated, this, [this] {
+        if (isVisible()) refresh();
+    });
+    connect(ownership_, &SessionOwnership::changed, this, &SessionsPage::refresh);
+    connect(filter_, &QLineEdit::textChanged, this, &SessionsPage::refresh);
+    connect(withEnded_, &QCheckBox::toggled, this, [this](bool on) {
+        if (on) loadStored();
+        refresh();
+    });
+    connect(loadEphemerals_, &QPushButton::clicked, this,
+            [this] { ownership_->load(SessionOwnership::Ephemerals); });
+    connect(loadWatches_, &QPushButton::clicked, this, &SessionsPage::loadWatches);
+    connect(copy_, &QPushButton::clicked, this,
+            [this] { QGuiApplication::clipboard()->setText(model_->asText()); });
+    connect(details_, &SessionDetails::znodeRequested, this, &SessionsPage::znodeRequested);
+    connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+        const zk::health::SessionInfo* session =
+            model_->at(table_->selectionModel()->selectedRows().value(0));
+        if (refreshing_ || session == nullptr) return;
+        selected_ = session->id;
+        details_->setSession(selected_, session);
+        details_->show();
+    });
+}
+
+void SessionsPage::arrange() {
+    filter_->setObjectName(QStringLiteral("sessionFilter"));
+    filter_->setAccessibleName(tr("Filter the sessions"));
+    filter_->setPlaceholderText(tr("Session or address"));
+    filter_->setClearButtonEnabled(true);
+    filter_->setMaximumWidth(240);
+    withEnded_->setObjectName(QStringLiteral("showEnded"));
+    summary_->setObjectName(QStringLiteral("sessionCount"));
+    makeQuiet(*summary_);
+    loadEphemerals_->setObjectName(QStringLiteral("loadEphemerals"));
+    loadEphemerals_->setToolTip(
+        tr("Send dump to one member, to list the ephemeral znodes of every session."));
+    loadWatches_->setObjectName(QStringLiteral("loadWatches"));
+    loadWatches_->setToolTip(tr("Send wchc to every member. It lists data watches only, not child watches."));
+    copy_->setObjectName(QStringLiteral("copySessions"));
+    copy_->setToolTip(tr("Copy all listed sessions. To copy one row, select it and press Ctrl+C."));
+    table_->setObjectName(QStringLiteral("sessionTable"));
+    table_->setModel(model_);
+    table_->header()->setSortIndicator(SessionTable::Rate, Qt::DescendingOrder);
+    table_->setSortingEnabled(true);
+    details_->hide();
+
+    auto* bar = new QHBoxLayout;
+    bar->addWidget(filter_, 1);
+    bar->addWidget(withEnded_);
+    bar->addWidget(summary_, 1);
+    bar->addWidget(loadEphemerals_);
+    bar->addWidget(loadWatches_);
+    bar->addWidget(copy_);
+    auto* splitter = new QSplitter(Qt::Vertical, this);
+    splitter->setChildrenCollapsible(false);
+    splitter->addWidget(table_);
+    splitter->addWidget(details_);
+    splitter->setSizes({1300, 700});
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(20, 12, 20, 12);
+    column->setSpacing(8);
+    column->addLayout(bar);
+    column->addWidget(question_);
+    column->addWidget(notice_);
+    column->addWidget(splitter, 1);
+}
+
+void SessionsPage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    refresh();
+}
+
+void SessionsPage::showSession(zk::SessionId id) {
+    filter_->clear();
+    select(id);
+    if (model_->indexOf(id).isValid()) return;
+    health_.archive().session(id, this, [this, id](std::optional<zk::health::SessionInfo> found) {
+        if (!found || id != selected_) return;
+        auto all = stored_ ? *stored_ : std::vector<zk::health::SessionInfo>();
+        std::erase_if(all, [id](const auto& each) { return each.id == id; });
+        all.push_back(std::move(*found));
+        stored_ = std::make_shared<const std::vector<zk::health::SessionInfo>>(std::move(all));
+        select(id);
+    });
+}
+
+void SessionsPage::showBusiest(const QString& filter) {
+    filter_->setText(filter);
+    table_->sortByColumn(SessionTable::Rate, Qt::DescendingOrder);
+    select(0);
+    table_->scrollToTop();
+}
+
+void SessionsPage::select(zk::SessionId id) {
+    selected_ = id;
+    refresh();
+    if (!table_->currentIndex().isValid()) return;
+    table_->scrollTo(table_->currentIndex());
+    table_->setFocus();
+}
+
+void SessionsPage::loadStored() {
+    health_.archive().sessions(kStoredSessionsListed, this, [this](std::vector<zk::health::SessionInfo> all) {
+        // The selected session may be older than all of these.
+        const zk::health::SessionInfo* selected = model_->at(model_->indexOf(selected_));
+        if (selected != nullptr && std::ranges::count(all, selected_, &zk::health::SessionInfo::id) == 0)
+            all.push_back(*selected);
+        stored_ = std::make_shared<const std::vector<zk::health::SessionInfo>>(std::move(all));
+        refresh();
+    });
+}
+
+void SessionsPage::refresh() {
+    const QScopedValueRollback guard(refreshing_, true);
+    Session& connection = health_.session();
+    std::set<zk::SessionId> own{connection.status().session};
+    for (const Session* further : connection.findChildren<Session*>())
+        own.insert(further->status().session);
+    model_->setContents(
+        {health_.report(), stored_, std::move(own), filter_->text(), withEnded_->isChecked(), selected_});
+    const QModelIndex row = model_->indexOf(selected_);
+    if (!row.isValid())
+        table_->selectionModel()->clear();
+    else if (table_->selectionModel()->selectedRows().value(0) != row)
+        table_->setCurrentIndex(row);
+    // If the filter hides the selected session, its details are hidden too.
+    const bool hasDetails = selected_ != 0 && (row.isValid() || filter_->text().isEmpty());
+    if (hasDetails) details_->setSession(selected_, model_->at(row));
+    details_->setVisible(hasDetails);
+    fitColumns();
+    refreshSummary();
+    refreshNotice();
+}
+
+// The columns only grow, so that they do not move with each update.
+void SessionsPage::fitColumns() {
+    QHeaderView& header = *table_->header();
+    for (int column = 0; column < SessionTable::Columns; ++column) {
+        const QString title = model_->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
+        int width = header.fontMetrics().horizontalAdvance(title) + 26;
+        for (int row = 0; row < std::min(model_->rowCount(), 50); ++row)
+            width = std::max(width, table_->sizeHintForIndex(model_->index(row, column)).width() + 2);
+        if (width > fitted_[column]) header.resizeSection(column, width);
+        fitted_[column] = std::max(fitted_[column], width);
+    }
+}
+
+void SessionsPage::refreshSummary() {
+    const zk::health::Report& report = *health_.report();
+    const bool isLoading = ownership_->listing(SessionOwnership::Ephemerals).loading ||
+                           ownership_->listing(SessionOwnership::Watches).loading;
+    summary_->setText(isLoading ? tr("Loading\u2026") : tr("%Ln sessions", nullptr, model_->rowCount()));
+    copy_->setEnabled(model_->rowCount() > 0);
+    table_->setEmptyText(!filter_->text().isEmpty() ? tr("No session matches the filter.")
+                         : report.rounds == 0       ? tr("Waiting for the members to respond\u2026")
+                                                    : tr("No member reports a session."));
+}
+
+void SessionsPage::refreshNotice() {
+    QStringList lines;
+    QString setting;
+    for (const zk::health::Gap& gap : health_.report()->gaps) {
+        if (!gap.affectsSessions) continue;
+        lines += oneAfterTheOther({fromCore(gap.missing), fromCore(gap.remedy)});
+        if (setting.isEmpty()) setting = fromUtf8(gap.setting);
+    }
+    for (const auto kind : {SessionOwnership::Ephemerals, SessionOwnership::Watches}) {
+        const QStringList& problems = ownership_->listing(kind).problems;
+        if (problems.isEmpty()) continue;
+        const int others = int(problems.size()) - 1;
+        lines += oneAfterTheOther(
+            {problems.front(),
+             others > 0 ? tr("The command also failed on %Ln other members.", nullptr, others) : QString(),
+             kind == SessionOwnership::Ephemerals
+                 ? tr("You can still select a session and search for its ephemerals.")
+                 : QString()});
+    }
+    notice_->setText(lines.join(QLatin1Char('\n')), setting);
+}
+
+void SessionsPage::loadWatches() {
+    double most = 0;
+    bool isUnknown = false;
+    for (const zk::health::Member& member : health_.report()->members) {
+        const std::optional<double> watches = member.value(zk::health::Metric::Watches);
+        most = std::max(most, watches.value_or(0));
+        isUnknown |=
+            !watches && (zk::health::isServing(member.state) || member.state == zk::health::State::Unknown);
+    }
+    const auto load = [this] { ownership_->load(SessionOwnership::Watches); };
+    if (most < kManyWatchesToList && !isUnknown) return load();
+    const QString reason = most < kManyWatchesToList
+                               ? tr("The number of watches is unknown.")
+                               : tr("One member has %Ln watches.", nullptr, int(std::min(most, 2e9)));
+    question_->ask(oneAfterTheOther({health_.session().describe(reason),
+                                     tr("A server that is listing many watches can stall, and its clients' "
+                                        "sessions can expire.")}),
+                   tr("Send wchc anyway"), load, Question::Focus::Takes);
+}
+
+} // namespace viv
