@@ -8,6 +8,7 @@
 
 #include "base/text_file.h"
 #include "examine/ask.h"
+#include "monitor/service.h"
 #include "net/dialer.h"
 
 #include <cstdlib>
@@ -95,6 +96,7 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
     ShellLoop loop(
         *dialer, *options, arguments.json, printer, shell::kConnectPatience,
         [tls = options->tls](const client::ConnectString& connect) { return whyNoServer(connect, tls); });
+    loop.setMonitors([] { return monitor::makeService(); });
     if (!words.empty()) return loop.runWords(words);
     const auto reader =
         makeTerminalReader([&loop](const std::string& line) { return loop.complete(line); }, historyFile());
@@ -139,7 +141,8 @@ void addShellCommand(CLI::App& program, Action& chosen) {
         "shell reads commands from the terminal or standard input.\nTo list the commands, run: viv shell "
         "help\n\nExit status (for a script, that of the last command that failed):\n  0    success\n  1    "
         "the server rejected the command, or the connection was lost\n  2    invalid options or arguments\n  "
-        "3    cannot connect to a server\n  127  unknown command");
+        "3    cannot connect to a server\n  127  unknown command\n  130  the command was interrupted\n"
+        "diff exits with 0 if the subtrees are equal, 1 if they differ, and 2 if it fails.");
     shell->prefix_command();
     shell->callback([arguments, shell, &chosen] {
         chosen = [arguments, words = shell->remaining()] { return runShell(*arguments, words); };

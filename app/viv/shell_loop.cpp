@@ -2,8 +2,10 @@
 
 #include "shell/complete.h"
 #include "shell/print.h"
+#include "shell/servers.h"
 
 #include <algorithm>
+#include <future>
 #include <ostream>
 
 namespace zk::viv {
@@ -80,7 +82,15 @@ int ShellLoop::tell(const shell::Outcome& outcome) {
 }
 
 int ShellLoop::runWords(const std::vector<std::string>& words) {
-    return carryOut(interpreter_.read(words));
+    shell::Interpreter::Step step = interpreter_.read(words);
+    // Standard input holds no commands in this mode, so "-" can read an export from it.
+    if (auto* const command = std::get_if<shell::Command>(&step)) {
+        std::vector<std::string>& arguments = command->arguments;
+        if (command->spec->verb == shell::Verb::Diff)
+            std::ranges::replace(arguments, std::string("-"), std::string("file:/dev/stdin"));
+        if (command->spec->verb == shell::Verb::Import && arguments[0] == "-") arguments[0] = "/dev/stdin";
+    }
+    return carryOut(step);
 }
 
 int ShellLoop::runLines(LineReader& reader) {
@@ -92,6 +102,7 @@ int ShellLoop::runLines(LineReader& reader) {
         if (!line) break;
         if (const int result = carryOut(interpreter_.read(*line)); result != shell::kStatusOk)
             status = result;
+        if (status == shell::kStatusInterrupted && !reader.isTerminal()) break; // Ctrl-C ends a script.
     }
     printer_.reads(nullptr);
     if (const Sentence problem = reader.problem())
@@ -106,12 +117,45 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
     case shell::Verb::Connect: return connect(command);
     case shell::Verb::Close: return close();
     case shell::Verb::Quit: quit_ = true; return shell::kStatusOk;
+    case shell::Verb::Word:
+    case shell::Verb::Admin: return tell(askServers(command));
     default: break;
     }
     if (!session_)
         return tell(shell::notConnected(
-            Core::tr("Not connected: the session is closed. Use \"connect\" to open a new session."), json_));
+            Core::tr("Not connected: the session is closed. Use \"connect\" to open a new session."),
+            json_ || command.has("json")));
     return tell(session_->run(command));
+}
+
+shell::Outcome ShellLoop::askServers(const shell::Command& command) {
+    const auto parsed = shell::serverRequest(command, json_, options_.readOnly);
+    if (const auto* const refusal = std::get_if<shell::Outcome>(&parsed)) return *refusal;
+    const auto& request = std::get<shell::ServerRequest>(parsed);
+    if (command.spec->verb == shell::Verb::Admin && !request.command.adminPort)
+        return shell::misunderstood(
+            {shell::GrammarErrc::Usage,
+             Core::tr("The AdminServer's port is required, as in: admin -p 8080 %1", request.command.name)},
+            request.json);
+    if (!monitors_) monitors_ = makeMonitors_();
+    if (!monitor_) {
+        health::MonitorOptions options;
+        options.connection = options_;
+        options.interval = {};
+        options.survey = false;
+        monitor_ = monitors_->start(std::move(options), [](const std::shared_ptr<const health::Report>&) {});
+    }
+    const InterruptScope interrupts;
+    const auto promise = std::make_shared<std::promise<shell::Outcome>>();
+    auto outcome = promise->get_future();
+    shell::askServers(*monitor_, request, InterruptScope::requested,
+                      [promise](shell::Outcome result) { promise->set_value(std::move(result)); });
+    while (outcome.wait_for(kInterruptPoll) != std::future_status::ready) {
+        if (!InterruptScope::requested()) continue;
+        monitor_.reset(); // This drops the requests that have not been sent.
+        return shell::interrupted(request.json);
+    }
+    return outcome.get();
 }
 
 // Identities stay with the servers that they were given for.
@@ -130,6 +174,7 @@ int ShellLoop::connect(const shell::Command& command) {
         options_.connect = std::move(next);
     }
     session_.reset();
+    monitor_.reset();
     open();
     boost::json::object result{{"connecting", toString(options_.connect.servers.front())}};
     if (!remark.empty()) result["identitiesDropped"] = true;
@@ -140,6 +185,7 @@ int ShellLoop::connect(const shell::Command& command) {
 
 int ShellLoop::close() {
     session_.reset();
+    monitor_.reset();
     return tell(shell::done("", {{"closed", true}}, json_));
 }
 

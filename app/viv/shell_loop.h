@@ -6,6 +6,7 @@
 #include "shell_session.h"
 #include "terminal.h"
 
+#include "health/monitor.h"
 #include "shell/interpreter.h"
 
 #include <mutex>
@@ -43,6 +44,11 @@ class ShellLoop {
               std::chrono::milliseconds patience = shell::kConnectPatience,
               ShellSession::Explain explain = {});
 
+    // Sets the function that creates the service for four-letter words and AdminServer commands. It is called
+    // when the first of them is run.
+    using MakeMonitors = std::function<std::unique_ptr<health::MonitorService>()>;
+    void setMonitors(MakeMonitors make) { makeMonitors_ = std::move(make); }
+
     // One command; its exit status.
     int runWords(const std::vector<std::string>& words);
     // Lines until quit or the end of the input; the status of the last one that failed.
@@ -55,6 +61,7 @@ class ShellLoop {
     int carryOut(const shell::Interpreter::Step& step);
     int connect(const shell::Command& command);
     int close();
+    shell::Outcome askServers(const shell::Command& command);
     void open();
     int tell(const shell::Outcome& outcome);
 
@@ -66,6 +73,9 @@ class ShellLoop {
     const ShellSession::Explain explain_;
     shell::Interpreter interpreter_;
     std::unique_ptr<ShellSession> session_; // null: closed
+    MakeMonitors makeMonitors_;
+    std::unique_ptr<health::MonitorService> monitors_;
+    std::unique_ptr<health::Monitor> monitor_; // It is kept between commands, to remember the members.
     bool quit_ = false;
 };
 

@@ -2,7 +2,9 @@
 
 #include "shell/print.h"
 
+#include <atomic>
 #include <condition_variable>
+#include <csignal>
 #include <mutex>
 
 namespace zk::viv {
@@ -11,8 +13,45 @@ using Clock = std::chrono::steady_clock;
 using client::SessionState;
 
 namespace {
+
 constexpr std::chrono::seconds kCompletionPatience{1};
+// How long an abandoned cp or import may take to report what it has written.
+constexpr std::chrono::seconds kReportTimeout{2};
+
+std::atomic<bool>& interruptFlag() {
+    static constinit std::atomic<bool> flag = false;
+    return flag;
+}
+
+void onInterrupt(int number) {
+    interruptFlag() = true;
+    std::signal(number, SIG_DFL);
+}
+
 } // namespace
+
+InterruptScope::InterruptScope() : previous_(std::signal(SIGINT, onInterrupt)) {
+    if (previous_ == SIG_IGN) std::signal(SIGINT, SIG_IGN); // A background job keeps ignoring the signal.
+}
+
+InterruptScope::~InterruptScope() {
+    std::signal(SIGINT, previous_);
+    interruptFlag() = false;
+}
+
+bool InterruptScope::requested() {
+    return interruptFlag();
+}
+
+// The state of one command.
+struct ShellSession::Running {
+    // The mutex of Shared protects these three.
+    std::optional<shell::Outcome> outcome;
+    std::function<void()> work, then; // See shell::Environment::background.
+
+    std::atomic<bool> abandoned = false;
+    client::RequestNumber first = 0; // The first request that was not cancelled. For the dialer's thread.
+};
 
 struct ShellSession::Shared {
     std::mutex mutex;
@@ -26,7 +65,8 @@ ShellSession::ShellSession(ensemble::Dialer& dialer, client::Options options, bo
                            client::Watcher watched, std::chrono::milliseconds patience, Explain explain,
                            const Linked& linked)
     : shared_(std::make_shared<Shared>()), connect_(options.connect), json_(json),
-      watched_(std::move(watched)), patience_(patience), explain_(std::move(explain)) {
+      readOnly_(options.readOnly), watched_(std::move(watched)), patience_(patience),
+      explain_(std::move(explain)) {
     connection_ = dialer.dial(std::move(options), [shared = shared_, linked](const client::Status& status) {
         std::unique_lock lock(shared->mutex);
         const SessionState before = shared->status.state;
@@ -53,44 +93,94 @@ void ShellSession::awaitServer(std::chrono::milliseconds most) {
                               [this] { return shared_->status.state != SessionState::Connecting; });
 }
 
-shell::Outcome ShellSession::run(const shell::Command& command) {
-    const auto outcome = std::make_shared<std::optional<shell::Outcome>>();
-    const auto first = std::make_shared<client::RequestNumber>(0); // of the command; the dialer's thread's
-    connection_->use([shared = shared_, outcome, first, command, json = json_,
-                      watched = watched_](client::Client& client) {
-        *first = client.lastRequest() + 1;
-        const shell::Runner runner{client, json, watched};
-        runner.run(command, [shared, outcome](shell::Outcome result) {
-            const std::lock_guard lock(shared->mutex);
-            *outcome = std::move(result);
-            shared->changed.notify_all();
+std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command& command, bool json) {
+    auto running = std::make_shared<Running>();
+    // The command's callbacks can be stored in `running`, so they must not own it.
+    const auto update = [shared = shared_, weak = std::weak_ptr(running)](const auto& change) {
+        const std::lock_guard lock(shared->mutex);
+        if (const auto state = weak.lock()) change(*state);
+        shared->changed.notify_all();
+    };
+    const acts::Stopped stopped = [weak = std::weak_ptr(running)] {
+        const auto state = weak.lock();
+        return !state || state->abandoned || InterruptScope::requested();
+    };
+    shell::Environment environment;
+    environment.readOnly = readOnly_;
+    environment.background = [update](std::function<void()> work, std::function<void()> then) {
+        update([&](Running& state) { state.work = std::move(work), state.then = std::move(then); });
+    };
+    connection_->use([=, watched = watched_](client::Client& client) {
+        running->first = client.lastRequest() + 1;
+        const shell::Runner runner{client, json, watched, stopped, environment};
+        runner.run(command, [update](shell::Outcome result) {
+            update([&](Running& state) { state.outcome = std::move(result); });
         });
     });
-    std::unique_lock lock(shared_->mutex);
-    for (;;) {
-        if (*outcome) break;
-        if (shared_->status.state != SessionState::Connecting) {
-            shared_->changed.wait(lock);
-        } else if (shared_->changed.wait_until(lock, shared_->alone + patience_) == std::cv_status::timeout &&
-                   !*outcome && shared_->status.state == SessionState::Connecting) {
-            // Otherwise it would be carried out once there is a server, when nobody expects it any more.
-            connection_->use([first](client::Client& client) {
-                for (client::RequestNumber each = *first; each <= client.lastRequest(); ++each)
-                    client.cancel(each);
-            });
-            Sentence why = shared_->status.lastError;
-            lock.unlock();
-            if (why.empty())
-                why = Core::tr("the server did not respond. Check that this is ZooKeeper's client port, and "
-                               "whether it requires TLS.");
-            if (Sentence cause = explain_ ? explain_(connect_) : Sentence(); cause) why = std::move(cause);
-            return shell::notConnected(connect_, why, json_);
-        }
-    }
-    shell::Outcome done = std::move(**outcome);
+    return running;
+}
+
+void ShellSession::advance(Running& running, std::unique_lock<std::mutex>& lock) {
+    if (!running.work) return void(shared_->changed.wait_for(lock, std::min(kInterruptPoll, patience_)));
+    const auto work = std::exchange(running.work, {});
+    auto then = std::exchange(running.then, {});
     lock.unlock();
-    if (done.status != shell::kStatusFailed || connect_.chroot.empty() || !lacksItsChroot()) return done;
-    return shell::noChroot(connect_, json_);
+    work();
+    connection_->use([next = std::move(then)](client::Client&) { next(); });
+    lock.lock();
+}
+
+shell::Outcome ShellSession::abandon(const std::shared_ptr<Running>& running, bool writes, bool json) {
+    running->abandoned = true;
+    const Clock::time_point deadline = Clock::now() + kReportTimeout;
+    std::optional<shell::Outcome> report;
+    do {
+        // Otherwise it would be carried out once there is a server, when nobody expects it any more.
+        connection_->use([running](client::Client& client) {
+            for (; running->first <= client.lastRequest(); ++running->first)
+                client.cancel(running->first);
+        });
+        if (!writes) break;
+        std::unique_lock lock(shared_->mutex);
+        if (!running->outcome) advance(*running, lock);
+        report = running->outcome;
+    } while (!report && Clock::now() < deadline);
+    if (report && !report->reportsWrites) report.reset();
+    if (InterruptScope::requested()) return report.value_or(shell::interrupted(json));
+
+    Sentence why = status().lastError;
+    if (why.empty())
+        why = Core::tr("the server did not respond. Check that this is ZooKeeper's client port, and "
+                       "whether it requires TLS.");
+    if (Sentence cause = explain_ ? explain_(connect_) : Sentence(); cause) why = std::move(cause);
+    if (!report) return shell::notConnected(connect_, why, json);
+    return {shell::kStatusNoConnection, report->out,
+            report->err + shell::notConnected(connect_, why, false).err};
+}
+
+shell::Outcome ShellSession::run(const shell::Command& command) {
+    const shell::Verb verb = command.spec->verb;
+    const bool json = json_ || command.has("json");
+    std::optional<InterruptScope> interrupts;
+    if (shell::isSubtreeCommand(verb)) interrupts.emplace();
+    const auto running = start(command, json);
+    std::unique_lock lock(shared_->mutex);
+    while (!running->outcome) {
+        const bool overdue = InterruptScope::requested() || Clock::now() >= shared_->alone + patience_;
+        if (shared_->status.state == SessionState::Connecting && overdue && !running->work) {
+            lock.unlock();
+            return abandon(running, verb == shell::Verb::Cp || verb == shell::Verb::Import, json);
+        }
+        advance(*running, lock);
+    }
+    shell::Outcome done = std::move(*running->outcome);
+    lock.unlock();
+    // Even if the command has finished, a script must not continue.
+    if (InterruptScope::requested()) done.status = shell::kStatusInterrupted;
+    if (done.status != shell::kStatusFailed || done.reportsWrites || connect_.chroot.empty() ||
+        !lacksItsChroot())
+        return done;
+    return shell::noChroot(connect_, json);
 }
 
 bool ShellSession::lacksItsChroot() {

@@ -5,7 +5,27 @@
 #include "ensemble/ensemble.h"
 #include "shell/run.h"
 
+#include <mutex>
+
 namespace zk::viv {
+
+// While this object exists, the first Ctrl-C sets a flag instead of ending the process. A second one ends the
+// process as usual. Only one may exist at a time.
+class InterruptScope {
+  public:
+    InterruptScope();
+    ~InterruptScope();
+    InterruptScope(const InterruptScope&) = delete;
+    InterruptScope& operator=(const InterruptScope&) = delete;
+
+    // Returns true if Ctrl-C was pressed in the current scope. May be called on any thread.
+    static bool requested();
+
+  private:
+    void (*previous_)(int);
+};
+// A signal handler cannot wake a waiting thread, so the flag is checked at this interval.
+inline constexpr std::chrono::milliseconds kInterruptPoll{50};
 
 class ShellSession {
   public:
@@ -24,7 +44,8 @@ class ShellSession {
     ~ShellSession();
 
     // Waits for the outcome; without a server for longer than the patience, the outcome is
-    // shell::kStatusNoConnection, and what was asked for is given up.
+    // shell::kStatusNoConnection, and what was asked for is given up. Ctrl-C stops a subtree command, whose
+    // files are read and written on the calling thread.
     shell::Outcome run(const shell::Command& command);
     // Waits for the first server, at most so long.
     void awaitServer(std::chrono::milliseconds most);
@@ -34,12 +55,18 @@ class ShellSession {
 
   private:
     struct Shared;
+    struct Running;
+    std::shared_ptr<Running> start(const shell::Command& command, bool json);
+    // Waits briefly for the command to progress, and does its background work if it has any.
+    void advance(Running& running, std::unique_lock<std::mutex>& lock);
+    // Gives up a command because there is no server, and returns its outcome.
+    shell::Outcome abandon(const std::shared_ptr<Running>& running, bool writes, bool json);
     bool lacksItsChroot();
 
     std::shared_ptr<Shared> shared_;
     std::shared_ptr<ensemble::Dialer::Connection> connection_;
     const client::ConnectString connect_;
-    const bool json_;
+    const bool json_, readOnly_;
     const client::Watcher watched_;
     const std::chrono::milliseconds patience_;
     const Explain explain_;

@@ -7,8 +7,7 @@
 #include "base/characters.h"
 #include "base/text_file.h"
 #include "formats/branch_entry.h"
-#include "shell/print.h"
-#include "shell/text.h"
+#include "formats/znode_text.h"
 #include "tree/path.h"
 
 #include <boost/json/array.hpp>
@@ -24,12 +23,12 @@ namespace {
 constexpr std::size_t kBase64LineLength = 76;
 
 std::string aclWord(const jute::Acl& entry) {
-    return entry.id.scheme + ":" + entry.id.id + ":" + shell::permsText(entry.perms);
+    return entry.id.scheme + ":" + entry.id.id + ":" + permsText(entry.perms);
 }
 
 // Returns true if the value can be stored as text lines, even if version control changes the line endings.
 bool isLines(const std::string& value) {
-    return shell::isPlainText(value) && value.find('\r') == std::string::npos;
+    return isPlainText(value) && value.find('\r') == std::string::npos;
 }
 
 // Returns a warning if the path ends with a space or has an invisible character. Such a path is probably a
@@ -84,7 +83,7 @@ std::string branchAsJson(const acts::Images& znodes) {
                 acl.emplace_back(aclWord(entry));
             out["acl"] = std::move(acl);
         }
-        shell::addDataJson(out, one.bytes);
+        addDataJson(out, one.bytes);
         text += between + boost::json::serialize(out);
         between = ",\n";
     }
@@ -94,7 +93,7 @@ std::string branchAsJson(const acts::Images& znodes) {
 std::optional<jute::Acl> aclFrom(std::string_view word) {
     const std::size_t first = word.find(':'), last = word.rfind(':');
     if (first == std::string_view::npos || first == last || first == 0) return {};
-    const auto perms = shell::parseAcl("world:anyone" + std::string(word.substr(last)));
+    const auto perms = parseAcl("world:anyone" + std::string(word.substr(last)));
     if (!perms || perms->size() != 1) return {};
     return jute::Acl{
         perms->front().perms,
@@ -153,7 +152,7 @@ BranchFile openBranchFile(const std::string& file) {
     if (!text) return {{}, text.error().sentence()};
     try {
         BranchFile read = readBranchFile(*text);
-        if (read.problem) read.problem = Core::tr("%1 was not imported. %2", file, read.problem);
+        if (read.problem) read.problem = Core::tr("%1 could not be loaded. %2", file, read.problem);
         return read;
     } catch (const std::bad_alloc&) {
         return {{}, Core::tr("There is not enough memory to read %1.", file)};

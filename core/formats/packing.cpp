@@ -3,7 +3,7 @@
 #include "base/assert.h"
 #include "base/bytes.h"
 #include "base/checksum.h"
-#include "shell/text.h"
+#include "formats/znode_text.h"
 
 #include <array>
 
@@ -202,9 +202,9 @@ Packing packingOf(std::string_view bytes) {
     if (bytes.starts_with(kStreamHeader.substr(0, kStreamMagic)) && unpacked(bytes, Packing::SnappyStream))
         return Packing::SnappyStream;
     // A raw block has no mark: it is one where what comes out of it is text and the bytes themselves are not.
-    if (bytes.size() > 2 && !shell::isPlainText(bytes)) {
+    if (bytes.size() > 2 && !isPlainText(bytes)) {
         const Result<std::string> block = unpacked(bytes, Packing::Snappy);
-        if (block && block->size() > 2 && shell::isPlainText(*block)) return Packing::Snappy;
+        if (block && block->size() > 2 && isPlainText(*block)) return Packing::Snappy;
     }
 #endif
     return Packing::None;

@@ -3,6 +3,7 @@
 #include "shell/grammar.h"
 #include "shell/words.h"
 
+#include "admin/commands.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -15,10 +16,29 @@ namespace {
 std::vector<std::string> wordsFor(const Spec& spec, const std::string& before) {
     if (spec.verb == Verb::AddWatch && before == "-m") return {"PERSISTENT", "PERSISTENT_RECURSIVE"};
     if (spec.verb == Verb::PrintWatches) return {"off", "on"};
+    if (spec.verb == Verb::Export && before == "-format") return {"json", "text"};
     std::vector<std::string> words;
+    if (spec.verb == Verb::Word && before == spec.name) {
+        words.assign(wordShortcuts().begin(), wordShortcuts().end());
+        words.emplace_back("stat");
+    }
+    if (spec.verb == Verb::Admin && before == spec.name)
+        for (const admin::CommandRow& row : admin::commandRows())
+            words.emplace_back(row.names.front());
     for (const Option& option : optionsOf(spec))
         words.push_back("-" + option.name);
+    if (isSubtreeCommand(spec.verb) && std::ranges::count(words, "-n") != 0) words.emplace_back("--dry-run");
+    if (isExtension(spec.verb)) words.emplace_back("--json");
     return words;
+}
+
+// Returns true if the word after `before` can be the path of a znode, as opposed to the name of a file.
+bool takesZnode(const Spec& spec, const std::vector<std::string>& before) {
+    const auto isArgument = [](const std::string& word) { return word == "-" || !word.starts_with('-'); };
+    if (spec.verb == Verb::Import) return std::any_of(before.begin() + 1, before.end(), isArgument);
+    if (spec.verb == Verb::Export)
+        return std::ranges::none_of(before, [](const std::string& word) { return word.starts_with('/'); });
+    return spec.path;
 }
 
 } // namespace
@@ -31,6 +51,9 @@ CompletionQuery completionQuery(std::string_view line) {
     if (unfinished.before.empty() || afterHelp) {
         for (const Spec& spec : specs())
             if (spec.name.starts_with(query.stem)) query.commands.emplace_back(spec.name);
+        for (const std::string_view word : wordShortcuts())
+            if (word.starts_with(query.stem)) query.commands.emplace_back(word);
+        std::ranges::sort(query.commands);
         return query;
     }
     const Spec* const spec = findSpec(unfinished.before[0]);
@@ -38,7 +61,7 @@ CompletionQuery completionQuery(std::string_view line) {
         for (const std::string& word : wordsFor(*spec, unfinished.before.back()))
             if (!word.empty() && word.starts_with(query.stem) && !(query.stem.empty() && word[0] == '-'))
                 query.commands.push_back(word);
-    if (spec && spec->path && query.stem.starts_with('/')) {
+    if (spec && takesZnode(*spec, unfinished.before) && query.stem.starts_with('/')) {
         const std::size_t slash = query.stem.rfind('/');
         query.parent = slash == 0 ? "/" : query.stem.substr(0, slash);
     }

@@ -87,7 +87,55 @@ constexpr Spec kSpecs[] = {
     {Verb::Version, "version", "", "Print the version of the shell.", "", 0, 0, false},
     {Verb::WhoAmI, "whoami", "", "List the identities that this session is authenticated as.", "", 0, 0,
      false},
+    // zkCli does not have the following commands.
+    {Verb::Word, "4lw", "word [member]",
+     "Send a four-letter word to all members, or to the member with the given ID or address. Common words, "
+     "such as srvr, mntr, cons, conf and ruok, also work without 4lw.",
+     "", 1, 2, false},
+    {Verb::Admin, "admin", "[-p port] command [member]",
+     "Send an AdminServer command to all members, or to the member with the given ID or address. -p sets "
+     "the AdminServer's port.",
+     "p=int", 1, 2, false},
+    {Verb::Cp, "cp", "[-r] [-f] [-n] source target",
+     "Copy a znode with its ACL. -r copies the whole subtree, -f overwrites znodes that differ, -n (or "
+     "--dry-run) only prints what would change.",
+     "r f n", 2, 2, true},
+    {Verb::Diff, "diff", "path|file path|file",
+     "Compare the values and ACLs of two subtrees. Either can be an export file; write an absolute file "
+     "name as file:/name.",
+     "", 2, 2, true},
+    {Verb::Du, "du", "[-d depth] [-s] [-h] [-S] [path]",
+     "Print the size of a subtree and of each child's subtree. -d sets the number of levels, -s prints only "
+     "the total, -h prints KiB and MiB, -S sorts by size.",
+     "d=int s h S", 0, 1, true},
+    {Verb::Export, "export", "[-f] [-n] [-format text|json] path [file]",
+     "Write a subtree to a file, or print it. -f replaces an existing file, -n (or --dry-run) writes "
+     "nothing, -format overrides the format that the file name implies.",
+     "f n format=text", 1, 2, true},
+    {Verb::Find, "find",
+     "[path] [-name glob] [-iname glob] [-regex re] [-value text] [-grep re] [-i] [-ephemeral] [-owner "
+     "session] [-size n] [-children n] [-mindepth n] [-maxdepth n] [-ls]",
+     "List the znodes that pass all tests. -name and -iname match the name, -regex the path, -value and "
+     "-grep the data; -i ignores case. -ephemeral and -owner select ephemeral znodes. -size and -children "
+     "take n, +n (more) or -n (less). -mindepth and -maxdepth limit the levels. -ls also prints the size, "
+     "child count and owner.",
+     "name=text iname=text regex=text value=text grep=text i ephemeral owner=text size=text children=text "
+     "mindepth=int maxdepth=int ls",
+     0, 1, true},
+    {Verb::Import, "import", "[-f] [-n] file [path]",
+     "Create the znodes of an export file, at their original path or at the given one. -f overwrites znodes "
+     "that differ, -n (or --dry-run) only prints what would change.",
+     "f n", 1, 2, false},
 };
+
+// "stat" is missing, because it is also a command of zkCli.
+constexpr std::string_view kWordShortcuts[] = {"conf", "cons", "crst", "dirs", "dump", "envi",
+                                               "gtmk", "hash", "isro", "mntr", "ruok", "srst",
+                                               "srvr", "wchc", "wchp", "wchs"};
+
+// Other names for the options of the commands that zkCli does not have.
+constexpr std::pair<std::string_view, std::string_view> kOptionAliases[] = {
+    {"dry-run", "n"}, {"force", "f"}, {"recursive", "r"}, {"R", "r"}, {"max-depth", "d"}, {"port", "p"}};
 
 class GrammarCategory : public boost::system::error_category {
   public:
@@ -125,7 +173,10 @@ struct Parse {
     std::vector<Option> known;
     std::size_t index = 1;
 
+    bool extended() const { return isExtension(command.spec->verb); }
     const Option* find(std::string_view name) const {
+        for (const auto& [alias, meaning] : kOptionAliases)
+            if (name == alias && extended()) name = meaning;
         const auto found = std::ranges::find(known, name, &Option::name);
         return found == known.end() ? nullptr : &*found;
     }
@@ -135,6 +186,8 @@ struct Parse {
             command.options[option.name];
             return {};
         }
+        if (extended() && command.has(option.name))
+            return Core::tr("-%1 can be given only once", option.name);
         if (!value) {
             if (++index == words.size()) return Core::tr("Missing argument for option: %1", option.name);
             value = words[index];
@@ -145,9 +198,18 @@ struct Parse {
         command.options[option.name] = *value;
         return {};
     }
+    // Reads "--name" or "--name=value".
+    Sentence takeLongOption(std::string_view word) {
+        const std::size_t equals = word.find('=');
+        const Option* const option = find(word.substr(0, equals).substr(2));
+        if (option && equals == std::string_view::npos) return take(*option, std::nullopt);
+        if (option && !option->kind.empty()) return take(*option, std::string(word.substr(equals + 1)));
+        return Core::tr("Unrecognized option: %1", word);
+    }
     // A word that begins with a dash: an option's whole name, or letters of several, the last perhaps with
     // its value.
     Sentence takeWord(std::string_view word) {
+        if (extended() && word.starts_with("--")) return takeLongOption(word);
         if (const Option* const whole = find(word.substr(1))) return take(*whole, std::nullopt);
         for (std::size_t at = 1; at < word.size(); ++at) {
             const Option* const one = find(word.substr(at, 1));
@@ -200,7 +262,12 @@ std::span<const Spec> specs() {
     return kSpecs;
 }
 
+std::span<const std::string_view> wordShortcuts() {
+    return kWordShortcuts;
+}
+
 const Spec* findSpec(std::string_view name) {
+    if (std::ranges::count(kWordShortcuts, name) != 0) name = "4lw";
     if (name == "exit") name = "quit";
     const auto* const found = std::ranges::find(kSpecs, name, &Spec::name);
     return found == std::end(kSpecs) ? nullptr : found;
@@ -233,6 +300,8 @@ Result<Command> parseCommand(const std::vector<std::string>& words) {
     const Spec* const spec = findSpec(name);
     if (!spec) return Error{GrammarErrc::UnknownCommand, unknown(name)};
     Parse parse{words, {spec, {}, {}}, optionsOf(*spec)};
+    if (isExtension(spec->verb)) parse.known.push_back({"json", {}});
+    if (spec->verb == Verb::Word && name != spec->name) parse.command.arguments.emplace_back(name);
     bool options = true;
     for (; parse.index < words.size(); ++parse.index) {
         const std::string& word = words[parse.index];

@@ -34,7 +34,15 @@ enum class Verb {
     SetQuota,
     ListQuota,
     DelQuota,
-    Version,
+    Du,
+    Find,
+    Cp,
+    Version, // Lessons may not use the verbs from here on, except Quit.
+    Diff,
+    Export,
+    Import,
+    Word,
+    Admin,
     History,
     Redo,
     PrintWatches,
@@ -42,6 +50,21 @@ enum class Verb {
     Close,
     Quit, // from History on: what the loop itself carries out
 };
+
+// Returns true for the commands that work on a whole subtree and that zkCli does not have.
+constexpr bool isSubtreeCommand(Verb verb) {
+    return verb == Verb::Du || verb == Verb::Find || verb == Verb::Cp || verb == Verb::Diff ||
+           verb == Verb::Export || verb == Verb::Import;
+}
+// Returns true for the commands that are sent to the members without a session. See servers.h.
+constexpr bool isServerCommand(Verb verb) {
+    return verb == Verb::Word || verb == Verb::Admin;
+}
+// Returns true for the commands that zkCli does not have. They also accept --json, and long options with two
+// dashes.
+constexpr bool isExtension(Verb verb) {
+    return isSubtreeCommand(verb) || isServerCommand(verb);
+}
 
 struct Spec {
     Verb verb;
@@ -61,6 +84,8 @@ struct Option {
 std::vector<Option> optionsOf(const Spec& spec);
 
 std::span<const Spec> specs();
+// Returns the four-letter words that can be typed as commands: "mntr" is short for "4lw mntr".
+std::span<const std::string_view> wordShortcuts();
 // Null for a command that there is not.
 const Spec* findSpec(std::string_view name);
 std::string usageLine(const Spec& spec);

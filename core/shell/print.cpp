@@ -1,8 +1,6 @@
 #include "shell/print.h"
 
-#include "base/base64.h"
 #include "shell/local_time.h"
-#include "shell/text.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
@@ -18,17 +16,6 @@ namespace zk::shell {
 using jute::ErrorCode;
 
 namespace {
-
-struct Perm {
-    char letter;
-    std::int32_t bit;
-};
-// In the order in which zkCli prints them.
-constexpr Perm kPerms[] = {{'c', jute::kPermCreate},
-                           {'d', jute::kPermDelete},
-                           {'r', jute::kPermRead},
-                           {'w', jute::kPermWrite},
-                           {'a', jute::kPermAdmin}};
 
 void line(std::string& out, std::string_view key, const std::string& value) {
     out.append(key).append(" = ").append(value).append("\n");
@@ -59,13 +46,6 @@ std::string statText(const jute::Stat& stat) {
     line(out, "dataLength", std::to_string(stat.dataLength));
     line(out, "numChildren", std::to_string(stat.numChildren));
     return out;
-}
-
-std::string permsText(std::int32_t perms) {
-    std::string text;
-    for (const Perm& perm : kPerms)
-        if (perms & perm.bit) text += perm.letter;
-    return text;
 }
 
 std::string aclText(const std::vector<jute::Acl>& acl) {
@@ -150,15 +130,6 @@ boost::json::array aclJson(const std::vector<jute::Acl>& acl) {
     return out;
 }
 
-void addDataJson(boost::json::object& out, const Buffer& data) {
-    if (!data)
-        out["data"] = nullptr;
-    else if (isText(*data))
-        out["data"] = *data;
-    else
-        out["dataBase64"] = base64(*data);
-}
-
 boost::json::object errorJson(const Error& error, const std::string& path) {
     boost::json::object out;
     const bool ours = error.code.category() == client::clientCategory();
@@ -166,32 +137,6 @@ boost::json::object errorJson(const Error& error, const std::string& path) {
     out["message"] = error.message();
     if (!path.empty()) out["path"] = path;
     return out;
-}
-
-Result<std::vector<jute::Acl>> parseAcl(std::string_view text) {
-    std::vector<jute::Acl> acl;
-    for (std::size_t start = 0; start <= text.size();) {
-        const std::size_t end = std::min(text.find(',', start), text.size());
-        const std::string_view entry = text.substr(start, end - start);
-        const std::size_t first = entry.find(':'), last = entry.rfind(':');
-        if (first == std::string_view::npos || first == last || first == 0)
-            return Error{Errc::Malformed, Core::tr("%1 does not have the form scheme:id:perm", entry)};
-        jute::Acl parsed;
-        parsed.id = {std::string(entry.substr(0, first)),
-                     std::string(entry.substr(first + 1, last - first - 1))};
-        for (const char letter : entry.substr(last + 1)) {
-            const auto* const perm = std::ranges::find(kPerms, letter, &Perm::letter);
-            if (perm == std::end(kPerms))
-                return Error{Errc::Malformed,
-                             Core::tr("Unknown perm type: %1. The permissions are c (create), d (delete), r "
-                                      "(read), w (write) and a (admin).",
-                                      letter)};
-            parsed.perms |= perm->bit;
-        }
-        acl.push_back(std::move(parsed));
-        start = end + 1;
-    }
-    return acl;
 }
 
 } // namespace zk::shell

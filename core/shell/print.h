@@ -2,10 +2,15 @@
 #pragma once
 
 #include "client/client.h"
+#include "formats/znode_text.h"
 
 #include <boost/json/object.hpp>
 
 namespace zk::shell {
+
+using formats::addDataJson;
+using formats::parseAcl;
+using formats::permsText;
 
 // cZxid = 0x2 ... numChildren = 0, a line each.
 std::string statText(const jute::Stat& stat);
@@ -26,13 +31,6 @@ std::string linkText(std::string_view state, bool json);
 
 boost::json::object statJson(const jute::Stat& stat);
 boost::json::array aclJson(const std::vector<jute::Acl>& acl);
-// {"data": text}, null for no data, {"dataBase64": ...} for bytes that are no UTF-8 text.
-void addDataJson(boost::json::object& out, const Buffer& data);
 boost::json::object errorJson(const Error& error, const std::string& path);
-
-// "world:anyone:cdrwa,digest:user:hash:r". Errors: Errc::Malformed with the entry that is wrong.
-Result<std::vector<jute::Acl>> parseAcl(std::string_view text);
-// "cdrwa" and back: the letters of the permissions that are given.
-std::string permsText(std::int32_t perms);
 
 } // namespace zk::shell

@@ -1,6 +1,7 @@
 #include "acts/delete_branch.h"
 #include "base/base64.h"
 #include "shell/print.h"
+#include "shell/subtrees.h"
 #include "shell/task.h"
 #include "shell/text.h"
 
@@ -199,14 +200,15 @@ void Task::sync() const {
 }
 
 void Runner::run(const Command& command, Finish finish) const {
-    const bool hasPath = command.spec->path && !command.arguments.empty();
+    const bool hasPath = command.spec->path && !command.arguments.empty() && !isExtension(command.spec->verb);
     const Task task{client,
-                    json,
+                    json || command.has("json"),
                     watched,
                     stopped,
                     command,
                     std::move(finish),
-                    hasPath ? command.arguments[0] : std::string()};
+                    hasPath ? command.arguments[0] : std::string(),
+                    environment};
     if (hasPath) {
         const bool sequential = command.spec->verb == Verb::Create && command.has("s");
         const Sentence fault = tree::pathFault(sequential ? task.path + "1" : task.path);
@@ -235,8 +237,16 @@ void Runner::run(const Command& command, Finish finish) const {
     case Verb::SetQuota: return task.setQuota();
     case Verb::ListQuota: return task.listQuota();
     case Verb::DelQuota: return task.delQuota();
+    case Verb::Du: return runDu(task);
+    case Verb::Find: return runFind(task);
+    case Verb::Cp: return runCp(task);
+    case Verb::Diff: return runDiff(task);
+    case Verb::Export: return runExport(task);
+    case Verb::Import: return runImport(task);
     case Verb::Help: return task.finish(help(command, json));
     case Verb::Version: return task.finish(version(json));
+    case Verb::Word:
+    case Verb::Admin:
     case Verb::History:
     case Verb::Redo:
     case Verb::PrintWatches:
@@ -288,6 +298,11 @@ Outcome misunderstood(const Error& error, bool json) {
     const int status = error.code == GrammarErrc::UnknownCommand ? kStatusUnknownCommand : kStatusUsage;
     if (json) return {status, jsonLine({{"error", "Usage"}, {"message", error.message()}}), {}};
     return {status, {}, error.message() + "\n"};
+}
+
+Outcome interrupted(bool json) {
+    if (!json) return {kStatusInterrupted, {}, "Interrupted.\n"};
+    return {kStatusInterrupted, jsonLine({{"error", "Interrupted"}, {"message", "Interrupted."}}), {}};
 }
 
 Outcome version(bool json) {

@@ -4,6 +4,7 @@
 
 #include "shell/grammar.h"
 
+#include "acts/branch.h"
 #include "acts/walk.h"
 
 #include <boost/json/object.hpp>
@@ -17,19 +18,45 @@ inline constexpr int kStatusFailed = 1; // the server refused, or the connection
 inline constexpr int kStatusUsage = 2;  // the command was not understood
 inline constexpr int kStatusNoConnection = 3;
 inline constexpr int kStatusUnknownCommand = 127;
+inline constexpr int kStatusInterrupted = 130;
+// diff uses the statuses of diff(1).
+inline constexpr int kStatusDifferent = 1, kStatusNotCompared = 2;
+
+// The znodes that cp or import is about to write.
+struct WritePlan {
+    acts::Branch source;
+    std::vector<std::string> targets; // The destination of each root of `source`.
+    bool imports = false;             // True for import, false for cp.
+    bool overwrites = false;          // True if -f was given.
+    Sentence warning = {};            // Describes something that is valid, but probably a mistake.
+};
 
 // What a command prints, and its exit status.
 struct Outcome {
     int status = kStatusOk;
     std::string out, err;
+    // Set if the console must preview and perform this write. See Environment::console.
+    std::shared_ptr<const WritePlan> plan = nullptr;
+    bool reportsWrites = false; // True if `out` lists the znodes that cp or import has written.
 };
 using Finish = std::function<void(Outcome)>;
+
+// What the subtree commands need from the program that runs them.
+struct Environment {
+    // Runs `work` on a thread that may block. It then runs `then` on the client's thread, unless the client
+    // has been destroyed. If this is null, no subtree command reads or writes a file.
+    std::function<void(std::function<void()> work, std::function<void()> then)> background = {};
+    bool readOnly = false; // True if the connection is locked against writes.
+    // If true, cp and import return their plan instead of writing, and no command waits for a pipe.
+    bool console = false;
+};
 
 struct Runner {
     client::Client& client;
     bool json = false;
     client::Watcher watched;    // for -w; may be called long after the command
     acts::Stopped stopped = {}; // for those that send many requests
+    Environment environment = {};
 
     // Verbs of the interactive shell (history, connect, ...) are not for this function. Every callback of the
     // command is the client's; this may be gone by then.
@@ -47,6 +74,8 @@ Outcome noChroot(const client::ConnectString& connect, bool json);
 Outcome done(const std::string& text, const boost::json::object& value, bool json);
 // The outcome of a line that was not understood.
 Outcome misunderstood(const Error& error, bool json);
+// Returns the outcome of a command that the user has interrupted.
+Outcome interrupted(bool json);
 // help, and help COMMAND.
 Outcome help(const Command& command, bool json);
 Outcome version(bool json);

@@ -19,6 +19,7 @@ struct Task {
     Command command;
     Finish finish;
     std::string path; // the first argument, where that is a path and there is one
+    Environment environment;
 
     // The text, or the object as JSON.
     void print(const std::string& text, const boost::json::object& value) const {

@@ -4,20 +4,12 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cstdint>
 
 namespace zk::shell {
 
 bool isText(std::string_view bytes) {
     return isUtf8(bytes);
-}
-
-bool isPlainText(std::string_view bytes) {
-    const auto isControl = [](unsigned char byte) {
-        return (byte < 0x20 && byte != '\t' && byte != '\n' && byte != '\r') || byte == 0x7f;
-    };
-    return std::none_of(bytes.begin(), bytes.end(), isControl) && isText(bytes);
 }
 
 std::string hexDump(std::string_view bytes) {

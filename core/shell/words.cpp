@@ -63,6 +63,14 @@ std::string withoutProofs(std::string_view word) {
     return shown;
 }
 
+// Returns a `find` line up to its first test of a value. `at` is the position after the command's name.
+std::string withoutSearchedValue(std::string_view line, std::size_t at) {
+    const std::size_t test = std::min(line.find("-value", at), line.find("-grep", at));
+    if (test == std::string_view::npos) return std::string(line);
+    const std::size_t end = line.find_first_of(" \t=", test);
+    return std::string(end == std::string_view::npos ? line : line.substr(0, end + 1));
+}
+
 } // namespace
 
 Result<std::vector<std::string>> splitWords(std::string_view line) {
@@ -125,6 +133,7 @@ std::string withoutValues(std::string_view line) {
         const bool closed = readWord(line, at, word);
         if (std::exchange(isName, false)) {
             const Spec* const spec = findSpec(word);
+            if (spec && spec->verb == Verb::Find) return withoutSearchedValue(line, at);
             if (spec && spec->verb != Verb::Create && spec->verb != Verb::Set) break;
         } else if (closed && word.starts_with('/'))
             return std::string(line.substr(0, at + 1));             // with a blank, to be written on

@@ -1,4 +1,5 @@
 """viv shell beside Apache's own shell: the same lines to both, on one ensemble, and what they print is compared."""
+import json
 import re
 import subprocess
 import unittest
@@ -111,6 +112,48 @@ class Shell(peers.EnsembleTest):
         events = re.findall(r"type:(\w+) path:(\S+)", out)
         self.assertEqual(events, [("NodeCreated", self.root + "/a"), ("NodeDataChanged", self.root + "/a"),
                                   ("NodeDeleted", self.root + "/a"), ("PersistentWatchRemoved", self.root)])
+
+
+class OnApache(unittest.TestCase):
+    """The commands that zkCli does not have, on one Apache server that lacks a quorum until the second member starts."""
+
+    def shell(self, *words, text=None, status=0):
+        ran = subprocess.run([peers.VIV, "shell", "-server", self.ensemble.connect_string(), *words], input=text, text=True,
+                             capture_output=True, timeout=60, cwd=self.ensemble.folder)
+        self.assertEqual(ran.returncode, status, ran.stdout + ran.stderr)
+        return ran.stdout
+
+    def test_server_and_subtree_commands(self):
+        with peers.Ensemble(["apache", "apache"]) as self.ensemble:
+            first, second = self.ensemble.servers
+            first.start()
+            peers.wait_for("the first server", lambda: peers.word(first.client_port, "ruok") == "imok")
+            with self.subTest("without a quorum"):
+                self.assertIn(f"{first.address}: imok", self.shell("ruok", status=1))
+                self.assertIn("not currently serving", self.shell("srvr", first.address))
+            second.start()
+            self.ensemble.wait_serving()
+            with self.subTest("side by side"):
+                self.assertRegex(self.shell("srvr"), r"(?m)^Mode +(follower +leader|leader +follower)$")
+                members = json.loads(self.shell("mntr", "2", "--json"))["members"]
+                self.assertEqual([(each["address"], each["values"]["zk_server_state"]) for each in members],
+                                 [(second.address, second.mode())])
+            with self.subTest("subtrees"):
+                self.check_subtree_commands()
+
+    def check_subtree_commands(self):
+        out = self.shell(text="create /app top\ncreate /app/a hello world:anyone:cdra\ncreate -e /app/lock\n"
+                              "find /app -ephemeral\nexport /app app.txt\ncp -r /app /copy\n")
+        self.assertIn("\n/app/lock\n", out)
+        self.assertEqual(self.shell("find", "/copy"), "/copy\n/copy/a\n")
+        self.assertIn("cdra", self.shell("getAcl", "/copy/a"))
+        self.assertRegex(self.shell("du", "-s", "/copy"), r" 8 +2 +0  /copy\n")
+        self.shell("diff", "/app", "/copy")
+        self.shell("set", "/copy", "pot")
+        self.assertIn("Different value: /copy\n", self.shell("diff", "/copy", "-", text=self.shell("export", "/app"), status=1))
+        self.shell("import", "app.txt", "/copy", status=1)
+        self.assertIn("Overwrote /copy\n", self.shell("import", "-f", "app.txt", "/copy"))
+        self.shell("diff", "/copy", "app.txt")
 
 
 if __name__ == "__main__":

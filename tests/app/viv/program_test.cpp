@@ -178,6 +178,21 @@ TEST_F(RunningServer, JsonIsOneLineEach) {
     EXPECT_EQ(boost::json::parse(missing.out).at("error").as_string(), "NoNode");
 }
 
+TEST_F(RunningServer, SubtreeAndServerCommandsPrintDocumentedJson) {
+    const std::string exported = "'" + (folder / "a.json").string() + "'";
+    const Ran script = shell({"--json"}, "create /a x\ncreate /a/b y\ndu /a\nfind /a\nexport /a " + exported +
+                                             "\nimport " + exported +
+                                             " /c\nset /c/b z\ncp -r /a /c\n"
+                                             "diff /c file:a.json\ndiff /a /c\nruok\n");
+    EXPECT_EQ(script.status, 1) << script.out;
+    expectDocumentedFields(script.out);
+    EXPECT_NE(script.out.find("whitelist"), std::string::npos) << "the refusal of ruok has a remedy";
+    EXPECT_EQ(shell({"get", "/c"}).out, "x\n");
+    EXPECT_EQ(shell({"-r", "cp", "/a", "/d"}).status, 1);
+    EXPECT_NE(shell({"srvr"}).out.find("Mode: standalone\n"), std::string::npos);
+    EXPECT_EQ(shell({"admin", "monitor"}).status, 2) << "the port is never guessed";
+}
+
 TEST_F(RunningServer, TheManualDescribesEveryJsonField) {
     const Ran script = shell({"--json"}, "help ls\nversion\nprintwatches\naddauth digest ann:secret\nwhoami\n"
                                          "create /a x\ncreate -e /a/b\naddWatch /a\nset -b /a /w==\nget /a\n"

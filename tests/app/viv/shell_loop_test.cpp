@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <csignal>
 #include <sstream>
 
 namespace zk::viv {
@@ -235,6 +236,45 @@ TEST(ShellLoop, AnOverlongLineEndsAScript) {
     EXPECT_EQ(room.loop->runLines(*makePlainReader(in)), shell::kStatusUsage);
     EXPECT_EQ(room.out.str(), "Created /a\n");
     EXPECT_NE(room.err.str().find("longer than the limit of 16 MiB"), std::string::npos);
+}
+
+namespace {
+
+// Presses Ctrl-C when the first command is handed to the session.
+class InterruptingDialer : public FakeDialer {
+  public:
+    struct Interrupting : FakeConnection {
+        using FakeConnection::FakeConnection;
+        void use(std::function<void(client::Client&)> work) override {
+            if (!std::exchange(pressed, true)) std::raise(SIGINT);
+            FakeConnection::use(std::move(work));
+        }
+        bool pressed = false;
+    };
+    std::shared_ptr<Connection> dial(client::Options options,
+                                     std::function<void(const client::Status&)> onStatus) override {
+        FakeDialer::dial(std::move(options), std::move(onStatus));
+        return std::make_shared<Interrupting>(*this);
+    }
+};
+
+} // namespace
+
+TEST(ShellLoop, CtrlCStopsASubtreeCommandAndEndsOnlyAScript) {
+    const auto previous = std::signal(SIGINT, SIG_DFL);
+    for (const bool terminal : {false, true}) {
+        std::ostringstream out, err;
+        Printer printer(out, err);
+        InterruptingDialer dialer;
+        client::Options options;
+        options.connect = *client::parseConnectString("one:2181");
+        ShellLoop loop(dialer, options, false, printer, 20ms);
+        Typed reader({"find /", "create /after", "find /after"}, terminal);
+        EXPECT_EQ(loop.runLines(reader), terminal ? shell::kStatusOk : shell::kStatusInterrupted);
+        EXPECT_TRUE(err.str().starts_with("Interrupted.")) << err.str();
+        EXPECT_EQ(out.str(), terminal ? "Created /after\n/after\n" : "");
+    }
+    EXPECT_EQ(std::signal(SIGINT, previous), SIG_DFL) << "between commands, Ctrl-C ends the process";
 }
 
 } // namespace zk::viv

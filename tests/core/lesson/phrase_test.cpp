@@ -37,6 +37,8 @@ TEST(Phrases, SayWhatIsWrong) {
     EXPECT_EQ(problemOfAct("A: create"), "create [-s] [-e] [-c] [-t ttl] path [data] [acl]");
     EXPECT_EQ(problemOfAct("A: history"),
               "The command “history” is available only in the interactive shell, not in a lesson.");
+    for (const char* act : {"A: export / file", "A: import file", "A: diff / file", "A: srst"})
+        EXPECT_TRUE(problemOfAct(act).ends_with("not in a lesson.")) << act;
     EXPECT_EQ(problemOfCondition("1 is SLEEPING"), "Unknown server state SLEEPING. Use LOOKING, FOLLOWING, "
                                                    "LEADING, OBSERVING, STOPPED, CRASHED or PAUSED.");
     EXPECT_EQ(problemOfCondition("1 is happy"),

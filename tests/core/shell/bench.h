@@ -13,10 +13,12 @@ struct Bench {
     std::vector<std::string> events;
     bool json = false;
     acts::Stopped stopped;
+    Environment environment;
 
     Outcome run(const Words& words) {
-        const Runner runner{
-            client, json, [this](const client::WatchEvent& event) { events.push_back(event.path); }, stopped};
+        const Runner runner{client, json,
+                            [this](const client::WatchEvent& event) { events.push_back(event.path); },
+                            stopped, environment};
         Outcome outcome{99, {}, {}};
         runner.run(parseCommand(words).value(), [&outcome](Outcome result) { outcome = std::move(result); });
         return outcome;

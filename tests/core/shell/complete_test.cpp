@@ -33,6 +33,19 @@ TEST(ShellComplete, OptionsAndWhatFollowsThem) {
     EXPECT_EQ(completionQuery("ls -s /a").parent, "/");
 }
 
+TEST(ShellComplete, SubtreeAndServerCommands) {
+    EXPECT_EQ(completionQuery("mn").commands, Words{"mntr"});
+    EXPECT_EQ(completionQuery("4lw st").commands, Words{"stat"});
+    EXPECT_EQ(completionQuery("admin mon").commands, Words{"monitor"});
+    EXPECT_EQ(completionQuery("cp --").commands, (Words{"--dry-run", "--json"}));
+    EXPECT_EQ(completionQuery("export -format j").commands, Words{"json"});
+    EXPECT_EQ(completionQuery("cp -r /a /b/").parent, "/b");
+    EXPECT_EQ(completionQuery("export /a").parent, "/");
+    EXPECT_EQ(completionQuery("export /a /tm").parent, "") << "a file is not completed with znodes";
+    EXPECT_EQ(completionQuery("import -n /tm").parent, "");
+    EXPECT_EQ(completionQuery("import /tmp/a.txt /a").parent, "/");
+}
+
 TEST(ShellComplete, PathsThatBeginLikeTheStem) {
     EXPECT_EQ(matchingPaths(completionQuery("ls /lo"), {"zoo", "lock", "log"}), (Words{"/lock", "/log"}));
     EXPECT_EQ(matchingPaths(completionQuery("ls /a/"), {"c", "b"}), (Words{"/a/b", "/a/c"}));

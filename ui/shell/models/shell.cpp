@@ -1,12 +1,16 @@
 #include "ui/shell/models/shell.h"
 
+#include "health/command_risk.h"
 #include "shell/complete.h"
 #include "shell/print.h"
+#include "shell/servers.h"
 #include "shell/words.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/recording_client.h"
 #include "ui/znode/models/acl_model.h"
+
+#include <QThreadPool>
 
 #include <algorithm>
 
@@ -92,6 +96,7 @@ void Shell::setSession(Session* session, const QString& name, bool careful) {
 void Shell::setBusy(bool busy) {
     ++command_;
     asked_.reset();
+    if (serverCommandEnded_) *std::exchange(serverCommandEnded_, nullptr) = true;
     patience_.stop();
     spoken_ = busy ? session_.data() : nullptr;
     if (spoken_) {
@@ -105,7 +110,7 @@ void Shell::setBusy(bool busy) {
 }
 
 void Shell::watchServer() {
-    if (!spoken_ || spoken_->status().state != zk::client::SessionState::Connecting)
+    if (!spoken_ || serverCommandEnded_ || spoken_->status().state != zk::client::SessionState::Connecting)
         patience_.stop();
     else if (!patience_.isActive())
         patience_.start();
@@ -115,7 +120,7 @@ void Shell::watchServer() {
 void Shell::onRenewed() {
     Q_EMIT printed(Kind::Note, tr("The session expired and a new one was opened. The watches and ephemeral "
                                   "znodes that you created in this shell no longer exist."));
-    if (spoken_ && spoken_ == sender()) loseCommand();
+    if (spoken_ && spoken_ == sender() && !serverCommandEnded_) loseCommand();
 }
 
 void Shell::onClosed() {
@@ -172,7 +177,9 @@ void Shell::begin(const zk::shell::Command& command) {
             Kind::Note,
             tr("This command changes the ensemble membership of %1. Enter it again to confirm.").arg(name_));
     }
+    if (zk::shell::isServerCommand(verb)) return askServers(command, again);
     setBusy(true);
+    if (zk::shell::isSubtreeCommand(verb)) return runOnSubtree(command);
     if (session_->readOnly() || !path) return run(command);
     switch (verb) {
     case Verb::DeleteAll: return checkDelete(command);
@@ -226,6 +233,74 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
             ended(QString(), tr("The command was cancelled before it started."),
                   std::vector<RecordedChange>(), std::vector<Seen::Sight>());
         });
+}
+
+// These commands do not use a RecordingClient. The values that they read are not shown, so they must not
+// count as seen, and the preview dialog records the writes.
+void Shell::runOnSubtree(const zk::shell::Command& command) {
+    using Plan = std::shared_ptr<const zk::shell::WritePlan>;
+    const auto ended = guarded(
+        this, whileUnderWay([this](const QString& out, const QString& err, Kind errKind, const Plan& plan) {
+            if (plan && spoken_ != session_)
+                return decided(tr("Nothing was written, because you switched to another connection."));
+            if (plan) return Q_EMIT writeRequested(*plan);
+            if (!out.isNull()) Q_EMIT printed(Kind::Answer, out);
+            if (!err.isNull()) Q_EMIT printed(errKind, err);
+            setBusy(false);
+        }));
+    // A renewed session ends the command, so `then` never runs after its client has been replaced.
+    const auto resume = guarded(this, whileUnderWay([this](const std::function<void()>& then) {
+                                    spoken_->use([then](zk::client::Client&) { then(); });
+                                }));
+    zk::shell::Environment environment;
+    environment.readOnly = spoken_->readOnly();
+    environment.console = true;
+    environment.background = [resume](const std::function<void()>& work, const std::function<void()>& then) {
+        QThreadPool::globalInstance()->start([work, then, resume] {
+            work();
+            resume(then);
+        });
+    };
+    const zk::shell::Finish finish = [ended](const Outcome& outcome) {
+        const bool failed = outcome.status != zk::shell::kStatusOk && outcome.out.empty();
+        ended(shownText(outcome.out), shownText(outcome.err), failed ? Kind::Error : Kind::Note,
+              outcome.plan);
+    };
+    asked_ = spoken_->ask(
+        [command, environment, finish](zk::client::Client& client, const Session::GivenUp& givenUp) {
+            zk::shell::Runner{client, false, {}, givenUp, environment}.run(command, finish);
+        },
+        [finish] { finish(zk::shell::interrupted(false)); });
+}
+
+void Shell::askServers(const zk::shell::Command& command, bool confirmed) {
+    using zk::health::CommandRisk;
+    const auto parsed = zk::shell::serverRequest(command, false, session_->readOnly());
+    if (const auto* refusal = std::get_if<Outcome>(&parsed)) return show(*refusal);
+    const auto& request = std::get<zk::shell::ServerRequest>(parsed);
+    const CommandRisk risk = zk::health::riskOf(request.command);
+    if (careful_ && !confirmed && risk != CommandRisk::None) {
+        confirmed_ = line_;
+        return Q_EMIT printed(
+            Kind::Note, (risk == CommandRisk::Expensive
+                             ? tr("This command can stall a busy server of %1. Enter it again to confirm.")
+                             : tr("This command may change the servers of %1. Enter it again to confirm."))
+                            .arg(name_));
+    }
+    zk::health::Monitor* const monitor = monitors_ ? monitors_(session_) : nullptr;
+    if (monitor == nullptr)
+        return Q_EMIT printed(Kind::Error, tr("Server commands are not available for this connection."));
+    setBusy(true);
+    serverCommandEnded_ = std::make_shared<std::atomic<bool>>(false);
+    watchServer(); // The command does not wait for a session.
+    const auto ended = guarded(this, whileUnderWay([this](const QString& out, const QString& err) {
+                                   if (!out.isNull()) Q_EMIT printed(Kind::Answer, out);
+                                   if (!err.isNull()) Q_EMIT printed(Kind::Error, err);
+                                   setBusy(false);
+                               }));
+    zk::shell::askServers(
+        *monitor, request, [flag = serverCommandEnded_] { return flag->load(); },
+        [ended](const Outcome& outcome) { ended(shownText(outcome.out), shownText(outcome.err)); });
 }
 
 // Its limits are a znode of the servers' own, which is written in several steps: the journal has what they
@@ -306,6 +381,8 @@ void Shell::refuse(const std::string& why) {
 void Shell::giveUp() {
     if (!busy_) return;
     if (asked_) return Session::giveUp(asked_);
+    if (serverCommandEnded_)
+        return decided(tr("Cancelled. The servers may already have received the command."));
     decided(tr("Cancelled: nothing was changed.")); // it was still being looked at
 }
 

@@ -20,6 +20,12 @@
 #include "ui/bridge/session.h"
 #include "ui/changes/models/seen.h"
 
+#include <atomic>
+
+namespace zk::health {
+class Monitor;
+}
+
 namespace viv {
 
 class Shell : public QObject {
@@ -40,12 +46,16 @@ class Shell : public QObject {
     // The connection in front, and what it is called; null: there is none. `careful`: one that a delete is
     // asked about. A command that is under way stays with the session that it began on.
     void setSession(Session* session, const QString& name, bool careful);
+    // Sets the function that returns the monitor of a session, or null if it has none. Four-letter words and
+    // AdminServer commands are sent through that monitor.
+    using Monitors = std::function<zk::health::Monitor*(Session*)>;
+    void setMonitors(Monitors monitors) { monitors_ = std::move(monitors); }
     // Precondition: not busy.
     void take(const QString& line);
     bool busy() const { return busy_; }
     // The command ends soon, and says what became of it.
     void giveUp();
-    // What deleteAsked() or aclAsked() has led to.
+    // What deleteAsked(), aclAsked() or writeRequested() has led to.
     void decided(const QString& sentence);
     // completed() follows, unless there is nothing to say.
     void complete(const QString& line);
@@ -58,6 +68,7 @@ class Shell : public QObject {
     // Of the connection in front; decided() answers.
     void deleteAsked(const std::vector<std::string>& paths);
     void aclAsked(const std::string& path, const std::vector<zk::jute::Acl>& acl);
+    void writeRequested(const zk::shell::WritePlan& plan); // The receiver previews and runs a cp or import.
     void connectAsked(const QString& hosts); // empty: nothing was said of where to
     void closeAsked();
     void quitAsked();
@@ -71,6 +82,8 @@ class Shell : public QObject {
     void begin(const zk::shell::Command& command);
     // `changed`: told when it has ended, while the session is there.
     void run(const zk::shell::Command& command, const std::function<void()>& changed = {});
+    void runOnSubtree(const zk::shell::Command& command);
+    void askServers(const zk::shell::Command& command, bool confirmed);
     void runOnQuota(const zk::shell::Command& command);
     void writeOverWhatWasSeen(zk::shell::Command command);
     void showFirst(const std::string& path, Seen::Part part, const zk::jute::Stat& stat, const QString& held);
@@ -97,6 +110,9 @@ class Shell : public QObject {
     bool careful_ = false, busy_ = false;
     int command_ = 0; // counts them, so that a late answer is known
     Session::Asked asked_;
+    Monitors monitors_;
+    // Exists while a server command is running, and is set to true when that command ends.
+    std::shared_ptr<std::atomic<bool>> serverCommandEnded_;
     std::string confirmed_; // the line that is done when it comes a second time
     std::string line_;
     std::shared_ptr<zk::ensemble::Mailbox<Event>> events_;

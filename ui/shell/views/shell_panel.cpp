@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/changes/views/acl_below_dialog.h"
+#include "ui/changes/views/write_dialog.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/moving_bar.h"
@@ -10,6 +11,7 @@
 #include "ui/tree/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHBoxLayout>
@@ -42,6 +44,7 @@ ShellPanel::ShellPanel(QSettings& settings, QWidget* parent)
     connect(&shell_, &Shell::completed, this, &ShellPanel::complete);
     connect(&shell_, &Shell::deleteAsked, this, &ShellPanel::askToDelete);
     connect(&shell_, &Shell::aclAsked, this, &ShellPanel::askToSetAcl);
+    connect(&shell_, &Shell::writeRequested, this, &ShellPanel::previewWrite);
     connect(&shell_, &Shell::connectAsked, this, &ShellPanel::connectAsked);
     connect(&shell_, &Shell::closeAsked, this, &ShellPanel::closeAsked);
     connect(&shell_, &Shell::quitAsked, this, &ShellPanel::quitAsked);
@@ -212,6 +215,26 @@ void ShellPanel::askToSetAcl(const std::string& path, const std::vector<zk::jute
         const auto count = dialog->performed();
         shell_.decided(count == 0 ? tr("No ACL was changed.")
                                   : tr("Changed the ACL of %Ln znodes.", nullptr, int(count)));
+    });
+    dialog->open();
+}
+
+void ShellPanel::previewWrite(const zk::shell::WritePlan& given) {
+    Session& session = *browser_->session();
+    WriteDialog::Plan plan{given.imports ? WriteDialog::Why::Import : WriteDialog::Why::Copy, given.source,
+                           given.targets};
+    plan.careful = browser_->tree().isCareful();
+    plan.exists = [](const std::string&) { return false; }; // The preview finds the ancestors that exist.
+    plan.warning = fromCore(given.warning);
+    plan.sameConnection = !given.imports;
+    if (!given.imports) plan.source = session.describe(rootsText(given.source.roots));
+    auto* dialog = new WriteDialog(session, plan, browser_);
+    dialog->findChild<QCheckBox*>(QStringLiteral("overwrite"))->setChecked(given.overwrites);
+    connect(dialog, &QDialog::finished, this, [this, dialog, total = given.source.znodes.size()] {
+        shell_.decided(dialog->performed() == 0
+                           ? tr("Nothing was written.")
+                           : tr("Znodes that now match the source: %1 of %2.")
+                                 .arg(countText(dialog->whole().size()), countText(total)));
     });
     dialog->open();
 }

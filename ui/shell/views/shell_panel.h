@@ -29,6 +29,9 @@ class ShellPanel : public QWidget {
 
     // The connection in front.
     void setBrowser(Browser* browser);
+    // Sets the function that returns the monitor of a session, or null if it has none. It is called for each
+    // four-letter word and AdminServer command.
+    void setMonitors(Shell::Monitors monitors) { shell_.setMonitors(std::move(monitors)); }
     void focusLine();
     Shell& shell() { return shell_; }
 
@@ -52,6 +55,7 @@ class ShellPanel : public QWidget {
     void complete(const QString& line, const QString& more, const QStringList& ways);
     void askToDelete(const std::vector<std::string>& paths);
     void askToSetAcl(const std::string& path, const std::vector<zk::jute::Acl>& acl);
+    void previewWrite(const zk::shell::WritePlan& given);
 
     Shell shell_;
     LineHistory history_;

@@ -1,4 +1,5 @@
 // The window's shell and its history, on fakes.
+#include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
 #include "ui/shell/models/line_history.h"
@@ -64,6 +65,32 @@ TEST_F(ShellTest, SpeaksThroughTheSession) {
     EXPECT_TRUE(printed[Shell::Kind::Answer].isEmpty());
     EXPECT_EQ(say("redo 1"), "two words\n");
     EXPECT_TRUE(say("frob", Shell::Kind::Error).starts_with("Command not found: frob"));
+}
+
+TEST_F(ShellTest, RiskyServerCommandsAreConfirmedOnProductionAndRefusedWhenLocked) {
+    FakeMonitorService service;
+    const auto monitor = service.start({}, {});
+    shell.setMonitors([&](Session*) { return monitor.get(); });
+    const auto& sent = service.last().sent;
+    use(true, false);
+    EXPECT_NE(say("srst", Shell::Kind::Error).find("read-only"), std::string::npos);
+    use(false, true);
+    EXPECT_NE(say("srst", Shell::Kind::Note).find("may change the servers of lab"), std::string::npos);
+    EXPECT_NE(say("wchc", Shell::Kind::Note).find("can stall"), std::string::npos);
+    EXPECT_TRUE(sent.empty());
+
+    shell.take(QStringLiteral("wchc"));
+    ASSERT_EQ(sent.size(), 1U);
+    shell.giveUp();
+    EXPECT_FALSE(shell.busy());
+
+    shell.take(QStringLiteral("ruok"));
+    ASSERT_EQ(sent.size(), 2U);
+    zk::health::Reply reply;
+    reply.text = "imok";
+    service.reply({reply});
+    EXPECT_FALSE(shell.busy());
+    EXPECT_EQ(printed[Shell::Kind::Answer].toStdString(), "imok\n");
 }
 
 TEST_F(ShellTest, WithoutAConnectionItSaysSoAndStillHelps) {

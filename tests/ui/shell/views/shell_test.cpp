@@ -3,6 +3,7 @@
 
 #include "ui/changes/models/journal.h"
 #include "ui/changes/views/delete_dialog.h"
+#include "ui/changes/views/write_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/shell/views/shell_panel.h"
 #include "ui/shell/views/transcript.h"
@@ -188,6 +189,47 @@ TEST_F(ShellWindow, TheHistorySurvivesARestartWithoutSecrets) {
     const QByteArray kept = settings.readAll();
     EXPECT_FALSE(kept.contains("hunter2"));
     EXPECT_FALSE(kept.contains("s3cret"));
+}
+
+TEST_F(ShellWindow, CpAndImportArePreviewedConfirmedOnProductionAndRecordedForUndo) {
+    make("/a", "one");
+    make("/a/b", "two");
+    make("/copy", "old");
+    connectToProduction();
+    const std::string file = "'" + folder.filePath(QStringLiteral("a.txt")).toStdString() + "'";
+    EXPECT_NE(say(("export /a " + file).c_str()).find("Exported 2 znodes"), std::string::npos);
+    EXPECT_NE(say("cp -rn /a /copy").find("Would create /copy/b"), std::string::npos);
+    Journal& journal = Journal::of(*console->session());
+    const auto confirm = [&](const std::string& command, const char* name) {
+        type(command.c_str());
+        WriteDialog* dialog = shown<WriteDialog>();
+        ASSERT_NE(dialog, nullptr);
+        auto* button = child<QPushButton>("write", dialog);
+        ASSERT_TRUE(wait([&] { return child<QLabel>("detail", dialog)->text().contains(u"Total size"); }));
+        EXPECT_FALSE(button->isEnabled());
+        child<QLineEdit>("name", dialog)->setText(QString::fromLatin1(name));
+        button->click();
+        ASSERT_TRUE(ready());
+        EXPECT_TRUE(text().trimmed().endsWith(u"now match the source: 2 of 2.")) << text().toStdString();
+    };
+    confirm("cp -r -f /a /copy", "copy");
+    EXPECT_EQ(bytesOf("/copy"), "one");
+    confirm("import " + file + " /imported", "imported");
+    EXPECT_EQ(bytesOf("/imported/b"), "two");
+    ASSERT_EQ(journal.rowCount(), 2);
+    EXPECT_EQ(journal.kindOf(0), Journal::Kind::Write);
+    EXPECT_TRUE(journal.whyNot(1).isEmpty());
+
+    connectAgain(true);
+    EXPECT_NE(say("cp /a /locked").find("read-only"), std::string::npos);
+    EXPECT_FALSE(exists("/locked"));
+}
+
+TEST_F(ShellWindow, AValueThatWasOnlySearchedDoesNotCountAsSeen) {
+    make("/a");
+    make("/a/b", "one");
+    EXPECT_TRUE(say("find /a -value one").ends_with("\n/a/b"));
+    EXPECT_NE(say("set /a/b two").find("enter the command again"), std::string::npos);
 }
 
 TEST_F(ShellWindow, InProductionADeleteWantsTheNameTyped) {

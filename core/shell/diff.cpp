@@ -1,0 +1,143 @@
+// diff: compares two subtrees, each on the server or in an export file.
+#include "acts/compare.h"
+#include "shell/subtrees.h"
+#include "tree/path.h"
+
+#include <boost/json/array.hpp>
+#include <fmt/format.h>
+
+#include <array>
+
+namespace zk::shell {
+
+namespace {
+
+struct DiffOperand {
+    std::string name; // The path of the znode or the name of the file.
+    acts::CompareSide side;
+};
+using DiffOperands = std::array<DiffOperand, 2>;
+
+struct DifferenceName {
+    std::string_view json, text;
+};
+
+DifferenceName differenceName(acts::Difference::Kind kind) {
+    using Kind = acts::Difference::Kind;
+    switch (kind) {
+    case Kind::OnlyLeft: return {"onlyLeft", "Only in"};
+    case Kind::OnlyRight: return {"onlyRight", "Only in"};
+    case Kind::Value: return {"value", "Different value"};
+    case Kind::Acl: return {"acl", "Different ACL"};
+    case Kind::ValueAndAcl: return {"valueAndAcl", "Different value and ACL"};
+    case Kind::Unreadable: break;
+    }
+    return {"unreadable", "Cannot be compared"};
+}
+
+std::string absolutePath(const DiffOperand& operand, const std::string& relative) {
+    return operand.side.root == "/" && !relative.empty() ? relative : operand.side.root + relative;
+}
+
+Outcome diffOutcome(const DiffOperands& operands, const acts::CompareResult& result, bool json) {
+    using Kind = acts::Difference::Kind;
+    Outcome outcome;
+    outcome.status = result.differing == 0 ? kStatusOk : kStatusDifferent;
+    boost::json::array differences;
+    for (const acts::Difference& difference : result.differences) {
+        if (difference.kind == Kind::Unreadable) outcome.status = kStatusNotCompared;
+        const DifferenceName name = differenceName(difference.kind);
+        const DiffOperand& operand = operands[difference.kind == Kind::OnlyRight ? 1 : 0];
+        const std::string path = absolutePath(operand, difference.path);
+        const std::string problem = difference.problem.english();
+        if (json)
+            differences.push_back(
+                boost::json::object{{"path", difference.path}, {"kind", name.json}, {"problem", problem}});
+        else if (difference.kind == Kind::OnlyLeft || difference.kind == Kind::OnlyRight)
+            outcome.out += fmt::format("{} {}: {}\n", name.text, operand.name, path);
+        else
+            outcome.out +=
+                fmt::format("{}: {}{}\n", name.text, path, problem.empty() ? "" : " (" + problem + ")");
+    }
+    if (json) {
+        outcome.out = jsonLine({{"left", operands[0].side.root},
+                                {"right", operands[1].side.root},
+                                {"compared", result.compared},
+                                {"differing", result.differing},
+                                {"ephemerals", result.ephemerals},
+                                {"differences", differences}});
+    } else {
+        outcome.out +=
+            fmt::format("Znodes compared: {}. Differences: {}.\n", result.compared, result.differing);
+        if (result.ephemerals > 0)
+            outcome.out += fmt::format("Ephemeral znodes skipped: {}.\n", result.ephemerals);
+    }
+    if (result.differing > result.differences.size())
+        outcome.err = fmt::format("Only the first {} differences are listed.\n", result.differences.size());
+    return outcome;
+}
+
+// `report` receives the result. The task's own `finish` receives the errors.
+void compareOperands(const Task& task, DiffOperands operands, const Finish& report) {
+    // If the znode on the other side is within the file's subtree, only that part of the file is compared.
+    for (std::size_t index = 0; index < operands.size(); ++index) {
+        acts::CompareSide& side = operands[index].side;
+        const acts::CompareSide& other = operands[1 - index].side;
+        if (side.file && other.client && tree::isAtOrBelow(other.root, side.root)) side.root = other.root;
+    }
+    acts::compareSubtrees(operands[0].side, operands[1].side, task.stopped,
+                          [task, operands, report](const Result<acts::CompareResult>& result) {
+                              if (!result) return failAt(task, operands[0].side.root, result.error());
+                              report(diffOutcome(operands, *result, task.json));
+                          });
+}
+
+void openZnodeOperand(const Task& task, const std::string& argument,
+                      const std::function<void(DiffOperand)>& then) {
+    const auto root = znodeArgument(task, argument);
+    if (!root) return;
+    if (tree::isReserved(*root))
+        return task.fail("Refused", Core::tr("%1 is reserved for ZooKeeper. Choose another path.", *root));
+    task.client.exists(
+        *root, nullptr, [task, path = *root, then](const Result<std::optional<jute::Stat>>& stat) {
+            if (!stat) return failAt(task, path, stat.error());
+            if (*stat) return then({path, {path, &task.client}});
+            Task located = task;
+            located.path = path;
+            located.fail("NoNode",
+                         Core::tr("Node does not exist: %1. To compare with a file, write file:%1", path));
+        });
+}
+
+void openOperand(const Task& task, const std::string& argument,
+                 const std::function<void(DiffOperand)>& then) {
+    if (argument.starts_with('/')) return openZnodeOperand(task, argument, then);
+    if (argument.starts_with("zk://"))
+        return task.misuse(Core::tr("To compare with another ensemble, export its subtree to a file, and "
+                                    "compare with that file."));
+    const std::string name = argument.substr(argument.starts_with("file://") ? 7
+                                             : argument.starts_with("file:") ? 5
+                                                                             : 0);
+    readExportFile(task, name, [name, then](formats::BranchFile file) {
+        const auto source = std::make_shared<const acts::Branch>(std::move(file.branch));
+        then({name, {acts::commonPlace(source->roots), nullptr, source}});
+    });
+}
+
+} // namespace
+
+void runDiff(const Task& given) {
+    // Status 1 means that the subtrees differ, so a failure needs another status.
+    Task task = given;
+    task.finish = [report = given.finish](Outcome outcome) {
+        if (outcome.status == kStatusFailed) outcome.status = kStatusNotCompared;
+        report(std::move(outcome));
+    };
+    openOperand(task, task.command.arguments[0], [task, report = given.finish](const DiffOperand& left) {
+        openOperand(task, task.command.arguments[1], [task, report, left](const DiffOperand& right) {
+            compareOperands(task, {left, right}, report);
+        });
+    });
+}
+
+} // namespace zk::shell

@@ -1,0 +1,135 @@
+// export: writes a subtree to a file or to standard output.
+#include "acts/protection.h"
+#include "base/path.h"
+#include "shell/subtrees.h"
+#include "storage/disk.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+
+namespace zk::shell {
+
+namespace {
+
+// Returns why the file must not be written, or an empty message.
+Sentence exportObstacle(const std::string& file, bool replaces) {
+    std::error_code ignored; // Writing the file reports any other problem.
+    const auto status = std::filesystem::symlink_status(pathOf(file), ignored);
+    if (!std::filesystem::exists(status)) return {};
+    if (!std::filesystem::is_regular_file(status))
+        return Core::tr("%1 is not a regular file. Choose another file.", file);
+    return replaces ? Sentence() : Core::tr("%1 already exists. Use -f to replace it.", file);
+}
+
+// Writes a file that only this user can read. Unlike storage::replaceFilePrivately(), it expects a directory
+// that holds other files of the user: it neither replaces nor leaves behind a temporary file.
+Result<void> writeExportFile(const std::string& file, std::string_view text, bool replaces) {
+    const auto disk = storage::systemDisk();
+    std::string temporary = file + ".tmp";
+    std::error_code ignored;
+    while (std::filesystem::exists(pathOf(temporary), ignored))
+        temporary += '~';
+    const auto write = [&]() -> Result<void> {
+        const auto created = disk->createPrivate(temporary);
+        if (!created) return created.error();
+        if (auto result = (*created)->write(0, text); !result) return result;
+        return (*created)->sync();
+    };
+    Result<void> result = write();
+    if (const Sentence obstacle = result ? exportObstacle(file, replaces) : Sentence())
+        result = Error{Errc::Malformed, obstacle};
+    if (result) result = disk->rename(temporary, file);
+    if (result) return disk->syncDirectory(storage::parentOf(file));
+    std::filesystem::remove(pathOf(temporary), ignored);
+    return result;
+}
+
+// `file` is empty for standard output.
+bool exportsJson(const Task& task, const std::string& file) {
+    if (task.command.has("format")) return task.command.text("format") == "json";
+    if (file.empty()) return task.json;
+    constexpr std::string_view kSuffix = ".json";
+    return file.size() >= kSuffix.size() &&
+           std::ranges::equal(std::string_view(file).substr(file.size() - kSuffix.size()), kSuffix, {},
+                              [](unsigned char character) { return std::tolower(character); });
+}
+
+// Formats and writes the export. This function blocks.
+Result<Outcome> exportSubtree(const Task& task, const acts::Branch& source, const std::string& file) {
+    Outcome outcome{source.leftOut > 0 ? kStatusFailed : kStatusOk, {}, skippedText(source)};
+    const bool dryRun = task.command.has("n");
+    std::string text = exportsJson(task, file) ? formats::branchAsJson(source.znodes)
+                                               : formats::branchAsLines(source.znodes);
+    if (file.empty() && !dryRun) {
+        // Line breaks within JSON strings are escaped, so this only joins the lines.
+        if (task.json && std::erase(text, '\n') > 0) text += '\n';
+        outcome.out = std::move(text);
+        return outcome;
+    }
+    if (!dryRun)
+        if (const auto result = writeExportFile(file, text, task.command.has("f")); !result)
+            return result.error();
+    const acts::Protection protection = acts::protectionOf(source.znodes);
+    if (protection.unreadable + protection.withDigests > 0)
+        outcome.err += fmt::format("The export contains protected data. Values with restricted read access: "
+                                   "{}. ACLs with password digests: {}.\n",
+                                   protection.unreadable, protection.withDigests);
+    const std::size_t count = source.znodes.size();
+    outcome.out = task.json ? jsonLine({{"path", task.path},
+                                        {"file", file},
+                                        {"dryRun", dryRun},
+                                        {"znodes", count},
+                                        {"bytes", text.size()},
+                                        {"ephemerals", source.ephemerals},
+                                        {"unreadable", source.leftOut}})
+                            : fmt::format("{} {} {} ({} bytes) to {}\n", dryRun ? "Would export" : "Exported",
+                                          count, count == 1 ? "znode" : "znodes", text.size(),
+                                          file.empty() ? std::string("standard output") : file);
+    return outcome;
+}
+
+void readAndExport(const Task& task, const std::string& file) {
+    readSubtree(task, task.path, true, [task, file](acts::Branch read) {
+        const auto source = std::make_shared<const acts::Branch>(std::move(read));
+        offload(
+            task, [task, source, file] { return exportSubtree(task, *source, file); },
+            [task, file](Result<Outcome> outcome) {
+                if (outcome) return task.finish(std::move(*outcome));
+                task.fail("File", Core::tr("The export to %1 failed: %2", file, outcome.error()));
+            });
+    });
+}
+
+} // namespace
+
+void runExport(const Task& given) {
+    const Command& command = given.command;
+    const auto root = znodeArgument(given, command.arguments[0]);
+    if (!root) return;
+    const std::string format = command.text("format");
+    if (command.has("format") && format != "text" && format != "json")
+        return given.misuse(Core::tr("Unknown format: %1. Use text or json.", format));
+    Task task = given;
+    task.path = *root;
+    if (command.arguments.size() == 1 || command.arguments[1] == "-") {
+        if (task.json && format == "text")
+            return task.misuse(Core::tr("With --json, -format text requires a file."));
+        return readAndExport(task, {});
+    }
+    if (!mayUseFiles(task)) return;
+    // The file is checked first, because reading the subtree can take a long time.
+    offload(
+        task,
+        [name = command.arguments[1], replaces = command.has("f")] {
+            const std::string file = fileName(fileArgument(name));
+            return std::pair(file, file.empty() ? Core::tr("The file name is empty.")
+                                                : exportObstacle(file, replaces));
+        },
+        [task](const std::pair<std::string, Sentence>& checked) {
+            checked.second ? task.fail("File", checked.second) : readAndExport(task, checked.first);
+        });
+}
+
+} // namespace zk::shell

@@ -1,0 +1,264 @@
+// find: lists the znodes that pass a set of tests. It reads a value only if the znode has passed all other
+// tests.
+#include "acts/znode_kind.h"
+#include "shell/pattern.h"
+#include "shell/print.h"
+#include "shell/subtrees.h"
+#include "tree/path.h"
+
+#include <boost/json/array.hpp>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <limits>
+
+namespace zk::shell {
+
+namespace {
+
+constexpr std::size_t kMaxMatches = 1'000'000;
+constexpr std::size_t kFindWindow = 128; // Each request may be followed by one for a value.
+
+struct FindQuery {
+    std::vector<Matcher> name, path, value;
+    std::vector<std::function<bool(const jute::Stat&)>> stat;
+    std::int64_t minDepth = 0, maxDepth = 0;
+};
+
+// Parses "n", "+n" or "-n", optionally followed by k or M, into a test of one field of the stat.
+Sentence addNumberTest(FindQuery& query, const std::string& option, const std::string& text,
+                       std::int32_t jute::Stat::* field) {
+    const char sign = text.starts_with('+') || text.starts_with('-') ? text[0] : '=';
+    const char* const last = text.data() + text.size();
+    std::uint32_t number = 0;
+    const auto [end, error] = std::from_chars(text.data() + (sign == '=' ? 0 : 1), last, number);
+    const std::string_view suffix(end, last);
+    std::int64_t unit = suffix.empty() ? 1 : 0;
+    if (field == &jute::Stat::dataLength) {
+        if (suffix == "c") unit = 1;
+        if (suffix == "k" || suffix == "K") unit = 1 << 10;
+        if (suffix == "M") unit = 1 << 20;
+    }
+    if (error != std::errc() || unit == 0)
+        return Core::tr("\"%1\" is not valid for -%2. Use a number such as 100, +100 or -100.", text, option);
+    query.stat.emplace_back([sign, field, limit = number * unit](const jute::Stat& stat) {
+        return sign == '+' ? stat.*field > limit : sign == '-' ? stat.*field < limit : stat.*field == limit;
+    });
+    return {};
+}
+
+Sentence addOwnerTest(FindQuery& query, const std::string& text) {
+    const char* const last = text.data() + text.size();
+    std::uint64_t session = 0;
+    const auto [end, error] =
+        std::from_chars(text.data() + (text.starts_with("0x") ? 2 : 0), last, session, 16);
+    if (error != std::errc() || end != last)
+        return Core::tr("\"%1\" is not a valid session ID. Use a hexadecimal ID such as 0x1000a3c0001.",
+                        text);
+    query.stat.emplace_back([session](const jute::Stat& stat) {
+        return static_cast<std::uint64_t>(stat.ephemeralOwner) == session;
+    });
+    return {};
+}
+
+// Returns an error message, or an empty one on success.
+Sentence parseFindQuery(const Command& command, FindQuery& query) {
+    const bool ignoreCase = command.has("i");
+    query.minDepth = command.number("mindepth", 0);
+    query.maxDepth = command.number("maxdepth", std::numeric_limits<std::int32_t>::max());
+    if (query.minDepth < 0 || query.maxDepth < 0) return Core::tr("A depth must not be negative.");
+    for (const auto& [option, text] : command.options) {
+        Sentence problem;
+        if (option == "name" || option == "iname") {
+            query.name.push_back(globMatcher(text, ignoreCase || option == "iname"));
+        } else if (option == "value") {
+            query.value.push_back(substringMatcher(text, ignoreCase));
+        } else if (option == "regex" || option == "grep") {
+            const auto matcher = regexMatcher(text, ignoreCase);
+            if (!matcher) return matcher.error().sentence();
+            (option == "regex" ? query.path : query.value).push_back(*matcher);
+        } else if (option == "ephemeral") {
+            query.stat.emplace_back(acts::isEphemeral);
+        } else if (option == "owner") {
+            problem = addOwnerTest(query, text);
+        } else if (option == "size" || option == "children") {
+            problem = addNumberTest(query, option, text,
+                                    option == "size" ? &jute::Stat::dataLength : &jute::Stat::numChildren);
+        }
+        if (problem) return problem;
+    }
+    return {};
+}
+
+std::int64_t depthOf(const std::string& path) {
+    return path == "/" ? 0 : std::ranges::count(path, '/');
+}
+
+class Finder : public std::enable_shared_from_this<Finder> {
+  public:
+    Finder(Task task, FindQuery query) : task_(std::move(task)), query_(std::move(query)) {}
+
+    void start() {
+        const auto self = shared_from_this();
+        acts::walk(task_.client, {task_.path},
+                   {.window = kFindWindow,
+                    .deepFirst = true,
+                    .stopped = [self] { return self->problem_ || acts::isStopped(self->task_.stopped); },
+                    .listed = [self](const std::string& path,
+                                     Result<client::Children>& children) { self->listed(path, children); },
+                    .over =
+                        [self](bool whole) {
+                            self->whole_ = whole;
+                            self->stepEnded();
+                        },
+                    .retries = acts::Subtree::kRetries});
+    }
+
+  private:
+    struct Match {
+        std::string path;
+        // The size is -1 if the stat could not be read.
+        std::int32_t bytes = -1, children = -1;
+        std::int64_t owner = 0;
+    };
+
+    void listed(const std::string& path, Result<client::Children>& children) {
+        const std::int64_t depth = depthOf(path) - depthOf(task_.path);
+        if (children && depth >= query_.maxDepth) children->names.clear();
+        if (!children && !noteError(path, children.error())) return;
+        if (depth < query_.minDepth || !passes(query_.name, path == "/" ? "/" : tree::nameOf(path), path) ||
+            !passes(query_.path, path, path))
+            return;
+        if (!children) { // Only the name is known.
+            if (query_.stat.empty() && query_.value.empty()) add({path});
+            return;
+        }
+        const jute::Stat& stat = children->stat;
+        if (!std::ranges::all_of(query_.stat, [&](const auto& test) { return test(stat); })) return;
+        const Match match{path, stat.dataLength, stat.numChildren, stat.ephemeralOwner};
+        if (query_.value.empty()) return add(match);
+        if (stat.dataLength > 0) return testValue(match);
+        if (passes(query_.value, "", path)) add(match);
+    }
+
+    void testValue(const Match& match) {
+        ++steps_;
+        task_.client.getData(
+            match.path, nullptr, [self = shared_from_this(), match](const Result<client::Data>& data) {
+                if (!data)
+                    self->noteError(match.path, data.error());
+                else if (self->passes(self->query_.value, data->bytes.value_or(""), match.path))
+                    self->add(match);
+                self->stepEnded();
+            });
+    }
+
+    bool passes(const std::vector<Matcher>& matchers, std::string_view text, const std::string& path) {
+        return !problem_ && std::ranges::all_of(matchers, [&](const Matcher& matcher) {
+            const Result<bool> matches = matcher(text);
+            if (!matches) problem_ = acts::Failure{acts::Deed::Read, path, matches.error()};
+            return matches && *matches;
+        });
+    }
+
+    // Returns true if the znode exists, but cannot be read.
+    bool noteError(const std::string& path, const Error& error) {
+        using jute::ErrorCode;
+        if (client::is(error, ErrorCode::NoAuth) || client::is(error, ErrorCode::MarshallingError)) {
+            if (unreadable_++ == 0) firstUnreadable_ = path;
+            return true;
+        }
+        const bool deletedMeanwhile = client::is(error, ErrorCode::NoNode) && path != task_.path;
+        if (!deletedMeanwhile && !problem_) problem_ = acts::Failure{acts::Deed::Read, path, error};
+        return false;
+    }
+
+    void add(Match match) {
+        if (matches_.size() < kMaxMatches) return matches_.push_back(std::move(match));
+        problem_ = acts::Failure{
+            acts::Deed::List,
+            task_.path,
+            {Errc::Malformed, Core::tr("More than %1 znodes match. Narrow the search.", kMaxMatches)}};
+    }
+
+    void stepEnded() {
+        if (--steps_ > 0) return;
+        if (problem_ && matches_.empty()) return failAt(task_, problem_->path, problem_->error);
+        offload(task_, [self = shared_from_this()] { return self->outcome(); }, task_.finish);
+    }
+
+    Outcome outcome() {
+        std::ranges::sort(matches_, tree::inTreeOrder, &Match::path);
+        Outcome result;
+        if (unreadable_ > 0)
+            result.err = fmt::format("Znodes that could not be read, such as {}: {}.\n", firstUnreadable_,
+                                     unreadable_);
+        const bool cut = problem_ || !whole_;
+        const bool stopped = cut && acts::isStopped(task_.stopped);
+        if (stopped)
+            result.err += "Interrupted.\n";
+        else if (problem_)
+            result.err += errorText(problem_->error, problem_->path);
+        const bool complete = !cut && unreadable_ == 0;
+        if (!complete) result.err += "The list is incomplete.\n";
+        result.status = complete ? kStatusOk : stopped ? kStatusInterrupted : kStatusFailed;
+        result.out = task_.json ? matchesJson(complete) : matchesText();
+        return result;
+    }
+
+    std::string matchesText() const {
+        const bool detailed = task_.command.has("ls");
+        std::string text;
+        for (const Match& match : matches_) {
+            if (detailed && match.bytes < 0)
+                text += fmt::format("{0:>9} {0:>9} {0:<18}  ", "?");
+            else if (detailed)
+                text += fmt::format("{:>9} {:>9} {:<18}  ", match.bytes, match.children,
+                                    match.owner == 0 ? std::string("-") : hex(match.owner));
+            text += match.path + "\n";
+        }
+        return text;
+    }
+
+    std::string matchesJson(bool complete) const {
+        boost::json::array matches;
+        for (const Match& match : matches_) {
+            boost::json::object entry{{"path", match.path}};
+            if (match.bytes >= 0) {
+                entry["dataLength"] = match.bytes;
+                entry["numChildren"] = match.children;
+                entry["ephemeralOwner"] = hex(match.owner);
+            }
+            matches.push_back(std::move(entry));
+        }
+        return jsonLine({{"path", task_.path},
+                         {"matches", matches},
+                         {"unreadable", unreadable_},
+                         {"complete", complete}});
+    }
+
+    const Task task_;
+    const FindQuery query_;
+    std::vector<Match> matches_;
+    std::size_t unreadable_ = 0;
+    std::string firstUnreadable_;
+    std::optional<acts::Failure> problem_; // The error that has ended the search.
+    std::size_t steps_ = 1;                // The walk, and the values that are being read.
+    bool whole_ = false;
+};
+
+} // namespace
+
+void runFind(const Task& given) {
+    const Command& command = given.command;
+    const auto root = znodeArgument(given, command.arguments.empty() ? "/" : command.arguments[0]);
+    if (!root) return;
+    FindQuery query;
+    if (const Sentence problem = parseFindQuery(command, query)) return given.misuse(problem);
+    Task task = given;
+    task.path = *root;
+    std::make_shared<Finder>(std::move(task), std::move(query))->start();
+}
+
+} // namespace zk::shell

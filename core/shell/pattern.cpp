@@ -1,0 +1,110 @@
+#include "shell/pattern.h"
+
+// std::regex recurses for each character, so a large value would overflow the stack.
+#include <boost/regex.hpp>
+
+namespace zk::shell {
+
+namespace {
+
+std::string folded(std::string_view text, bool ignoreCase) {
+    std::string result(text);
+    if (ignoreCase)
+        for (char& character : result)
+            if (character >= 'A' && character <= 'Z') character = static_cast<char>(character - 'A' + 'a');
+    return result;
+}
+
+// Returns one element for each UTF-8 character. The elements sort in the order of the code points.
+std::u32string charactersOf(std::string_view text) {
+    std::u32string characters;
+    for (const char each : text) {
+        const auto byte = static_cast<unsigned char>(each);
+        if ((byte & 0xC0) == 0x80 && !characters.empty())
+            characters.back() = characters.back() << 8 | byte;
+        else
+            characters.push_back(byte);
+    }
+    return characters;
+}
+
+// Returns the length of the glob's first element if that element matches the character, and otherwise 0.
+std::size_t matchElement(std::u32string_view glob, char32_t character) {
+    if (glob.empty()) return 0;
+    if (glob[0] == U'?') return 1;
+    if (glob[0] == U'\\' && glob.size() > 1) return glob[1] == character ? 2 : 0;
+    const bool negated = glob.starts_with(U"[!") || glob.starts_with(U"[^");
+    const std::size_t first = negated ? 2 : 1;
+    const std::size_t end = glob[0] == U'[' ? glob.find(U']', first + 1) : std::u32string_view::npos;
+    if (end == std::u32string_view::npos) return glob[0] == character ? 1 : 0;
+    bool found = false;
+    for (std::size_t at = first; at < end; ++at) {
+        const char32_t low = glob[at];
+        if (at + 2 < end && glob[at + 1] == U'-') at += 2;
+        found = found || (character >= low && character <= glob[at]);
+    }
+    return found != negated ? end + 1 : 0;
+}
+
+bool matchesGlob(std::u32string_view glob, std::u32string_view text) {
+    // After a mismatch, the most recent star takes one more character.
+    bool hasStar = false;
+    std::u32string_view afterStar, textAtStar;
+    while (!text.empty()) {
+        if (glob.starts_with(U'*')) {
+            glob.remove_prefix(1);
+            hasStar = true;
+            afterStar = glob;
+            textAtStar = text;
+        } else if (const std::size_t length = matchElement(glob, text[0]); length > 0) {
+            glob.remove_prefix(length);
+            text.remove_prefix(1);
+        } else if (hasStar) {
+            textAtStar.remove_prefix(1);
+            glob = afterStar;
+            text = textAtStar;
+        } else {
+            return false;
+        }
+    }
+    return glob.find_first_not_of(U'*') == std::u32string_view::npos;
+}
+
+} // namespace
+
+Matcher globMatcher(std::string_view glob, bool ignoreCase) {
+    return [pattern = charactersOf(folded(glob, ignoreCase)),
+            ignoreCase](std::string_view text) -> Result<bool> {
+        return matchesGlob(pattern, charactersOf(folded(text, ignoreCase)));
+    };
+}
+
+Matcher substringMatcher(std::string_view part, bool ignoreCase) {
+    return [wanted = folded(part, ignoreCase), ignoreCase](std::string_view text) -> Result<bool> {
+        return folded(text, ignoreCase).find(wanted) != std::string::npos;
+    };
+}
+
+Result<Matcher> regexMatcher(const std::string& expression, bool ignoreCase) {
+    boost::regex regex;
+    try {
+        boost::regex::flag_type flags = boost::regex::perl;
+        if (ignoreCase) flags |= boost::regex::icase;
+        regex.assign(expression.data(), expression.data() + expression.size(), flags);
+    } catch (const std::exception& error) {
+        return Error{Errc::Malformed, Core::tr("\"%1\" is not a valid regular expression: %2", expression,
+                                               std::string(error.what()))};
+    }
+    return Matcher([regex, expression](std::string_view text) -> Result<bool> {
+        try {
+            return boost::regex_search(text.data(), text.data() + text.size(), regex,
+                                       boost::match_not_dot_newline);
+        } catch (const std::exception&) {
+            return Error{
+                Errc::Malformed,
+                Core::tr("The regular expression \"%1\" takes too long to match. Simplify it.", expression)};
+        }
+    });
+}
+
+} // namespace zk::shell

@@ -1,0 +1,111 @@
+#include "shell/servers.h"
+
+#include "health/command_risk.h"
+#include "shell/task.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace zk::shell {
+
+namespace {
+
+Outcome serverFailure(std::string_view error, const Sentence& message, bool json) {
+    if (!json) return {kStatusFailed, {}, message.english() + "\n"};
+    return {kStatusFailed, jsonLine({{"error", error}, {"message", message.english()}}), {}};
+}
+
+// The next two functions return an error message, or an empty one on success.
+
+Sentence parseServerCommand(const Command& command, health::Command& parsed) {
+    parsed.name = command.arguments[0];
+    const bool printable =
+        std::ranges::all_of(parsed.name, [](char each) { return each > ' ' && each < 0x7f; });
+    if (command.spec->verb == Verb::Word) {
+        if (printable && parsed.name.size() == 4) return {};
+        return Core::tr("\"%1\" is not a four-letter word. Use a word such as srvr or mntr.", parsed.name);
+    }
+    parsed.kind = health::Command::Kind::AdminServer;
+    if (!printable || parsed.name.empty() || parsed.name.starts_with('/'))
+        return Core::tr("\"%1\" is not a valid AdminServer command. Use a name such as monitor.",
+                        parsed.name);
+    if (!command.has("p")) return {};
+    const std::int64_t port = command.number("p", 0);
+    if (port < 1 || port > 65535) return Core::tr("-p argument must be a port from 1 to 65535");
+    parsed.adminPort = static_cast<std::uint16_t>(port);
+    return {};
+}
+
+Sentence parseMember(const std::string& text, ServerRequest& request) {
+    Sid id = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), id);
+    if (error == std::errc() && end == text.data() + text.size()) {
+        request.id = id;
+        return {};
+    }
+    const auto connect = client::parseConnectString(text);
+    if (!connect || connect->servers.size() != 1 || !connect->chroot.empty())
+        return Core::tr("\"%1\" is not a valid member. Use a server ID or HOST:PORT.", text);
+    request.address = connect->servers.front();
+    return {};
+}
+
+void sendRequest(health::Monitor& monitor, const ServerRequest& request, const Finish& finish) {
+    const auto replies = std::make_shared<std::vector<health::Reply>>();
+    monitor.send(
+        request.command, request.address,
+        [replies](health::Reply reply) { replies->push_back(std::move(reply)); },
+        [request, replies, finish] { finish(repliesOutcome(request, std::move(*replies))); });
+}
+
+} // namespace
+
+std::variant<Outcome, ServerRequest> serverRequest(const Command& command, bool json, bool readOnly) {
+    ServerRequest request;
+    request.json = json || command.has("json");
+    Sentence problem = parseServerCommand(command, request.command);
+    if (!problem && command.arguments.size() > 1) problem = parseMember(command.arguments[1], request);
+    if (problem) return misunderstood({GrammarErrc::Usage, problem}, request.json);
+    if (readOnly && health::riskOf(request.command) == health::CommandRisk::ChangesState)
+        return serverFailure("NotReadOnly",
+                             Core::tr("This connection is read-only, and %1 may change the server, so it was "
+                                      "not sent.",
+                                      request.command.name),
+                             request.json);
+    return request;
+}
+
+void askServers(health::Monitor& monitor, ServerRequest request, acts::Stopped stopped, Finish finish) {
+    if (!request.id) return sendRequest(monitor, request, finish);
+    struct Lookup {
+        bool found = false;
+        std::vector<std::string> others;
+    };
+    const auto lookup = std::make_shared<Lookup>();
+    health::Command probe;
+    probe.name = "srvr"; // Every server allows this word.
+    monitor.send(
+        probe, std::nullopt,
+        [&monitor, request, stopped = std::move(stopped), finish, lookup](const health::Reply& reply) {
+            if (reply.member.id != request.id) return lookup->others.push_back(memberLabel(reply.member));
+            if (std::exchange(lookup->found, true)) return;
+            if (acts::isStopped(stopped)) return finish(interrupted(request.json));
+            ServerRequest addressed = request;
+            addressed.address = reply.member.address;
+            sendRequest(monitor, addressed, finish);
+        },
+        [request, finish, lookup] {
+            if (lookup->found) return;
+            std::ranges::sort(lookup->others);
+            std::string members;
+            for (const std::string& label : lookup->others)
+                members += (members.empty() ? "" : ", ") + label;
+            finish(serverFailure(
+                "NoMember",
+                Core::tr("No member is known to have the ID %1. Use the address of a member: %2", *request.id,
+                         members),
+                request.json));
+        });
+}
+
+} // namespace zk::shell

@@ -1,0 +1,73 @@
+// The commands that work on whole subtrees, and the steps that they share. Each command has its own file.
+// Call the functions on the client's thread.
+#pragma once
+
+#include "formats/branch_file.h"
+#include "shell/task.h"
+
+#include <filesystem>
+
+namespace zk::shell {
+
+void runDu(const Task& task);
+void runFind(const Task& task);
+void runDiff(const Task& task);
+void runExport(const Task& task);
+void runImport(const Task& task);
+void runCp(const Task& task);
+
+// The limits of one export or cp, which holds the subtree in memory.
+inline constexpr std::size_t kMaxCopiedZnodes = 500'000;
+inline constexpr std::int64_t kMaxCopiedBytes = std::int64_t{256} << 20;
+
+// Returns the argument as the path of a znode, without a trailing slash. If it is not a valid path, the
+// function ends the task with a usage error and returns nothing.
+std::optional<std::string> znodeArgument(const Task& task, std::string argument);
+// Returns the absolute path of a file that the user has named. "~/" is the home directory.
+std::filesystem::path fileArgument(const std::string& argument);
+// Returns the path as UTF-8, with forward slashes.
+std::string fileName(const std::filesystem::path& file);
+
+// Ends the task with an error about this znode. If the task has been stopped, it reports that instead.
+void failAt(const Task& task, const std::string& path, const Error& error);
+// Returns true if the task may use files. Otherwise it ends the task with an error.
+bool mayUseFiles(const Task& task);
+
+// Calls `work` in the background if the environment allows it, and then `then` with its result on the
+// client's thread. `work` must not use the client.
+template <class Work, class Then>
+void offload(const Task& task, Work work, Then then) {
+    if (!task.environment.background) return then(work());
+    const auto result = std::make_shared<std::optional<decltype(work())>>();
+    task.environment.background([work = std::move(work), result] { result->emplace(work()); },
+                                [then = std::move(then), result] { then(std::move(**result)); });
+}
+
+// Drives an acts::Subtree, which has no completion callback. Copies refer to the same operation.
+class SubtreeRun {
+  public:
+    explicit SubtreeRun(const Task& task);
+    acts::Subtree* operator->() const { return subtree_.get(); }
+
+    // Calls `then` once the subtree is neither counting nor working. Until then a request is always
+    // outstanding, so cancelling the client's requests wakes an operation that is waiting to reconnect.
+    void whenSettled(std::function<void()> then) const;
+    // Returns true if the subtree is in this stage. Otherwise it ends the task with the reason.
+    bool reached(acts::Subtree::Stage stage, const Task& task) const;
+
+  private:
+    client::Client& client_;
+    std::shared_ptr<bool> sessionEnded_ = std::make_shared<bool>(false);
+    std::shared_ptr<acts::Subtree> subtree_;
+};
+
+// Reads a subtree, or only its root if `recursive` is false. If nothing can be read, the function ends the
+// task with an error and does not call `then`.
+void readSubtree(const Task& task, const std::string& root, bool recursive,
+                 std::function<void(acts::Branch)> then);
+// Reads an export file in the background. It fails in the same way as readSubtree().
+void readExportFile(const Task& task, const std::string& name, std::function<void(formats::BranchFile)> then);
+// Returns a line for each kind of znode that was skipped while reading the subtree.
+std::string skippedText(const acts::Branch& source);
+
+} // namespace zk::shell
