@@ -1,5 +1,5 @@
-// SpaceScan measures a subtree: the largest subtrees, values and child lists. It reads stats and child lists,
-// but no values, and its memory does not grow with the number of znodes that it has finished.
+// measureUsage() adds up the znodes and values of a subtree, as `du` does for files. It runs a SpaceScan
+// (space_scan.h) without a rate limit.
 //
 // Use it on the client's thread only.
 #pragma once
@@ -18,10 +18,11 @@ struct SubtreeSize {
 };
 
 // Measures `root` and its descendants. The result has `root` and each of its descendants down to `depth`
-// levels, parents first and siblings sorted by name. Fails with NoNode if `root` does not exist.
+// levels, parents first and siblings sorted by name. Fails with NoNode if `root` does not exist, with NoAuth
+// if it may not be listed, and with stoppedError() if it is cancelled.
 struct Usage {
     std::vector<SubtreeSize> subtrees;
-    std::int64_t unreadable = 0; // The znodes whose children could not be listed. The totals omit those.
+    std::int64_t unreadable = 0; // The znodes whose children could not be listed. See SpaceScan.
 };
 void measureUsage(client::Client& client, const std::string& root, std::size_t depth, Stopped stopped,
                   client::Callback<Usage> done);
