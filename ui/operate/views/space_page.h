@@ -5,7 +5,15 @@
 
 #include "ui/operate/models/ensemble_health.h"
 
+class QComboBox;
+class QLabel;
+class QProgressBar;
+class QPushButton;
+
 namespace viv {
+
+class SpaceResults;
+class SpaceScans;
 
 class SpacePage : public QWidget {
     Q_OBJECT
@@ -19,6 +27,31 @@ class SpacePage : public QWidget {
   Q_SIGNALS:
     // Emitted when the user wants to open a znode in Browse.
     void znodeRequested(const std::string& path);
+
+  protected:
+    void showEvent(QShowEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+  private:
+    QLayout* makeScanBar();
+    SpaceScans& scans();
+    void start(const std::string& root);
+    void refresh();
+    void listRoots();
+    void updateStatus();
+    QString summaryText() const;
+    void showRequestedPath();
+
+    EnsembleHealth& health_;
+    SpaceScans* scans_ = nullptr; // Null until the page is first shown, because it reads files.
+    QComboBox *root_ = nullptr, *rate_ = nullptr;
+    QPushButton* scan_ = nullptr;
+    QLabel *status_ = nullptr, *problem_ = nullptr, *introduction_ = nullptr;
+    QProgressBar* progress_ = nullptr;
+    SpaceResults* results_ = nullptr;
+    std::string shownRoot_;         // The root of the scan that was shown last.
+    std::string requestedPath_;     // The argument of showPath(), until it has been shown.
+    bool scannedRequested_ = false; // True if a scan was started for that path.
 };
 
 } // namespace viv

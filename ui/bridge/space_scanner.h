@@ -1,0 +1,54 @@
+// SpaceScanner runs a SpaceScan (acts/space_scan.h) on a session's I/O thread, limits its rate, and delivers
+// its progress and its summary. It must be destroyed before the session. GUI thread only.
+#pragma once
+
+#include <QElapsedTimer>
+#include <QObject>
+
+#include "acts/space_summary.h"
+#include "ui/bridge/session.h"
+
+namespace viv {
+
+class SpaceScanner : public QObject {
+    Q_OBJECT
+
+  public:
+    // Starts the scan. `rate` is the maximum number of requests per second, or 0 for no limit.
+    SpaceScanner(Session& session, std::string root, int rate, QObject* parent = nullptr);
+    // Cancels the scan without emitting ended().
+    ~SpaceScanner() override;
+
+    const std::string& root() const { return root_; }
+    // Returns the number of znodes that have been measured.
+    std::int64_t measured() const { return measured_; }
+    void setRate(int rate) { rate_ = rate; }
+    // Ends the scan without waiting for the server. ended() follows with the partial result.
+    void cancel();
+
+  Q_SIGNALS:
+    void progressed();
+    // Emitted once. The summary is null if nothing was measured. `problem` is empty unless the scan failed.
+    void ended(const std::shared_ptr<zk::acts::SpaceSummary>& summary, const QString& problem);
+
+  private:
+    struct Work;
+
+    std::size_t nextGrant();
+    void step();
+    void take(const zk::acts::SpaceScan::Status& status,
+              const std::shared_ptr<zk::acts::SpaceSummary>& summary);
+    void end(const std::shared_ptr<zk::acts::SpaceSummary>& summary);
+
+    Session& session_;
+    const std::string root_;
+    const std::shared_ptr<Work> work_;
+    std::shared_ptr<zk::acts::SpaceScan> scan_; // Null once the scan has ended.
+    int rate_;
+    double credit_ = 0; // The fraction of a request that was left over from the previous grant.
+    QElapsedTimer sinceGrant_;
+    std::int64_t measured_ = 0;
+    QString problem_;
+};
+
+} // namespace viv
