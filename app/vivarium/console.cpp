@@ -16,6 +16,7 @@
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/log_panel.h"
 #include "ui/labs/views/progress_charts.h"
+#include "ui/operate/models/monitored_ensembles.h"
 #include "ui/shell/views/shell_panel.h"
 #include "ui/tree/views/node_tree.h"
 
@@ -73,6 +74,11 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
     });
     connect(&saved_, &Connections::changed, this, &Console::applyHistorySettings);
     connect(&camera_, &QTimer::timeout, this, &Console::watchForScreenshot);
+    if (ports_.monitors != nullptr) {
+        monitored_ = std::make_unique<MonitoredEnsembles>(
+            *ports_.monitors, QFileInfo(settings_.path()).absoluteDir().filePath(QStringLiteral("health")));
+        connect(monitored_.get(), &MonitoredEnsembles::replaced, this, &Console::showFront);
+    }
     keepLabs();
     labs_ = std::make_unique<LabDesk>(*this, stage_);
     language_.speak(settings_.value(Choice::Language).toString());
@@ -105,14 +111,15 @@ void Console::makePanels() {
     commits_ = new CommitsChart;
     logPanel_ = new LogPanel;
     using Of = MainWindow::PanelOf;
-    window_->addPanel(zxids_, QStringLiteral("zxids"), tr("Zxid progress"), Of::Lab);
-    window_->addPanel(commits_, QStringLiteral("commits"), tr("Commits per second"), Of::Lab);
+    window_->addPanel(zxids_, QStringLiteral("zxids"), tr("Zxid progress"), Of::Servers);
+    window_->addPanel(commits_, QStringLiteral("commits"), tr("Commits per second"), Of::Servers);
     window_->addPanel(logPanel_, QStringLiteral("log"), tr("Log"), Of::Lab);
     auto* changes = new ChangesPanel;
     window_->addPanel(changes, QStringLiteral("changes"), tr("Changes"));
     connect(&window_->connections(), &ConnectionTabs::currentChanged, changes,
             [this, changes] { changes->setBrowser(&window_->connections().current()); });
     addShell();
+    if (monitored_) window_->addOperate(*monitored_, saved_);
     theatre_ = new Theatre(classroom_);
     window_->addWorkspace(theatre_, tr("Classroom"), QKeySequence(tr("Ctrl+2")));
     connect(theatre_, &Theatre::said, window_.get(), &MainWindow::say);
@@ -163,6 +170,10 @@ void Console::connectAsked(const zk::client::Options& options, const Connection&
 void Console::addShell() {
     auto* shell = new ShellPanel(settings_.file());
     window_->addPanel(shell, QStringLiteral("shell"), tr("Shell"));
+    shell->setMonitors([this](Session* of) -> zk::health::Monitor* {
+        EnsembleHealth* const found = monitored_ ? monitored_->of(of) : nullptr;
+        return found != nullptr ? &found->monitor() : nullptr;
+    });
     connect(&window_->connections(), &ConnectionTabs::currentChanged, shell,
             [this, shell] { shell->setBrowser(&window_->connections().current()); });
     connect(window_.get(), &MainWindow::shellAsked, shell, [this, shell] {
@@ -255,7 +266,7 @@ OpenLab* Console::openLab(const LabOptions& lab, OpenLab::When when) {
     if (closing_) return nullptr;
     if (OpenLab* const there = find(lab)) {
         if (there->isKept() && there->asked().directory.empty()) remember(there->name());
-        window_->showWorkspace(nullptr);
+        if (!window_->isInOperate()) window_->showWorkspace(nullptr);
         browseLab(*there);
         return there;
     }
@@ -363,7 +374,18 @@ OpenLab* Console::labOf(const Session* session) const {
     return nullptr;
 }
 
+EnsembleHealth* Console::health() {
+    return monitored_ ? monitored_->of(session()) : nullptr;
+}
+
+const Progress& Console::progress() {
+    return lab() == nullptr && health() != nullptr ? health()->progress() : shown().progress();
+}
+
 void Console::showFront() {
+    if (monitored_)
+        for (const auto& each : sessions_)
+            monitored_->setLab(each.get(), labOf(each.get()));
     OpenLab* const front = lab();
     std::vector<OpenLab*> all;
     for (const auto& each : open_)
@@ -438,6 +460,7 @@ void Console::connectTo(const zk::client::Options& options, const Connection& co
 
 void Console::closeSession(Session* session) {
     window_->removeSession(session);
+    if (monitored_) monitored_->remove(session);
     std::erase_if(sessions_, [session](const auto& each) { return each.get() == session; });
 }
 

@@ -25,9 +25,11 @@
 namespace viv {
 
 class CommitsChart;
+class EnsembleHealth;
 class LabDesk;
 class BackgroundLabs;
 class LogPanel;
+class MonitoredEnsembles;
 class ZxidChart;
 
 class Console : public QObject {
@@ -77,7 +79,7 @@ class Console : public QObject {
 
     Settings& settings() { return settings_; }
     HistoryFolder& history() { return history_; }
-    // Gives a saved lab's undo history to its new name. If `to` is empty, the history is deleted.
+    // Gives a saved lab's undo and health histories to its new name. If `to` is empty, they are deleted.
     void moveLabHistory(const std::string& from, const std::string& to);
     Connections& saved() { return saved_; }
     MainWindow& window() { return *window_; }
@@ -92,7 +94,12 @@ class Console : public QObject {
     LiveEnsemble* ensemble() { return shown().ensemble(); }
     ServersModel& servers() { return shown().servers(); }
     LogModel& log() { return shown().log(); }
-    const Progress& progress() { return shown().progress(); }
+    // Returns what the charts show: the progress of lab(), or else of the monitored connection in front.
+    const Progress& progress();
+    // Returns null if the ports have no monitor service.
+    MonitoredEnsembles* monitored() { return monitored_.get(); }
+    // Returns the monitoring state of the connection in front, or null if there is none.
+    EnsembleHealth* health();
 
   Q_SIGNALS:
     void finished();
@@ -131,7 +138,7 @@ class Console : public QObject {
     void restoreLabTab(OpenLab& lab);
     QString labProblem(const zk::ensemble::LabOptions& lab, const QString& why) const;
 
-    // The undo history.
+    // The undo and health histories.
     void storeHistory(Session& session, const Connection& connection);
     void storeHistory(OpenLab& lab);
     void applyHistorySettings();
@@ -153,6 +160,7 @@ class Console : public QObject {
     OpenLab none_; // what the panels show where the tab in front is no lab's
     std::vector<std::unique_ptr<OpenLab>> open_;
     std::vector<std::unique_ptr<Session>> sessions_;
+    std::unique_ptr<MonitoredEnsembles> monitored_;
     ClassroomModel classroom_;
     std::unique_ptr<MainWindow> window_; // shows the above: goes first
     ZxidChart* zxids_ = nullptr;

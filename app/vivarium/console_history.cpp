@@ -1,6 +1,6 @@
-// The console's part of the undo history. It decides where each connection's history is stored, and reports
-// interrupted operations at startup. It asks for confirmation if closing would discard the only copy of
-// deleted or overwritten data.
+// The console's part of the undo and health histories. It decides where each connection's are stored, and
+// reports interrupted operations at startup. It asks for confirmation if closing would discard the only copy
+// of deleted or overwritten data.
 #include "vivarium/console.h"
 
 #include "vivarium/lab_desk.h"
@@ -10,6 +10,7 @@
 #include "ui/classroom/views/record_menu.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connection_tabs.h"
+#include "ui/operate/models/monitored_ensembles.h"
 #include "ui/tree/views/browser.h"
 
 #include <algorithm>
@@ -27,7 +28,8 @@ std::string historyKeyOf(const Connection& connection) {
                                 connection.tunnel.on ? connection.tunnel.host.toStdString() : std::string());
 }
 
-void eraseHistory(HistoryFolder& folder, const std::string& key) {
+void eraseHistory(HistoryFolder& folder, MonitoredEnsembles* monitored, const std::string& key) {
+    if (monitored != nullptr) monitored->moveHistory(key, {});
     folder.post([history = zk::undo::History(folder.path(), key)] { history.erase(); });
 }
 
@@ -51,18 +53,24 @@ void Console::storeHistory(Session& session, const Connection& connection) {
         (own < 0 ? connection : saved_.at(own)).keepHistory && (sharing == nullptr || sharing->keepHistory);
     for (int row = 0; row < saved_.rowCount(); ++row)
         if (!saved_.at(row).keepHistory && historyKeyOf(saved_.at(row)) == key) keeps = false;
+    if (monitored_) monitored_->put(session, keeps ? key : std::string());
     if (keeps) return Journal::of(session).storeIn(history_, key);
     Journal::of(session).stopStoring();
-    eraseHistory(history_, key);
+    eraseHistory(history_, monitored(), key);
 }
 
 void Console::storeHistory(OpenLab& lab) {
-    if (lab.session() != nullptr && lab.isKept())
-        Journal::of(*lab.session()).storeIn(history_, std::string(kLabKeyPrefix) + lab.place().toStdString());
+    if (lab.session() == nullptr) return;
+    const std::string key = lab.isKept() ? std::string(kLabKeyPrefix) + lab.place().toStdString() : "";
+    if (monitored_) monitored_->put(*lab.session(), key);
+    if (lab.isKept()) Journal::of(*lab.session()).storeIn(history_, key);
 }
 
 void Console::moveLabHistory(const std::string& from, const std::string& to) {
     if (from == to) return;
+    if (monitored_)
+        monitored_->moveHistory(std::string(kLabKeyPrefix) + from,
+                                to.empty() ? to : std::string(kLabKeyPrefix) + to);
     history_.post([home = history_.path(), from, to] {
         const zk::undo::History old(home, std::string(kLabKeyPrefix) + from);
         if (!to.empty()) {
@@ -79,11 +87,12 @@ void Console::applyHistorySettings() {
         if (std::ranges::find(open_, browser->session(), &OpenLab::session) == open_.end())
             storeHistory(*browser->session(), browser->connection());
     for (int row = 0; row < saved_.rowCount(); ++row)
-        if (!saved_.at(row).keepHistory) eraseHistory(history_, historyKeyOf(saved_.at(row)));
+        if (!saved_.at(row).keepHistory) eraseHistory(history_, monitored(), historyKeyOf(saved_.at(row)));
 }
 
 void Console::openHistoryFolder() {
     applyHistorySettings();
+    if (monitored_) monitored_->removeUnused();
     const auto found = guarded(this, [this](const Operation& operation) {
         const QString where = tr("%1: %2").arg(fromUtf8(operation.connection), rootsText(operation.roots));
         reportInterruption(operation.place, interruptionText(operation, where));

@@ -4,6 +4,8 @@
 
 #include "ui/classroom/views/theatre.h"
 #include "ui/connections/views/connection_tabs.h"
+#include "ui/operate/views/ensemble_pages.h"
+#include "ui/operate/views/operate_workspace.h"
 #include "ui/tree/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/window/views/settings_dialog.h"
@@ -42,6 +44,12 @@ void Console::recreateWindow() {
     Session* const front = session();
     Theatre& classroom = *theatre_;
     const bool isInClassroom = window_->workspace() == &classroom;
+    std::optional<OperatePage> operatePage;
+    if (window_->isInOperate()) {
+        const EnsemblePages* pages = window_->operate()->current();
+        operatePage = pages != nullptr ? pages->page() : OperatePage::Health;
+        window_->showWorkspace(nullptr); // Removing the tabs would otherwise show each ensemble in turn.
+    }
     keepLayout();
     movingTabs_ = true;
     window_->connections().disconnect(this); // The sessions leave the window but stay open.
@@ -59,6 +67,7 @@ void Console::recreateWindow() {
     showFront();
     theatre_->takeOver(classroom);
     if (isInClassroom) window_->showWorkspace(theatre_);
+    if (operatePage) window_->showOperate(*operatePage);
     if (!before->isVisible()) return;
     window_->show();
     if (choosing) window_->showSettings();

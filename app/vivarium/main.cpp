@@ -10,6 +10,7 @@
 #include "launch/askpass.h"
 #include "launch/tunnel.h"
 #include "local/lab.h"
+#include "monitor/service.h"
 #include "net/dialer.h"
 #include "net/open_files.h"
 #include "sim/sim_ensemble.h"
@@ -207,9 +208,10 @@ int main(int argc, char** argv) {
         zk::launch::makeTunnels({"ssh", QApplication::applicationFilePath().toStdString(), {}});
     const auto dialer = zk::net::makeDialer(tunnels);
     const auto examiner = zk::examine::makeExaminer(tunnels);
+    const auto monitors = zk::monitor::makeService(tunnels);
     const auto stage = zk::local::makeStage(zk::sim::openSimulation);
     viv::SystemKeychain keychain;
-    viv::Console console(*stage, *dialer, choices, {&keychain, examiner.get()});
+    viv::Console console(*stage, *dialer, choices, {&keychain, examiner.get(), monitors.get()});
     // Ctrl-C and SIGTERM close the window as its cross does: the lab is stopped cleanly.
     const zk::host::EndSignals signals(
         [&console](int) { QMetaObject::invokeMethod(&console, &viv::Console::close, Qt::QueuedConnection); });

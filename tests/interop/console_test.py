@@ -33,6 +33,10 @@ LEFT_OUT = {
     "Plans.*": NO_SERVER,
     "StoredHistory.*": NO_SERVER,
     "WindowDetails.*": NO_SERVER,
+    "OperateWindow.*": NO_SERVER,
+    "SessionsPageTest.*": NO_SERVER,
+    "CommandsPageTest.*": NO_SERVER,
+    "NightCall.*": "needs three servers, and has its own test below",
     "RealConnection.*": "starts servers of ours, with TLS and behind an sshd",
     "LiveLink.OneThatFailsIsDiagnosedFromItsStripAndSaysWhatToDo": NO_SERVER,
     "LiveLink.TheConnectDialogDiagnosesWhatIsTypedBeforeAnythingIsSaved": NO_SERVER,
@@ -89,6 +93,21 @@ class Console(unittest.TestCase):
                 if wanted:
                     with self.subTest(suite):
                         self.run_on(server, wanted)
+
+    def test_a_frozen_follower_and_a_flooding_client_are_found(self):
+        with peers.Ensemble(["apache"] * 3, java=JAVA) as ensemble:
+            ensemble.start()
+            servers = {server.address: server for server in ensemble.servers}
+            output = []
+            with subprocess.Popen([PROGRAM, "--gtest_filter=NightCall.*"], stdout=subprocess.PIPE, text=True,
+                                  env={**os.environ, "VIV_ENSEMBLE": ensemble.connect_string()}) as test:
+                for line in test.stdout:
+                    output.append(line)
+                    if line.startswith("FREEZE "):
+                        servers[line.split()[1]].freeze()
+            self.assertEqual(test.returncode, 0, "".join(output))
+            self.assertIn("[       OK ] NightCall.", "".join(output))
+            print(*(line for line in output if "FACT" in line), end="")
 
     def run_on(self, server, tests):
         before = last_zxid(server)

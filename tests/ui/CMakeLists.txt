@@ -45,6 +45,7 @@ add_custom_target(screenshots
   COMMAND ${CMAKE_COMMAND} -E env VIV_PICTURES=${captured} $<TARGET_FILE:screens_test> --gtest_filter=*OfEveryScreen/light
   COMMAND ${CMAKE_COMMAND} -E copy ${captured}/panel-search-light.png ${published}/browse.png
   COMMAND ${CMAKE_COMMAND} -E copy ${captured}/browse-light.png ${published}/lab.png
+  COMMAND ${CMAKE_COMMAND} -E copy ${captured}/operate-light.png ${published}/operate.png
   COMMAND ${CMAKE_COMMAND} -E copy ${captured}/lesson-light.png ${published}/classroom.png
   COMMAND ${CMAKE_COMMAND} -E env QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 $<TARGET_FILE:vivarium> --settings ${captured}/settings
           --theme light ${published}/election.jsonl --screenshot ${published}/election.gif
@@ -53,4 +54,4 @@ add_custom_target(screenshots
 # `cmake --build --preset release --target benchmarks` builds these.
 add_subdirectory(bench EXCLUDE_FROM_ALL)
 add_subdirectory(soak EXCLUDE_FROM_ALL)
-add_custom_target(benchmarks DEPENDS election_bench idle_bench recording_bench soak tree_bench value_bench)
+add_custom_target(benchmarks DEPENDS election_bench history_bench idle_bench recording_bench soak tree_bench value_bench)

@@ -31,11 +31,11 @@ inline Connection production() {
 
 class FakeWindow : public testing::Test {
   protected:
-    FakeWindow() {
+    explicit FakeWindow(Connector::Ports given = {}) : ports_(given) {
         Console::Choices choices;
         choices.theme = QStringLiteral("light");
         choices.settingsFile = folder.filePath(QStringLiteral("vivarium.ini"));
-        console = std::make_unique<Console>(stage, dialer, choices);
+        console = std::make_unique<Console>(stage, dialer, choices, ports_);
         console->open();
     }
     ~FakeWindow() override {
@@ -49,7 +49,7 @@ class FakeWindow : public testing::Test {
         console->close();
         ASSERT_TRUE(wait([this] { return !console->window().isVisible(); }));
         choices.settingsFile = folder.filePath(QStringLiteral("vivarium.ini"));
-        console = std::make_unique<Console>(stage, dialer, choices);
+        console = std::make_unique<Console>(stage, dialer, choices, ports_);
         console->open();
     }
 
@@ -114,6 +114,9 @@ class FakeWindow : public testing::Test {
     FakeDialer dialer;
     FakeStage stage{dialer};
     std::unique_ptr<Console> console;
+
+  private:
+    const Connector::Ports ports_;
 };
 
 } // namespace viv::test

@@ -1,7 +1,9 @@
 #include "tests/ui/support/lab_window.h"
 
+#include "tests/ui/support/archive_writes.h"
 #include "tests/ui/support/shown_child.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/operate/views/operate_workspace.h"
 
 #include "tree/path.h"
 
@@ -80,6 +82,7 @@ void LabWindow::SetUp() {
 void LabWindow::TearDown() {
     console->close();
     EXPECT_TRUE(wait([this] { return !console->window().isVisible(); }));
+    awaitArchiveWrites();
 }
 
 void LabWindow::openConsole() {
@@ -87,7 +90,8 @@ void LabWindow::openConsole() {
     choices.theme = QStringLiteral("light");
     choices.settingsFile = folder.filePath(QStringLiteral("vivarium.ini"));
     choices.lab = ours;
-    console = std::make_unique<Console>(*stage, *dialer, choices, Connector::Ports{nullptr, examiner.get()});
+    console = std::make_unique<Console>(*stage, *dialer, choices,
+                                        Connector::Ports{nullptr, examiner.get(), monitors.get()});
     console->open();
 }
 
@@ -172,6 +176,17 @@ bool LabWindow::go(const std::string& path) {
         return page().path() == path && tree().currentPath() == path && page().version() >= 0 &&
                page().shownPath() == path && !editor().underWay();
     });
+}
+
+EnsembleHealth& LabWindow::health() {
+    EnsembleHealth& front = *console->health();
+    front.start();
+    return front;
+}
+
+QWidget& LabWindow::showOperatePage(OperatePage which) {
+    console->window().showOperate(which);
+    return *console->window().operate()->currentPage();
 }
 
 void LabWindow::press(const char* name) {

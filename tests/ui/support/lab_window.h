@@ -12,10 +12,13 @@
 
 #include "examine/examination.h"
 #include "local/lab.h"
+#include "monitor/service.h"
 #include "net/dialer.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/models/connections.h"
 #include "ui/connections/views/connection_tabs.h"
+#include "ui/operate/models/ensemble_health.h"
+#include "ui/operate/views/operate_page.h"
 #include "ui/tree/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/znode/views/node_page.h"
@@ -93,10 +96,21 @@ class LabWindow : public testing::Test {
     NodePage& page() { return console->window().page(); }
     ValueEditor& editor() { return page().editor(); }
 
+    // Returns the monitoring state of the connection in front, and starts monitoring it.
+    EnsembleHealth& health();
+    // Shows a page of the Operate workspace for the connection in front, and returns it:
+    // operate<SpacePage>(OperatePage::Space).
+    template <class Page>
+    Page& operate(OperatePage which) {
+        return dynamic_cast<Page&>(showOperatePage(which));
+    }
+    QWidget& showOperatePage(OperatePage which);
+
     QTemporaryDir folder;
     zk::ensemble::LabOptions ours; // that is started
     std::unique_ptr<zk::ensemble::Dialer> dialer = zk::net::makeDialer();
     std::unique_ptr<zk::ensemble::Examiner> examiner = zk::examine::makeExaminer();
+    std::unique_ptr<zk::health::MonitorService> monitors = zk::monitor::makeService();
     std::unique_ptr<zk::ensemble::Stage> stage = zk::local::makeStage();
     std::unique_ptr<zk::net::BlockingSession> second;
     std::unique_ptr<Console> console;

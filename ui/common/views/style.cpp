@@ -37,6 +37,9 @@ QPushButton[primary="true"]:hover { background: %accentHover; }
 QPushButton[primary="true"]:focus { border-color: %text; }
 QPushButton[primary="true"]:disabled { background: %line; border-color: %line; color: %quiet; }
 QPushButton[primary="true"][danger="true"]:enabled { background: %crashed; border-color: %crashed; }
+QPushButton[link="true"] { background: transparent; border-color: transparent; color: %accent; padding: 4px 6px; }
+QPushButton[link="true"]:hover, QPushButton[link="true"]:checked { background: %hover; }
+QPushButton[link="true"]:focus { border-color: %accent; }
 QToolButton { background: transparent; border: 1px solid transparent; border-radius: 6px; padding: 4px; }
 QToolButton:hover { background: %hover; border-color: %line; }
 QToolButton:focus { border-color: %accent; }
@@ -107,6 +110,9 @@ QLabel[problem="true"] { color: %crashed; }
 #statusline QToolButton { padding: 2px 4px; }
 #panelBar { background: %raised; border-top: 1px solid %line; }
 #panelBar QToolButton { color: %quiet; padding: 3px 6px; }
+#badge { background: %crashed; color: %onAccent; border-radius: 4px; padding: 2px 8px; font-weight: 600; }
+#ensembles { background: %raised; outline: 0; }
+#members QHeaderView::section { background: %ground; padding: 4px 6px; }
 #labHint { background: %selection; border-top: 1px solid %line; }
 )";
 
@@ -204,6 +210,19 @@ void makeQuiet(QWidget& label) {
 }
 void makePrimary(QWidget& button) {
     setFlag(button, "primary");
+}
+void makeLink(QWidget& button) {
+    setFlag(button, "link");
+    button.setCursor(Qt::PointingHandCursor);
+}
+
+void setTextColour(QWidget& widget, const QColor& colour) {
+    // The selector keeps the colour out of the widget's tooltip.
+    const QString sheet = QStringLiteral(".%1 { color: %2; }")
+                              .arg(QString::fromLatin1(widget.metaObject()->className())
+                                       .replace(QLatin1Char(':'), QLatin1Char('-')),
+                                   colour.name());
+    if (widget.styleSheet() != sheet) widget.setStyleSheet(sheet);
 }
 
 QVBoxLayout* makeDialogColumn(QDialog& dialog) {

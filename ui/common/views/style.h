@@ -25,6 +25,10 @@ QFont scaled(QFont font, double factor);
 void makeCaption(QWidget& label);
 void makeQuiet(QWidget& label);
 void makePrimary(QWidget& button);
+// Makes a push button look like a link.
+void makeLink(QWidget& button);
+// Sets the colour of a label's or a button's text. Call it again when the theme changes.
+void setTextColour(QWidget& widget, const QColor& colour);
 // The column that a dialog's parts stand in.
 QVBoxLayout* makeDialogColumn(QDialog& dialog);
 

@@ -59,7 +59,12 @@ class RowDelegate : public QStyledItemDelegate {
                               metrics.horizontalAdvance(match), room.height() - 6,
                               mixed(theme.ground, theme.looking, 0.3));
         }
-        painter->drawText(room, Qt::AlignVCenter | Qt::AlignLeft, text);
+        const bool right = (index.data(Qt::TextAlignmentRole).toInt() & Qt::AlignRight) != 0;
+        // A right-aligned cell has the same padding as its header.
+        const int padding =
+            std::clamp(room.width() - painter->fontMetrics().horizontalAdvance(text), 0, kBefore - kBehind);
+        painter->drawText(right ? room.adjusted(0, 0, -padding, 0) : room,
+                          Qt::AlignVCenter | (right ? Qt::AlignRight : Qt::AlignLeft), text);
         painter->restore();
     }
 

@@ -100,7 +100,7 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
       chroot_(new QLineEdit(this)), name_(new QLineEdit(this)), notes_(new QLineEdit(this)),
       timeout_(new QSpinBox(this)), readOnly_(new QCheckBox(this)),
       keep_(new QCheckBox(tr("&Keep passwords in the system keychain"), this)),
-      keepHistory_(new QCheckBox(tr("Keep undo histor&y on disk"), this)), care_(new QLabel(this)),
+      keepHistory_(new QCheckBox(tr("Keep histor&y on disk"), this)), care_(new QLabel(this)),
       note_(new QLabel(this)), problem_(new QLabel(this)), connect_(nullptr), diagnose_(nullptr),
       pages_(new QTabWidget(this)), identities_(new IdentitiesPage(this)), tls_(new TlsPage(this)),
       tunnel_(new TunnelPage(this)) {
@@ -120,8 +120,10 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
                          "each time you connect."));
     keepHistory_->setObjectName(QStringLiteral("keepHistory"));
     keepHistory_->setChecked(true);
-    keepHistory_->setToolTip(tr("The history contains the previous values of the znodes that you change. If "
-                                "it is not kept on disk, it is lost when the tab closes."));
+    keepHistory_->setToolTip(
+        tr("The undo history contains the previous values of the znodes that you change.\nThe health history "
+           "contains the servers' metrics and their clients' addresses.\nIf they are not kept on disk, they "
+           "are lost when the tab closes."));
     note_->setObjectName(QStringLiteral("note"));
     note_->setWordWrap(true);
     note_->hide();

@@ -33,7 +33,7 @@ QWidget* frontOf(QWidget& window) {
 struct Connector::SshMemory {
     struct Told {
         QString secret;
-        QElapsedTimer given;
+        QMap<SshUser, QElapsedTimer> given;
         bool keychainAsked = false;
     };
     QMap<QString, Told> told;
@@ -224,43 +224,47 @@ void Connector::showServerCertificate(const zk::client::Options& options) {
 void Connector::letAsk(zk::client::Options& options, const Connection& connection) {
     if (!options.tunnel) return;
     auto memory = std::make_shared<SshMemory>();
-    options.tunnel->ask = guarded(this, [this, connection, memory](const zk::TunnelQuestion& question,
-                                                                   const zk::TunnelOptions::Answer& answer) {
-        answerSsh(connection, memory, question, answer);
-    });
+    options.tunnel->ask =
+        SshAsker{guarded(this, [this, connection, memory](SshUser user, const zk::TunnelQuestion& question,
+                                                          const zk::TunnelOptions::Answer& answer) {
+            answerSsh(connection, memory, user, question, answer);
+        })};
 }
 
 void Connector::answerSsh(const Connection& connection, const std::shared_ptr<SshMemory>& memory,
-                          const zk::TunnelQuestion& question, const zk::TunnelOptions::Answer& answer) {
+                          SshUser user, const zk::TunnelQuestion& question,
+                          const zk::TunnelOptions::Answer& answer) {
     const QString slot = sshSecretOwner(connection, question);
-    if (slot.isEmpty()) return askPerson(connection, memory, question, answer);
+    if (slot.isEmpty()) return askPerson(connection, memory, user, question, answer);
     SshMemory::Told& told = memory->told[slot];
-    const bool again = told.given.isValid() && told.given.elapsed() < kSameLoginMs;
+    const bool again = told.given[user].isValid() && told.given[user].elapsed() < kSameLoginMs;
     if (!told.secret.isEmpty() && !again) {
-        told.given.start();
+        told.given[user].start();
         return answer(told.secret.toStdString());
     }
     if (ports_.keychain == nullptr || !connection.keepSecrets || std::exchange(told.keychainAsked, true))
-        return askPerson(connection, memory, question, answer);
-    readSshSecret(*ports_.keychain, connection, question, this,
-                  [this, connection, memory, question, answer, slot](const std::optional<QString>& secret) {
-                      if (!secret) return askPerson(connection, memory, question, answer);
-                      memory->told[slot].secret = *secret;
-                      memory->told[slot].given.start();
-                      answer(secret->toStdString());
-                  });
+        return askPerson(connection, memory, user, question, answer);
+    readSshSecret(
+        *ports_.keychain, connection, question, this,
+        [this, connection, memory, user, question, answer, slot](const std::optional<QString>& secret) {
+            if (!secret) return askPerson(connection, memory, user, question, answer);
+            memory->told[slot].secret = *secret;
+            memory->told[slot].given[user].start();
+            answer(secret->toStdString());
+        });
 }
 
 void Connector::askPerson(const Connection& connection, const std::shared_ptr<SshMemory>& memory,
-                          const zk::TunnelQuestion& question, const zk::TunnelOptions::Answer& answer) {
+                          SshUser user, const zk::TunnelQuestion& question,
+                          const zk::TunnelOptions::Answer& answer) {
     auto* dialog = new TunnelDialog(question, frontOf<DiagnosisDialog>(window_));
     connect(dialog, &QDialog::rejected, this, [answer] { answer(std::nullopt); });
-    connect(dialog, &QDialog::accepted, this, [this, dialog, connection, memory, question, answer] {
+    connect(dialog, &QDialog::accepted, this, [this, dialog, connection, memory, user, question, answer] {
         const QString text = dialog->answer();
         const QString slot = sshSecretOwner(connection, question);
         if (!slot.isEmpty()) {
             memory->told[slot].secret = text;
-            memory->told[slot].given.start();
+            memory->told[slot].given[user].start();
         }
         const auto store = [this, connection, slot, text](const Keychain::Reading& item) {
             Secrets secrets;

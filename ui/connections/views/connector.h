@@ -5,6 +5,7 @@
 #include "ensemble/examiner.h"
 #include "ui/bridge/keychain.h"
 #include "ui/connections/models/secrets.h"
+#include "ui/connections/models/ssh_asker.h"
 
 #include <QObject>
 #include <QPointer>
@@ -14,6 +15,10 @@
 #include <memory>
 
 class QWidget;
+
+namespace zk::health {
+class MonitorService;
+}
 
 namespace viv {
 
@@ -27,6 +32,7 @@ class Connector : public QObject {
     struct Ports {
         Keychain* keychain = nullptr;
         zk::ensemble::Examiner* examiner = nullptr;
+        zk::health::MonitorService* monitors = nullptr; // Without it, there is no Operate workspace.
     };
 
     explicit Connector(QWidget& window);
@@ -65,9 +71,9 @@ class Connector : public QObject {
     void keep(const Connection& connection, const Secrets& secrets);
     void finish(zk::client::Options options, const Connection& connection);
     void letAsk(zk::client::Options& options, const Connection& connection);
-    void answerSsh(const Connection& connection, const std::shared_ptr<SshMemory>& memory,
+    void answerSsh(const Connection& connection, const std::shared_ptr<SshMemory>& memory, SshUser user,
                    const zk::TunnelQuestion& question, const zk::TunnelOptions::Answer& answer);
-    void askPerson(const Connection& connection, const std::shared_ptr<SshMemory>& memory,
+    void askPerson(const Connection& connection, const std::shared_ptr<SshMemory>& memory, SshUser user,
                    const zk::TunnelQuestion& question, const zk::TunnelOptions::Answer& answer);
     void showFiles(const Connection& connection, const Secrets& secrets, QWidget* above);
 

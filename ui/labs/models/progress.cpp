@@ -126,6 +126,33 @@ void Progress::sample(double seconds) {
     Q_EMIT sampled();
 }
 
+void Progress::takePoll(const std::map<zk::Sid, Polled>& servers, double commits, double seconds) {
+    now_ = lastMove_ = seconds;
+    if (total_.empty()) born_ = seconds;
+    std::erase_if(lines_, [&servers](const auto& line) { return !servers.contains(line.first); });
+    std::int64_t epoch = polledEpoch_.value_or(0);
+    for (const auto& [sid, server] : servers) {
+        auto& phases = lines_[sid].phases;
+        if (phases.empty() || phases.back().state != server.state) phases.push_back({seconds, server.state});
+        if (server.zxid) reach(sid, *server.zxid, true);
+        if (server.zxid && server.state == ServerState::Leading) epoch = server.zxid->epoch();
+    }
+    // Most elections start and end between two polls, so only the new epoch reveals them.
+    const bool electing = !elections_.empty() && !elections_.back().to;
+    if (!electing && polledEpoch_ > 0 && epoch > polledEpoch_)
+        elections_.push_back({seconds, seconds, epoch});
+    judgeElection(epoch, seconds);
+    polledEpoch_ = epoch;
+    const double leader = leaderHeight();
+    for (const auto& [sid, server] : servers)
+        if (Line& line = lines_[sid]; server.zxid || !line.points.empty())
+            line.points.push({seconds, server.lag.value_or(std::max(0.0, leader - line.height))});
+    total_.push({seconds, highest_});
+    rate_.push({seconds, commits});
+    forgetOld();
+    Q_EMIT sampled();
+}
+
 void Progress::forgetOld() {
     const double edge = now_ - kWindowSeconds;
     std::erase_if(elections_,

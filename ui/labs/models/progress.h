@@ -62,6 +62,18 @@ class Progress : public QObject {
     // One step of every line: `seconds` never goes back.
     void sample(double seconds);
 
+    // What a poll learned about one server of an ensemble that is not a lab.
+    struct Polled {
+        zk::trace::ServerState state = zk::trace::ServerState::Stopped;
+        std::optional<zk::Zxid> zxid;
+        std::optional<double> lag; // If it is unknown, it is derived from the server's last known zxid.
+    };
+    // Records one poll of all servers. Use this instead of setServers(), take() and sample(). `seconds` must
+    // not decrease. The state Crashed then means that a server does not respond, and Stopped that it is
+    // unknown.
+    void takePoll(const std::map<zk::Sid, Polled>& servers, double commits, double seconds);
+    bool isPolled() const { return polledEpoch_.has_value(); }
+
     const std::map<zk::Sid, Line>& lines() const { return lines_; }
     const std::vector<Election>& elections() const { return elections_; }
     const SeriesRing& commitsPerSecond() const { return rate_; }
@@ -89,6 +101,7 @@ class Progress : public QObject {
     SeriesRing rate_{std::size_t(kWindowSeconds * 1000 / kSampleEveryMs) * 2};
     SeriesRing total_{1000 / kSampleEveryMs + 1}; // the highest line over the last second
     double now_ = 0, lastMove_ = 0, born_ = 0;
+    std::optional<std::int64_t> polledEpoch_; // The epoch of the last leader that a poll found, or 0.
 };
 
 } // namespace viv

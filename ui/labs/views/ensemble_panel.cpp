@@ -100,17 +100,17 @@ QWidget* EnsemblePanel::makeEmpty() {
     labsColumn_ = new QVBoxLayout(labs_);
     labsColumn_->setContentsMargins(0, 0, 0, 0);
     labsColumn_->setSpacing(8);
-    auto* start = new QPushButton(icon(QStringLiteral("lab")), tr("Start a lab"), place);
-    start->setToolTip(tr("A lab is a ZooKeeper ensemble that runs on this machine."));
-    connect(start, &QPushButton::clicked, this, &EnsemblePanel::startLabAsked);
-    auto* saved = new QPushButton(tr("Saved labs\u2026"), place);
-    connect(saved, &QPushButton::clicked, this, &EnsemblePanel::labsAsked);
+    startLab_ = new QPushButton(icon(QStringLiteral("lab")), tr("Start a lab"), place);
+    startLab_->setToolTip(tr("A lab is a ZooKeeper ensemble that runs on this machine."));
+    connect(startLab_, &QPushButton::clicked, this, &EnsemblePanel::startLabAsked);
+    savedLabs_ = new QPushButton(tr("Saved labs\u2026"), place);
+    connect(savedLabs_, &QPushButton::clicked, this, &EnsemblePanel::labsAsked);
     auto* column = new QVBoxLayout(place);
     column->setContentsMargins(12, 0, 12, 8);
     column->setSpacing(8);
     column->addWidget(labs_);
-    column->addWidget(start, 0, Qt::AlignLeft);
-    column->addWidget(saved, 0, Qt::AlignLeft);
+    column->addWidget(startLab_, 0, Qt::AlignLeft);
+    column->addWidget(savedLabs_, 0, Qt::AlignLeft);
     column->addStretch(1);
     return place;
 }
@@ -131,6 +131,11 @@ void EnsemblePanel::show(OpenLab* lab, const std::vector<OpenLab*>& all) {
         connect(&lab_->servers(), &QAbstractItemModel::dataChanged, this, &EnsemblePanel::refreshCards);
     }
     refresh();
+}
+
+void EnsemblePanel::setOffersLabs(bool offers) {
+    startLab_->setVisible(offers);
+    savedLabs_->setVisible(offers);
 }
 
 // Each leads to its tab, which may have been closed.

@@ -31,6 +31,8 @@ class EnsemblePanel : public QFrame {
     void show(OpenLab* lab, const std::vector<OpenLab*>& all);
     // Returns the lab whose servers are shown, or null.
     OpenLab* lab() const { return lab_ && lab_->ensemble() != nullptr ? lab_.data() : nullptr; }
+    // Sets whether the panel offers to start or open a lab while it shows none. The default is true.
+    void setOffersLabs(bool offers);
     LabMenu& menu() { return *menu_; }
     // After portsWanted(): so many ports in a row are free from here on.
     void offerPorts(OpenLab* lab, std::uint16_t first);
@@ -64,7 +66,7 @@ class EnsemblePanel : public QFrame {
     QPointer<OpenLab> lab_;
     LabMenu* menu_;
     QLabel *title_, *standing_, *leader_;
-    QPushButton* startAll_;
+    QPushButton *startAll_, *startLab_, *savedLabs_;
     QToolButton* menuButton_;
     Question* question_;
     QScrollArea* scroll_;

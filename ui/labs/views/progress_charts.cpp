@@ -41,6 +41,12 @@ QList<QPointF> slid(QList<QPointF> points, double now, double span) {
         point.rx() = std::max(point.x() - now, -span);
     return points;
 }
+
+QString bandWord(ServerState state, const Progress& progress) {
+    if (progress.isPolled() && state == ServerState::Crashed) return ZxidChart::tr("NOT RESPONDING");
+    if (progress.isPolled() && state == ServerState::Stopped) return ZxidChart::tr("UNKNOWN");
+    return stateWord(state);
+}
 } // namespace
 
 ProgressChart::ProgressChart(const QString& accessibleName, const QString& emptyText, QWidget* parent)
@@ -56,7 +62,8 @@ ProgressChart::ProgressChart(const QString& accessibleName, const QString& empty
     chart()->layout()->setContentsMargins(0, 0, 0, 0);
     seconds_->setRange(-span_, 0);
     seconds_->setTickCount(7);
-    seconds_->setLabelFormat(tr("%d s"));
+    chart()->setLocalizeNumbers(true); // Otherwise Qt Charts converts the label formats to Latin-1.
+    seconds_->setLabelFormat(ZxidChart::tr("%1 s").arg(QStringLiteral("%d")));
     height_->setRange(0, kTicks - 1);
     height_->setTickCount(kTicks);
     height_->setLabelFormat(QStringLiteral("%d"));
@@ -152,7 +159,7 @@ void ProgressChart::drawForeground(QPainter* painter, const QRectF&) {
 
 ZxidChart::ZxidChart(QWidget* parent)
     : ProgressChart(tr("Lag and state of each server over the last minute"),
-                    tr("Each server's lag behind the leader appears here while the lab is running."),
+                    tr("Each server's lag behind the leader appears here while the servers are running."),
                     parent) {
     setToolTip(
         tr("The lines show how many transactions each server is behind the leader. The bands show each "
@@ -310,7 +317,8 @@ void ZxidChart::drawBands(QPainter& painter, const Theme& theme) const {
     const QRectF whole = chart()->mapRectToScene(chart()->rect());
     double keyWidth = 0;
     for (const ServerState state : shown)
-        keyWidth += painter.fontMetrics().horizontalAdvance(stateWord(state)) + kStateBandHeight + 21;
+        keyWidth +=
+            painter.fontMetrics().horizontalAdvance(bandWord(state, progress())) + kStateBandHeight + 21;
     const double keyLeft = std::max(0.0, std::min(area.left(), whole.right() - keyWidth));
     drawKey(painter, QPointF(keyLeft, whole.bottom() - textRow_), shown, theme);
 }
@@ -320,7 +328,7 @@ void ZxidChart::drawKey(QPainter& painter, QPointF at, const std::set<ServerStat
                         const Theme& theme) const {
     painter.setPen(theme.quiet);
     for (const ServerState state : shown) {
-        const QString word = stateWord(state);
+        const QString word = bandWord(state, progress());
         const double width = painter.fontMetrics().horizontalAdvance(word);
         paintState(painter, QRectF(at.x(), at.y() + 3, kStateBandHeight, kStateBandHeight), state, false,
                    theme);
@@ -332,9 +340,9 @@ void ZxidChart::drawKey(QPainter& painter, QPointF at, const std::set<ServerStat
 
 CommitsChart::CommitsChart(QWidget* parent)
     : ProgressChart(tr("Commits per second over the last minute"),
-                    tr("Commits per second appear here while the lab is running."), parent),
+                    tr("Commits per second appear here while the servers are running."), parent),
       line_(addLine()) {
-    setToolTip(tr("The number of transactions that the lab commits per second."));
+    setToolTip(tr("The number of transactions that the ensemble commits per second."));
 }
 
 double CommitsChart::fill() {

@@ -4,12 +4,17 @@
 #pragma once
 
 #include <QObject>
+#include <QPointer>
 
 #include "health/monitor.h"
 #include "ui/bridge/health_archive.h"
 #include "ui/bridge/session.h"
+#include "ui/operate/models/monitor_settings.h"
 
 namespace viv {
+
+class OpenLab;
+class Progress;
 
 class EnsembleHealth : public QObject {
     Q_OBJECT
@@ -22,6 +27,7 @@ class EnsembleHealth : public QObject {
 
     // Starts polling, unless it has started already.
     void start();
+    bool isStarted() const { return monitor_ != nullptr; }
 
     // Returns the session of the connection's tab in Browse.
     Session& session() const;
@@ -34,10 +40,44 @@ class EnsembleHealth : public QObject {
     HealthArchive& archive();
     // Returns the directory for files about this ensemble, which may not exist yet, or an empty string.
     const QString& directory() const;
+    // Returns the lags, states and commit rate of the last minute, for the charts in Browse.
+    const Progress& progress() const { return *progress_; }
+
+    // Sets the lab that the session is connected to, or null. The members of a lab are not discovered: they
+    // follow the lab's own list of servers.
+    void setLab(OpenLab* lab);
+    OpenLab* lab() const;
+
+    const MonitorSettings& settings() const;
+    // Applies the settings, and saves them if there is a directory. Emits failed() if they cannot be saved.
+    void setSettings(const MonitorSettings& settings);
+    // Uses the history and settings of `other`, which monitors the same ensemble. Only one of the two records
+    // its reports at any time. Call this before any other function.
+    void shareWith(EnsembleHealth& other);
 
   Q_SIGNALS:
     // Emitted after report() has changed and the new report has been passed to the archive.
     void updated();
+    // Emitted if the history or the settings cannot be read or written. Monitoring continues.
+    void failed(const QString& message);
+
+  private:
+    struct Shared;
+
+    void configure();
+    void followLab();
+    void take(std::shared_ptr<const zk::health::Report> report);
+    void updateProgress();
+
+    zk::health::MonitorService& service_;
+    Session& session_;
+    const QString directory_;
+    std::shared_ptr<Shared> shared_;
+    QPointer<QObject> lab_;
+    Progress* progress_;
+    zk::health::MonitorOptions options_;
+    std::shared_ptr<const zk::health::Report> report_;
+    std::unique_ptr<zk::health::Monitor> monitor_;
 };
 
 } // namespace viv

@@ -289,12 +289,27 @@ void HelpWindow::showPage(const QString& file) {
 
 QString HelpWindow::pageAbout(const QWidget* widget) {
     static constexpr std::pair<const char*, const char*> kPages[] = {
-        {"viv::AddressBar", "tree.md"},    {"viv::NodeTree", "tree.md"},
-        {"viv::SearchPanel", "tree.md"},   {"viv::AclPage", "access.md"},
-        {"viv::QuotaPage", "znodes.md"},   {"viv::NodePage", "values.md"},
-        {"viv::ChangesPanel", "undo.md"},  {"viv::ShellPanel", "shell.md"},
-        {"viv::EnsemblePanel", "labs.md"}, {"viv::LogPanel", "labs.md"},
-        {"viv::Theatre", "classroom.md"},  {"viv::ConnectionsPanel", "connections.md"}};
+        {"viv::AddressBar", "tree.md"},
+        {"viv::NodeTree", "tree.md"},
+        {"viv::SearchPanel", "tree.md"},
+        {"viv::AclPage", "access.md"},
+        {"viv::QuotaPage", "znodes.md"},
+        {"viv::NodePage", "values.md"},
+        {"viv::ChangesPanel", "undo.md"},
+        {"viv::ShellPanel", "shell.md"},
+        {"viv::EnsemblePanel", "labs.md"},
+        {"viv::LogPanel", "labs.md"},
+        {"viv::Theatre", "classroom.md"},
+        {"viv::ConnectionsPanel", "connections.md"},
+        {"viv::FindingCard", "findings.md"},
+        {"viv::HistoryCharts", "charts.md"},
+        {"viv::SessionsPage", "sessions.md"},
+        {"viv::ActivityPage", "activity.md"},
+        {"viv::SpacePage", "space.md"},
+        {"viv::ComparePage", "compare.md"},
+        {"viv::CommandsPage", "operate-commands.md"},
+        {"viv::OperateWorkspace", "operate.md"},
+        {"viv::MemberCards", "operate.md"}};
     for (; widget != nullptr; widget = widget->parentWidget())
         for (const auto& [place, page] : kPages)
             if (widget->inherits(place)) return QString::fromLatin1(page);

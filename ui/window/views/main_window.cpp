@@ -19,6 +19,9 @@
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/log_panel.h"
 #include "ui/labs/views/server_page.h"
+#include "ui/operate/models/monitored_ensembles.h"
+#include "ui/operate/views/member_cards.h"
+#include "ui/operate/views/operate_workspace.h"
 #include "ui/tree/models/bookmarks.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/tree/views/bookmark_bar.h"
@@ -142,8 +145,22 @@ QWidget* MainWindow::makeToolbar() {
     return bar;
 }
 
+// The column shows either the servers of a lab, or those of a connection above the list of open labs.
+QWidget* MainWindow::makeServersColumn() {
+    auto* servers = new QWidget(this);
+    members_ = new MemberCards(servers);
+    members_->hide();
+    ensemble_ = new EnsemblePanel(servers);
+    auto* column = new QVBoxLayout(servers);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(members_, 1);
+    column->addWidget(ensemble_);
+    return servers;
+}
+
 void MainWindow::makeWork() {
-    ensemble_ = new EnsemblePanel(this);
+    QWidget* const servers = makeServersColumn();
     connections_ = new ConnectionTabs(*notices_, this);
     savedPanel_ = new ConnectionsPanel(this);
     emptyLab_ = new EmptyLabBar(this);
@@ -156,7 +173,7 @@ void MainWindow::makeWork() {
     constexpr int kLowestCentre =
         140; // In a low window, a panel that the user opens still gets a usable height.
     work_ = new DockArea(new OverflowArea(centre, {kSmallestPage.width(), kLowestCentre}, this), this);
-    across_ = new WorkSplitter(ensemble_, savedPanel_, work_, this);
+    across_ = new WorkSplitter(servers, savedPanel_, work_, this);
     place_->addWidget(across_);
     connect(emptyLab_, &EmptyLabBar::samplesRequested, &ensemble_->menu(), &LabMenu::samplesAsked);
     connect(work_, &DockArea::focusLost, this, [this] { tree().view().setFocus(); });
@@ -214,19 +231,30 @@ void MainWindow::showPlace() {
 void MainWindow::showLab(OpenLab* lab, const std::vector<OpenLab*>& all) {
     anyLab_ = !all.empty();
     lab_->setVisible(lab == nullptr);
+    EnsembleHealth* const health = monitored_ != nullptr ? monitored_->of(session()) : nullptr;
+    const bool showsMembers = lab == nullptr && health != nullptr;
+    members_->setHealth(showsMembers ? health : nullptr);
+    members_->setVisible(showsMembers);
     ensemble_->show(lab, all);
-    across_->setLabs(anyLab_, lab != nullptr);
+    ensemble_->setOffersLabs(!showsMembers);
+    ensemble_->setVisible(!showsMembers || anyLab_);
+    status_->setHealth(health);
+    across_->setLabs(anyLab_, lab != nullptr || showsMembers);
     emptyLab_->follow(lab != nullptr && lab->session() == session() ? lab : nullptr, tree().model());
-    work_->suspend(lab != nullptr ? QList<QWidget*>() : labPanels_);
+    work_->suspend(lab != nullptr ? QList<QWidget*>()
+                   : showsMembers ? labPanels_
+                                  : labPanels_ + serverPanels_);
+    if (operate_ != nullptr) operate_->setLabs(all);
     showPlace();
 }
 
 void MainWindow::addSession(Session* session, const Connection& connection) {
-    showWorkspace(nullptr);
+    revealConnection();
     connections_->add(session, connection);
     if (settings_ != nullptr) tree().setLook(settings_->file().value(QStringLiteral("tree")).toMap());
     connect(&tree(), &NodeTree::lookChanged, this, &MainWindow::keepLook);
     connect(&tree(), &NodeTree::sought, this, [this] { showWorkspace(nullptr); });
+    connect(&page(), &NodePage::sessionRequested, this, &MainWindow::showSessionInOperate);
 }
 
 void MainWindow::removeSession(Session* session) {
@@ -283,6 +311,7 @@ void MainWindow::askToClose(Session* session) {
 
 void MainWindow::addPanel(QWidget* panel, const QString& name, const QString& title, PanelOf of) {
     if (of == PanelOf::Lab) labPanels_ += panel;
+    if (of == PanelOf::Servers) serverPanels_ += panel;
     QAction* shown = work_->add(panel, name, title);
     panels_->insertAction(panelsEnd_, shown);
     addAction(shown);
@@ -398,6 +427,7 @@ void MainWindow::showSearch() {
 }
 
 void MainWindow::findHere() {
+    if (isInOperate()) return operate_->focusFilter();
     for (const QWidget* each = QApplication::focusWidget(); each != nullptr; each = each->parentWidget()) {
         if (qobject_cast<const LogPanel*>(each) != nullptr) return Q_EMIT filterLogAsked();
         if (each == &tree()) return tree().filter();

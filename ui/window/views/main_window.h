@@ -8,6 +8,7 @@
 #include <QMainWindow>
 
 #include "ui/labs/models/open_lab.h"
+#include "ui/operate/views/operate_page.h"
 
 class QAction;
 class QActionGroup;
@@ -35,10 +36,13 @@ class EmptyLabBar;
 class EnsemblePanel;
 class HelpWindow;
 class LabsModel;
+class MemberCards;
+class MonitoredEnsembles;
 class NodePage;
 class NodeTree;
 class Notice;
 class NoticeBar;
+class OperateWorkspace;
 class QuietMessage;
 class SearchPanel;
 class Session;
@@ -65,9 +69,17 @@ class MainWindow : public QMainWindow {
     void addWorkspace(QWidget* page, const QString& title, const QKeySequence& keys);
     void showWorkspace(QWidget* page); // null: the one to browse in
     QWidget* workspace() const { return workspace_; }
-    // In a dock at the bottom. The name is what the layout is remembered by. Those of a lab are there while
-    // one is shown.
-    enum class PanelOf { Anything, Lab };
+    // Adds the Operate workspace, and shows the ensembles' health in Browse. Both arguments must outlive the
+    // window.
+    void addOperate(MonitoredEnsembles& monitored, const Connections& saved);
+    // Returns null if the window has no Operate workspace.
+    OperateWorkspace* operate() const { return operate_; }
+    bool isInOperate() const;
+    // Shows this page of Operate for the connection in front.
+    void showOperate(OperatePage page);
+    // Adds a panel in a dock at the bottom. The saved layout identifies it by `name`. A Lab panel is
+    // available while a lab is in front, and a Servers panel also while a monitored connection is.
+    enum class PanelOf { Anything, Servers, Lab };
     void addPanel(QWidget* panel, const QString& name, const QString& title, PanelOf of = PanelOf::Anything);
     // Shown and in front, wherever it stands.
     void showPanel(QWidget* panel);
@@ -147,7 +159,12 @@ class MainWindow : public QMainWindow {
     QWidget* makeToolbar();
     void addSwitch(QWidget* page, const QString& title, const QKeySequence& keys);
     void makeWork();
+    QWidget* makeServersColumn();
     void makeMenu();
+    void addOperateMenu();
+    void showSessionInOperate(zk::SessionId id);
+    // Switches to Browse, unless the current workspace also shows the connection in front.
+    void revealConnection();
     QMenu* beginGroup(const QString& title);
     void addConnectionGroup();
     void addZnodeGroup();
@@ -169,7 +186,7 @@ class MainWindow : public QMainWindow {
 
     Connector* connector_;
     bool anyLab_ = false, mayClose_ = false;
-    QList<QWidget*> labPanels_;
+    QList<QWidget*> labPanels_, serverPanels_;
     QStackedWidget* place_;        // welcome, work, busy, and the other workspaces
     QWidget* workspace_ = nullptr; // the one that is shown; null: the one to browse in
     QHash<QWidget*, int> workspacePages_; // Their indexes in place_.
@@ -177,6 +194,9 @@ class MainWindow : public QMainWindow {
     QHBoxLayout* switch_;
     Welcome* welcome_;
     EnsemblePanel* ensemble_;
+    MemberCards* members_ = nullptr;
+    MonitoredEnsembles* monitored_ = nullptr;
+    OperateWorkspace* operate_ = nullptr;
     ConnectionsPanel* savedPanel_;
     Connections* saved_ = nullptr;
     const LabsModel* labs_ = nullptr;

@@ -11,6 +11,7 @@
 #include "ui/connections/views/connector.h"
 #include "ui/labs/models/labs_model.h"
 #include "ui/labs/views/ensemble_panel.h"
+#include "ui/operate/views/operate_workspace.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/tree_menu.h"
@@ -100,7 +101,7 @@ void MainWindow::addConnectionGroup() {
         &MainWindow::askToConnect);
     const auto step = [this](int by) {
         return [this, by] {
-            showWorkspace(nullptr);
+            revealConnection();
             connections_->step(by);
         };
     };
@@ -237,7 +238,7 @@ std::vector<Command> MainWindow::commands() {
     const QStringList titles = connections_->titles();
     for (int tab = 0; titles.size() > 1 && tab < titles.size(); ++tab)
         all.push_back({icon(QStringLiteral("connect")), titles[tab], tr("switch to this tab"), [this, tab] {
-                           showWorkspace(nullptr);
+                           revealConnection();
                            connections_->bringToFront(tab);
                        }});
     for (int row = 0; saved_ != nullptr && row < saved_->rowCount(); ++row) {
@@ -293,7 +294,12 @@ HelpWindow& MainWindow::help() {
 }
 
 void MainWindow::showHelp() {
-    help().showPage(HelpWindow::pageAbout(QApplication::focusWidget()));
+    const QWidget* subject = QApplication::focusWidget();
+    if (isInOperate()) { // The subject is the visible page, even if the focus is on a tab or in the sidebar.
+        const QWidget* shown = operate_->currentPage() != nullptr ? operate_->currentPage() : operate_;
+        if (!shown->isAncestorOf(subject)) subject = shown;
+    }
+    help().showPage(HelpWindow::pageAbout(subject));
 }
 
 void MainWindow::showShortcuts() {

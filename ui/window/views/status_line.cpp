@@ -7,10 +7,12 @@
 #include "ui/common/views/style.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/connections/views/lock_button.h"
+#include "ui/operate/models/health_summary.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QPushButton>
 #include <QStyle>
 
 namespace viv {
@@ -29,7 +31,12 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
     row->addStrut(kStatusLineHeight);
     production_ = new QLabel(this);
     dot_ = new QLabel(this);
+    dot_->setObjectName(QStringLiteral("statusDot"));
     state_ = new CutLabel(this);
+    problems_ = new QPushButton(this);
+    problems_->setObjectName(QStringLiteral("problems"));
+    makeLink(*problems_);
+    connect(problems_, &QPushButton::clicked, this, &StatusLine::operateRequested);
     message_ = new QuietMessage(*this, QuietMessage::Placement::InLayout);
     message_->installEventFilter(this);
     metrics_ = new QWidget(this);
@@ -43,6 +50,7 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
     lock_ = new LockButton(this);
     for (QLabel* label : {production_, dot_, state_})
         row->addWidget(label);
+    row->addWidget(problems_);
     row->addStretch(1);
     row->addWidget(message_, 0, Qt::AlignVCenter);
     row->addWidget(metrics_);
@@ -68,6 +76,13 @@ void StatusLine::setSession(Session* session) {
     refresh();
 }
 
+void StatusLine::setHealth(EnsembleHealth* health) {
+    if (health_) health_->disconnect(this);
+    health_ = health;
+    if (health != nullptr) connect(health, &EnsembleHealth::updated, this, &StatusLine::refresh);
+    refresh();
+}
+
 void StatusLine::setProduction(bool production) {
     production_->setVisible(production);
     setProperty("production", production);
@@ -79,6 +94,13 @@ void StatusLine::refresh() {
     const bool any = !session_.isNull();
     for (QLabel* label : {timeout_, roundTrip_, zxid_, watches_, pending_})
         label->setVisible(any && session_->connected());
+    const HealthSummary health = health_ ? summarizeHealth(*health_->report()) : HealthSummary();
+    problems_->setVisible(health.problems > 0);
+    if (health.problems > 0) {
+        problems_->setText(health.text);
+        problems_->setToolTip(fromCore(health_->report()->findings.front().title));
+        setTextColour(*problems_, healthColour(health.level, theme));
+    }
     QColor colour = theme.stopped;
     if (!any)
         state_->setText(tr("not connected"));
@@ -87,7 +109,7 @@ void StatusLine::refresh() {
         const QString server = status.server ? fromUtf8(zk::client::toString(*status.server)) : QString();
         switch (status.state) {
         case SessionState::Connected:
-            colour = theme.leading;
+            colour = health.level >= HealthLevel::Warning ? healthColour(health.level, theme) : theme.leading;
             state_->setText(tr("connected to %1").arg(server));
             break;
         case SessionState::Connecting:

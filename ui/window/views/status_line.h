@@ -5,9 +5,10 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "ui/bridge/session.h"
+#include "ui/operate/models/ensemble_health.h"
 
 class QLabel;
+class QPushButton;
 
 namespace viv {
 
@@ -21,8 +22,13 @@ class StatusLine : public QWidget {
     explicit StatusLine(QWidget* parent = nullptr);
     void setSession(Session* session);
     void setProduction(bool production);
+    // Sets the health of the session's ensemble, or null. Its problems colour the dot and add a link.
+    void setHealth(EnsembleHealth* health);
     // Returns the message that reports completed actions. In the status line it covers no controls.
     QuietMessage& message() { return *message_; }
+
+  Q_SIGNALS:
+    void operateRequested();
 
   protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -32,6 +38,8 @@ class StatusLine : public QWidget {
     void refresh();
 
     QPointer<Session> session_;
+    QPointer<EnsembleHealth> health_;
+    QPushButton* problems_;
     QLabel *production_, *dot_, *state_, *timeout_, *roundTrip_, *zxid_, *watches_, *pending_;
     QuietMessage* message_;
     QWidget* metrics_;

@@ -9,7 +9,7 @@
 namespace viv {
 
 // The wide sidebar has room for the server cards beside a scroll bar.
-static constexpr int kWideSidebar = 294, kNarrowSidebar = 200, kSidebarSlack = 44;
+static constexpr int kWideSidebar = 294, kNarrowSidebar = 208, kSidebarSlack = 44;
 
 WorkSplitter::WorkSplitter(QWidget* labs, QWidget* connections, QWidget* work, QWidget* parent)
     : QSplitter(Qt::Horizontal, parent), sidebar_(new QWidget(this)), labs_(labs), connections_(connections),
@@ -46,7 +46,7 @@ void WorkSplitter::resizeEvent(QResizeEvent* event) {
 
 // The width does not depend on the tab in front, so that the tabs do not move when the user switches them.
 void WorkSplitter::adapt() {
-    sidebar_->setHidden(!anyLab_ && (saved_ == nullptr || saved_->rowCount() == 0));
+    sidebar_->setHidden(!anyLab_ && !showsServers_ && (saved_ == nullptr || saved_->rowCount() == 0));
     column_->setStretchFactor(labs_, showsServers_ ? 1 : 0);
     column_->setStretchFactor(connections_, showsServers_ ? 0 : 1);
     connections_->setMaximumHeight(

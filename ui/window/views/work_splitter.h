@@ -1,6 +1,6 @@
 // WorkSplitter: the sidebar with the labs and the saved connections, and the work area beside it. The sidebar
-// takes only the space that its content needs: it is wide while a lab is open, narrow if there are only saved
-// connections, and hidden if there are neither.
+// takes only the space that its content needs: it is wide while a lab is open, narrow if it has only a
+// connection's servers or saved connections, and hidden if it is empty.
 #pragma once
 
 #include <QSplitter>
@@ -16,7 +16,7 @@ class WorkSplitter : public QSplitter {
     // Takes ownership of the three widgets.
     WorkSplitter(QWidget* labs, QWidget* connections, QWidget* work, QWidget* parent);
 
-    // Sets whether any lab is open, and whether the sidebar shows a lab's servers.
+    // Sets whether any lab is open, and whether the sidebar shows the servers of a lab or a connection.
     void setLabs(bool anyOpen, bool showsServers);
     // Adapts the sidebar whenever the saved connections change. `saved` must outlive the splitter.
     void follow(const Connections& saved);

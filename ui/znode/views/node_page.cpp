@@ -153,6 +153,7 @@ void NodePage::makeTabs() {
         if (tabs_->currentWidget() == quota_) quota_->open(path());
     });
     connect(stats_, &StatPage::openAsked, this, &NodePage::openAsked);
+    connect(stats_, &StatPage::sessionRequested, this, &NodePage::sessionRequested);
     connect(quota_, &QuotaPage::said, this, &NodePage::said);
     connect(acl_, &AclPage::said, this, &NodePage::said);
     connect(acl_, &AclPage::changed, this, [this](const std::string& path) {

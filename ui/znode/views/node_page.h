@@ -70,6 +70,8 @@ class NodePage : public QWidget {
     void authenticateAsked();           // for the znode that is open
     void statRead(const std::string& path, const zk::jute::Stat& stat);
     void openAsked(const std::string& path);
+    // Emitted when the user wants to see the session that owns the open znode.
+    void sessionRequested(zk::SessionId id);
 
   private:
     QWidget* makeHead();

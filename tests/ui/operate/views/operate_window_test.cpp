@@ -1,0 +1,326 @@
+// The Operate workspace and the health that Browse shows, on a fake monitor.
+#include "tests/ui/support/archive_writes.h"
+#include "tests/ui/support/fake_monitor.h"
+#include "tests/ui/support/fake_window.h"
+
+#include "ui/common/views/notice_bar.h"
+#include "ui/common/views/quiet_message.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/labs/views/ensemble_panel.h"
+#include "ui/labs/views/progress_charts.h"
+#include "ui/operate/models/monitored_ensembles.h"
+#include "ui/operate/views/ensemble_pages.h"
+#include "ui/operate/views/finding_cards.h"
+#include "ui/operate/views/gaps_dialog.h"
+#include "ui/operate/views/history_charts.h"
+#include "ui/operate/views/member_cards.h"
+#include "ui/operate/views/monitor_settings_dialog.h"
+#include "ui/operate/views/operate_workspace.h"
+#include "ui/operate/views/sessions_page.h"
+
+#include <QClipboard>
+#include <QComboBox>
+#include <QDir>
+#include <QGraphicsScene>
+#include <QGraphicsTextItem>
+#include <QLabel>
+#include <QLineEdit>
+#include <QSpinBox>
+#include <QToolButton>
+#include <QTreeView>
+
+namespace viv::test {
+namespace {
+
+// The service is in a base class because it must outlive the console.
+struct WithFakeMonitors {
+    FakeMonitorService monitors;
+};
+
+class OperateWindow : protected WithFakeMonitors, public FakeWindow {
+  protected:
+    using Finding = zk::health::Finding;
+
+    OperateWindow() : FakeWindow({nullptr, nullptr, &monitors}) {}
+    void TearDown() override {
+        console->close();
+        awaitArchiveWrites();
+    }
+
+    MainWindow& window() { return console->window(); }
+    EnsemblePages& pages() { return *window().operate()->current(); }
+    void connectTo(const Connection& connection = production()) {
+        console->connectTo(*optionsOf(connection), connection);
+        ASSERT_TRUE(connected());
+    }
+    static Connection staging() {
+        Connection made;
+        made.name = QStringLiteral("staging");
+        made.hosts = QStringLiteral("10.0.1.1:2181");
+        return made;
+    }
+    static Finding finding(const char* title, Finding::Page page = Finding::Page::None) {
+        Finding made;
+        made.id = title;
+        made.title = zk::Sentence::data(title);
+        made.remedy = zk::Sentence::data("Restart it.");
+        made.page = page;
+        return made;
+    }
+    static zk::health::Report frozenFollower() {
+        zk::health::Report report = healthyThreeMembers();
+        report.members[1].state = zk::health::State::NotResponding;
+        report.members[1].zxid.reset();
+        report.findings = {finding("Server 2 hangs"), finding("No failure is tolerated")};
+        return report;
+    }
+    // Returns the texts of the visible labels with this name.
+    std::string texts(const char* name) {
+        QStringList all;
+        for (const QLabel* label : window().findChildren<QLabel*>(QLatin1String(name)))
+            if (label->isVisible()) all += label->text();
+        return all.join(QLatin1Char('|')).toStdString();
+    }
+    EnsembleList& list() { return *window().findChild<EnsembleList*>(); }
+    std::string listed() {
+        QStringList all;
+        for (int row = 0; row < list().count(); ++row)
+            all += list().item(row)->data(Qt::AccessibleTextRole).toString();
+        return all.join(QLatin1Char('|')).toStdString();
+    }
+    void clickRow(int row) {
+        QTest::mouseClick(list().viewport(), Qt::LeftButton, {},
+                          list().visualItemRect(list().item(row)).center());
+    }
+};
+
+TEST_F(OperateWindow, BrowseShowsTheServersAndProblemsOfAConnection) {
+    connectTo();
+    monitors.publish(healthyThreeMembers());
+    EXPECT_EQ(texts("responding"), "3 of 3 servers respond");
+    EXPECT_FALSE(window().ensemblePanel().isVisible()) << "labs are not advertised";
+    const auto dotIs = [this](const QColor& colour) {
+        return child<QLabel>(&window(), "statusDot")->styleSheet().contains(colour.name());
+    };
+    EXPECT_TRUE(dotIs(lightTheme().leading));
+    EXPECT_EQ(shownChild<QPushButton>(window(), "problems"), nullptr);
+
+    monitors.publish(frozenFollower());
+    EXPECT_EQ(texts("responding"), "2 of 3 servers respond");
+    EXPECT_EQ(texts("worstFinding"), "Server 2 hangs");
+    EXPECT_EQ(window().findChildren<MemberCard*>().at(1)->accessibleName(),
+              QStringLiteral("Server 2: NOT RESPONDING"));
+    EXPECT_TRUE(dotIs(lightTheme().looking));
+    EXPECT_EQ(shownChild<QToolButton>(window(), "expand-log"), nullptr);
+    auto* const expand = shownChild<QToolButton>(window(), "expand-zxids");
+    ASSERT_NE(expand, nullptr);
+    expand->click();
+    EXPECT_TRUE(wait([this] { return window().findChild<ZxidChart*>()->chart()->series().size() == 3; }));
+
+    press("problems");
+    EXPECT_TRUE(window().isInOperate());
+    EXPECT_EQ(texts("findingTitle"), "Server 2 hangs|No failure is tolerated");
+    EXPECT_EQ(texts("ensembleName"), "payments");
+    EXPECT_EQ(texts("badge"), "Production");
+    EXPECT_TRUE(texts("quorum").ends_with("Apache ZooKeeper 3.9.3"));
+    EXPECT_EQ(texts("sources"), "From srvr, mntr, cons, every 5 s");
+}
+
+TEST_F(OperateWindow, TheSidebarOpensAndSwitchesConnectionsWithoutLeaving) {
+    window().showOperate(OperatePage::Health);
+    EXPECT_NE(shownChild<QPushButton>(window(), "operateConnect"), nullptr);
+    console->saved().put(production());
+    console->saved().put(staging());
+    EXPECT_EQ(listed(), "CONNECTIONS|payments: not connected|staging: not connected");
+    clickRow(1);
+    ASSERT_TRUE(connected());
+    monitors.publish(frozenFollower());
+    QTest::keyClick(&list(), Qt::Key_Down);
+    EXPECT_EQ(console->sessions().size(), 1U) << "an arrow key does not connect";
+    QTest::keyClick(&list(), Qt::Key_Return);
+    ASSERT_TRUE(wait([this] { return monitors.started.size() == 2; }));
+    monitors.publish(healthyThreeMembers());
+    EXPECT_EQ(listed(), "CONNECTIONS|payments: 2 problems|staging: healthy");
+    EXPECT_EQ(texts("findingTitle"), "No problems found");
+    EXPECT_EQ(texts("badge"), "");
+    QTest::keyClick(&list(), Qt::Key_Up);
+    EXPECT_EQ(console->session()->name(), QStringLiteral("payments"));
+    window().closeConnection();
+    EXPECT_EQ(listed(), "CONNECTIONS|payments: not connected|staging: healthy");
+    EXPECT_EQ(texts("ensembleName"), "staging");
+    EXPECT_TRUE(window().isInOperate());
+}
+
+TEST_F(OperateWindow, ALabIsMonitoredOnceItIsShownAndItsMembersAreFollowed) {
+    startLab();
+    EXPECT_TRUE(monitors.started.empty());
+    window().showOperate(OperatePage::Health);
+    ASSERT_EQ(monitors.started.size(), 1U);
+    const zk::health::MonitorOptions& options = monitors.last().options;
+    ASSERT_TRUE(options.membership);
+    EXPECT_EQ(options.membership->members.size(), 3U);
+    EXPECT_TRUE(wait([this] { return listed().ends_with(": 3 of 3"); })) << listed();
+    console->ensemble()->addServer(true);
+    ASSERT_TRUE(wait([&] { return options.membership->members.size() == 4; }));
+    EXPECT_TRUE(options.membership->members.back().observer);
+    EXPECT_EQ(options.membership->voters, 3U);
+    EXPECT_EQ(options.connection.connect.servers.size(), 4U);
+}
+
+TEST_F(OperateWindow, AFindingKeepsItsRemedyOpenAndLeadsToItsPage) {
+    connectTo();
+    window().showOperate(OperatePage::Health);
+    zk::health::Report report = healthyThreeMembers();
+    report.findings = {finding("flood", Finding::Page::Sessions)};
+    report.findings[0].client = "10.2.0.17";
+    monitors.publish(report);
+    EXPECT_EQ(texts("remedy"), "");
+    press("showRemedy");
+    for (const char* title : {"b", "c", "d", "e"})
+        report.findings.push_back(finding(title));
+    std::swap(report.findings[0], report.findings[1]);
+    monitors.publish(report);
+    EXPECT_EQ(texts("remedy"), "Restart it.");
+    EXPECT_EQ(texts("findingTitle"), "flood|b|c");
+    press("moreFindings");
+    EXPECT_EQ(texts("findingTitle"), "flood|b|c|d|e");
+    EXPECT_EQ(window().findChild<SessionsPage*>(), nullptr) << "pages are created on demand";
+    press("showPage");
+    EXPECT_EQ(pages().page(), OperatePage::Sessions);
+    EXPECT_EQ(pages().currentPage().findChild<QLineEdit*>()->text(), QStringLiteral("10.2.0.17"));
+
+    for (const auto& [from, to] : {std::pair(Finding::Page::Space, OperatePage::Space),
+                                   std::pair(Finding::Page::Commands, OperatePage::Commands)}) {
+        report.findings = {finding("other", from)};
+        monitors.publish(report);
+        window().showOperate(OperatePage::Health);
+        press("showPage");
+        EXPECT_EQ(pages().page(), to);
+    }
+}
+
+TEST_F(OperateWindow, EventsFollowTheReportsAndTheTimeRange) {
+    connectTo();
+    zk::health::Report report = healthyThreeMembers();
+    const auto publish = [&](const char* text, int minutesAgo) {
+        report.events = {{{report.time.ms - minutesAgo * 60'000},
+                          zk::health::Event::Kind::Election,
+                          zk::health::Severity::Info,
+                          zk::Sentence::data(text)}};
+        monitors.publish(report);
+    };
+    const auto shows = [this](const char* expected) {
+        return wait([&] {
+            const QAbstractItemModel& rows = *child<QTreeView>(&window(), "events")->model();
+            QString all;
+            for (int row = 0; row < rows.rowCount(); ++row)
+                all += rows.index(row, 1).data().toString();
+            return all == QLatin1String(expected);
+        });
+    };
+    publish("a", 120);
+    publish("b", 30);
+    window().showOperate(OperatePage::Health);
+    EXPECT_TRUE(shows("b"));
+    publish("c", 0);
+    EXPECT_TRUE(shows("cb"));
+    child<QComboBox>(&window(), "range")->setCurrentIndex(2);
+    EXPECT_TRUE(shows("cba"));
+    child<QComboBox>(&window(), "range")->setCurrentIndex(0);
+    EXPECT_TRUE(shows("c"));
+}
+
+TEST_F(OperateWindow, AGapLeadsToItsRemedyAndToTheSettings) {
+    connectTo();
+    window().showOperate(OperatePage::Health);
+    zk::health::Report report = healthyThreeMembers();
+    monitors.publish(report);
+    EXPECT_EQ(texts("gaps"), "");
+    report.gaps.push_back(
+        {zk::Sentence::data("No cons."), zk::Sentence::data("Allow it."), "key=value", true});
+    monitors.publish(report);
+    EXPECT_EQ(texts("gaps"), "No cons.");
+    press("explainGaps");
+    press("copySetting");
+    EXPECT_EQ(QGuiApplication::clipboard()->text(), QStringLiteral("key=value"));
+    Q_EMIT window().findChild<GapsDialog*>()->settingsRequested();
+
+    auto* dialog = window().findChild<MonitorSettingsDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    for (const QString& invalid : {QStringLiteral("zk4:port"), QStringLiteral("zk4/app"),
+                                   QStringLiteral("zk4,").repeated(32) + QStringLiteral("zk5")}) {
+        child<QLineEdit>(dialog, "addedMembers")->setText(invalid);
+        press("applyMonitoring");
+        EXPECT_NE(shownChild<QLabel>(*dialog, "problem"), nullptr) << invalid.toStdString();
+    }
+    child<QLineEdit>(dialog, "addedMembers")->setText(QStringLiteral("zk4:2182"));
+    child<QSpinBox>(dialog, "adminPort")->setValue(8080);
+    press("applyMonitoring");
+    EXPECT_EQ(monitors.last().options.adminPort, 8080);
+    EXPECT_EQ(monitors.last().options.addedMembers, (std::vector<zk::client::Address>{{"zk4", 2182}}));
+}
+
+TEST_F(OperateWindow, ASessionLinkLeadsToOperateAndAZnodeLinkBack) {
+    make("/app");
+    connectTo();
+    Q_EMIT page().statPage().sessionRequested(7);
+    ASSERT_TRUE(window().isInOperate());
+    ASSERT_EQ(pages().page(), OperatePage::Sessions);
+    Q_EMIT window().findChild<SessionsPage*>()->znodeRequested("/app");
+    EXPECT_FALSE(window().isInOperate());
+    EXPECT_TRUE(wait([this] { return tree().currentPath() == "/app"; }));
+}
+
+TEST_F(OperateWindow, TheResultsOfSavingAreVisible) {
+    connectTo();
+    window().showOperate(OperatePage::Health);
+    monitors.publish(frozenFollower());
+    auto* charts = window().findChild<HistoryCharts*>();
+    charts->saveReportTo(folder.filePath(QStringLiteral("report.html")));
+    EXPECT_TRUE(wait([this] { return window().done().isVisible(); }));
+    charts->saveReportTo(folder.filePath(QStringLiteral("missing/report.html")));
+    EXPECT_TRUE(wait([this] { return window().notices().isVisible(); }));
+}
+
+TEST_F(OperateWindow, TurningTheHistoryOffDeletesItAndMonitoringContinues) {
+    Connection connection = staging();
+    console->saved().put(connection);
+    connectTo(connection);
+    window().showOperate(OperatePage::Health);
+    monitors.publish(healthyThreeMembers());
+    awaitArchiveWrites();
+    const QDir home(folder.filePath(QStringLiteral("health")));
+    ASSERT_FALSE(home.isEmpty());
+    connection.keepHistory = false;
+    console->saved().put(connection);
+    monitors.publish(frozenFollower());
+    awaitArchiveWrites();
+    EXPECT_TRUE(home.isEmpty());
+    EXPECT_EQ(listed(), "CONNECTIONS|staging: 2 problems");
+}
+
+TEST_F(OperateWindow, MonitoringAndThePageSurviveAChangeOfLanguage) {
+    connectTo();
+    monitors.publish(frozenFollower());
+    window().showOperate(OperatePage::Commands);
+    const MainWindow* before = &window();
+    console->settings().set(Choice::Language, QStringLiteral("zh_CN"));
+    ASSERT_TRUE(wait([&] { return &window() != before; }));
+    EXPECT_EQ(monitors.started.size(), 1U);
+    ASSERT_TRUE(window().isInOperate());
+    EXPECT_EQ(pages().page(), OperatePage::Commands);
+    window().showOperate(OperatePage::Health);
+    EXPECT_EQ(texts("findingTitle"), "Server 2 hangs|No failure is tolerated");
+
+    auto* chart = window().findChild<ZxidChart*>();
+    window().showPanel(chart);
+    EXPECT_TRUE(wait([chart] {
+        return std::ranges::any_of(chart->scene()->items(), [](QGraphicsItem* item) {
+            const auto* label = dynamic_cast<QGraphicsTextItem*>(item);
+            return label != nullptr && label->toPlainText() == QStringLiteral("0 秒");
+        });
+    })) << "the time axis is in Chinese";
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,172 @@
+#include "ui/operate/models/ensemble_health.h"
+
+#include "storage/disk.h"
+#include "ui/connections/models/ssh_asker.h"
+#include "ui/labs/models/open_lab.h"
+#include "ui/operate/models/health_summary.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace viv {
+
+// What the tabs of one ensemble have in common.
+struct EnsembleHealth::Shared {
+    std::vector<EnsembleHealth*> users; // The first one that has started records its reports.
+    MonitorSettings settings;
+    QString settingsProblem;
+    std::unique_ptr<HealthArchive> archive; // It is opened on first use.
+};
+
+EnsembleHealth::EnsembleHealth(zk::health::MonitorService& service, Session& session,
+                               const QString& directory, QObject* parent)
+    : QObject(parent), service_(service), session_(session), directory_(directory),
+      shared_(std::make_shared<Shared>()), progress_(new Progress(this)) {
+    auto empty = std::make_shared<zk::health::Report>();
+    empty->sessions = std::make_shared<const std::vector<zk::health::SessionInfo>>();
+    report_ = std::move(empty);
+    shared_->users.push_back(this);
+    shared_->settings = readMonitorSettings(directory_, shared_->settingsProblem);
+    connect(&session_, &Session::identified, this, &EnsembleHealth::configure);
+    configure();
+}
+
+EnsembleHealth::~EnsembleHealth() {
+    std::erase(shared_->users, this);
+}
+
+void EnsembleHealth::shareWith(EnsembleHealth& other) {
+    shared_ = other.shared_;
+    shared_->users.push_back(this);
+    configure();
+}
+
+void EnsembleHealth::start() {
+    if (monitor_) return;
+    configure();
+    monitor_ = service_.start(options_, guarded(this, [this](std::shared_ptr<const zk::health::Report> next) {
+                                  take(std::move(next));
+                              }));
+    if (!shared_->settingsProblem.isEmpty()) Q_EMIT failed(std::exchange(shared_->settingsProblem, {}));
+}
+
+Session& EnsembleHealth::session() const {
+    return session_;
+}
+
+const std::shared_ptr<const zk::health::Report>& EnsembleHealth::report() const {
+    return report_;
+}
+
+const zk::health::MonitorOptions& EnsembleHealth::options() const {
+    return options_;
+}
+
+zk::health::Monitor& EnsembleHealth::monitor() {
+    start();
+    return *monitor_;
+}
+
+HealthArchive& EnsembleHealth::archive() {
+    if (shared_->archive) return *shared_->archive;
+    // If the directory cannot be created, the archive reports that it cannot open its file.
+    if (!directory_.isEmpty()) (void)zk::storage::privateDisk()->makeDirectories(directory_.toStdString());
+    shared_->archive = std::make_unique<HealthArchive>(
+        directory_.isEmpty() ? QString() : directory_ + QStringLiteral("/history.sqlite"));
+    connect(shared_->archive.get(), &HealthArchive::failed, this, &EnsembleHealth::failed);
+    return *shared_->archive;
+}
+
+const QString& EnsembleHealth::directory() const {
+    return directory_;
+}
+
+OpenLab* EnsembleHealth::lab() const {
+    return static_cast<OpenLab*>(lab_.data());
+}
+
+void EnsembleHealth::setLab(OpenLab* lab) {
+    if (lab == lab_) return;
+    if (lab_) lab_->disconnect(this);
+    lab_ = lab;
+    if (lab != nullptr) connect(lab, &OpenLab::changed, this, &EnsembleHealth::followLab);
+    followLab();
+}
+
+void EnsembleHealth::followLab() {
+    std::optional<zk::health::Membership> membership;
+    if (lab() != nullptr) {
+        membership.emplace().voters = 0;
+        for (const zk::ensemble::ServerView& server : lab()->servers().servers()) {
+            if (!server.observer) ++*membership->voters;
+            // If a server failed to start, its port may belong to another program.
+            if (server.problem.empty())
+                membership->members.push_back(
+                    {{server.host, server.clientPort}, server.sid, server.observer, true, false});
+        }
+    }
+    if (membership == options_.membership) return;
+    options_.membership = std::move(membership);
+    configure();
+}
+
+const MonitorSettings& EnsembleHealth::settings() const {
+    return shared_->settings;
+}
+
+void EnsembleHealth::setSettings(const MonitorSettings& settings) {
+    if (settings == shared_->settings) return;
+    shared_->settings = settings;
+    for (EnsembleHealth* user : shared_->users)
+        user->configure();
+    if (directory_.isEmpty()) return;
+    if (const QString problem = writeMonitorSettings(directory_, settings); !problem.isEmpty())
+        Q_EMIT failed(problem);
+}
+
+void EnsembleHealth::configure() {
+    options_.connection = session_.options();
+    if (options_.connection.tunnel) setSshUser(*options_.connection.tunnel, SshUser::Monitor);
+    if (options_.membership) {
+        options_.connection.connect.servers.clear();
+        for (const zk::health::MemberInfo& member : options_.membership->members)
+            options_.connection.connect.servers.push_back(member.address);
+    }
+    options_.addedMembers = settings().addedMembers;
+    options_.adminPort = settings().adminPort;
+    options_.packetLimit = settings().packetLimit;
+    options_.interval = std::chrono::seconds(settings().intervalSeconds);
+    options_.survey = settings().survey;
+    if (monitor_) monitor_->configure(options_);
+}
+
+void EnsembleHealth::take(std::shared_ptr<const zk::health::Report> report) {
+    report_ = std::move(report);
+    if (*std::ranges::find_if(shared_->users, &EnsembleHealth::isStarted) == this) archive().record(report_);
+    updateProgress();
+    Q_EMIT updated();
+}
+
+void EnsembleHealth::updateProgress() {
+    if (std::ranges::none_of(report_->members, [](const auto& member) { return member.polled.ms != 0; }))
+        return;
+    std::set<zk::Sid> numbers;
+    for (const zk::health::Member& member : report_->members)
+        if (member.id) numbers.insert(*member.id);
+    std::map<zk::Sid, Progress::Polled> servers;
+    double commits = 0;
+    for (std::size_t row = 0; row < report_->members.size(); ++row) {
+        const zk::health::Member& member = report_->members[row];
+        zk::Sid number = memberLineNumber(*report_, row);
+        if (!member.id)
+            while (!numbers.insert(number).second)
+                ++number;
+        servers[number] = {memberShape(member.state), member.zxid, member.value(zk::health::Metric::Lag)};
+        if (member.state == zk::health::State::Leading || member.state == zk::health::State::Standalone)
+            commits = std::max(commits, member.value(zk::health::Metric::Writes).value_or(0));
+    }
+    progress_->takePoll(servers, commits, std::max(progress_->now(), double(report_->time.ms) / 1000));
+}
+
+} // namespace viv

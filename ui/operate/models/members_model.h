@@ -1,0 +1,50 @@
+// MembersModel is the table of an ensemble's members in a health report. GUI thread only.
+#pragma once
+
+#include <QAbstractTableModel>
+
+#include "ui/operate/models/health_summary.h"
+
+namespace viv {
+
+class MembersModel : public QAbstractTableModel {
+    Q_OBJECT
+
+  public:
+    enum Column {
+        Server,
+        State,
+        Zxid,
+        Lag,
+        Latency,
+        Fsync,
+        Outstanding,
+        Connections,
+        Znodes,
+        Watches,
+        Version,
+        Uptime,
+        Columns
+    };
+
+    explicit MembersModel(QObject* parent = nullptr);
+
+    // Shows the report. The selection is kept unless the number of members changes.
+    void setReport(std::shared_ptr<const zk::health::Report> report);
+    const zk::health::Report& report() const { return *report_; }
+    // Returns the level of the most severe finding about this cell's figure, or Unknown if there is none.
+    HealthLevel highlight(const QModelIndex& cell) const;
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+  private:
+    static QString text(const zk::health::Member& member, int column);
+    const zk::health::Finding* findingAbout(const QModelIndex& cell) const;
+
+    std::shared_ptr<const zk::health::Report> report_;
+};
+
+} // namespace viv

@@ -1,0 +1,33 @@
+// The user's choices for monitoring one ensemble. They are stored as JSON in the ensemble's directory.
+#pragma once
+
+#include <QString>
+
+#include "health/monitor.h"
+
+namespace viv {
+
+struct MonitorSettings {
+    static constexpr int kLongestIntervalSeconds = 300;
+    static constexpr int kSmallestPacketLimit = 1024;
+    static constexpr std::size_t kMostAddedMembers = 32;
+
+    std::vector<zk::client::Address> addedMembers;
+    std::optional<std::uint16_t> adminPort;
+    int packetLimit = int(zk::health::kDefaultPacketLimit); // The servers' jute.maxbuffer, in bytes.
+    int intervalSeconds = 5;
+    bool survey = true;
+
+    bool operator==(const MonitorSettings&) const = default;
+};
+
+// Returns the addresses as a connect string.
+QString addressListText(const std::vector<zk::client::Address>& addresses);
+
+// Returns the settings that are stored in `directory`, or the defaults if there are none. If the file is
+// invalid or was written by a newer version, the function returns the defaults and sets `problem`.
+MonitorSettings readMonitorSettings(const QString& directory, QString& problem);
+// Returns an error message, or an empty string on success. A file that cannot be read is never overwritten.
+QString writeMonitorSettings(const QString& directory, const MonitorSettings& settings);
+
+} // namespace viv

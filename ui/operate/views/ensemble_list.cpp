@@ -1,0 +1,115 @@
+#include "ui/operate/views/ensemble_list.h"
+
+#include "ui/common/views/style.h"
+
+#include <QKeyEvent>
+#include <QPainter>
+#include <QScopedValueRollback>
+#include <QStyledItemDelegate>
+
+#include <utility>
+
+namespace viv {
+namespace {
+
+class EnsembleRowDelegate : public QStyledItemDelegate {
+  public:
+    explicit EnsembleRowDelegate(EnsembleList* list) : QStyledItemDelegate(list), list_(*list) {}
+
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
+        const bool heading = !(index.flags() & Qt::ItemIsEnabled);
+        return {120, !heading ? 30 : index.row() == 0 ? 36 : 44};
+    }
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option,
+               const QModelIndex& index) const override {
+        const Theme& theme = themeOf(option.palette);
+        const EnsembleList::Row& row = list_.rows()[std::size_t(index.row())];
+        QFont small = scaled(option.font, 0.88);
+        QRect room = option.rect.adjusted(16, 0, -16, 0);
+        painter->save();
+        if (row.kind == EnsembleList::Row::Kind::Heading) {
+            small.setWeight(QFont::DemiBold);
+            painter->setFont(small);
+            painter->setPen(theme.quiet);
+            painter->drawText(room.adjusted(0, 0, 0, -5), Qt::AlignLeft | Qt::AlignBottom, row.name);
+            return painter->restore();
+        }
+        painter->setRenderHint(QPainter::Antialiasing);
+        painter->setPen((option.state & QStyle::State_HasFocus) ? QPen(theme.accent) : QPen(Qt::NoPen));
+        painter->setBrush(row.inFront                                ? QBrush(theme.selection)
+                          : (option.state & QStyle::State_MouseOver) ? QBrush(theme.hover)
+                                                                     : QBrush());
+        painter->drawRoundedRect(QRectF(option.rect).adjusted(8.5, 1.5, -8.5, -1.5), 6, 6);
+        const QColor colour = healthColour(row.level, theme);
+        const bool closed = row.kind == EnsembleList::Row::Kind::Closed;
+        painter->setPen(QPen(colour, 1.2));
+        painter->setBrush(closed ? QBrush() : QBrush(colour));
+        painter->drawEllipse(QPointF(room.left() + 5, room.top() + room.height() / 2.0), 4.4, 4.4);
+        room.setLeft(room.left() + 19);
+        painter->setFont(small);
+        painter->setPen(row.level >= HealthLevel::Warning ? colour : theme.quiet);
+        painter->drawText(room, Qt::AlignRight | Qt::AlignVCenter, row.status);
+        room.setRight(room.right() - painter->fontMetrics().horizontalAdvance(row.status) - 6);
+        painter->setFont(option.font);
+        painter->setPen(closed ? theme.quiet : theme.text);
+        painter->drawText(room, Qt::AlignLeft | Qt::AlignVCenter,
+                          option.fontMetrics.elidedText(row.name, Qt::ElideMiddle, room.width()));
+        painter->restore();
+    }
+
+  private:
+    const EnsembleList& list_;
+};
+
+} // namespace
+
+EnsembleList::EnsembleList(QWidget* parent) : QListWidget(parent) {
+    setObjectName(QStringLiteral("ensembles"));
+    setAccessibleName(tr("Connections and labs"));
+    setFrameShape(QFrame::NoFrame);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setMouseTracking(true);
+    setItemDelegate(new EnsembleRowDelegate(this));
+    connect(this, &QListWidget::clicked, this, [this](const QModelIndex& index) { choose(index.row()); });
+    connect(this, &QListWidget::currentRowChanged, this, [this](int current) {
+        if (!updating_ && current >= 0 && rows_[std::size_t(current)].kind == Row::Kind::Open)
+            choose(current);
+    });
+}
+
+void EnsembleList::setRows(std::vector<Row> rows) {
+    const QScopedValueRollback<bool> guard(updating_, true);
+    while (count() > int(rows.size()))
+        delete takeItem(count() - 1);
+    rows_ = std::move(rows);
+    int front = -1;
+    for (int index = 0; index < int(rows_.size()); ++index) {
+        const Row& shown = rows_[std::size_t(index)];
+        if (index == count()) addItem(QString());
+        const bool heading = shown.kind == Row::Kind::Heading;
+        const QString described = heading ? shown.name : tr("%1: %2").arg(shown.name, shown.status);
+        item(index)->setText(shown.name);
+        item(index)->setData(Qt::AccessibleTextRole, described);
+        item(index)->setToolTip(heading ? QString() : described);
+        item(index)->setFlags(heading ? Qt::ItemFlags() : Qt::ItemIsEnabled | Qt::ItemIsSelectable);
+        if (shown.inFront) front = index;
+    }
+    if (std::exchange(front_, front) != front) setCurrentRow(front);
+    doItemsLayout();
+}
+
+void EnsembleList::choose(int row) {
+    if (row < 0) return;
+    // The function is copied because calling it replaces the rows.
+    if (const std::function<void()> action = rows_[std::size_t(row)].choose) action();
+}
+
+void EnsembleList::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
+        choose(currentRow());
+    else
+        QListWidget::keyPressEvent(event);
+}
+
+} // namespace viv

@@ -1,0 +1,43 @@
+// EnsembleList is the sidebar of Operate: the connections and labs, each with a summary of its health.
+#pragma once
+
+#include <QListWidget>
+
+#include "ui/operate/models/health_summary.h"
+
+#include <functional>
+
+namespace viv {
+
+class EnsembleList : public QListWidget {
+    Q_OBJECT
+
+  public:
+    struct Row {
+        // The arrow keys choose an Open row at once. A Closed one needs a click or Enter, because choosing it
+        // connects to its servers.
+        enum class Kind { Heading, Open, Closed };
+        Kind kind = Kind::Heading;
+        QString name{}, status{};
+        HealthLevel level = HealthLevel::Unknown;
+        bool inFront = false;
+        std::function<void()> choose{};
+    };
+
+    explicit EnsembleList(QWidget* parent = nullptr);
+
+    void setRows(std::vector<Row> rows);
+    const std::vector<Row>& rows() const { return rows_; }
+
+  protected:
+    void keyPressEvent(QKeyEvent* event) override;
+
+  private:
+    void choose(int row);
+
+    std::vector<Row> rows_;
+    int front_ = -1;
+    bool updating_ = false;
+};
+
+} // namespace viv

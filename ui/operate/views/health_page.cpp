@@ -1,0 +1,149 @@
+#include "ui/operate/views/health_page.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/style.h"
+#include "ui/operate/views/events_table.h"
+#include "ui/operate/views/finding_cards.h"
+#include "ui/operate/views/gaps_dialog.h"
+#include "ui/operate/views/history_charts.h"
+#include "ui/operate/views/members_table.h"
+
+#include <QDateTime>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+namespace viv {
+
+static constexpr int kLowestHealthCharts = 160, kHighestHealthCharts = 320;
+
+HealthPage::HealthPage(EnsembleHealth& health, QWidget* parent) : QWidget(parent), health_(health) {
+    auto* scroll = new QScrollArea(this);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setWidgetResizable(true);
+    scroll->setWidget(makeContent());
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(scroll, 1);
+    column->addWidget(makeFooter());
+    connect(&health_, &EnsembleHealth::updated, this, &HealthPage::refresh);
+}
+
+QWidget* HealthPage::makeContent() {
+    auto* content = new QFrame(this);
+    content->setObjectName(QStringLiteral("page"));
+    const auto caption = [content](const QString& text) {
+        auto* label = new QLabel(text, content);
+        makeCaption(*label);
+        return label;
+    };
+    findings_ = new FindingCards(content);
+    connect(findings_, &FindingCards::pageRequested, this, &HealthPage::pageRequested);
+    sources_ = new CutLabel(content);
+    sources_->setObjectName(QStringLiteral("sources"));
+    sources_->setFont(scaled(font(), 0.88));
+    makeQuiet(*sources_);
+    members_ = new MembersTable(content);
+    charts_ = new HistoryCharts(health_, content);
+    events_ = new EventsTable(content);
+    // The page scrolls only if these two do not get their minimum heights.
+    charts_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    charts_->setMinimumHeight(kLowestHealthCharts);
+    charts_->setMaximumHeight(kHighestHealthCharts);
+    events_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    events_->setMinimumHeight(2 * kRowHeight);
+
+    auto* membersHead = new QHBoxLayout;
+    membersHead->addWidget(caption(tr("MEMBERS")), 1);
+    membersHead->addWidget(sources_);
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins(20, 12, 20, 4);
+    column->setSpacing(0);
+    column->addWidget(findings_);
+    column->addSpacing(14);
+    column->addLayout(membersHead);
+    column->addSpacing(2);
+    column->addWidget(members_);
+    column->addSpacing(12);
+    column->addWidget(charts_, 3);
+    column->addSpacing(10);
+    column->addWidget(caption(tr("EVENTS")));
+    column->addSpacing(4);
+    column->addWidget(events_, 2);
+    return content;
+}
+
+QWidget* HealthPage::makeFooter() {
+    footer_ = new QFrame(this);
+    footer_->setObjectName(QStringLiteral("panelBar"));
+    gaps_ = new CutLabel(footer_);
+    gaps_->setObjectName(QStringLiteral("gaps"));
+    makeQuiet(*gaps_);
+    auto* explain = new QPushButton(tr("How to allow it"), footer_);
+    explain->setObjectName(QStringLiteral("explainGaps"));
+    makeLink(*explain);
+    connect(explain, &QPushButton::clicked, this, [this] {
+        auto* dialog = new GapsDialog(health_.report()->gaps, this);
+        connect(dialog, &GapsDialog::settingsRequested, this, &HealthPage::settingsRequested);
+        dialog->open();
+    });
+    auto* row = new QHBoxLayout(footer_);
+    row->setContentsMargins(20, 2, 20, 2);
+    row->setSpacing(8);
+    row->addWidget(gaps_);
+    row->addWidget(explain);
+    row->addStretch(1);
+    return footer_;
+}
+
+void HealthPage::setRange(std::chrono::seconds range) {
+    range_ = range;
+    charts_->setRange(range);
+    refresh();
+}
+
+void HealthPage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    refresh();
+}
+
+QString HealthPage::sourcesText() const {
+    QStringList names;
+    for (const zk::health::Member& member : health_.report()->members) {
+        if (member.sources.srvr) names += QStringLiteral("srvr");
+        if (member.sources.mntr) names += QStringLiteral("mntr");
+        if (member.sources.cons) names += QStringLiteral("cons");
+        if (member.sources.adminServer) names += QStringLiteral("AdminServer");
+    }
+    names.removeDuplicates();
+    const int seconds = health_.settings().intervalSeconds;
+    return names.isEmpty() ? tr("Polled every %1 s").arg(seconds)
+                           : tr("From %1, every %2 s").arg(listed(names)).arg(seconds);
+}
+
+void HealthPage::refresh() {
+    if (!isVisible()) return;
+    const zk::health::Report& report = *health_.report();
+    findings_->setReport(report);
+    members_->setReport(health_.report());
+    sources_->setText(sourcesText());
+    footer_->setVisible(!report.gaps.empty());
+    if (!report.gaps.empty()) {
+        const int further = int(report.gaps.size()) - 1;
+        gaps_->setText(oneAfterTheOther(
+            {fromCore(report.gaps.front().missing),
+             further > 0 ? tr("%Ln more items are missing.", nullptr, further) : QString()}));
+    }
+    // The archive has already received the events of this report.
+    const std::int64_t now = report.time.ms != 0 ? report.time.ms : QDateTime::currentMSecsSinceEpoch();
+    health_.archive().events(
+        {now - std::chrono::milliseconds(range_).count()}, kMostEvents, this,
+        [this](std::vector<zk::health::Event> all) { events_->setEvents(std::move(all)); });
+}
+
+} // namespace viv

@@ -1,0 +1,54 @@
+// The Health page of Operate: an ensemble's findings, members, charts and events, and what its servers do not
+// report. It does no work while it is hidden.
+#pragma once
+
+#include <QWidget>
+
+#include "ui/operate/models/ensemble_health.h"
+
+class QLabel;
+
+namespace viv {
+
+class EventsTable;
+class FindingCards;
+class HistoryCharts;
+class MembersTable;
+
+class HealthPage : public QWidget {
+    Q_OBJECT
+
+  public:
+    static constexpr std::size_t kMostEvents = 200;
+
+    explicit HealthPage(EnsembleHealth& health, QWidget* parent = nullptr);
+
+    // Sets how far back the charts and the events reach. The default is one hour.
+    void setRange(std::chrono::seconds range);
+    HistoryCharts& charts() { return *charts_; }
+
+  Q_SIGNALS:
+    // Emitted when the user wants to open the page that helps to investigate a finding.
+    void pageRequested(const zk::health::Finding& finding);
+    void settingsRequested();
+
+  protected:
+    void showEvent(QShowEvent* event) override;
+
+  private:
+    QWidget* makeContent();
+    QWidget* makeFooter();
+    QString sourcesText() const;
+    void refresh();
+
+    EnsembleHealth& health_;
+    std::chrono::seconds range_ = std::chrono::hours(1);
+    FindingCards* findings_ = nullptr;
+    MembersTable* members_ = nullptr;
+    HistoryCharts* charts_ = nullptr;
+    EventsTable* events_ = nullptr;
+    QLabel *sources_ = nullptr, *gaps_ = nullptr;
+    QWidget* footer_ = nullptr;
+};
+
+} // namespace viv
