@@ -50,6 +50,8 @@ void Console::close() {
     camera_.stop();
     background_->remember(open_);
     rememberLabTabs();
+    if (window_->isInOperate())
+        window_->showWorkspace(nullptr); // It would start monitoring each lab in turn.
     closeAll();
     if (std::ranges::any_of(open_, [](const auto& lab) { return lab->isHostedHere(); }))
         window_->showBusy(tr("Stopping the labs. Their data is kept."));

@@ -469,6 +469,13 @@ TEST_F(Connecting, WhatSshAsksIsAskedOfAPersonOnce) {
         EXPECT_EQ(answers.takeLast(), QStringLiteral("(refused)"));
     }
 
+    // The monitor's own ssh gets the password without a second prompt.
+    zk::TunnelOptions ofMonitor = *console->session()->options().tunnel;
+    setSshUser(ofMonitor, SshUser::Monitor);
+    ofMonitor.ask(question(zk::TunnelQuestion::Kind::Secret), answer);
+    ASSERT_TRUE(wait([&] { return answers.contains(kSecret); }));
+    EXPECT_EQ(shown(), nullptr);
+
     // Asked again at once: what was given is wrong.
     ask(question(zk::TunnelQuestion::Kind::Secret), answer);
     ASSERT_TRUE(wait([&] { return shown() != nullptr; }));
