@@ -53,7 +53,7 @@ void Console::storeHistory(Session& session, const Connection& connection) {
         (own < 0 ? connection : saved_.at(own)).keepHistory && (sharing == nullptr || sharing->keepHistory);
     for (int row = 0; row < saved_.rowCount(); ++row)
         if (!saved_.at(row).keepHistory && historyKeyOf(saved_.at(row)) == key) keeps = false;
-    if (monitored_) monitored_->put(session, keeps ? key : std::string());
+    if (monitored_) monitored_->put(session, dialer_, keeps ? key : std::string());
     if (keeps) return Journal::of(session).storeIn(history_, key);
     Journal::of(session).stopStoring();
     eraseHistory(history_, monitored(), key);
@@ -62,7 +62,7 @@ void Console::storeHistory(Session& session, const Connection& connection) {
 void Console::storeHistory(OpenLab& lab) {
     if (lab.session() == nullptr) return;
     const std::string key = lab.isKept() ? std::string(kLabKeyPrefix) + lab.place().toStdString() : "";
-    if (monitored_) monitored_->put(*lab.session(), key);
+    if (monitored_) monitored_->put(*lab.session(), lab.dialer(), key);
     if (lab.isKept()) Journal::of(*lab.session()).storeIn(history_, key);
 }
 

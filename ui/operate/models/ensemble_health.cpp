@@ -1,5 +1,6 @@
 #include "ui/operate/models/ensemble_health.h"
 
+#include "base/assert.h"
 #include "storage/disk.h"
 #include "ui/connections/models/ssh_asker.h"
 #include "ui/labs/models/open_lab.h"
@@ -80,6 +81,11 @@ HealthArchive& EnsembleHealth::archive() {
 
 const QString& EnsembleHealth::directory() const {
     return directory_;
+}
+
+zk::ensemble::Dialer& EnsembleHealth::dialer() const {
+    ZK_ASSERT(dialer_ != nullptr);
+    return *dialer_;
 }
 
 OpenLab* EnsembleHealth::lab() const {

@@ -43,6 +43,11 @@ class EnsembleHealth : public QObject {
     // Returns the lags, states and commit rate of the last minute, for the charts in Browse.
     const Progress& progress() const { return *progress_; }
 
+    // Returns the dialer that opened the session, for pages that need a session of their own. Precondition:
+    // setDialer() has been called.
+    zk::ensemble::Dialer& dialer() const;
+    void setDialer(zk::ensemble::Dialer& opener) { dialer_ = &opener; }
+
     // Sets the lab that the session is connected to, or null. The members of a lab are not discovered: they
     // follow the lab's own list of servers.
     void setLab(OpenLab* lab);
@@ -71,6 +76,7 @@ class EnsembleHealth : public QObject {
 
     zk::health::MonitorService& service_;
     Session& session_;
+    zk::ensemble::Dialer* dialer_ = nullptr;
     const QString directory_;
     std::shared_ptr<Shared> shared_;
     QPointer<QObject> lab_;

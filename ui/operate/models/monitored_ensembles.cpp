@@ -28,9 +28,9 @@ QString MonitoredEnsembles::directoryOf(const std::string& key) const {
     return home_ + QLatin1Char('/') + QString::fromLatin1(hash.toHex().left(32));
 }
 
-void MonitoredEnsembles::put(Session& session, const std::string& key) {
+void MonitoredEnsembles::put(Session& session, zk::ensemble::Dialer& dialer, const std::string& key) {
     auto entry = std::ranges::find(entries_, &session, &Entry::session);
-    if (entry == entries_.end()) entry = entries_.insert(entry, Entry{&session, {}, nullptr});
+    if (entry == entries_.end()) entry = entries_.insert(entry, Entry{&session, &dialer, {}, nullptr});
     entry->key = key;
     updateDirectory(*entry);
 }
@@ -41,6 +41,7 @@ void MonitoredEnsembles::updateDirectory(Entry& entry) {
     if (entry.health && entry.health->directory() == directory) return;
     auto made = std::make_unique<EnsembleHealth>(service_, *entry.session, directory);
     EnsembleHealth* const health = made.get();
+    health->setDialer(*entry.dialer);
     const auto sameEnsemble = std::ranges::find_if(entries_, [&directory](const Entry& other) {
         return !directory.isEmpty() && other.health && other.health->directory() == directory;
     });

@@ -27,7 +27,8 @@ class MonitoredEnsembles : public QObject {
 
     // Adds the session, or changes its key. `key` identifies the ensemble's directory (see undo::historyKey).
     // If it is empty, nothing is written to disk. A changed key replaces the session's EnsembleHealth.
-    void put(Session& session, const std::string& key);
+    // `dialer` is the one that opened the session. It is ignored if the session has been added before.
+    void put(Session& session, zk::ensemble::Dialer& dialer, const std::string& key);
     // Call this before the session is destroyed.
     void remove(const Session* session);
     // Sets the lab that the session is connected to, or null.
@@ -54,6 +55,7 @@ class MonitoredEnsembles : public QObject {
   private:
     struct Entry {
         Session* session;
+        zk::ensemble::Dialer* dialer;
         std::string key;
         std::unique_ptr<EnsembleHealth> health;
     };

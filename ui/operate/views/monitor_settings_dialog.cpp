@@ -38,7 +38,7 @@ MonitorSettingsDialog::MonitorSettingsDialog(EnsembleHealth& health, QWidget* pa
     packetLimit_->setValue(settings.packetLimit);
     interval_->setObjectName(QStringLiteral("interval"));
     interval_->setRange(1, MonitorSettings::kLongestIntervalSeconds);
-    interval_->setSuffix(tr(" s"));
+    interval_->setSuffix(tr("%1 s").arg(QString()));
     interval_->setValue(settings.intervalSeconds);
     survey_->setObjectName(QStringLiteral("survey"));
     survey_->setChecked(settings.survey);

@@ -28,7 +28,7 @@ class Monitoring : public testing::Test {
         zk::client::Options options;
         options.connect = *zk::client::parseConnectString("zk1.example.org:2181/app");
         sessions.push_back(std::make_unique<Session>(dialer, options));
-        ensembles->put(*sessions.back(), key);
+        ensembles->put(*sessions.back(), dialer, key);
         EnsembleHealth& health = *ensembles->of(sessions.back().get());
         EXPECT_FALSE(health.isStarted()) << "the session must log in first";
         EXPECT_TRUE(QTest::qWaitFor([&] { return health.isStarted(); }, kPatienceMs));
@@ -156,7 +156,7 @@ TEST_F(Monitoring, AHistoryMovesToANewKeyAndCanBeDeleted) {
     Session& session = open("lab:old").session();
     service.publish(withEvent("x"));
     ensembles->moveHistory("lab:old", "lab:new");
-    ensembles->put(session, "lab:new");
+    ensembles->put(session, dialer, "lab:new");
     awaitArchiveWrites();
     EXPECT_TRUE(ensembles->of(&session)->isStarted());
     EXPECT_EQ(storedEvents(*ensembles->of(&session)), "x");
