@@ -1,5 +1,7 @@
 #include "tests/ui/screens/inspection.h"
 
+#include "admin/commands.h"
+#include "admin/status.h"
 #include "ui/common/models/state_look.h"
 #include "ui/value/models/text_encoding.h"
 #include "ui/znode/models/stat_model.h"
@@ -132,6 +134,9 @@ QRegularExpression namesInEveryLanguage() {
                          QStringLiteral("server[0-9]+")};        // a folder of a lab
     for (int state = 0; state <= int(zk::trace::ServerState::Paused); ++state)
         names += stateWord(zk::trace::ServerState(state));
+    names += QStringLiteral("AdminServer");
+    for (const std::string_view word : zk::admin::words())
+        names += QString::fromStdString(std::string(word));
     StatModel stat;
     stat.setStat({}, 0);
     for (int row = 0; row < stat.rowCount(); ++row)

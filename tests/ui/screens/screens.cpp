@@ -36,6 +36,9 @@ using zk::ensemble::Verb;
 
 void welcome(Tour& tour) {
     tour.look("welcome", tour.window());
+    tour.window().showOperate(OperatePage::Health);
+    tour.look("operate-empty", tour.window());
+    tour.window().showWorkspace(nullptr);
 }
 
 void browsing(Tour& tour) {
@@ -232,7 +235,7 @@ void trouble(Tour& tour) {
 std::vector<Screen> screens() {
     std::vector<Screen> all = {{"welcome", welcome},     {"browsing", browsing}, {"tree", tree},
                                {"faces", faces},         {"pages", pages},       {"panels", panels},
-                               {"classroom", classroom}, {"menus", menus}};
+                               {"classroom", classroom}, {"menus", menus},       {"operate", operateScreens}};
     for (const Screen& each : screensOfDialogs())
         all.push_back(each);
     all.push_back({"notices", notices});

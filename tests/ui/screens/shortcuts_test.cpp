@@ -13,6 +13,8 @@
 #include "ui/connections/views/diagnosis_dialog.h"
 #include "ui/labs/views/lab_dialog.h"
 #include "ui/labs/views/labs_dialog.h"
+#include "ui/operate/views/ensemble_pages.h"
+#include "ui/operate/views/operate_workspace.h"
 #include "ui/shell/views/shell_panel.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/tree/views/create_dialog.h"
@@ -155,6 +157,27 @@ void windowShortcuts(Typist& user) {
     user.expect("Ctrl+Tab", [&] { return window.session() == lab; });
     user.expect("Ctrl+W", [&] { return window.connections().count() == 1; });
     user.expect("Ctrl+Shift+D", [] { return &themeOf(QApplication::palette()) == &darkTheme(); });
+}
+
+void operateShortcuts(Typist& user) {
+    user.startLab();
+    user.open("/app");
+    MainWindow& window = user.window();
+    const auto shows = [&window](OperatePage page) {
+        return [&window, page] { return window.operate()->current()->page() == page; };
+    };
+    user.expect("Ctrl+3", [&] { return window.isInOperate(); });
+    user.expect("Alt+6", shows(OperatePage::Commands));
+    user.expect("Alt+5", shows(OperatePage::Compare));
+    user.expect("Alt+4", shows(OperatePage::Space));
+    user.expect("Alt+3", shows(OperatePage::Activity));
+    user.expect("Alt+2", shows(OperatePage::Sessions));
+    user.focus(*window.findChild<EnsembleList*>());
+    user.expect("Ctrl+F", [&] { return user.child<QLineEdit>("sessionFilter", &window)->hasFocus(); });
+    user.expect("Alt+1", shows(OperatePage::Health));
+    user.focus(*window.findChild<EnsembleList*>());
+    user.expectWindow<HelpWindow>("F1");
+    EXPECT_EQ(window.findChild<HelpWindow*>()->view().page()->file, QStringLiteral("operate.md"));
 }
 
 void treeShortcuts(Typist& user) {
@@ -375,6 +398,7 @@ const ShortcutGroup kShortcutGroups[] = {
      "Ctrl+Shift+L Ctrl+Shift+N Ctrl+Shift+O Ctrl+O Ctrl+Shift+I Ctrl+, Ctrl+K F1 Ctrl+F1 Alt+M Ctrl+2 "
      "Ctrl+1 "
      "Ctrl+Shift+H Ctrl+Shift+T Ctrl+Shift+F Ctrl+Shift+R Ctrl+Tab Ctrl+W Ctrl+Shift+D"},
+    {"Operate", operateShortcuts, "Ctrl+3 Alt+1 Alt+2 Alt+3 Alt+4 Alt+5 Alt+6"},
     {"Tree", treeShortcuts,
      "Alt+Left Alt+Right Ctrl+D Ctrl+B Ctrl+Shift+C Ctrl+Shift+B Ctrl+A Ctrl+Shift+U Ctrl+N F2 Del "
      "Ctrl+Shift+K Ctrl+X Ctrl+C Ctrl+V Ctrl+J Ctrl+L"},

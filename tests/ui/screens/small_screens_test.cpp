@@ -7,6 +7,9 @@
 #include "ui/common/views/quiet_message.h"
 #include "ui/labs/views/progress_charts.h"
 #include "ui/labs/views/server_card.h"
+#include "ui/operate/views/history_charts.h"
+#include "ui/operate/views/members_table.h"
+#include "ui/operate/views/operate_workspace.h"
 #include "ui/window/views/dock.h"
 #include "ui/window/views/welcome.h"
 
@@ -80,6 +83,12 @@ TEST_F(SmallScreens, EveryPageFits) {
         expectFits(panel, kSmallestWindow);
     }
     tour.window().notices().dismiss(nullptr);
+    for (int page = 0; page < kOperatePages; ++page) {
+        tour.window().showOperate(OperatePage(page));
+        tour.monitors.publish(healthyThreeMembers());
+        expectFits(("operate-" + std::to_string(page)).c_str(), kSmallestWindow);
+        EXPECT_FALSE(needsScrolling(*tour.window().operate()));
+    }
     tour.window().showWorkspace(tour.window().findChild<Theatre*>());
     ASSERT_TRUE(tour.wait([this] { return tour.window().findChild<Theatre*>()->staged() != nullptr; }));
     expectFits("classroom", kSmallestWindow);
@@ -122,6 +131,26 @@ TEST_F(SmallScreens, SevenServersAndTheirLagAreReadable) {
     expectFits("seven-high-chart", kLaptopWindow);
 }
 
+TEST_F(SmallScreens, TwoFindingsTheMembersAndTheChartsAreVisibleTogether) {
+    tour.startLab();
+    tour.window().showOperate(OperatePage::Health);
+    zk::health::Report report = healthyThreeMembers();
+    zk::health::Finding finding;
+    finding.title = zk::Sentence::data("Server 2 has a slow disk");
+    finding.evidence = finding.remedy = zk::Sentence::data(
+        "A log sync takes 840 ms on server 2 and 2 ms on the other servers. It is 1,204 transactions behind "
+        "the leader, and 6 of its sessions have expired.");
+    finding.page = zk::health::Finding::Page::Sessions;
+    finding.since = report.time;
+    report.findings = {finding, finding};
+    report.gaps.push_back({finding.title, finding.remedy, {}, false});
+    tour.monitors.publish(report);
+    expectFits("operate", kLaptopWindow);
+    const auto* charts = tour.window().findChild<HistoryCharts*>();
+    EXPECT_EQ(charts->visibleRegion().boundingRect(), charts->rect());
+    EXPECT_EQ(tour.window().findChild<MembersTable*>()->horizontalScrollBar()->maximum(), 0);
+}
+
 TEST_F(SmallScreens, APlainConnectionGivesItsSpaceToTheTreeAndTheValue) {
     tour.window().resize(kLaptopWindow);
     // Another console runs the servers, so this one does not know them as a lab.
@@ -140,7 +169,7 @@ TEST_F(SmallScreens, APlainConnectionGivesItsSpaceToTheTreeAndTheValue) {
         << "the parent stays visible";
     EXPECT_TRUE(tour.wait([this] { return tour.tree().width() > 500; })) << "the tree widens for long names";
     expectFits("plain", kLaptopWindow);
-    EXPECT_EQ(tour.window().connections().width(), kLaptopWindow.width());
+    EXPECT_GE(tour.window().connections().width(), kLaptopWindow.width() - 210) << "the sidebar is narrow";
     EXPECT_GT(tour.window().connections().height(), kLaptopWindow.height() * 4 / 5);
 
     connection.hosts = QStringLiteral("10.0.0.7:2181");

@@ -1,5 +1,6 @@
 #include "tests/ui/screens/tour.h"
 
+#include "tests/ui/support/archive_writes.h"
 #include "ui/window/views/dock.h"
 
 #include <QApplication>
@@ -22,8 +23,8 @@ Tour::Tour(const QString& theme, Letters letters, Look look, const QString& lang
     choices.lab.clientPort = qEnvironmentVariableIsSet("VIV_PICTURES") ? 2181 : 0; // as people will see it
     choices.labsFolder = folder_.path();
     choices.lab.name = word("first steps");
-    console =
-        std::make_unique<Console>(*stage_, *dialer_, choices, Connector::Ports{&keychain_, examiner.get()});
+    console = std::make_unique<Console>(*stage_, *dialer_, choices,
+                                        Connector::Ports{&keychain_, examiner.get(), &monitors});
     console->open();
 }
 
@@ -32,6 +33,7 @@ Tour::~Tour() {
     console->close();
     EXPECT_TRUE(wait([this] { return !window().isVisible(); }));
     console.reset(); // before what it works with
+    awaitArchiveWrites();
 }
 
 // Latin letters become Cyrillic ones, each its own, so that one can read from a letter who has written it.

@@ -14,6 +14,7 @@
 #include "net/dialer.h"
 #include "sim/sim_ensemble.h"
 #include "tests/ui/support/fake_keychain.h"
+#include "tests/ui/support/fake_monitor.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/tree/views/browser.h"
 #include "ui/tree/views/node_tree.h"
@@ -95,7 +96,9 @@ class Tour {
     NodeTree& tree() { return window().tree(); }
     NodePage& page() { return window().page(); }
     Session& session() { return *console->session(); }
+    zk::ensemble::Stage& stage() { return *stage_; }
     std::unique_ptr<Console> console;
+    FakeMonitorService monitors;
     std::unique_ptr<zk::ensemble::Examiner> examiner = zk::examine::makeExaminer();
 
   private:
@@ -116,6 +119,8 @@ struct Screen {
 std::vector<Screen> screens();
 // Those among them that are dialogs on a connection.
 std::vector<Screen> screensOfDialogs();
+// Shows the Operate workspace. It needs the saved connections "payments" and "staging".
+void operateScreens(Tour& tour);
 
 // Goes through all of them.
 void goRound(Tour& tour);

@@ -2,16 +2,20 @@
 #include "tests/ui/support/archive_writes.h"
 #include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
 
 #include "ui/labs/models/progress.h"
 #include "ui/operate/models/members_model.h"
 #include "ui/operate/models/monitored_ensembles.h"
+
+#include <gtest/gtest.h>
 
 #include <QAbstractItemModelTester>
 #include <QDir>
 #include <QFile>
 #include <QSignalSpy>
 #include <QTemporaryDir>
+#include <QTest>
 
 namespace viv::test {
 namespace {
