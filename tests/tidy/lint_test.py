@@ -84,6 +84,12 @@ class Lint(unittest.TestCase):
         self.write("core/b.cpp", "int two() {\n    return 2 * one();\n}\n")
         self.assertFinds("core/b.cpp:2:", "one")
 
+    def test_sources_that_cannot_be_joined_still_pass(self):
+        for name in ("core/a.cpp", "core/b.cpp"):
+            self.write(name, "static int own() {\n    return 1;\n}\n")
+        status, told = self.lint()
+        self.assertEqual(status, 0, told)
+
     def test_python(self):
         self.write("fine.py", "import os\n")
         self.assertFinds("fine.py:1:1: F401")
