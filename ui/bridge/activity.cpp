@@ -8,11 +8,10 @@
 
 namespace viv {
 
-ActivityFeed::ActivityFeed(Session& connection, zk::ensemble::Dialer& dialer, const std::string& root,
-                           QObject* parent)
+ActivityFeed::ActivityFeed(Session& connection, zk::ensemble::Dialer& dialer, zk::client::Options options,
+                           const std::string& root, QObject* parent)
     : QObject(parent), activity_(std::make_shared<zk::acts::Activity>(
                            root, [] { return zk::WallTime{QDateTime::currentMSecsSinceEpoch()}; })) {
-    zk::client::Options options = connection.options();
     options.readOnly = true;
     session_ = new Session(dialer, std::move(options), Session::Begins::Now, &connection);
     connect(session_, &Session::renewed, this, &ActivityFeed::start);

@@ -15,10 +15,11 @@ class ActivityFeed : public QObject {
     Q_OBJECT
 
   public:
-    // Starts following `root`, which must be a valid path. The feed's session is read-only, and has the
-    // options of `connection`. It is a QObject child of `connection`, so it never outlives it.
-    ActivityFeed(Session& connection, zk::ensemble::Dialer& dialer, const std::string& root,
-                 QObject* parent = nullptr);
+    // Starts following `root`, which must be a valid path. The feed's session is read-only, and follows
+    // the addresses and identities of `connection`. It is a QObject child of `connection`, so it never
+    // outlives it.
+    ActivityFeed(Session& connection, zk::ensemble::Dialer& dialer, zk::client::Options options,
+                 const std::string& root, QObject* parent = nullptr);
     ~ActivityFeed() override;
 
     // Returns the reason why the feed's session is not connected, or an empty string.

@@ -7,6 +7,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
+#include "ui/connections/models/ssh_asker.h"
 #include "ui/operate/models/activity_tables.h"
 #include "ui/operate/views/activity_details.h"
 #include "ui/operate/views/session_notice.h"
@@ -23,6 +24,18 @@
 #include <QVBoxLayout>
 
 namespace viv {
+namespace {
+
+// Each feed runs its own ssh. It counts as a new user, so that its question for the password is not mistaken
+// for the repeated question after a wrong password.
+zk::client::Options activityFeedOptions(const Session& connection) {
+    static int feeds = 0;
+    zk::client::Options options = connection.options();
+    if (options.tunnel) setSshUser(*options.tunnel, SshUser(int(SshUser::Monitor) + ++feeds));
+    return options;
+}
+
+} // namespace
 
 ActivityPage::ActivityPage(EnsembleHealth& health, QWidget* parent)
     : QWidget(parent), health_(health), changes_(new ActivityTable(this)), busiest_(new BusiestTable(this)),
@@ -147,7 +160,8 @@ void ActivityPage::start() {
     clear();
     notice_->setText({});
     root_ = std::move(root);
-    feed_ = new ActivityFeed(health_.session(), health_.dialer(), root_, this);
+    feed_ = new ActivityFeed(health_.session(), health_.dialer(), activityFeedOptions(health_.session()),
+                             root_, this);
     connect(feed_, &ActivityFeed::updated, this, &ActivityPage::take);
     status_->setText(statusText({}));
     refreshControls();
