@@ -34,7 +34,7 @@ void SpaceScan::grant(client::Client& client, std::size_t requests) {
 }
 
 void SpaceScan::stop() {
-    if (status_.stage == Stage::Running) end(Stage::Stopped);
+    if (status_.stage == Stage::Running) end(Stage::Cancelled);
 }
 
 void SpaceScan::fillWindow(client::Client& client) {

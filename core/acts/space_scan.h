@@ -43,7 +43,7 @@ constexpr std::int64_t listResponseBytes(std::int64_t names, std::int64_t nameBy
 
 class SpaceScan : public std::enable_shared_from_this<SpaceScan> {
   public:
-    enum class Stage { Running, Complete, Stopped, Failed };
+    enum class Stage { Running, Complete, Cancelled, Failed };
     struct Status {
         Stage stage = Stage::Running;
         std::int64_t znodes = 0;        // The znodes that have been measured.

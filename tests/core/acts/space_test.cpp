@@ -238,7 +238,7 @@ TEST_F(SpaceScans, StoppingReportsTheTotalsSoFarWithoutWaiting) {
     start();
     server.respond(40);
     scan->stop();
-    EXPECT_EQ(scan->status().stage, Stage::Stopped);
+    EXPECT_EQ(scan->status().stage, Stage::Cancelled);
     EXPECT_EQ(total().znodes, 40);
     const std::size_t sent = server.requests;
     server.respond();
