@@ -2,18 +2,16 @@
 // is ShellLoop.
 #include "commands.h"
 
-#include "identities.h"
+#include "auth_arguments.h"
 #include "shell_loop.h"
 #include "tls_arguments.h"
 
-#include "base/text_file.h"
 #include "examine/ask.h"
 #include "monitor/service.h"
 #include "net/dialer.h"
 
 #include <cstdlib>
 #include <iostream>
-#include <iterator>
 #include <random>
 
 namespace zk::viv {
@@ -26,7 +24,7 @@ struct ShellArguments {
     std::string servers = "127.0.0.1:2181";
     int timeoutMs = 30000;
     bool readOnly = false, json = false;
-    std::vector<std::string> identities, identityFiles;
+    AuthArguments auth;
     TlsArguments tls;
 };
 
@@ -46,20 +44,9 @@ Result<client::Options> toOptions(const ShellArguments& arguments) {
     auto tls = tlsOptions(arguments.tls);
     if (!tls) return tls.error();
     options.tls = std::move(*tls);
-    for (const std::string& text : arguments.identities) {
-        auto identity = parseIdentity(text, askSecretly);
-        if (!identity) return identity.error();
-        options.identities.push_back(std::move(*identity));
-    }
-    for (const std::string& file : arguments.identityFiles) {
-        const auto text = readTextFile(file, kSmallFileLimit);
-        if (!text) return Error{Errc::Malformed, Core::tr("--auth-file: %1", text.error())};
-        auto identities = readIdentities(*text, file);
-        if (!identities) return identities.error();
-        for (const Sentence& warning : identityWarnings(*identities, file))
-            std::cerr << "Warning: " << warning << "\n";
-        std::move(identities->begin(), identities->end(), std::back_inserter(options.identities));
-    }
+    auto identities = identitiesOf(arguments.auth);
+    if (!identities) return identities.error();
+    options.identities = std::move(*identities);
     return options;
 }
 
@@ -120,15 +107,7 @@ void addShellCommand(CLI::App& program, Action& chosen) {
                      "Session timeout, in milliseconds; -timeout is also accepted")
         ->check(CLI::Range(1, 24 * 3600 * 1000))
         ->capture_default_str();
-    shell
-        ->add_option("--auth", arguments->identities,
-                     "Authenticate as digest:USER and prompt for the password. digest:USER:PASSWORD also "
-                     "works, but other users can see the password in the process list")
-        ->allow_extra_args(false);
-    shell
-        ->add_option("--auth-file", arguments->identityFiles,
-                     "Read credentials from a file with one digest:USER:PASSWORD entry per line")
-        ->allow_extra_args(false);
+    addAuthOptions(*shell, arguments->auth);
     shell->add_flag("-r,--read-only", arguments->readOnly,
                     "Reject write commands, and allow connections to a server that is in read-only mode");
     const std::string waits =
