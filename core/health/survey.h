@@ -18,13 +18,34 @@ struct ZnodeSize {
 
 class Survey {
   public:
+    // A search requests at most this many stats, and lists only the znodes that have children.
+    static constexpr std::size_t kStatsPerSearch = 2000;
+    // This many znodes are kept for each of the three limits, and are measured in every run.
+    static constexpr std::size_t kLargestKept = 12;
+    static constexpr std::size_t kIncludedKept = 64;
+    // A longer child list is requested again only when it has grown fourfold.
+    static constexpr std::int64_t kShortList = 1000;
+    // A longer child list is never requested. Its size is estimated.
+    static constexpr std::int64_t kLongestList = 50'000;
+    // A search is repeated after this many runs, but not before kSearchPause has passed.
+    static constexpr int kRunsPerSearch = 10;
+    static constexpr std::chrono::seconds kSearchPause{10};
+
     // `chroot` is "" or the root of the subtree to survey. The client itself must have no chroot.
     explicit Survey(std::string chroot);
-    // Adds znodes that later runs measure even if they are outside the bounded search.
+    // Adds znodes that later runs measure even if they are outside the bounded search. Only the latest
+    // kIncludedKept are kept.
     void include(const std::vector<std::string>& paths);
     // Measures the largest known znodes again, and occasionally searches for new ones. Calls `done` once,
-    // unless the client or the survey is destroyed first. Znodes that cannot be read are omitted.
+    // unless the client or the survey is destroyed first. Znodes that cannot be read are omitted. If the
+    // connection is lost, `done` receives the previous result. A call is ignored if a run is in progress.
     void run(client::Client& client, Instant now, std::function<void(std::vector<ZnodeSize>)> done);
+
+  private:
+    struct Memory;
+    class Run;
+    std::shared_ptr<Memory> memory_;
+    std::weak_ptr<Run> run_; // A run is owned by its requests, so it ends when the client is destroyed.
 };
 
 } // namespace zk::health

@@ -16,7 +16,12 @@ class Tracker {
     // The time windows of the rules are multiples of `interval`, which is the time between polls.
     // `packetLimit` is the ensemble's jute.maxbuffer in bytes, which servers do not report.
     Tracker(Duration interval, std::int64_t packetLimit);
+    Tracker(Tracker&&) noexcept;
+    Tracker& operator=(Tracker&&) noexcept;
+    ~Tracker();
 
+    // Changes the packet limit, and keeps the trends.
+    void setPacketLimit(std::int64_t bytes);
     // Sets the servers. The state of those that remain is kept.
     void setMembership(const Membership& membership);
     // Records the result of one poll. A sample of an unknown member is ignored.
@@ -24,8 +29,16 @@ class Tracker {
     // Records the result of a survey. Pass an empty list if the tree cannot or must not be surveyed.
     void take(std::vector<ZnodeSize> znodes, Instant now);
     void setMonitorSession(SessionId id);
-    // Applies the rules and returns the report. The result does not depend on how often this is called.
+    // Returns the report. The rules are applied whenever data arrives, so the findings do not depend on how
+    // often this is called. Each event is returned once.
     Report report(Instant now, WallTime time);
+
+    // The number of events that are kept between two reports. The oldest ones are dropped first.
+    static constexpr std::size_t kEventsKept = 256;
+
+  private:
+    class Impl;
+    std::unique_ptr<Impl> impl_;
 };
 
 } // namespace zk::health

@@ -1,0 +1,125 @@
+// The table of rules. After changing it, run `VIV_REWRITE=1 health_test` to update the manual, and update
+// the Chinese page. Each rule needs a case in rules_test.cpp and an incident in incidents_test.py.
+#include "health/rules.h"
+
+namespace zk::health::rules {
+
+namespace {
+
+using Page = Finding::Page;
+
+const std::vector<Rule> kRules{
+    {"no-quorum", Severity::Critical, 0, Page::Commands, checkQuorum, "`srvr`",
+     "No server is leading, following, observing or standalone.",
+     Core::tr("Start the stopped voters. If a majority is running, check that the servers can resolve each "
+              "other's names and reach the quorum and election ports, and that their server lists are "
+              "identical.")},
+    {"two-leaders", Severity::Critical, 2, Page::Commands, checkRivalLeaders, "`srvr`",
+     "Two servers are leading or standalone in two consecutive polls.",
+     Core::tr("Check that all addresses belong to one ensemble, and that the servers' configurations list "
+              "the same members. If the ensemble has split, stop the side with the wrong data, back up and "
+              "empty its data directories, and let its servers rejoin one at a time.")},
+    {"members-disagree", Severity::Critical, 2, Page::Commands, checkAgreement, "`srvr`, `mntr` for digests",
+     "A server has a different znode count than the leader at the same zxid, or counts digest mismatches. It "
+     "is a warning if the mismatches are not recent.",
+     Core::tr("Decide which servers have the correct data. Stop the other one, move its version-2 "
+              "directories aside, and start it so that it copies the leader's data.")},
+    {"member-hung", Severity::Warning, 2, Page::None, checkHung, "`srvr`", "A poll of the server times out.",
+     Core::tr("Check the machine for a paused process, long garbage collections, swapping or a blocked disk, "
+              "and check the network. If the server does not recover, take a thread dump and restart it.")},
+    {"member-down", Severity::Warning, 0, Page::None, checkDown, "`srvr`",
+     "The connection to a server fails, or the leader misses a voter that is not monitored. It is "
+     "information if the server has never responded but the leader counts all voters.",
+     Core::tr("Read the end of the server's log, fix the cause, and start the server. If it is running, "
+              "check its address, the firewall, the TLS settings and maxClientCnxns.")},
+    {"member-looking", Severity::Warning, 0, Page::Commands, checkLooking, "`srvr`",
+     "A server is LOOKING in two consecutive polls while another one is serving.",
+     Core::tr("Check that it can reach the leader's quorum and election ports, and that its server list "
+              "matches the leader's. If copying a large snapshot times out, raise initLimit.")},
+    {"slow-disk", Severity::Warning, 3, Page::Sessions, checkDisk, "`mntr`",
+     "In three consecutive polls with writes, fsync takes at least 100 ms and five times as long as on "
+     "another server, or at least 250 ms. It is critical from 500 ms. Before ZooKeeper 3.6: two syncs in 12 "
+     "polls exceed the server's warning threshold.",
+     Core::tr(
+         "Put the transaction log on a disk of its own (dataLogDir), and look for other processes or volume "
+         "limits that slow the disk down. If this server leads, restart it so that another one takes over.")},
+    {"member-lagging", Severity::Warning, 3, Page::Sessions, checkLag, "`srvr`",
+     "A server is at least 2 s and 20 transactions behind the leader.",
+     Core::tr("Check the server's disk, CPU and garbage collection, and its network connection to the "
+              "leader. Clients that must not read stale data should call sync first.")},
+    {"write-flood", Severity::Warning, 6, Page::Sessions, checkWrites, "`srvr`, `cons` for the client",
+     "There are at least 100 writes per second in three consecutive polls, and either one session causes "
+     "most of them or they have added 5,000 znodes. It is information if that session neither grows the tree "
+     "nor raised the rate tenfold, or if the rate rose tenfold and the clients are unknown.",
+     Core::tr("Find the application behind the busiest session, and stop or throttle it. Then delete the "
+              "znodes that it no longer needs.")},
+    {"no-failure-tolerated", Severity::Warning, 2, Page::None, checkTolerance, "`srvr`, the number of voters",
+     "So many voters have failed that the remaining ones are a bare majority.",
+     Core::tr("Bring the missing voters back before you restart or change any other server.")},
+    {"repeated-elections", Severity::Warning, 0, Page::None, checkElections, "`srvr`",
+     "There were three elections within 120 polls.",
+     Core::tr("Unless you are restarting the servers, find in the former leaders' logs why they stepped "
+              "down. Typical causes are long garbage collections, a slow disk, packet loss and a syncLimit "
+              "that is too low.")},
+    {"sessions-expiring", Severity::Warning, 3, Page::Sessions, checkExpiries,
+     "`mntr` of the leader (ZooKeeper 3.6 or later)",
+     "At least 5 sessions, and 5% of all, expired within 12 polls.",
+     Core::tr("If the sessions belong to one host, look for pauses or network faults there. If they belong "
+              "to many, check the servers' disks and garbage collection. Consider a longer session timeout, "
+              "which maxSessionTimeout limits.")},
+    {"watch-flood", Severity::Warning, 3, Page::Sessions, checkWatches, "`mntr`, `cons` for the client",
+     "The servers hold 10,000 more watches than usual, and the number has doubled or rises by 1,000 per "
+     "second. The usual number is the median of 60 polls.",
+     Core::tr("Find the client that sets the watches, and make it watch or cache a smaller subtree. If many "
+              "clients are starting, start them in stages. Do not send wchc or wchp now, because they can "
+              "stall the server.")},
+    {"connection-limit", Severity::Warning, 3, Page::Sessions, checkConnections,
+     "`cons` and `conf`, or `mntr`",
+     "One address holds 80% of `maxClientCnxns`, or a server rejected three connections within 12 polls.",
+     Core::tr("Check whether the client leaks connections. If many clients share the address, for example "
+              "behind NAT, raise maxClientCnxns.")},
+    {"descriptor-limit", Severity::Warning, 3, Page::Sessions, checkDescriptors, "`mntr`",
+     "A server uses 80% of its file descriptors. It is critical from 95%.",
+     Core::tr("Look for clients that leak connections, or raise the server's limit on open files (ulimit -n, "
+              "or LimitNOFILE with systemd).")},
+    {"large-child-list", Severity::Warning, 6, Page::Space, checkChildLists, "Survey",
+     "A child list takes 80% of the packet limit, or takes 25% and will reach the limit within a week. It is "
+     "critical at the limit.",
+     Core::tr("Delete the children that are no longer needed, or spread them over several parents. Otherwise "
+              "raise jute.maxbuffer on every server and client. Clients that list too many children lose "
+              "their connection.")},
+    {"large-value", Severity::Warning, 6, Page::Space, checkValues, "Survey",
+     "A value takes 80% of the packet limit, or takes 25% and will reach the limit within a week. It is "
+     "critical at the limit.",
+     Core::tr("Compress or split the value, or store it elsewhere. Otherwise raise jute.maxbuffer on every "
+              "server and client. Clients that exceed the limit lose their connection.")},
+    {"tree-growing", Severity::Warning, 6, Page::Space, checkTree, "`srvr`, `mntr` for the size",
+     "The tree grew steadily by a fifth, and by 10,000 znodes or 64 MB, over about 60, 720 or 17,280 polls.",
+     Core::tr("Find the growing subtree in Space, and let its application delete what it no longer needs. "
+              "The whole tree must fit into memory, and a larger tree takes longer to copy to a follower.")},
+    {"data-directory-growing", Severity::Warning, 3, Page::Commands, checkDirectory, "`dirs`, `mntr`",
+     "The snapshots and logs take 20 GB and 100 times the size of the tree, or grew steadily by a fifth and "
+     "by 1 GB over 34,560 polls.",
+     Core::tr("Check the free disk space. Set autopurge.purgeInterval=1, or run zkCleanup.sh. Do not delete "
+              "logs by hand, because the server needs the log that begins before its oldest snapshot.")},
+    {"sequence-overflow", Severity::Warning, 6, Page::Space, checkSequences, "Survey",
+     "A znode has used 90% of its sequence numbers, or has used half and will run out within four weeks. It "
+     "is critical at the limit.",
+     Core::tr("Stop the application, delete and recreate the parent znode, and start the application again. "
+              "Its sequence numbers then restart at 0.")},
+    {"zxid-overflow", Severity::Warning, 3, Page::None, checkZxid, "`srvr`",
+     "The zxid counter has reached 95% of its range, or has reached half and will overflow within a week.",
+     Core::tr(
+         "Restart the leader at a quiet time. The election starts a new epoch, whose counter begins at 0.")},
+    {"small-ensemble", Severity::Info, 0, Page::None, checkEnsembleSize, "`srvr`",
+     "The server is standalone, or the ensemble has fewer than three voters.",
+     Core::tr("This is fine for development. In production, use three or five voters on separate machines.")},
+};
+
+} // namespace
+
+const std::vector<Rule>& table() {
+    return kRules;
+}
+
+} // namespace zk::health::rules

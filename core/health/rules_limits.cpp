@@ -1,0 +1,259 @@
+// The rules about resources and counters that approach a limit.
+#include "health/rules.h"
+#include "health/rules_wording.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace zk::health::rules {
+
+namespace {
+
+constexpr double kWeekSeconds = 7 * 24 * 3600, kMegabyte = 1024 * 1024, kGigabyte = 1024 * kMegabyte;
+
+// When a value counts as close to its limit. The shares are fractions of the limit.
+struct Margin {
+    double share;         // From this share on, it is close even if it does not grow.
+    double forecastShare; // From this share on, it is close if it will reach the limit within `seconds`.
+    double seconds;
+};
+constexpr Margin kResourceMargin{0.8, 0.8, 0}, kPacketMargin{0.8, 0.25, kWeekSeconds};
+constexpr Margin kZxidMargin{0.95, 0.5, kWeekSeconds}, kSequenceMargin{0.9, 0.5, 4 * kWeekSeconds};
+
+struct Approach {
+    double value = 0, limit = 0;
+    std::optional<double> perSecond;
+
+    bool isReached() const { return value >= limit; }
+    double secondsLeft() const { return (limit - value) / *perSecond; }
+    bool hasForecast() const { return !isReached() && perSecond > 0 && secondsLeft() < 520 * kWeekSeconds; }
+    // A finding that is already active has a wider margin, so that it does not flap.
+    bool isWithin(const Margin& margin, bool active) const {
+        const double share = limit > 0 ? value / limit + (active ? 0.05 : 0) : 0;
+        return share >= margin.share || (share >= margin.forecastShare && hasForecast() &&
+                                         secondsLeft() <= margin.seconds * (active ? 2 : 1));
+    }
+};
+
+// Calls `describe` for the znodes that are close to a limit: those that have a finding, and the closest
+// others.
+template <class Measure, class Describe>
+void forCloseZnodes(const Situation& situation, const Alarm& alarm, const Margin& margin, Measure measure,
+                    Describe describe) {
+    constexpr std::size_t kMostFindings = 5;
+    std::vector<std::pair<Approach, const ZnodeTrend*>> close;
+    for (const auto& [path, znode] : situation.znodes)
+        if (const Approach approach = measure(znode);
+            approach.isWithin(margin, alarm.active(path) != nullptr))
+            close.emplace_back(approach, &znode);
+    std::stable_sort(close.begin(), close.end(),
+                     [](const auto& a, const auto& b) { return a.first.value > b.first.value; });
+    for (std::size_t index = 0; index < close.size(); ++index) {
+        const auto& [approach, znode] = close[index];
+        if (index >= kMostFindings && !alarm.active(znode->size.path)) continue;
+        Finding& finding = describe(*znode, approach);
+        finding.path = znode->size.path;
+        if (approach.isReached()) finding.severity = Severity::Critical;
+    }
+}
+
+// Returns the trend's rate, unless the value is too small for a forecast to matter.
+std::optional<double> relevantRate(const Trend& trend, double value, double limit) {
+    return value >= limit / 8 ? trend.rate() : std::nullopt;
+}
+
+double connectionLimitOf(const MemberTrend& trend) {
+    int limit = 0;
+    if (const auto found = trend.settings.find("maxClientCnxns"); found != trend.settings.end())
+        std::from_chars(found->second.data(), found->second.data() + found->second.size(), limit);
+    return limit;
+}
+
+// Returns a steady growth by at least `amount` and by a fifth.
+std::optional<Growth> largeGrowth(const Trend& trend, double amount) {
+    for (const Growth& growth : trend.growths(40))
+        if (growth.to - growth.from >= std::max(amount, growth.from / 5)) return growth;
+    return std::nullopt;
+}
+
+} // namespace
+
+void checkConnections(const Situation& situation, Alarm& alarm) {
+    constexpr int kPolls = 12;
+    for (const MemberTrend& each : situation.members) {
+        if (!each.serves()) continue;
+        const Approach perHost{static_cast<double>(each.mostConnections), connectionLimitOf(each), {}};
+        const bool close = perHost.isWithin(kResourceMargin, alarm.active(subjectOf(each)) != nullptr);
+        const double rejected = each.sumSince(situation.ago(kPolls), &Reading::rejectedConnections);
+        if (!close && rejected < 3) continue;
+        Sentence evidence;
+        if (close)
+            evidence = Core::tr("Client %1 holds %2 of the %3 connections that one address may have "
+                                "(maxClientCnxns).",
+                                each.mostConnectedHost, grouped(perHost.value), grouped(perHost.limit));
+        if (rejected > 0)
+            evidence = followedBy(evidence, Core::tr("Connections rejected in the last %1: %2.",
+                                                     spanText(inSeconds(situation.interval * kPolls)),
+                                                     grouped(rejected)));
+        const std::string server = shortName(each.member);
+        Finding& finding =
+            alarm.raise(each,
+                        rejected > 0 ? Core::tr("Server %1 rejects connections", server)
+                                     : Core::tr("Client %1 is near the connection limit of server %2",
+                                                each.mostConnectedHost, server),
+                        evidence);
+        finding.metric = Metric::Connections;
+        if (close) finding.client = each.mostConnectedHost;
+    }
+}
+
+void checkDescriptors(const Situation& situation, Alarm& alarm) {
+    for (const MemberTrend& each : situation.members) {
+        const Approach files{each.metric("open_file_descriptor_count").value_or(0),
+                             each.metric("max_file_descriptor_count").value_or(0),
+                             {}};
+        if (!files.isWithin(kResourceMargin, alarm.active(subjectOf(each)) != nullptr)) continue;
+        Finding& finding = alarm.raise(
+            each, Core::tr("Server %1 is running out of file descriptors", shortName(each.member)),
+            Core::tr("It uses %1 of %2. At the limit, it can neither accept connections nor open a new log.",
+                     grouped(files.value), grouped(files.limit)));
+        finding.metric = Metric::Connections;
+        if (files.value >= 0.95 * files.limit) finding.severity = Severity::Critical;
+    }
+}
+
+void checkTree(const Situation& situation, Alarm& alarm) {
+    const double leniency = alarm.active(kEnsemble) ? 0.8 : 1;
+    Sentence evidence;
+    if (const auto growth = largeGrowth(situation.znodeCount, 10'000 * leniency))
+        evidence =
+            Core::tr("It grew steadily from %1 to %2 znodes in %3, which is %4.", grouped(growth->from),
+                     grouped(growth->to), spanText(growth->seconds), rateText(growth->perSecond()));
+    if (const auto growth = largeGrowth(situation.dataBytes, 64 * kMegabyte * leniency))
+        evidence = followedBy(evidence,
+                              Core::tr("Its data grew steadily from %1 to %2 in %3.", sizeText(growth->from),
+                                       sizeText(growth->to), spanText(growth->seconds)));
+    if (evidence) alarm.raise(kEnsemble, Core::tr("The tree keeps growing"), evidence);
+}
+
+// Servers report neither the free space nor whether purging is enabled. The logs of a healthy server grow
+// between purges, so only a very large directory or two days of growth count.
+void checkDirectory(const Situation& situation, Alarm& alarm) {
+    for (const MemberTrend& each : situation.members) {
+        if (!each.serves() || !each.directoryBytes) continue;
+        const double bytes = *each.directoryBytes;
+        const auto data = each.metric("approximate_data_size");
+        const auto growth = each.directory.growth(Series::kPoints);
+        Sentence evidence;
+        if (bytes >= 20 * kGigabyte && data && bytes >= 100 * *data)
+            evidence = Core::tr("Its snapshots and logs take %1, but the tree holds only %2.",
+                                sizeText(bytes), sizeText(*data));
+        if (growth && growth->to - growth->from >= std::max(kGigabyte, growth->from / 5))
+            evidence = followedBy(evidence, Core::tr("The directory grew steadily from %1 to %2 in %3.",
+                                                     sizeText(growth->from), sizeText(growth->to),
+                                                     spanText(growth->seconds)));
+        if (evidence)
+            alarm.raise(
+                each,
+                Core::tr("Old files accumulate in the data directory of server %1", shortName(each.member)),
+                evidence);
+    }
+}
+
+void checkValues(const Situation& situation, Alarm& alarm) {
+    const auto limit = static_cast<double>(situation.packetLimit);
+    const auto measure = [&](const ZnodeTrend& znode) {
+        const auto bytes = static_cast<double>(znode.size.valueBytes);
+        return Approach{bytes, limit, relevantRate(znode.valueBytes, bytes, limit)};
+    };
+    const auto describe = [&](const ZnodeTrend& znode, const Approach& size) -> Finding& {
+        const std::string& path = znode.size.path;
+        return alarm.raise(path,
+                           size.isReached() ? Core::tr("The value of %1 exceeds the packet limit", path)
+                           : size.hasForecast()
+                               ? Core::tr("The value of %1 will exceed the packet limit in about %2", path,
+                                          spanText(size.secondsLeft()))
+                               : Core::tr("The value of %1 is near the packet limit", path),
+                           Core::tr("It has %1, and the limit is %2 (jute.maxbuffer).", sizeText(size.value),
+                                    sizeText(limit)));
+    };
+    forCloseZnodes(situation, alarm, kPacketMargin, measure, describe);
+}
+
+void checkChildLists(const Situation& situation, Alarm& alarm) {
+    const auto limit = static_cast<double>(situation.packetLimit);
+    const auto measure = [&](const ZnodeTrend& znode) {
+        Approach size{static_cast<double>(znode.size.listBytes), limit, {}};
+        if (const auto rate = relevantRate(znode.children, size.value, limit);
+            rate && znode.size.children > 0)
+            size.perSecond = *rate * size.value / static_cast<double>(znode.size.children);
+        return size;
+    };
+    const auto describe = [&](const ZnodeTrend& znode, const Approach& size) -> Finding& {
+        const std::string& path = znode.size.path;
+        Sentence evidence = Core::tr(
+            "Listing its %1 children takes about %2, and the limit is %3 (jute.maxbuffer).",
+            grouped(static_cast<double>(znode.size.children)), sizeText(size.value), sizeText(limit));
+        if (const auto rate = znode.children.rate())
+            evidence = followedBy(evidence, Core::tr("The number of children grows by %1.", rateText(*rate)));
+        return alarm.raise(path,
+                           size.isReached() ? Core::tr("The child list of %1 exceeds the packet limit", path)
+                           : size.hasForecast()
+                               ? Core::tr("The child list of %1 will exceed the packet limit in about %2",
+                                          path, spanText(size.secondsLeft()))
+                               : Core::tr("The child list of %1 is near the packet limit", path),
+                           evidence);
+    };
+    forCloseZnodes(situation, alarm, kPacketMargin, measure, describe);
+}
+
+// The counter of a standalone server carries into the epoch without harm, and Keeper's zxids have no epoch.
+void checkZxid(const Situation& situation, Alarm& alarm) {
+    const MemberTrend* reference = situation.reference();
+    if (!reference) return alarm.keep(kEnsemble);
+    const Member& member = reference->member;
+    if (!member.zxid || member.state == State::Standalone || member.product == Product::Keeper) return;
+    Approach counter{static_cast<double>(member.zxid->counter()), 0xffff'ffffu, {}};
+    counter.perSecond = relevantRate(situation.zxidCounter, counter.value, counter.limit);
+    if (!counter.isWithin(kZxidMargin, alarm.active(kEnsemble) != nullptr)) return;
+    Sentence evidence =
+        Core::tr("The counter of epoch %1 is at %2 of %3. At the limit, the leader steps down "
+                 "and all clients are disconnected.",
+                 member.zxid->epoch(), grouped(counter.value), grouped(counter.limit));
+    if (counter.hasForecast())
+        evidence = followedBy(evidence, Core::tr("It rises by %1.", rateText(*counter.perSecond)));
+    Finding& finding = alarm.raise(kEnsemble,
+                                   counter.hasForecast() ? Core::tr("The zxid will overflow in about %1",
+                                                                    spanText(counter.secondsLeft()))
+                                                         : Core::tr("The zxid is close to overflowing"),
+                                   evidence);
+    finding.member = member.address;
+    finding.metric = Metric::Zxid;
+}
+
+void checkSequences(const Situation& situation, Alarm& alarm) {
+    constexpr double kLimit = 0x7fff'ffff;
+    const auto measure = [&](const ZnodeTrend& znode) {
+        const auto next = static_cast<double>(znode.size.sequence);
+        return Approach{next, kLimit, relevantRate(znode.sequence, next, kLimit)};
+    };
+    const auto describe = [&](const ZnodeTrend& znode, const Approach& next) -> Finding& {
+        const std::string& path = znode.size.path;
+        Sentence evidence =
+            Core::tr("The next number is %1 of %2. Beyond that, sequential names are repeated "
+                     "or negative, which breaks locks and queues.",
+                     grouped(next.value), grouped(next.limit));
+        if (next.hasForecast())
+            evidence = followedBy(evidence, Core::tr("It rises by %1.", rateText(*next.perSecond)));
+        return alarm.raise(path,
+                           next.isReached() ? Core::tr("The sequence numbers under %1 are used up", path)
+                           : next.hasForecast()
+                               ? Core::tr("The sequence numbers under %1 will overflow in about %2", path,
+                                          spanText(next.secondsLeft()))
+                               : Core::tr("The sequence numbers under %1 are close to overflowing", path),
+                           evidence);
+    };
+    forCloseZnodes(situation, alarm, kSequenceMargin, measure, describe);
+}
+
+} // namespace zk::health::rules

@@ -1,0 +1,253 @@
+// The rules about slow disks and about what clients do.
+#include "health/rules.h"
+#include "health/rules_wording.h"
+
+#include <algorithm>
+#include <set>
+
+namespace zk::health::rules {
+
+namespace {
+
+constexpr int kRecentPolls = 12;
+
+// Returns the fsync times of the latest polls in which the member synced its log, lowest first.
+std::vector<double> recentSyncTimes(const Situation& situation, const MemberTrend& trend) {
+    std::vector<double> times;
+    for (std::size_t age = 0; trend.serves() && age < trend.readings.size(); ++age) {
+        const Reading& reading = trend.before(age);
+        if (times.size() == trend.lastingPolls() || reading.at < situation.ago(5 * kRecentPolls)) break;
+        if (reading.fsyncMs) times.push_back(*reading.fsyncMs);
+        if (!reading.continues) break;
+    }
+    std::sort(times.begin(), times.end());
+    return times;
+}
+
+// Returns the typical fsync time of the fastest other member.
+std::optional<double> bestOtherSyncTime(const Situation& situation, const MemberTrend& trend) {
+    std::optional<double> best;
+    for (const MemberTrend& other : situation.members) {
+        const std::vector<double> times = recentSyncTimes(situation, other);
+        if (&other != &trend && !times.empty() && (!best || times[times.size() / 2] < *best))
+            best = times[times.size() / 2];
+    }
+    return best;
+}
+
+// Returns the session that causes most of the writes, or null. `cons` counts a session's requests without
+// distinguishing reads, so the session must either send nearly all requests, or be seen writing in every poll
+// and send nearly all requests of the sessions that write.
+const ClientLoad* dominantWriter(const Situation& situation, double writesPerSecond) {
+    constexpr double kShare = 0.8;
+    const ClientLoad *busiest = nullptr, *busiestWriter = nullptr;
+    double all = 0, ofWriters = 0;
+    for (const MemberTrend& member : situation.members) {
+        for (const ClientLoad& each : member.clients) {
+            if (!each.perSecond) continue;
+            all += *each.perSecond;
+            if (!busiest || each.perSecond > busiest->perSecond) busiest = &each;
+            if (each.wroteAt < situation.ago(kRecentPolls)) continue;
+            ofWriters += *each.perSecond;
+            if (!busiestWriter || each.perSecond > busiestWriter->perSecond) busiestWriter = &each;
+        }
+    }
+    const auto dominates = [&](const ClientLoad* load, double total) {
+        return load && *load->perSecond >= std::max(kShare * total, writesPerSecond / 2);
+    };
+    if (dominates(busiestWriter, ofWriters) && busiestWriter->writingPolls >= 3) return busiestWriter;
+    // A busy reader must not be blamed for the writes of others.
+    const double others = busiest ? all - *busiest->perSecond : 0;
+    return dominates(busiest, all) && others < writesPerSecond / 2 ? busiest : nullptr;
+}
+
+// Returns the address whose sessions have recently been seen writing and send the most requests, or "".
+std::string busiestWritingHost(const Situation& situation) {
+    std::map<std::string_view, double> rates;
+    for (const MemberTrend& member : situation.members)
+        for (const ClientLoad& each : member.clients)
+            if (each.perSecond && each.wroteAt >= situation.ago(kRecentPolls))
+                rates[each.host] += *each.perSecond;
+    const auto top = std::ranges::max_element(rates, {}, [](const auto& each) { return each.second; });
+    return top == rates.end() ? std::string() : std::string(top->first);
+}
+
+// The writes of the latest polls.
+struct WriteLoad {
+    double perSecond = 0;       // The mean.
+    double znodesPerSecond = 0; // The growth of the tree.
+    double addedZnodes = 0;     // The growth since the tree was last seen not to grow.
+};
+
+// Returns the load if each of the latest polls had at least this many writes per second.
+std::optional<WriteLoad> lastingWriteLoad(const MemberTrend& trend, double atLeast) {
+    const std::size_t polls = trend.lastingPolls();
+    if (trend.readings.size() <= polls) return std::nullopt;
+    WriteLoad load;
+    for (std::size_t age = 0; age < polls; ++age) {
+        if (trend.before(age).writesPerSecond < atLeast) return std::nullopt;
+        load.perSecond += *trend.before(age).writesPerSecond / static_cast<double>(polls);
+    }
+    std::size_t start = 0;
+    while (start + 1 < trend.readings.size() && trend.before(start + 1).znodes &&
+           trend.before(start + 1).znodes < trend.before(start).znodes)
+        ++start;
+    if (start >= polls) {
+        const Reading &now = trend.before(0), &earlier = trend.before(polls);
+        load.znodesPerSecond = (*now.znodes - *earlier.znodes) / inSeconds(now.at - earlier.at);
+        load.addedZnodes = *now.znodes - *trend.before(start).znodes;
+    }
+    return load;
+}
+
+// Returns the surveyed znode that accounts for much of the tree's growth, or "".
+std::string fastestGrowingParent(const Situation& situation, const WriteLoad& load) {
+    const auto top = std::ranges::max_element(situation.znodes, {},
+                                              [](const auto& each) { return each.second.addedChildren; });
+    const bool matters =
+        top != situation.znodes.end() && static_cast<double>(top->second.addedChildren) >=
+                                             load.znodesPerSecond * inSeconds(situation.interval);
+    return matters ? top->first : std::string();
+}
+
+} // namespace
+
+void checkDisk(const Situation& situation, Alarm& alarm) {
+    constexpr double kSlowMs = 100, kSlowAloneMs = 250, kCriticalMs = 500, kFactor = 5;
+    for (const MemberTrend& each : situation.members) {
+        if (!each.serves()) alarm.withdraw(subjectOf(each));
+        if (!each.serves()) continue;
+        const std::vector<double> times = recentSyncTimes(situation, each);
+        const double leniency = alarm.active(subjectOf(each)) ? 0.5 : 1;
+        const double lowest = times.size() == each.lastingPolls() ? times.front() : 0;
+        const double slowSyncs = each.sumSince(situation.ago(kRecentPolls), &Reading::slowSyncs);
+        Sentence evidence;
+        if (lowest >= kSlowMs * leniency) {
+            const Sentence typical = millisText(times[times.size() / 2]);
+            if (const auto best = bestOtherSyncTime(situation, each); best && lowest >= kFactor * *best)
+                evidence = Core::tr("fsync takes %1 there and %2 on the fastest other server.", typical,
+                                    millisText(*best));
+            else if (lowest >= kSlowAloneMs * leniency)
+                evidence = Core::tr("fsync takes %1 there.", typical);
+        } else if (times.empty() && slowSyncs >= 2) {
+            evidence = Core::tr("fsync exceeded the server's warning threshold %1 times in the last %2.",
+                                grouped(slowSyncs), spanText(inSeconds(situation.interval * kRecentPolls)));
+        }
+        if (!evidence) continue;
+        if (const auto lag = situation.lag(each, each.before(0)); lag > 1)
+            evidence = followedBy(evidence, Core::tr("It is %1 transactions behind.", grouped(*lag)));
+        Finding& finding =
+            alarm.raise(each, Core::tr("Server %1 has a slow disk", shortName(each.member)), evidence);
+        finding.metric = Metric::Fsync;
+        if (lowest >= kCriticalMs) finding.severity = Severity::Critical;
+    }
+}
+
+void checkExpiries(const Situation& situation, Alarm& alarm) {
+    double expired = 0, connections = 0;
+    for (const MemberTrend& each : situation.members) {
+        expired += each.sumSince(situation.ago(kRecentPolls), &Reading::expiredSessions);
+        connections += each.metric("num_alive_connections").value_or(0);
+    }
+    if (expired < std::max(5.0, (connections + expired) / 20)) return;
+
+    const Duration window = situation.interval * kRecentPolls;
+    const std::int64_t windowMs = std::chrono::duration_cast<std::chrono::milliseconds>(window).count();
+    std::set<std::string> hosts;
+    const SessionList sessions = situation.sessions.list();
+    for (const SessionInfo& each : *sessions)
+        if (each.status != SessionInfo::Status::Connected && !each.isMonitor &&
+            situation.time.ms - each.lastSeen.ms - windowMs <= each.timeoutMs)
+            hosts.insert(each.host);
+    Sentence evidence =
+        Core::tr("%1 sessions expired in the last %2, and their ephemeral znodes were deleted.",
+                 grouped(expired), spanText(inSeconds(window)));
+    if (!hosts.empty())
+        evidence = followedBy(evidence, Core::tr("Clients that disconnected before that: %1.",
+                                                 listText({hosts.begin(), hosts.end()})));
+    Finding& finding = alarm.raise(kEnsemble, Core::tr("Many sessions have expired"), evidence);
+    if (hosts.size() == 1) finding.client = *hosts.begin();
+}
+
+// Heavy load is not a flood. It becomes one if a single session causes it, or if it fills the tree.
+void checkWrites(const Situation& situation, Alarm& alarm) {
+    constexpr double kFewestPerSecond = 100, kSurgeFactor = 10, kManyZnodes = 5000;
+    const MemberTrend* reference = situation.reference();
+    const Finding* current = alarm.active(kEnsemble);
+    const auto load =
+        reference ? lastingWriteLoad(*reference, kFewestPerSecond / (current ? 2 : 1)) : std::nullopt;
+    if (!load) return;
+    const auto usual = situation.writes.median(reference->lastingPolls());
+    const bool surges = usual && load->perSecond >= kSurgeFactor * *usual;
+    const bool fills = load->znodesPerSecond >= load->perSecond / 2;
+    const ClientLoad* writer = dominantWriter(situation, load->perSecond);
+    const bool clientsHidden = std::ranges::any_of(situation.members, [](const MemberTrend& each) {
+        return each.serves() && each.pollsWithoutClients > 2;
+    });
+    // A flood that lasts becomes the usual rate, so it keeps the severity that it had.
+    const bool wasSerious = current && current->severity == Severity::Warning;
+    const bool serious = writer ? fills || surges || wasSerious : fills && load->addedZnodes >= kManyZnodes;
+    if (!serious && !writer && !(surges && clientsHidden)) return;
+
+    Sentence evidence =
+        surges ? Core::tr("The ensemble commits %1 writes per second; the usual rate is %2.",
+                          grouped(load->perSecond), grouped(*usual))
+               : Core::tr("The ensemble commits %1 writes per second.", grouped(load->perSecond));
+    const std::string host = writer ? writer->host : busiestWritingHost(situation);
+    const std::string path = fills ? fastestGrowingParent(situation, *load) : std::string();
+    if (writer)
+        evidence = followedBy(evidence, Core::tr("Session %1 sends %2 requests per second.",
+                                                 hex(writer->session), grouped(*writer->perSecond)));
+    else if (!host.empty())
+        evidence = followedBy(evidence, Core::tr("The busiest client is %1.", host));
+    if (fills)
+        evidence = followedBy(
+            evidence,
+            path.empty() ? Core::tr("The tree grows by %1 znodes per second.", grouped(load->znodesPerSecond))
+                         : Core::tr("The tree grows by %1 znodes per second, fastest under %2.",
+                                    grouped(load->znodesPerSecond), path));
+    const Sentence title = writer && serious ? Core::tr("Client %1 floods the ensemble with writes", host)
+                           : writer          ? Core::tr("Client %1 sends most of the writes", host)
+                           : serious         ? Core::tr("A flood of writes is filling the tree")
+                                             : Core::tr("The write rate has risen sharply");
+    Finding& finding = alarm.raise(kEnsemble, title, evidence);
+    finding.client = host;
+    finding.path = path;
+    if (!serious) finding.severity = Severity::Info;
+    if (host.empty()) finding.page = Finding::Page::Activity;
+}
+
+void checkWatches(const Situation& situation, Alarm& alarm) {
+    constexpr double kFewestAdded = 10'000, kAddedPerSecond = 1000;
+    const Series& totals = situation.watches;
+    if (totals.size() < 3) return;
+    const double usual = *totals.median(2), lasting = std::min(totals.before(0), totals.before(1));
+    bool climbs = true;
+    for (std::size_t age = 0; age < std::min<std::size_t>(totals.size() - 1, 3); ++age)
+        if (totals.before(age) - totals.before(age + 1) < kAddedPerSecond * inSeconds(situation.interval))
+            climbs = false;
+    if (lasting - usual < kFewestAdded || (lasting < 2 * usual && !climbs)) return;
+
+    const MemberTrend* member = nullptr;
+    const Reading* steepest = nullptr;
+    for (const MemberTrend& each : situation.members)
+        for (const Reading& reading : each.readings)
+            if (!steepest || reading.addedWatches > steepest->addedWatches) {
+                member = &each;
+                steepest = &reading;
+            }
+    Finding& finding = alarm.raise(kEnsemble, Core::tr("The number of watches has risen sharply"),
+                                   Core::tr("The servers hold %1 watches; the usual number is %2.",
+                                            grouped(totals.before(0)), grouped(usual)));
+    if (!steepest || steepest->addedWatches == 0) return;
+    finding.member = member->member.address;
+    finding.metric = Metric::Watches;
+    finding.client = steepest->busiestHost;
+    finding.evidence = followedBy(
+        finding.evidence, finding.client.empty()
+                              ? Core::tr("They rose fastest on server %1.", shortName(member->member))
+                              : Core::tr("They rose fastest on server %1, whose busiest client then was %2.",
+                                         shortName(member->member), finding.client));
+}
+
+} // namespace zk::health::rules

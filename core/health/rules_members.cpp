@@ -1,0 +1,225 @@
+// The rules about the states of the members and their agreement.
+#include "health/rules.h"
+#include "health/rules_wording.h"
+
+#include <algorithm>
+
+namespace zk::health::rules {
+
+namespace {
+
+// Returns sentences that list the members that are not serving.
+Sentence describeFailures(const Situation& situation) {
+    const auto named = [&](State state) {
+        std::vector<std::string> names;
+        for (const MemberTrend& each : situation.members)
+            if (each.member.state == state && !situation.isOnlyUnreachable(each))
+                names.push_back(fullName(each.member));
+        return listText(names);
+    };
+    Sentence text;
+    if (const Sentence names = named(State::Down)) text = Core::tr("Down: %1.", names);
+    if (const Sentence names = named(State::NotResponding))
+        text = followedBy(text, Core::tr("Not responding: %1.", names));
+    if (const Sentence names = named(State::Looking))
+        text = followedBy(text, Core::tr("Looking for a leader: %1.", names));
+    return text;
+}
+
+Sentence describeProblem(const Member& member) {
+    return member.problem ? Core::tr("The last poll failed: %1.", member.problem)
+                          : Core::tr("The last poll failed.");
+}
+
+// Returns true if the last two polls showed the same zxid and znode count. The server does not read the two
+// atomically, so they can be compared only while nothing is written.
+bool isAtRest(const MemberTrend& trend) {
+    if (!trend.serves() || !trend.before(0).continues) return false;
+    const Reading &now = trend.before(0), &earlier = trend.before(1);
+    return now.zxid && now.znodes && now.zxid == earlier.zxid && now.znodes == earlier.znodes;
+}
+
+// Returns how long ago, at least, the leader had a transaction that the member still lacks.
+Duration timeBehind(const MemberTrend& leader, const Reading& reading) {
+    for (const Reading& each : leader.readings)
+        if (each.zxid && transactionsBetween(*reading.zxid, *each.zxid, leader.member.product) > 0)
+            return reading.at - each.at;
+    return {};
+}
+
+} // namespace
+
+void checkQuorum(const Situation& situation, Alarm& alarm) {
+    const Voting& voting = situation.voting;
+    if (!voting.isLost()) return;
+    const Sentence failures = describeFailures(situation);
+    if (std::ranges::all_of(situation.members, &MemberTrend::fails)) {
+        alarm.raise(kEnsemble, Core::tr("No server responds"),
+                    followedBy(Core::tr("The servers have failed, or cannot be reached from this machine."),
+                               failures));
+    } else if (voting.failed + voting.majority() > voting.quorum.voters) {
+        alarm.raise(kEnsemble, Core::tr("The ensemble has no quorum"),
+                    followedBy(Core::tr("It accepts no writes and no new sessions."), failures));
+    } else {
+        alarm.raise(kEnsemble, Core::tr("No monitored server is part of a quorum"),
+                    followedBy(Core::tr("The state of the other voters is unknown."), failures));
+    }
+}
+
+void checkRivalLeaders(const Situation& situation, Alarm& alarm) {
+    std::vector<std::string> names;
+    for (const MemberTrend* each : situation.rivalLeaders())
+        names.push_back(fullName(each->member));
+    if (names.empty()) return;
+    alarm.raise(kEnsemble, Core::tr("More than one server acts as the leader"),
+                Core::tr("These servers accept writes independently of each other: %1. Clients see different "
+                         "data, depending on the server that they reach.",
+                         listText(names)));
+}
+
+void checkAgreement(const Situation& situation, Alarm& alarm) {
+    const MemberTrend* leader = situation.leader();
+    for (const MemberTrend& each : situation.members) {
+        if (!each.serves()) continue;
+        const Reading& reading = each.before(0);
+        // Different versions have different built-in znodes.
+        const bool comparable = leader && leader != &each && isAtRest(*leader) && isAtRest(each) &&
+                                leader->before(0).zxid == reading.zxid &&
+                                leader->member.product == each.member.product &&
+                                leader->member.version == each.member.version;
+        const bool differs = comparable && leader->before(0).znodes != reading.znodes;
+        const double mismatches = each.metric("digest_mismatches_count").value_or(0);
+        if (!differs && mismatches == 0) {
+            // Under load the counts cannot be compared. Only a restart may have repaired the member
+            // meanwhile.
+            if (!comparable && reading.continues && each.before(1).continues && each.before(2).continues)
+                alarm.keep(subjectOf(each));
+            continue;
+        }
+        Sentence evidence;
+        if (differs)
+            evidence = Core::tr("At zxid %1 it has %2 znodes, but the leader has %3.", hex(*reading.zxid),
+                                grouped(*reading.znodes), grouped(*leader->before(0).znodes));
+        if (mismatches > 0)
+            evidence = followedBy(evidence,
+                                  Core::tr("Digest mismatches since it started: %1.", grouped(mismatches)));
+        Finding& finding = alarm.raise(
+            each, Core::tr("Server %1 has different data than the leader", shortName(each.member)), evidence);
+        finding.metric = Metric::Znodes;
+        if (!differs && each.sumSince(Instant::min(), &Reading::mismatches) == 0) {
+            finding.title = Core::tr("Server %1 has reported digest mismatches", shortName(each.member));
+            finding.severity = Severity::Warning;
+        }
+    }
+}
+
+void checkDown(const Situation& situation, Alarm& alarm) {
+    const Voting& voting = situation.voting;
+    for (const MemberTrend& each : situation.members) {
+        if (situation.isOnlyUnreachable(each)) {
+            Finding& finding = alarm.raise(
+                each, Core::tr("Server %1 cannot be reached from this machine", fullName(each.member)),
+                followedBy(Core::tr("The leader reports that all voters follow it."),
+                           describeProblem(each.member)));
+            finding.severity = Severity::Info;
+            finding.remedy =
+                Core::tr("To monitor it, allow connections to its client port, or use an SSH tunnel.");
+        } else if (each.member.state == State::Down) {
+            alarm.raise(each, Core::tr("Server %1 is down", fullName(each.member)),
+                        describeProblem(each.member));
+        } else if (!each.serves()) {
+            alarm.withdraw(subjectOf(each));
+        }
+    }
+    if (voting.allPolled && voting.exact && voting.quorum.exists &&
+        voting.quorum.serving + voting.failed < voting.quorum.voters)
+        alarm.raise(
+            kEnsemble, Core::tr("A voter that is not monitored has left the quorum"),
+            Core::tr("The leader counts only %1 of %2 voters.", voting.quorum.serving, voting.quorum.voters));
+}
+
+void checkHung(const Situation& situation, Alarm& alarm) {
+    for (const MemberTrend& each : situation.members) {
+        if (each.member.state == State::NotResponding && !situation.isOnlyUnreachable(each))
+            alarm.raise(each, Core::tr("Server %1 is not responding", fullName(each.member)),
+                        describeProblem(each.member));
+        else if (each.fails())
+            alarm.withdraw(subjectOf(each));
+    }
+}
+
+void checkLooking(const Situation& situation, Alarm& alarm) {
+    for (const MemberTrend& each : situation.members) {
+        if (each.serves()) continue;
+        // During an election, the other members' samples may be older than the loss of the leader.
+        const auto servesMeanwhile = [&](const MemberTrend& other) {
+            return other.serves() && other.polledAt > each.stateSince;
+        };
+        if (each.member.state == State::Looking && each.polledAt > each.stateSince &&
+            std::ranges::any_of(situation.members, servesMeanwhile))
+            alarm.raise(each, Core::tr("Server %1 is not part of the quorum", fullName(each.member)),
+                        Core::tr("It is running, but has not joined the leader that the others follow."));
+        else
+            alarm.withdraw(subjectOf(each));
+    }
+}
+
+void checkTolerance(const Situation& situation, Alarm& alarm) {
+    const Voting& voting = situation.voting;
+    if (!voting.quorum.exists) return alarm.withdraw(kEnsemble);
+    if (!voting.exact || voting.quorum.voters < 3 || voting.quorum.tolerated > 0) return;
+    alarm.raise(kEnsemble, Core::tr("One more failure will stop the ensemble"),
+                followedBy(Core::tr("Only %1 of %2 voters are serving, which is the minimum for a quorum.",
+                                    voting.quorum.serving, voting.quorum.voters),
+                           describeFailures(situation)));
+}
+
+void checkEnsembleSize(const Situation& situation, Alarm& alarm) {
+    const Voting& voting = situation.voting;
+    if (!voting.quorum.exists) return alarm.withdraw(kEnsemble);
+    if (!voting.sizeKnown || voting.quorum.voters >= 3) return;
+    alarm.raise(kEnsemble,
+                voting.standalone ? Core::tr("A standalone server tolerates no failure")
+                                  : Core::tr("The ensemble is too small to tolerate a failure"),
+                voting.quorum.voters == 1 ? Core::tr("The service stops if its only voter fails.")
+                                          : Core::tr("The service stops if either of its two voters fails."));
+}
+
+void checkLag(const Situation& situation, Alarm& alarm) {
+    // An idle Apache 3.8.0 server can hold back a few commits until the next request (ZOOKEEPER-4537).
+    constexpr double kFewestTransactions = 20, kManyTransactions = 1000;
+    constexpr std::chrono::seconds kDelay{2};
+    const MemberTrend* leader = situation.leader();
+    for (const MemberTrend& each : situation.members) {
+        if (!each.serves()) alarm.withdraw(subjectOf(each));
+        if (!leader || !each.serves()) continue;
+        const double lag = situation.lag(each, each.before(0)).value_or(0);
+        if (lag < kFewestTransactions) continue;
+        // If the polls are far apart, a shorter delay shows only as a lag that is large for the write rate.
+        const double rate = leader->before(0).writesPerSecond.value_or(0);
+        bool lasting = each.readings.size() >= 3 && lag >= rate * inSeconds(kDelay);
+        for (std::size_t age = 0; lasting && age < each.lastingPolls(); ++age)
+            lasting = situation.lag(each, each.before(age)) >= kManyTransactions;
+        const Duration behind = timeBehind(*leader, each.before(0));
+        if (behind < kDelay && !lasting) continue;
+        Sentence evidence =
+            Core::tr("It is %1 transactions behind, so its clients read stale data.", grouped(lag));
+        if (behind >= kDelay)
+            evidence =
+                followedBy(evidence, Core::tr("The delay is at least %1.", spanText(inSeconds(behind))));
+        alarm.raise(each, Core::tr("Server %1 lags behind the leader", shortName(each.member)), evidence)
+            .metric = Metric::Lag;
+    }
+}
+
+void checkElections(const Situation& situation, Alarm& alarm) {
+    constexpr int kPolls = 120;
+    const auto count =
+        std::ranges::count_if(situation.elections, [&](Instant at) { return at > situation.ago(kPolls); });
+    if (count < 3) return;
+    alarm.raise(kEnsemble, Core::tr("The ensemble keeps electing leaders"),
+                Core::tr("There were %1 elections in the last %2. Each one disconnects all clients.", count,
+                         spanText(inSeconds(situation.interval * kPolls))));
+}
+
+} // namespace zk::health::rules

@@ -1,0 +1,82 @@
+#include "health/rules_wording.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace zk::health::rules {
+
+namespace {
+
+constexpr double kMinute = 60, kHour = 60 * kMinute, kDay = 24 * kHour;
+
+// Negative and absurd numbers can only come from a faulty server.
+std::int64_t roundedCount(double number) {
+    return number > 0 ? std::llround(std::min(number, 1e18)) : 0;
+}
+
+// printf is not used because its decimal separator depends on the locale.
+std::string withDecimals(double number, std::size_t decimals) {
+    std::string digits = std::to_string(roundedCount(number * std::pow(10, decimals)));
+    if (digits.size() <= decimals) digits.insert(0, decimals + 1 - digits.size(), '0');
+    return digits.insert(digits.size() - decimals, ".");
+}
+
+} // namespace
+
+std::string grouped(double number) {
+    std::string digits = std::to_string(roundedCount(number));
+    for (std::size_t end = digits.size(); end > 3; end -= 3)
+        digits.insert(end - 3, ",");
+    return digits;
+}
+
+Sentence millisText(double milliseconds) {
+    return Core::tr("%1 ms", milliseconds < 9.95 ? withDecimals(milliseconds, 1) : grouped(milliseconds));
+}
+
+std::string sizeText(double bytes) {
+    constexpr const char* kUnits[] = {" B", " kB", " MB", " GB", " TB"};
+    std::size_t unit = 0;
+    for (; bytes >= 1000 && unit + 1 < std::size(kUnits); ++unit)
+        bytes /= 1024;
+    return (unit == 0 || bytes >= 100 ? grouped(bytes) : withDecimals(bytes, bytes < 10 ? 2 : 1)) +
+           kUnits[unit];
+}
+
+// Every count is at least 2, so no singular is needed.
+Sentence spanText(double seconds) {
+    if (seconds >= 2 * kDay) return Core::tr("%1 days", grouped(seconds / kDay));
+    if (seconds >= 2 * kHour) return Core::tr("%1 hours", grouped(seconds / kHour));
+    if (seconds >= 2 * kMinute) return Core::tr("%1 minutes", grouped(seconds / kMinute));
+    return Core::tr("%1 seconds", grouped(std::max(seconds, 2.0)));
+}
+
+Sentence rateText(double perSecond) {
+    if (perSecond >= 10) return Core::tr("%1 per second", grouped(perSecond));
+    if (perSecond * kMinute >= 10) return Core::tr("%1 per minute", grouped(perSecond * kMinute));
+    if (perSecond * kHour >= 10) return Core::tr("%1 per hour", grouped(perSecond * kHour));
+    return Core::tr("%1 per day", grouped(perSecond * kDay));
+}
+
+std::string shortName(const MemberInfo& member) {
+    return member.id ? std::to_string(*member.id) : client::toString(member.address);
+}
+
+std::string fullName(const MemberInfo& member) {
+    return member.id ? shortName(member) + " (" + client::toString(member.address) + ")" : shortName(member);
+}
+
+Sentence listText(const std::vector<std::string>& items) {
+    constexpr std::size_t kNamed = 5;
+    std::string named;
+    for (std::size_t index = 0; index < std::min(items.size(), kNamed); ++index)
+        named += (index == 0 ? "" : ", ") + items[index];
+    if (items.size() <= kNamed) return Sentence::data(named);
+    return Core::tr("%1 and %2 more", named, grouped(static_cast<double>(items.size() - kNamed)));
+}
+
+Sentence followedBy(const Sentence& first, const Sentence& second) {
+    return !first ? second : !second ? first : Core::tr("%1 %2", first, second);
+}
+
+} // namespace zk::health::rules

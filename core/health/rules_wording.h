@@ -1,0 +1,27 @@
+// Formats the numbers, sizes, times and names in findings, events and gaps.
+#pragma once
+
+#include "health/sample.h"
+
+namespace zk::health::rules {
+
+// Returns the nearest integer with grouped digits, such as "1,204".
+std::string grouped(double number);
+// Returns a time such as "840 ms" or "1.2 ms".
+Sentence millisText(double milliseconds);
+// Returns a size such as "512 B", "860 kB" or "1.00 MB". A kB is 1,024 bytes, as elsewhere in the console.
+std::string sizeText(double bytes);
+// Returns a rounded time such as "40 seconds" or "3 days".
+Sentence spanText(double seconds);
+// Returns a rate such as "2,600 per day", in the shortest unit of time that makes it at least 10.
+Sentence rateText(double perSecond);
+// Returns the member's id, or its address if the id is unknown.
+std::string shortName(const MemberInfo& member);
+// Returns "2 (zk2:2181)", or the address if the id is unknown.
+std::string fullName(const MemberInfo& member);
+// Returns a list such as "a, b, c and 2 more".
+Sentence listText(const std::vector<std::string>& items);
+// Returns two messages, one after the other. Either may be empty.
+Sentence followedBy(const Sentence& first, const Sentence& second);
+
+} // namespace zk::health::rules

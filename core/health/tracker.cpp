@@ -1,0 +1,256 @@
+#include "health/tracker.h"
+
+#include "health/rules.h"
+#include "health/rules_wording.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+#include <utility>
+
+namespace zk::health {
+
+using rules::MemberTrend;
+
+class Tracker::Impl {
+  public:
+    Impl(Duration interval, std::int64_t packetLimit) : situation(interval, packetLimit) {
+        for (const rules::Rule& rule : rules::table())
+            alarms_.emplace_back(rule);
+        situation.voting = situation.countVotes();
+    }
+
+    MemberTrend* find(const client::Address& address) {
+        for (MemberTrend& each : situation.members)
+            if (each.member.address == address) return &each;
+        return nullptr;
+    }
+
+    void setMembership(const Membership& membership) {
+        std::vector<MemberTrend> members;
+        for (const MemberInfo& info : membership.members) {
+            const auto listed = [&](const MemberTrend& each) { return each.member.address == info.address; };
+            if (std::ranges::any_of(members, listed)) continue;
+            const MemberTrend* known = find(info.address);
+            if (!known) situation.watches.clear(); // Its watches would look like an increase.
+            Member& member = members.emplace_back(known ? *known : MemberTrend(situation.interval)).member;
+            const bool observer =
+                isServing(member.state) ? member.observer : member.observer || info.observer;
+            static_cast<MemberInfo&>(member) = info;
+            member.observer = observer;
+        }
+        const auto order = [](const Member& member) {
+            return std::tuple(!member.id, member.id, member.address.host, member.address.port);
+        };
+        std::sort(members.begin(), members.end(),
+                  [&](const auto& a, const auto& b) { return order(a.member) < order(b.member); });
+        std::swap(members, situation.members);
+        for (const MemberTrend& former : members)
+            if (!find(former.member.address)) situation.sessions.remove(former.member.address);
+        situation.configuredVoters = membership.voters;
+        applyRules();
+    }
+
+    void take(MemberTrend& trend, Sample sample) {
+        start(sample.time);
+        situation.now = std::max(situation.now, sample.at);
+        situation.time = sample.time;
+        noteEndedSessions(situation.sessions.take(trend.member.address, sample));
+        const State before = trend.member.state;
+        trend.take(std::move(sample));
+        if (trend.polls > 1 && before != trend.member.state) noteStateChange(trend.member, before);
+        if (&trend == situation.reference()) {
+            noteElection(trend, before);
+            extendTrends(trend);
+        }
+        applyRules();
+    }
+
+    void take(std::vector<ZnodeSize> sizes, Instant now) {
+        std::map<std::string, rules::ZnodeTrend> znodes;
+        for (ZnodeSize& size : sizes) {
+            auto known = situation.znodes.extract(size.path);
+            const std::int64_t earlier = known ? known.mapped().size.children : size.children;
+            if (known) znodes.insert(std::move(known));
+            rules::ZnodeTrend& trend = znodes.try_emplace(size.path, situation.interval).first->second;
+            trend.addedChildren = size.children - earlier;
+            trend.valueBytes.add(now, static_cast<double>(size.valueBytes));
+            trend.children.add(now, static_cast<double>(size.children));
+            trend.sequence.add(now, static_cast<double>(size.sequence));
+            trend.size = std::move(size);
+        }
+        situation.znodes = std::move(znodes);
+        surveyed_ = true;
+        applyRules();
+    }
+
+    void applyRules() {
+        situation.voting = situation.countVotes();
+        if (!started_) return; // Findings need the time, which the first sample or report provides.
+        for (rules::Alarm& alarm : alarms_)
+            for (Event& event : alarm.update(situation))
+                record(std::move(event));
+    }
+
+    Report report(Instant now, WallTime time) {
+        if (!started_) {
+            start(time);
+            situation.now = now;
+            situation.time = time;
+            applyRules();
+        }
+        Report made;
+        made.time = time;
+        made.interval = situation.interval;
+        made.surveyed = surveyed_;
+        for (const MemberTrend& each : situation.members) {
+            made.rounds = made.members.empty() ? each.polls : std::min(made.rounds, each.polls);
+            Member& member = made.members.emplace_back(each.member);
+            if (each.serves())
+                member.values[static_cast<std::size_t>(Metric::Lag)] = situation.lag(each, each.before(0));
+        }
+        made.quorum = situation.voting.quorum;
+        for (const rules::Alarm& alarm : alarms_)
+            alarm.appendTo(made.findings);
+        std::stable_sort(made.findings.begin(), made.findings.end(),
+                         [](const Finding& a, const Finding& b) { return a.severity > b.severity; });
+        made.events = std::exchange(events_, {});
+        made.gaps = situation.gaps();
+        made.sessions = situation.sessions.list();
+        return made;
+    }
+
+    rules::Situation situation;
+
+  private:
+    void record(Event event) {
+        if (events_.size() == kEventsKept) events_.erase(events_.begin());
+        events_.push_back(std::move(event));
+    }
+
+    void start(WallTime time) {
+        if (!std::exchange(started_, true))
+            record({time, Event::Kind::Started, Severity::Info, Core::tr("Monitoring started")});
+    }
+
+    void noteStateChange(const Member& member, State before) {
+        const auto stateText = [](State state) {
+            return state == State::Down            ? Core::tr("down")
+                   : state == State::NotResponding ? Core::tr("not responding")
+                   : state == State::Unknown       ? Core::tr("unknown")
+                                                   : toSentence(name(state));
+        };
+        record({situation.time, Event::Kind::StateChanged,
+                isServing(member.state) ? Severity::Info : Severity::Warning,
+                Core::tr("Server %1: %2 (was %3)", rules::shortName(member), stateText(member.state),
+                         stateText(before))});
+    }
+
+    // An election shows as a higher epoch. Keeper's zxids have no epoch, so there it shows as another leader.
+    void noteElection(const MemberTrend& trend, State before) {
+        const Member& member = trend.member;
+        const bool leads = member.state == State::Leading;
+        const bool hasEpoch = member.zxid && member.product != Product::Keeper;
+        const std::int64_t epoch = hasEpoch ? member.zxid->epoch() : 0;
+        // A follower is used only if the leader has had a whole poll in which to report the new epoch itself.
+        const bool settled = hasEpoch && member.state != State::Standalone && trend.before(0).continues &&
+                             trend.before(1).zxid && trend.before(1).zxid->epoch() == epoch;
+        if (!leads && !settled) return;
+
+        const bool changed =
+            hasEpoch ? epoch_ && epoch > *epoch_ : leader_ && leader_->address != member.address;
+        if (trend.polls > 1 && (changed || (leads && !leader_ && !epoch_ && before == State::Looking))) {
+            Sentence text =
+                !leads     ? Core::tr("Election: epoch %1 began", epoch)
+                : hasEpoch ? Core::tr("Election: server %1 leads epoch %2", rules::shortName(member), epoch)
+                           : Core::tr("Election: server %1 leads", rules::shortName(member));
+            if (leads && leader_ && leader_->address != member.address)
+                text = Core::tr("%1; server %2 led before", text, rules::shortName(*leader_));
+            record({situation.time, Event::Kind::Election, Severity::Warning, text});
+            if (situation.elections.size() == kEventsKept) situation.elections.pop_front();
+            situation.elections.push_back(situation.now);
+            situation.zxidCounter.clear();
+            leader_.reset();
+        }
+        // A lower epoch is accepted only if it lasts: it may come from a deposed leader that was paused.
+        if (hasEpoch && (epoch > epoch_ || (leads && settled))) epoch_ = epoch;
+        if (leads && (!hasEpoch || epoch == epoch_)) leader_ = static_cast<const MemberInfo&>(member);
+    }
+
+    void extendTrends(const MemberTrend& reference) {
+        const rules::Reading& reading = reference.before(0);
+        if (reading.writesPerSecond) situation.writes.add(reading.at, *reading.writesPerSecond);
+        if (reading.znodes) situation.znodeCount.add(reading.at, *reading.znodes);
+        if (reading.zxid) situation.zxidCounter.add(reading.at, reading.zxid->counter());
+        if (const auto bytes = reference.metric("approximate_data_size"))
+            situation.dataBytes.add(reading.at, *bytes);
+        // The sum is used because watches move with their clients when a member fails.
+        double watches = 0;
+        for (const MemberTrend& each : situation.members) {
+            if (each.polls == 0) return;
+            watches += each.metric("watch_count").value_or(0);
+        }
+        if (reference.metric("watch_count")) situation.watches.add(reading.at, watches);
+    }
+
+    // Short sessions end all the time in some ensembles, so there is at most one event in twelve polls.
+    void noteEndedSessions(const std::vector<SessionInfo>& sessions) {
+        constexpr std::size_t kHostsKept = 1000;
+        for (const SessionInfo& session : sessions) {
+            if (session.isMonitor) continue;
+            ++endedSessions_;
+            if (endedHosts_.size() < kHostsKept) endedHosts_.insert(session.host);
+        }
+        if (endedSessions_ == 0 || endedNotedAt_ > situation.ago(12)) return;
+        const Sentence hosts = rules::listText({endedHosts_.begin(), endedHosts_.end()});
+        record({situation.time, Event::Kind::SessionsEnded, Severity::Info,
+                endedSessions_ == 1
+                    ? Core::tr("1 session ended (%1)", hosts)
+                    : Core::tr("%1 sessions ended (%2)", rules::grouped(endedSessions_), hosts)});
+        endedNotedAt_ = situation.now;
+        endedSessions_ = 0;
+        endedHosts_.clear();
+    }
+
+    std::vector<rules::Alarm> alarms_;
+    std::vector<Event> events_;
+    bool started_ = false, surveyed_ = false;
+    std::optional<std::int64_t> epoch_; // The current epoch, and its leader if that is known.
+    std::optional<MemberInfo> leader_;
+    double endedSessions_ = 0; // The ended sessions that have no event yet, and their addresses.
+    std::set<std::string> endedHosts_;
+    std::optional<Instant> endedNotedAt_;
+};
+
+Tracker::Tracker(Duration interval, std::int64_t packetLimit)
+    : impl_(std::make_unique<Impl>(interval, packetLimit)) {}
+Tracker::Tracker(Tracker&&) noexcept = default;
+Tracker& Tracker::operator=(Tracker&&) noexcept = default;
+Tracker::~Tracker() = default;
+
+void Tracker::setPacketLimit(std::int64_t bytes) {
+    impl_->situation.packetLimit = bytes;
+    impl_->applyRules();
+}
+
+void Tracker::setMembership(const Membership& membership) {
+    impl_->setMembership(membership);
+}
+
+void Tracker::take(const client::Address& member, Sample sample) {
+    if (MemberTrend* trend = impl_->find(member)) impl_->take(*trend, std::move(sample));
+}
+
+void Tracker::take(std::vector<ZnodeSize> znodes, Instant now) {
+    impl_->take(std::move(znodes), now);
+}
+
+void Tracker::setMonitorSession(SessionId id) {
+    impl_->situation.sessions.setMonitorSession(id);
+}
+
+Report Tracker::report(Instant now, WallTime time) {
+    return impl_->report(now, time);
+}
+
+} // namespace zk::health

@@ -1,0 +1,207 @@
+#include "health/tracker_member.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace zk::health::rules {
+
+namespace {
+
+// A metric is forgotten once this many consecutive polls have lacked `mntr`.
+constexpr std::size_t kPollsToForget = 3;
+
+// The names are those of Apache ZooKeeper and of ClickHouse Keeper.
+bool isWriteOperation(std::string_view operation) {
+    constexpr std::string_view kWrites[] = {"CREA", "SETD", "DELE", "MULT", "SETA", "Set", "Remove", "Multi"};
+    return operation.starts_with("Create") || std::ranges::find(kWrites, operation) != std::end(kWrites);
+}
+
+} // namespace
+
+double transactionsBetween(Zxid from, Zxid to, Product product) {
+    if (product == Product::Keeper) return static_cast<double>(to.value) - static_cast<double>(from.value);
+    const double start = from.counter(), end = to.counter();
+    return to.epoch() == from.epoch() ? end - start : to.epoch() > from.epoch() ? end : -start;
+}
+
+void MemberTrend::take(Sample sample) {
+    takeState(sample);
+    const auto show = [this](Metric figure, std::optional<double> value) {
+        member.values[static_cast<std::size_t>(figure)] = value;
+    };
+    member.values = {};
+    if (sample.zxid)
+        show(Metric::Zxid, member.product == Product::Keeper ? static_cast<double>(sample.zxid->value)
+                                                             : sample.zxid->counter());
+    show(Metric::Outstanding, sample.metric("outstanding_requests"));
+    show(Metric::Connections, sample.metric("num_alive_connections"));
+    show(Metric::Znodes, sample.metric("znode_count"));
+    show(Metric::Watches, sample.metric("watch_count"));
+    if (!serves()) {
+        // A server that was merely paused keeps its counters.
+        if (sample.state != State::NotResponding) interrupted_ = true;
+        clients.clear();
+        return;
+    }
+
+    Reading reading = read(sample);
+    takeClients(sample, reading);
+    takeMetrics(sample);
+    show(Metric::Latency, reading.latencyMs);
+    show(Metric::Fsync, reading.fsyncMs);
+    show(Metric::Writes, reading.writesPerSecond);
+    show(Metric::Requests, reading.requestsPerSecond);
+    if (readings.size() == kReadings) readings.pop_front();
+    readings.push_back(std::move(reading));
+}
+
+std::optional<double> MemberTrend::metric(std::string_view key) const {
+    const auto found = metrics.find(key);
+    return serves() && found != metrics.end() ? std::optional(found->second) : std::nullopt;
+}
+
+double MemberTrend::sumSince(Instant from, double Reading::* figure) const {
+    double sum = 0;
+    for (const Reading& reading : readings)
+        if (reading.at >= from) sum += reading.*figure;
+    return sum;
+}
+
+void MemberTrend::takeState(const Sample& sample) {
+    if (polls++ == 0 || sample.state != member.state) {
+        member.state = sample.state;
+        member.since = sample.time;
+        stateSince = sample.at;
+    }
+    polledAt = sample.at;
+    member.polled = sample.time;
+    member.problem = sample.problem;
+    member.sources = sample.sources;
+    member.zxid = sample.zxid;
+    if (sample.product != Product::Unknown) member.product = sample.product;
+    if (!sample.version.empty()) member.version = sample.version;
+    if (serves()) member.observer = sample.state == State::Observing;
+    member.uptime.reset();
+    constexpr double kLongestUptimeMs = 1e12; // A longer one would overflow a Duration.
+    if (const auto uptime = sample.metric("uptime"); uptime && *uptime >= 0 && *uptime < kLongestUptimeMs)
+        member.uptime = std::chrono::milliseconds(static_cast<std::int64_t>(*uptime));
+}
+
+Reading MemberTrend::read(const Sample& sample) {
+    Reading reading;
+    reading.at = sample.at;
+    reading.zxid = sample.zxid;
+    reading.znodes = sample.metric("znode_count");
+    reading.watches = sample.metric("watch_count");
+    const auto decreased = [&](std::string_view key) {
+        return sample.metric(key) && metrics.contains(key) && !increase(sample, key);
+    };
+    reading.continues = !interrupted_ && !decreased("uptime") && sample.at > readings.back().at;
+    interrupted_ = false;
+    // A restart or `srst` resets all counters, although a quick one may already exceed its old value.
+    if (!reading.continues || decreased("packets_received")) metrics.clear();
+    if (!reading.continues) return reading;
+
+    const Reading& previous = readings.back();
+    const double seconds = inSeconds(sample.at - previous.at);
+    if (sample.zxid && previous.zxid && *sample.zxid >= *previous.zxid &&
+        (member.product == Product::Keeper || sample.zxid->epoch() == previous.zxid->epoch()))
+        reading.writesPerSecond = transactionsBetween(*previous.zxid, *sample.zxid, member.product) / seconds;
+    if (const auto packets = increase(sample, "packets_received"))
+        reading.requestsPerSecond = *packets / seconds;
+    reading.latencyMs = currentLatency(sample);
+    const auto syncs = increase(sample, "cnt_fsynctime"), syncMs = increase(sample, "sum_fsynctime");
+    if (syncs > 0 && syncMs) reading.fsyncMs = *syncMs / *syncs;
+    reading.addedWatches = increase(sample, "watch_count").value_or(0);
+    reading.expiredSessions = increase(sample, "stale_sessions_expired").value_or(0);
+    reading.rejectedConnections = increase(sample, "connection_rejected").value_or(0);
+    reading.slowSyncs = increase(sample, "fsync_threshold_exceed_count").value_or(0);
+    reading.mismatches = increase(sample, "digest_mismatches_count").value_or(0);
+    return reading;
+}
+
+// Returns the increase of a metric since it was last reported, or nothing if it is unknown or has decreased.
+std::optional<double> MemberTrend::increase(const Sample& sample, std::string_view key) const {
+    const auto now = sample.metric(key), earlier = metric(key);
+    return now && earlier && *now >= *earlier ? std::optional(*now - *earlier) : std::nullopt;
+}
+
+std::optional<double> MemberTrend::currentLatency(const Sample& sample) const {
+    if (sample.metric("cnt_readlatency")) {
+        const auto reads = increase(sample, "cnt_readlatency"), readMs = increase(sample, "sum_readlatency");
+        const auto writes = increase(sample, "cnt_updatelatency");
+        const auto writeMs = increase(sample, "sum_updatelatency");
+        if (!reads || !readMs || !writes || !writeMs || *reads + *writes == 0) return std::nullopt;
+        return (*readMs + *writeMs) / (*reads + *writes);
+    }
+    // Otherwise the server reports only the mean since its start. The change of that mean reveals the recent
+    // requests, unless rounding hides it or most of the new packets are four-letter words.
+    constexpr double kFewestPackets = 20;
+    const auto mean = sample.metric("avg_latency"), earlierMean = metric("avg_latency");
+    const auto packets = increase(sample, "packets_received");
+    if (!mean || !earlierMean || !packets || *packets < kFewestPackets) return std::nullopt;
+    const double weight = *metric("packets_received") / *packets;
+    const double estimate = *mean + (*mean - *earlierMean) * weight;
+    const bool integers = *mean == std::floor(*mean) && *earlierMean == std::floor(*earlierMean);
+    const double error = (integers ? 1 : 0.0001) * (weight + 1);
+    if (estimate < -error || error > std::max(0.5, estimate / 4)) return std::nullopt;
+    return std::max(estimate, 0.0);
+}
+
+void MemberTrend::takeClients(const Sample& sample, Reading& reading) {
+    pollsWithoutClients = sample.connections ? 0 : pollsWithoutClients + 1;
+    if (!sample.connections && pollsWithoutClients < kPollsToForget) return;
+    const std::vector<ClientLoad> earlier = std::move(clients);
+    clients.clear();
+    mostConnections = 0;
+    if (!sample.connections) return;
+
+    const double seconds = inSeconds(sample.at - clientsAt_);
+    clientsAt_ = sample.at;
+    std::map<std::string_view, std::size_t> byHost;
+    double highestRate = 0;
+    for (const ClientConnection& connection : *sample.connections) {
+        if (const std::size_t count = ++byHost[connection.host]; count > mostConnections) {
+            mostConnections = count;
+            mostConnectedHost = connection.host;
+        }
+        if (connection.session == 0 || connection.received < 0) continue;
+        const auto known = std::ranges::lower_bound(earlier, connection.session, {}, &ClientLoad::session);
+        ClientLoad& load = clients.emplace_back();
+        if (known != earlier.end() && known->session == connection.session &&
+            connection.received >= known->received && seconds > 0) {
+            load = *known;
+            const double rate = static_cast<double>(connection.received - known->received) / seconds;
+            load.perSecond = (known->perSecond.value_or(rate) + rate) / 2;
+            if (rate > highestRate) {
+                highestRate = rate;
+                reading.busiestHost = connection.host;
+            }
+        }
+        load.session = connection.session;
+        load.host = connection.host;
+        load.received = connection.received;
+        const bool writes = isWriteOperation(connection.lastOperation);
+        load.writingPolls = writes ? std::min(load.writingPolls + 1, static_cast<int>(kReadings)) : 0;
+        if (writes) load.wroteAt = sample.at;
+    }
+    std::ranges::sort(clients, {}, &ClientLoad::session);
+}
+
+void MemberTrend::takeMetrics(Sample& sample) {
+    if (const auto snapshots = sample.metric("datadir_size")) {
+        // Both figures describe the same directory unless dataLogDir is set.
+        const double logs = sample.metric("logdir_size").value_or(0);
+        const auto dataDir = sample.settings.find("dataDir"), logDir = sample.settings.find("dataLogDir");
+        const bool named = dataDir != sample.settings.end() && logDir != sample.settings.end();
+        const bool shared = named ? dataDir->second == logDir->second : logs == *snapshots;
+        directoryBytes = shared ? *snapshots : *snapshots + logs;
+        directory.add(sample.at, *directoryBytes);
+    }
+    pollsWithoutMetrics = sample.metric("watch_count") ? 0 : pollsWithoutMetrics + 1;
+    if (pollsWithoutMetrics > 0 && pollsWithoutMetrics < kPollsToForget) sample.metrics.merge(metrics);
+    metrics = std::move(sample.metrics);
+    if (!sample.settings.empty()) settings = std::move(sample.settings);
+}
+
+} // namespace zk::health::rules

@@ -1,0 +1,82 @@
+// MemberTrend keeps the recent polls of one member, and turns the server's counters into current figures.
+#pragma once
+
+#include "health/report.h"
+#include "health/tracker_series.h"
+
+#include <deque>
+
+namespace zk::health::rules {
+
+// What one poll of a serving member showed. A figure is empty if it is unknown.
+struct Reading {
+    Instant at;
+    bool continues = false; // True unless the server stopped serving or restarted since the previous reading.
+    std::optional<Zxid> zxid;
+    std::optional<double> znodes, watches;
+    // These describe the time since the previous reading.
+    std::optional<double> latencyMs, fsyncMs, writesPerSecond, requestsPerSecond;
+    double addedWatches = 0, expiredSessions = 0, rejectedConnections = 0, slowSyncs = 0, mismatches = 0;
+    std::string busiestHost; // The address of the session that sent the most requests, if it is known.
+};
+
+// The recent requests of one session.
+struct ClientLoad {
+    SessionId session = 0;
+    std::string host;
+    std::int64_t received = 0;
+    std::optional<double> perSecond; // Smoothed over about three polls.
+    int writingPolls = 0;            // The consecutive polls in which its last operation was a write.
+    std::optional<Instant> wroteAt;  // The latest such poll.
+};
+
+// Returns the number of transactions from one zxid to another; it is negative if `to` is older. Across epochs
+// it counts only those of the newer epoch, because the length of the older one is unknown.
+double transactionsBetween(Zxid from, Zxid to, Product product);
+
+class MemberTrend {
+  public:
+    static constexpr std::size_t kReadings = 60;
+
+    explicit MemberTrend(Duration interval) : directory(interval, 576) {}
+    void take(Sample sample);
+
+    bool serves() const { return isServing(member.state); }
+    bool fails() const { return member.state == State::Down || member.state == State::NotResponding; }
+    // Returns the metric from the latest poll, or nothing if the member is not serving.
+    std::optional<double> metric(std::string_view key) const;
+    // Returns the reading `age` polls before the latest one. Precondition: age < readings.size().
+    const Reading& before(std::size_t age) const { return readings[readings.size() - 1 - age]; }
+    // Returns the sum of a figure over the readings since `from`.
+    double sumSince(Instant from, double Reading::* figure) const;
+    // Returns the number of rates that show a condition to be lasting: 3, or 2 if monitoring has just begun.
+    std::size_t lastingPolls() const { return readings.size() <= 3 ? 2 : 3; }
+
+    Member member; // As it is reported, except for the lag.
+    std::size_t polls = 0;
+    Instant polledAt, stateSince;
+    std::deque<Reading> readings; // The oldest is first. It is not empty if serves() is true.
+    // The latest metrics and settings. A single poll that lacks one does not remove it.
+    decltype(Sample::metrics) metrics;
+    decltype(Sample::settings) settings;
+    std::size_t pollsWithoutMetrics = 0, pollsWithoutClients = 0;
+    std::vector<ClientLoad> clients; // Sorted by session.
+    // The address with the most connections, and their number.
+    std::string mostConnectedHost;
+    std::size_t mostConnections = 0;
+    std::optional<double> directoryBytes; // The size of the snapshots and logs.
+    Series directory;                     // The same over two days, with polls 5 s apart.
+
+  private:
+    void takeState(const Sample& sample);
+    Reading read(const Sample& sample);
+    std::optional<double> increase(const Sample& sample, std::string_view key) const;
+    std::optional<double> currentLatency(const Sample& sample) const;
+    void takeClients(const Sample& sample, Reading& reading);
+    void takeMetrics(Sample& sample);
+
+    bool interrupted_ = true; // True if the server may have restarted since the latest reading.
+    Instant clientsAt_;
+};
+
+} // namespace zk::health::rules

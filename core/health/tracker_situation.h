@@ -1,0 +1,74 @@
+// A Situation is everything that a Tracker knows about an ensemble. The Tracker updates it, and the rules
+// read it.
+#pragma once
+
+#include "health/survey.h"
+#include "health/tracker_member.h"
+
+namespace zk::health::rules {
+
+// The quorum, and how certain its numbers are.
+struct Voting {
+    Quorum quorum;
+    bool allPolled = false;  // True once every member has been polled.
+    bool sizeKnown = false;  // False if `voters` is only the number of known members.
+    bool exact = false;      // False if more voters than `serving` may be serving.
+    bool standalone = false; // True if the only voter is a standalone server.
+    std::size_t failed = 0;  // The polled voters that are not serving.
+    std::size_t unknown = 0; // The polled voters whose state is unknown.
+
+    std::size_t majority() const { return quorum.voters / 2 + 1; }
+    // Returns true if no member serves, and those in an unknown state do not leave that in doubt.
+    bool isLost() const {
+        return !quorum.exists && allPolled && failed > 0 &&
+               (unknown == 0 || failed + majority() > quorum.voters);
+    }
+};
+
+// A surveyed znode and its growth.
+struct ZnodeTrend {
+    explicit ZnodeTrend(Duration interval) : valueBytes(interval), children(interval), sequence(interval) {}
+
+    ZnodeSize size;
+    std::int64_t addedChildren = 0; // Since the previous survey.
+    Trend valueBytes, children, sequence;
+};
+
+struct Situation {
+    Situation(Duration pollInterval, std::int64_t limit)
+        : interval(pollInterval), packetLimit(limit), writes(interval, 1), watches(interval, 1),
+          znodeCount(interval), dataBytes(interval), zxidCounter(interval) {}
+
+    // Returns the time this many polls ago.
+    Instant ago(int polls) const { return now - interval * polls; }
+    // Returns the servers that were leading or standalone at the same time, or nothing if there is only one.
+    std::vector<const MemberTrend*> rivalLeaders() const;
+    // Returns the most recent leader or standalone server, or else any serving member, or else null. The
+    // figures of the whole ensemble come from it.
+    const MemberTrend* reference() const;
+    // Returns the leader, or null if it is not polled or has a rival.
+    const MemberTrend* leader() const;
+    // Returns the number of transactions by which a member was at least behind the leader at this reading.
+    std::optional<double> lag(const MemberTrend& member, const Reading& reading) const;
+    // Returns true if the member has never responded, although the leader reports that all voters follow it.
+    bool isOnlyUnreachable(const MemberTrend& member) const;
+    // Returns the quorum as the members' latest samples show it.
+    Voting countVotes() const;
+    // Returns the information that the servers do not provide.
+    std::vector<Gap> gaps() const;
+
+    Duration interval;
+    std::int64_t packetLimit;
+    Instant now;   // When the latest data arrived.
+    WallTime time; // The same moment by the calendar clock.
+    std::vector<MemberTrend> members;
+    std::optional<std::size_t> configuredVoters;
+    Voting voting;
+    std::deque<Instant> elections; // The latest ones, oldest first.
+    Series writes, watches;        // Transactions per second, and the watches on all members.
+    Trend znodeCount, dataBytes, zxidCounter;
+    std::map<std::string, ZnodeTrend> znodes; // By path.
+    mutable SessionBook sessions;             // Listing the sessions updates a cache.
+};
+
+} // namespace zk::health::rules
