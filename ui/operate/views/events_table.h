@@ -1,6 +1,8 @@
 // EventsTable lists the events of an ensemble's history, newest first.
 #pragma once
 
+#include <QTreeView>
+
 #include "health/report.h"
 #include "ui/common/views/table.h"
 
