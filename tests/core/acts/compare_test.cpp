@@ -102,7 +102,8 @@ TEST_F(CompareSubtrees, SkipsEphemeralsAndZooKeepersOwnZnodes) {
     other.znodes["/b"].stat.ephemeralOwner = 7;
     EXPECT_EQ(run(CompareSide{"/", &server}, CompareSide{"/", &other}), "/b:left");
     EXPECT_EQ(result.ephemerals, 2U);
-    EXPECT_EQ(run(CompareSide{"/zookeeper", &server}, CompareSide{"/zookeeper", &other}), "/config:left");
+    EXPECT_EQ(run(CompareSide{"/zookeeper", &server}, CompareSide{"/zookeeper", &other}),
+              "/config:left /quota:left");
 }
 
 TEST_F(CompareSubtrees, NeverTreatsWhatItCannotReadAsEqualOrMissing) {
