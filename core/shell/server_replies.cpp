@@ -134,6 +134,12 @@ std::string repliesText(const health::Command& command, const std::vector<health
     return table.text() + others;
 }
 
+std::string problemLine(const health::Reply& reply) {
+    const std::string problem = reply.problem.english() + "\n";
+    const std::string label = memberLabel(reply.member);
+    return problem.starts_with(label + " ") ? problem : label + ": " + problem;
+}
+
 boost::json::object replyJson(const health::Command& command, const health::Reply& reply) {
     boost::json::object out{
         {"address", toString(reply.member.address)}, {"sid", nullptr}, {"problem", reply.problem.english()}};
@@ -172,7 +178,7 @@ Outcome repliesOutcome(const ServerRequest& request, std::vector<health::Reply> 
         if (request.json)
             members.push_back(replyJson(request.command, reply));
         else if (reply.problem)
-            outcome.err += fmt::format("{}: {}\n", memberLabel(reply.member), reply.problem.english());
+            outcome.err += problemLine(reply);
     }
     outcome.out = request.json ? jsonLine({{"command", request.command.name}, {"members", members}})
                                : repliesText(request.command, replies);
