@@ -110,7 +110,7 @@ inline zk::health::Report healthyThreeMembers() {
         member.address = {"zk" + std::to_string(id) + ".example.org", 2181};
         member.id = id;
         member.inConfiguration = true;
-        member.state = id == 3 ? State::Leading : State::Following;
+        member.state = id == 3 ? zk::health::State::Leading : zk::health::State::Following;
         member.since = member.polled = report.time;
         member.product = Product::Apache;
         member.version = "3.9.3";
