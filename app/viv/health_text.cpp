@@ -138,7 +138,10 @@ std::string healthText(const health::Report& report) {
     std::string text = fmt::format("{:%Y-%m-%d %H:%M:%S}  {}\n\n", shell::localTime(seconds),
                                    report.quorum.summary.english());
     text += memberTable(report.members);
-    if (report.findings.empty()) text += "\nNo problems found.\n";
+    for (const health::Member& member : report.members)
+        if (member.state == health::State::Unknown && member.problem)
+            text += "\nUnknown state:\n" + healthParagraph("", member.problem);
+    if (report.findings.empty() && report.quorum.exists) text += "\nNo problems found.\n";
     for (const health::Finding& finding : report.findings) {
         constexpr const char* kLabels[] = {"INFO", "WARNING", "CRITICAL"};
         text += fmt::format("\n{}: {} [{}]\n", kLabels[static_cast<int>(finding.severity)],

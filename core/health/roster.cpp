@@ -120,10 +120,10 @@ bool Roster::take(const client::Address& address, const Sample& sample, const st
     Facts& facts = facts_[rosterKey(address)];
     const Facts before = facts;
     facts.polled = true;
+    if (!ip.empty()) facts.endpoint = rosterKey({ip, address.port});
     if (sample.state < State::Looking) return facts != before;
     facts.responded = true;
     facts.standalone = sample.state == State::Standalone;
-    if (!ip.empty()) facts.endpoint = rosterKey({ip, address.port});
     // Standalone servers have no meaningful id, and independent ones often have identical settings.
     const auto id = sample.settings.find("serverId");
     const bool hasId = id != sample.settings.end() && !facts.standalone;

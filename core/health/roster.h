@@ -47,7 +47,7 @@ class Roster {
     // that `source` created, which is that server's id.
     void setConfiguration(std::vector<ConfiguredServer> servers, const client::Address& source,
                           std::optional<Sid> creator);
-    // Records a poll. `ip` is the IP address that responded, or "" if it is unknown. Returns false if the
+    // Records a poll. `ip` is the IP address that accepted it, or "" if it is unknown. Returns false if the
     // plan cannot have changed.
     bool take(const client::Address& address, const Sample& sample, const std::string& ip);
     Plan plan();
@@ -56,7 +56,7 @@ class Roster {
     // What is known about one address.
     struct Facts {
         bool polled = false, responded = false, standalone = false;
-        std::string endpoint;                                // The IP address and port that last responded.
+        std::string endpoint; // The IP address and port of the last connection.
         std::string fingerprint;                             // The settings that identify the server.
         std::optional<Sid> reportedId, sessionId, matchedId; // From `conf`, a session, and an equal endpoint.
         bool operator==(const Facts&) const = default;

@@ -21,7 +21,7 @@ class Poller {
         Identity, // Only finds out whether a server is there, and which one it is.
         Full,
     };
-    // Receives the sample, and the IP address that responded if it is known. It may destroy the poller.
+    // Receives the sample, and the IP address of the connection if it is known. It may destroy the poller.
     using Done = std::function<void(health::Sample, const std::string& ip)>;
 
     Poller(std::shared_ptr<Access> access, client::Address member, std::optional<std::uint16_t> adminPort);

@@ -17,7 +17,7 @@ class OnApache(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.ensemble = peers.Ensemble(["apache"] * 3)
+        cls.ensemble = peers.Ensemble(["apache"] * 3, extra="reconfigEnabled=true\nskipACL=yes\n")
         cls.addClassCleanup(cls.ensemble.__exit__, None)
         cls.admin_port, = peers.free_ports(1)
         for server in cls.ensemble.servers:
@@ -28,6 +28,7 @@ class OnApache(unittest.TestCase):
             if server.sid == 1:
                 lines += ["admin.enableServer=true", "admin.serverAddress=127.0.0.1", f"admin.serverPort={cls.admin_port}"]
             server.config.write_text("\n".join(lines) + "\n")
+        cls.server_lines = {int(line[7]): line for line in lines if line.startswith("server.")}
         cls.ensemble.start()
         cls.first = cls.ensemble[1].address
 
@@ -75,14 +76,25 @@ class OnApache(unittest.TestCase):
         for finding in report["findings"]:
             self.assertTrue(finding["id"] and finding["message"] and finding["remedy"], finding)
 
-    def test_watch_prints_lines_until_it_is_interrupted(self):
+    def reconfig(self, *arguments):
+        subprocess.run([peers.VIV, "shell", "-server", self.first, "reconfig", *arguments], capture_output=True, check=True, timeout=120)
+
+    def test_watch_follows_the_membership_until_it_is_interrupted(self):
+        leaving = next(server for server in self.ensemble.servers[1:] if server.mode() == "follower")
         with subprocess.Popen([peers.VIV, "health", "-server", self.first, "--watch", "--json", "--interval", "0.1"],
                               stdout=subprocess.PIPE, text=True) as process:
-            self.addCleanup(process.kill)
-            times = [json.loads(process.stdout.readline())["time"] for _ in range(3)]
-            process.send_signal(signal.SIGINT)
-            process.communicate(timeout=60)
-        self.assertEqual((process.returncode, times), (0, sorted(times)))
+            def wait_for_members(count):
+                peers.wait_for(f"{count} members", lambda: len(json.loads(process.stdout.readline())["members"]) == count, 60)
+            try:
+                wait_for_members(3)
+                self.reconfig("-remove", str(leaving.sid))
+                wait_for_members(2)
+                self.reconfig("-add", self.server_lines[leaving.sid])
+                wait_for_members(3)
+            finally:
+                process.send_signal(signal.SIGINT)
+                process.communicate(timeout=60)
+        self.assertEqual(process.returncode, 0)
 
 
 class WithoutServers(unittest.TestCase):

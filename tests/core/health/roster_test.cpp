@@ -120,6 +120,8 @@ TEST_F(RosterTest, ACompleteConnectStringKeepsItsNamesAndLearnsTheIds) {
         responds("10.0.0." + number + ":2181", "10.0.0." + number);
         responds("zk" + number + ":2181", "10.0.0." + number);
     }
+    // A frozen server still accepts connections, which reveals its IP address.
+    network["zk3:2181"].state = network["10.0.0.3:2181"].state = State::NotResponding;
     connect("10.0.0.1,10.0.0.2,10.0.0.3", kWithClientPorts);
     EXPECT_EQ(members(), (Listed{"1=10.0.0.1:2181", "2=10.0.0.2:2181", "3=10.0.0.3:2181"}));
 }
