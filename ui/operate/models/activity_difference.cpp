@@ -83,14 +83,23 @@ std::vector<ActivityDifference::Part> differenceParts(std::string_view text,
 
 } // namespace
 
-QString valuePreview(const zk::acts::ObservedValue& value) {
-    if (value.bytes.empty()) return ActivityValueText::tr("(empty)");
-    const std::string_view start =
-        std::string_view(value.bytes).substr(0, characterStartAt(value.bytes, 200));
-    if (start.empty() || !isPlainText(start))
+QString valuePreview(const zk::acts::ObservedValue& value, const zk::acts::SharedValue& other) {
+    constexpr std::size_t kSearched = 16 * 1024, kContext = 6, kLength = 200; // In bytes.
+    const std::string_view bytes = value.bytes;
+    if (bytes.empty()) return ActivityValueText::tr("(empty)");
+    std::size_t from = 0;
+    if (other) {
+        const std::string_view a = bytes.substr(0, kSearched),
+                               b = std::string_view(other->bytes).substr(0, kSearched);
+        const auto same = std::size_t(std::ranges::mismatch(a, b).in1 - a.begin());
+        if (a != b && same > 2 * kContext) from = characterStartAt(bytes, same - kContext);
+    }
+    const std::size_t to = characterStartAt(bytes, from + kLength);
+    const std::string_view part = bytes.substr(from, to - from);
+    if (part.empty() || !isPlainText(part))
         return ActivityValueText::tr("(binary, %1)").arg(sizeText(value.stat.dataLength));
-    return fromUtf8(start).simplified() +
-           (start.size() < value.bytes.size() ? QStringLiteral("\u2026") : QString());
+    const QString cut = QStringLiteral("\u2026");
+    return (from > 0 ? cut : QString()) + fromUtf8(part).simplified() + (to < bytes.size() ? cut : QString());
 }
 
 ActivityDifference activityDifference(const zk::acts::SharedValue& before,

@@ -9,8 +9,9 @@
 
 namespace viv {
 
-// Returns the start of a value on one line, or its size if it is not text.
-QString valuePreview(const zk::acts::ObservedValue& value);
+// Returns a part of a value on one line, or its size if it is not text. The part starts shortly before the
+// first difference from `other`, or at the beginning if `other` is null.
+QString valuePreview(const zk::acts::ObservedValue& value, const zk::acts::SharedValue& other);
 
 // The old and the new value of a change, divided into the parts that differ and those that do not. A binary
 // value becomes a hex dump. A long value is cut to kShownBytes around its first difference.

@@ -125,11 +125,11 @@ QString ActivityTable::cell(const zk::acts::ActivityEntry& entry, int column) co
     case OldValue:
         if (entry.kind != Type::Changed && entry.kind != Type::Deleted) return {};
         if (!entry.before) return tr("(unknown)");
-        return entry.beforeIsExact ? valuePreview(*entry.before)
-                                   : tr("(earlier) %1").arg(valuePreview(*entry.before));
+        return entry.beforeIsExact ? valuePreview(*entry.before, entry.after)
+                                   : tr("(earlier) %1").arg(valuePreview(*entry.before, entry.after));
     case NewValue:
         if (entry.kind != Type::Created && entry.kind != Type::Changed) return {};
-        return entry.after ? valuePreview(*entry.after) : tr("(unknown)");
+        return entry.after ? valuePreview(*entry.after, entry.before) : tr("(unknown)");
     default: return entry.owner() != 0 ? fromUtf8(zk::hex(entry.owner())) : QString();
     }
 }

@@ -44,6 +44,7 @@ void SessionTable::sort(int column, Qt::SortOrder order) {
     sortColumn_ = column;
     sortOrder_ = order;
     setContents(contents_);
+    Q_EMIT headerDataChanged(Qt::Horizontal, 0, Columns - 1);
 }
 
 SessionTable::Rows SessionTable::listed() const {
@@ -129,8 +130,7 @@ QString SessionTable::asText() const {
     QString text;
     for (int row = -1; row < rowCount(); ++row)
         for (int column = 0; column < Columns; ++column) {
-            text += row < 0 ? headerData(column, Qt::Horizontal, Qt::DisplayRole).toString()
-                            : cell(*rows_[std::size_t(row)], column);
+            text += row < 0 ? title(column) : cell(*rows_[std::size_t(row)], column);
             text += QLatin1Char(column + 1 < Columns ? '\t' : '\n');
         }
     return text;
@@ -187,19 +187,26 @@ QVariant SessionTable::data(const QModelIndex& index, int role) const {
 
 QVariant SessionTable::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || section < 0 || section >= Columns) return {};
-    if (role == Qt::TextAlignmentRole) {
-        const bool isNumber = section >= Timeout && section <= Watches && section != Operation;
+    const bool isNumber = section >= Timeout && section <= Watches && section != Operation;
+    if (role == Qt::TextAlignmentRole)
         return int(Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft));
-    }
+    if (role == Qt::InitialSortOrderRole) return int(isNumber ? Qt::DescendingOrder : Qt::AscendingOrder);
     if (role == Qt::ToolTipRole && section == Rate) return tr("Requests per second, including pings");
     if (role == Qt::ToolTipRole && section == Queued) return tr("Requests that are waiting for a response");
     if (role == Qt::ToolTipRole && section == Operation)
         return tr("The last operation, as the server names it");
     if (role == Qt::ToolTipRole && section == Watches) return tr("Data watches only");
     if (role != Qt::DisplayRole) return {};
+    if (section != sortColumn_) return title(section);
+    // The style's own sort indicator would overlap a right-aligned title.
+    return QString(title(section) + (sortOrder_ == Qt::AscendingOrder ? QStringLiteral(" \u2191")
+                                                                      : QStringLiteral(" \u2193")));
+}
+
+QString SessionTable::title(int column) const {
     return QStringList{tr("Session"), tr("Client"),  tr("Server"),     tr("Timeout"), tr("Requests/s"),
                        tr("Queued"),  tr("Last op"), tr("Ephemerals"), tr("Watches"), tr("Status")}
-        .at(section);
+        .at(column);
 }
 
 } // namespace viv

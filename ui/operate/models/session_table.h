@@ -66,6 +66,7 @@ class SessionTable : public QAbstractTableModel {
     SortKey sortKey(const zk::health::SessionInfo& session) const;
     void sortRows(Rows& rows) const;
     std::optional<std::size_t> owned(const zk::health::SessionInfo& session, int column) const;
+    QString title(int column) const;
     QString cell(const zk::health::SessionInfo& session, int column) const;
     QString statusText(const zk::health::SessionInfo& session) const;
 

@@ -40,12 +40,13 @@ SessionsPage::SessionsPage(EnsembleHealth& health, QWidget* parent)
       loadWatches_(new QPushButton(tr("Load watches (wchc)"), this)),
       copy_(new QPushButton(icon(QStringLiteral("copy")), tr("Copy"), this)), question_(new Question(this)),
       notice_(new SessionNotice(this)),
-      table_(new Table(tr("Sessions"), {SessionTable::Id, SessionTable::Client}, this)),
+      table_(new Table(tr("Sessions"), {SessionTable::Id, SessionTable::Client, SessionTable::Server}, this)),
       details_(new SessionDetails(health, *ownership_, this)) {
     arrange();
     connect(&health_, &EnsembleHealth::updated, this, [this] {
         if (isVisible()) refresh();
     });
+    connect(model_, &SessionTable::headerDataChanged, this, &SessionsPage::fitColumns);
     connect(ownership_, &SessionOwnership::changed, this, &SessionsPage::refresh);
     connect(filter_, &QLineEdit::textChanged, this, &SessionsPage::refresh);
     connect(withEnded_, &QCheckBox::toggled, this, [this](bool on) {
@@ -88,11 +89,13 @@ void SessionsPage::arrange() {
     table_->setModel(model_);
     table_->header()->setSortIndicator(SessionTable::Rate, Qt::DescendingOrder);
     table_->setSortingEnabled(true);
+    table_->header()->setSortIndicatorShown(false);
     details_->hide();
 
     auto* bar = new QHBoxLayout;
     bar->addWidget(filter_, 1);
     bar->addWidget(withEnded_);
+    bar->addSpacing(8);
     bar->addWidget(summary_, 1);
     bar->addWidget(loadEphemerals_);
     bar->addWidget(loadWatches_);
@@ -205,11 +208,6 @@ void SessionsPage::refreshSummary() {
 void SessionsPage::refreshNotice() {
     QStringList lines;
     QString setting;
-    for (const zk::health::Gap& gap : health_.report()->gaps) {
-        if (!gap.affectsSessions) continue;
-        lines += oneAfterTheOther({fromCore(gap.missing), fromCore(gap.remedy)});
-        if (setting.isEmpty()) setting = fromUtf8(gap.setting);
-    }
     for (const auto kind : {SessionOwnership::Ephemerals, SessionOwnership::Watches}) {
         const QStringList& problems = ownership_->listing(kind).problems;
         if (problems.isEmpty()) continue;
@@ -220,6 +218,11 @@ void SessionsPage::refreshNotice() {
              kind == SessionOwnership::Ephemerals
                  ? tr("You can still select a session and search for its ephemerals.")
                  : QString()});
+    }
+    for (const zk::health::Gap& gap : health_.report()->gaps) {
+        if (!gap.affectsSessions) continue;
+        lines += oneAfterTheOther({fromCore(gap.missing), fromCore(gap.remedy)});
+        if (setting.isEmpty()) setting = fromUtf8(gap.setting);
     }
     notice_->setText(lines.join(QLatin1Char('\n')), setting);
 }

@@ -59,10 +59,6 @@ class PageWithFakeMonitor : public testing::Test {
                 {}};
     }
     const std::vector<FakeMonitorService::Sent>& sent() { return monitors.last().sent; }
-    void snap(const char* name) {                                                                     // SNAP
-        QTest::qWait(50);                                                                             // SNAP
-        page.grab().save(QStringLiteral("/var/tmp/m/pics/sessions-%1.png").arg(QLatin1String(name))); // SNAP
-    } // SNAP
 
     FakeDialer dialer;
     FakeMonitorService monitors;
@@ -181,7 +177,6 @@ TEST_F(SessionsPageTest, ExplainsAMissingAddressAndOffersTheSearch) {
     click("loadEphemerals");
     monitors.reply({replyOf(0, "", "dump is not allowed.")});
     EXPECT_TRUE(says("pageNotice", "zk1.example.org:2181: dump is not allowed."));
-    snap("gap"); // SNAP
     click("searchEphemerals");
     EXPECT_NE(page.findChild<OwnedDialog*>(), nullptr);
 }
@@ -198,7 +193,6 @@ TEST_F(SessionsPageTest, LoadsEphemeralsFromAFollowerAndOpensThemWithinTheChroot
     EXPECT_EQ(column(SessionTable::Ephemerals), (Cells{"2", "0", "0"}));
     page.showSession(sessions[1].id);
     EXPECT_EQ(column(0, "sessionEphemerals"), (Cells{"/app/lock", "/other"}));
-    snap("page"); // SNAP
     Cells opened;
     QObject::connect(&page, &SessionsPage::znodeRequested,
                      [&](const std::string& path) { opened.push_back(path); });
@@ -247,7 +241,6 @@ TEST_F(CommandsPageTest, ShowsResponsesSideBySideAsTheyArrive) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return !responses()[2].empty(); }, kPatienceMs));
     EXPECT_EQ(responses(), (Texts{"", "", "zk_Version\t3.9.3\nzk_state\t<b>\\x1b"}));
     monitors.reply({replyOf(0, "zk_version\t3.8.0\n"), replyOf(1, "", "Add mntr to the whitelist.")});
-    snap("commands"); // SNAP
     widget<QLineEdit>("commandFilter").setText(QStringLiteral("VERSION"));
     EXPECT_EQ(responses(), (Texts{"zk_version\t3.8.0", "Add mntr to the whitelist.", "zk_Version\t3.9.3"}));
     click("commandCopy");
@@ -272,7 +265,6 @@ TEST_F(CommandsPageTest, KeepsTheChosenMemberAndIgnoresLateReplies) {
 TEST_F(CommandsPageTest, ConfirmsRiskyCommandsAndChangesNothingOnAReadOnlyConnection) {
     send("srst");
     EXPECT_TRUE(says("questionText", "payments (production): Send srst to all members?"));
-    snap("confirm"); // SNAP
     session.setReadOnly(true);
     click("questionYes");
     send("rcvr");
@@ -338,9 +330,27 @@ TEST_F(SessionsLive, AnEphemeralsStatLeadsToItsSessionAndItsAddress) {
     const QAbstractItemModel& paths = *child<Table>("sessionEphemerals", sessions)->model();
     ASSERT_TRUE(wait([&] { return paths.rowCount() == 1; }));
     EXPECT_EQ(paths.index(0, 0).data().toString(), QStringLiteral("/lock"));
-    console->window().resize(1280, 720);
-    QTest::qWait(100);
-    console->window().grab().save(QStringLiteral("/var/tmp/m/pics/sessions-live.png")); // SNAP
+
+    // Apache's test server allows every word, but a lab does not allow wchc.
+    ASSERT_TRUE(ask<zk::client::Data>(
+        [](auto& client, auto done) { client.getData("/lock", [](const auto&) {}, done); }));
+    press("loadWatches");
+    const QAbstractItemModel& watches = *child<Table>("sessionWatches", sessions)->model();
+    EXPECT_TRUE(wait([&] {
+        return qEnvironmentVariableIsSet("VIV_SERVER")
+                   ? watches.index(0, 0).data().toString() == QLatin1String("/lock")
+                   : child<QLabel>("pageNotice", sessions)
+                         ->text()
+                         .contains(QLatin1String("4lw.commands.whitelist"));
+    }));
+
+    CommandsPage& commands = operate<CommandsPage>(OperatePage::Commands);
+    press("commandSend");
+    EXPECT_TRUE(wait([&] {
+        return child<QPlainTextEdit>("responseText", &commands)
+            ->toPlainText()
+            .contains(QLatin1String("Mode: "));
+    }));
 }
 
 } // namespace
