@@ -119,20 +119,20 @@ TEST_F(SpaceScans, UsageFailsForAMissingOrForbiddenRootAndWhenCancelled) {
     EXPECT_EQ(server.requests, 100u);
 }
 
-TEST_F(SpaceScans, AWideParentTakesOnePipelinedRequestPerZnodeAndGivesABoundedSummary) {
-    setTree({100'000});
-    setResponse("/n99999", ScannedServer::withChildren(0, 500'000));
+TEST_F(SpaceScans, AMillionChildrenTakeOnePipelinedRequestPerZnodeAndGiveABoundedSummary) {
+    setTree({1'000'000});
+    setResponse("/n999999", ScannedServer::withChildren(0, 500'000));
     const SpaceSummary summary = scanAll();
     EXPECT_EQ(scan->status().stage, Stage::Complete);
-    EXPECT_EQ(server.requests, 100'001u);
+    EXPECT_EQ(server.requests, 1'000'001u);
     EXPECT_EQ(server.mostInFlight, kWindow);
-    EXPECT_EQ(summary.find("/")->subtree.znodes, 100'001);
-    EXPECT_EQ(summary.find("/")->subtree.valueBytes, 1'500'000);
+    EXPECT_EQ(summary.find("/")->subtree.znodes, 1'000'001);
+    EXPECT_EQ(summary.find("/")->subtree.valueBytes, 10'500'000);
     EXPECT_LE(summary.znodes.size(), SpaceSummary::kSubtrees + 1);
     ASSERT_EQ(summary.largestValues().size(), SpaceSummary::kLargest);
-    EXPECT_EQ(summary.largestValues().front()->subtree.path, "/n99999");
+    EXPECT_EQ(summary.largestValues().front()->subtree.path, "/n999999");
     ASSERT_EQ(summary.largestLists().size(), 1u);
-    EXPECT_EQ(summary.largestLists().front()->children, 100'000);
+    EXPECT_EQ(summary.largestLists().front()->children, 1'000'000);
 }
 
 TEST_F(SpaceScans, FewLongChildListsAreRequestedAtOnce) {

@@ -239,7 +239,13 @@ QVariant SpaceModel::data(const QModelIndex& index, int role) const {
 
 QVariant SpaceModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || section < 0 || section >= columnCount()) return {};
-    if (role == Qt::DisplayRole) return title(columnAt(section));
+    if (role == Qt::AccessibleTextRole) return longTitle(columnAt(section));
+    if (role == Qt::DisplayRole) {
+        // The style's own sort indicator would overlap a right-aligned title.
+        const QString arrow =
+            sortOrder_ == Qt::DescendingOrder ? QStringLiteral("\u2193 ") : QStringLiteral("\u2191 ");
+        return QString((columnAt(section) == sortColumn_ ? arrow : QString()) + title(columnAt(section)));
+    }
     if (role != Qt::TextAlignmentRole) return {};
     return (Qt::AlignVCenter | (section == 0 ? Qt::AlignLeft : Qt::AlignRight)).toInt();
 }
@@ -257,6 +263,7 @@ void SpaceModel::sort(int section, Qt::SortOrder order) {
         changePersistentIndex(old, index(rowOf(row.path, row.kind), old.column()));
     }
     Q_EMIT layoutChanged();
+    Q_EMIT headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
 }
 
 void SpaceModel::sortRows() {

@@ -34,7 +34,7 @@ class SpaceModel : public QAbstractTableModel {
     enum class View { Subtrees, Values, ChildLists };
     enum class Column { Name, Count, CountGrowth, Bytes, BytesGrowth, Ephemerals, LimitUsed, Remaining };
     // The shares of the packet limit from which a row is highlighted.
-    static constexpr double kWarningShare = 0.75, kCriticalShare = 1.0;
+    static constexpr double kWarningShare = 0.8, kCriticalShare = 1.0;
 
     struct Contents {
         SpaceScanResult scan;     // If it is null, there are no rows.

@@ -51,10 +51,9 @@ SpacePage::SpacePage(EnsembleHealth& health, QWidget* parent) : QWidget(parent),
 
     introduction_ = label("spaceIntroduction");
     introduction_->setAlignment(Qt::AlignCenter);
-    introduction_->setText(
-        tr("A scan finds the largest subtrees, values and child lists, and shows how close "
-           "they are to the packet limit.\nIt sends one read request per znode, and does "
-           "not read values or change anything."));
+    introduction_->setText(tr("Enter a path and click Scan to find the largest subtrees, values and child "
+                              "lists, and their distance to the packet limit.\nA scan sends one read "
+                              "request per znode. It does not read values or change anything."));
     makeQuiet(*introduction_);
     column->addWidget(introduction_, 1);
     results_ = new SpaceResults(this);

@@ -29,13 +29,15 @@ namespace {
 
 // Returns a widget with a bar above `content`. All bars have the same height, so that the panes line up.
 QWidget* makeSpacePane(QHBoxLayout* bar, QWidget* content, const QMargins& margins) {
-    constexpr int kBarHeight = 30;
-    bar->addStrut(kBarHeight);
     auto* pane = new QWidget;
+    auto* top = new QWidget(pane);
+    bar->setContentsMargins(0, 0, 0, 0);
+    top->setLayout(bar);
+    top->setFixedHeight(std::max(30, top->fontMetrics().height() + 14));
     auto* column = new QVBoxLayout(pane);
     column->setContentsMargins(margins);
     column->setSpacing(4);
-    column->addLayout(bar);
+    column->addWidget(top);
     column->addWidget(content, 1);
     return pane;
 }
@@ -57,7 +59,7 @@ SpaceResults::SpaceResults(QWidget* parent)
     panes->setChildrenCollapsible(false);
     panes->addWidget(makeTablePane());
     panes->addWidget(makeTreemapPane());
-    panes->setSizes({6200, 3800}); // The splitter scales these to its width.
+    panes->setSizes({6400, 3600}); // The splitter scales these to its width.
     column->addWidget(panes, 1);
     const std::vector<QWidget*> order{views_, baseline_, up_, down_, table_, area_, treemap_};
     for (std::size_t index = 1; index < order.size(); ++index)

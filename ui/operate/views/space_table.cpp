@@ -81,10 +81,9 @@ SpaceTable::SpaceTable(SpaceModel& rows, QWidget* parent)
     setModel(&rows_);
     header()->setStretchLastSection(false);
     header()->setSectionsClickable(true);
-    header()->setSortIndicatorShown(true);
-    connect(&rows_, &SpaceModel::modelReset, this, &SpaceTable::adoptColumns);
-    connect(&rows_, &SpaceModel::layoutChanged, this,
-            [this] { header()->setSortIndicator(rows_.sectionOf(rows_.sortColumn()), rows_.sortOrder()); });
+
+    connect(&rows_, &SpaceModel::modelReset, this, &SpaceTable::fitColumns);
+    connect(&rows_, &SpaceModel::headerDataChanged, this, &SpaceTable::fitColumns);
     // Unlike QTreeView's own sorting, the first click on a figure puts the largest one first.
     connect(header(), &QHeaderView::sectionClicked, this, [this](int section) {
         const bool ascending = rows_.columnAt(section) == rows_.sortColumn()
@@ -92,30 +91,29 @@ SpaceTable::SpaceTable(SpaceModel& rows, QWidget* parent)
                                    : section == 0;
         rows_.sort(section, ascending ? Qt::AscendingOrder : Qt::DescendingOrder);
     });
-    adoptColumns();
+    fitColumns();
 }
 
 SpaceRow SpaceTable::rowAt(const QModelIndex& index) const {
     return rows_.rows()[static_cast<std::size_t>(index.row())];
 }
 
-void SpaceTable::adoptColumns() {
+void SpaceTable::fitColumns() {
     const QFontMetrics figures(fixedFont());
     for (int section = 1; section < rows_.columnCount(); ++section) {
         const QString title = rows_.headerData(section, Qt::Horizontal, Qt::DisplayRole).toString();
-        int widest =
-            fontMetrics().horizontalAdvance(title) + kSpaceCellMargin; // The sort indicator needs room.
+        int widest = fontMetrics().horizontalAdvance(title) + 2;
         for (const SpaceRow& row : rows_.rows())
             widest = std::max(widest, figures.horizontalAdvance(rows_.text(row, rows_.columnAt(section))));
         header()->resizeSection(section, widest + 2 * kSpaceCellMargin);
     }
-    header()->setSortIndicator(rows_.sectionOf(rows_.sortColumn()), rows_.sortOrder());
+
     fitNameColumn();
 }
 
 // A stretched section could shrink to nothing. This one keeps a minimum, and the table scrolls instead.
 void SpaceTable::fitNameColumn() {
-    constexpr int kNarrowest = 150;
+    constexpr int kNarrowest = 120;
     const int figures = header()->length() - header()->sectionSize(0);
     header()->resizeSection(0, std::max(kNarrowest, viewport()->width() - figures));
 }

@@ -33,7 +33,7 @@ class SpaceTable : public Table {
 
   private:
     SpaceRow rowAt(const QModelIndex& index) const;
-    void adoptColumns();
+    void fitColumns();
     void fitNameColumn();
 
     SpaceModel& rows_;

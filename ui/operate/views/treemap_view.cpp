@@ -16,7 +16,7 @@
 
 namespace viv {
 
-static constexpr int kTilePadding = 4;
+static constexpr int kTilePadding = 5;
 
 TreemapView::TreemapView(const SpaceModel& rows, QItemSelectionModel& selection, QWidget* parent)
     : QWidget(parent), rows_(rows), selection_(selection) {
@@ -128,11 +128,16 @@ void TreemapView::paintTile(QPainter& painter, const Tile& tile, const QColor& f
     const QFontMetrics metrics = painter.fontMetrics();
     QRect line(box.left() + kTilePadding, box.top() + kTilePadding, box.width() - 2 * kTilePadding,
                metrics.height());
-    if (line.width() < 3 * metrics.height() || line.bottom() > box.bottom()) return;
+    if (line.width() < metrics.height() || line.bottom() > box.bottom()) return;
+    // If a path does not fit, its last name says more than fragments of both its ends.
+    const auto fits = [&](const QString& text) { return metrics.horizontalAdvance(text) <= line.width(); };
+    const QString label =
+        fits(tile.row.label) ? tile.row.label : tile.row.label.section(QLatin1Char('/'), -1);
+    if (!fits(label) && line.width() < 3 * metrics.height()) return;
     const QString size =
         rows_.text(tile.row, byBytes_ ? SpaceModel::Column::Bytes : SpaceModel::Column::Count);
     const int sizeWidth = metrics.horizontalAdvance(size);
-    const QString name = metrics.elidedText(tile.row.label, Qt::ElideMiddle, line.width());
+    const QString name = fits(label) ? label : metrics.elidedText(label, Qt::ElideMiddle, line.width());
     painter.drawText(line, Qt::TextSingleLine, name);
     // The size is below the name, or next to it if the children need the room.
     if (tile.children.empty()) {

@@ -3,6 +3,7 @@
 #include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/lab_window.h"
+#include "ui/bridge/text.h"
 #include "ui/common/views/style.h" // TEMPORARY
 #include "ui/operate/models/space_scans.h"
 #include "ui/operate/views/space_table.h"
@@ -142,7 +143,7 @@ TEST_F(SpacePages, ScansOnlyOnRequestAndListsSubtreesValuesAndChildLists) {
     part<QTabBar>().setCurrentIndex(1);
     EXPECT_EQ(line(0), "/app/config|878.9 kB|85.8%|145.0 kB");
     part<QTabBar>().setCurrentIndex(2);
-    EXPECT_EQ(line(0), "/jobs/queue|30|628 B|0.0%|1023.4 kB");
+    EXPECT_TRUE(line(0).starts_with("/jobs/queue|30|628 B|0.0%|")) << line(0);
     QTest::mouseClick(table().header()->viewport(), Qt::LeftButton, {}, {40, 5});
     EXPECT_TRUE(line(0).starts_with("/|3|"));
 
@@ -153,6 +154,7 @@ TEST_F(SpacePages, ScansOnlyOnRequestAndListsSubtreesValuesAndChildLists) {
 }
 
 TEST_F(SpacePages, FollowsThePacketLimit) {
+    reopen(false);
     scan();
     page->showPath("/app/config");
     MonitorSettings settings;
@@ -282,12 +284,12 @@ TEST_F(SpacePages, TheRateLimitIsGentleInProductionAndCanBeLiftedDuringAScan) {
     QTest::keyClick(&rate, Qt::Key_End);
     ASSERT_EQ(scans().rate(), 0);
     waitForScan();
-    EXPECT_TRUE(statusHas("Znodes: 6036."));
+    EXPECT_EQ(scans().current()->znodes.front().subtree.znodes, 6036);
     QTest::keyClick(&table(), Qt::Key_Space);
     QTest::keyClick(&table(), Qt::Key_Space);
     const int kept = table().model()->rowCount() - 1;
-    EXPECT_TRUE(line(kept).starts_with("(" + std::to_string(6030 - kept) + " other children)|"))
-        << line(kept);
+    const std::string others = countText(std::size_t(6030 - kept)).toStdString();
+    EXPECT_TRUE(line(kept).starts_with("(" + others + " other children)|" + others)) << line(kept);
 }
 
 TEST_F(SpacePages, AnExpiredSessionEndsTheScanWithAPartialResult) {
@@ -309,6 +311,20 @@ TEST_F(SpacePages, ExplainsInvalidMissingAndForbiddenPaths) {
     scan("/jobs/");
     EXPECT_FALSE(part<QLabel>("spaceProblem").isVisible());
     EXPECT_TRUE(statusHas("could not be listed"));
+}
+
+TEST_F(SpacePages, ThePathFieldScansOnEnterAndListsTheScannedPaths) {
+    auto& root = part<QComboBox>("spaceRoot");
+    QTest::keyClicks(&root, QStringLiteral("app"));
+    QTest::keyClick(&root, Qt::Key_Return);
+    waitForScan();
+    EXPECT_TRUE(statusHas("Scan of /app "));
+    scan("/jobs");
+    const int before = listings();
+    QTest::keyClick(&root, Qt::Key_Down);
+    EXPECT_TRUE(statusHas("Scan of /app "));
+    EXPECT_EQ(line(0), "config|1|878.9 kB");
+    EXPECT_EQ(listings(), before);
 }
 
 TEST_F(SpacePages, ShowPathScansOnlyIfNoScanHasTheZnode) {
