@@ -56,7 +56,7 @@ bool isStoredAlike(const SessionInfo& a, const SessionInfo& b) {
 
 // Returns the shortest round multiple of the tier's step that divides the span into at most `maxPoints`.
 std::chrono::seconds historyStep(const tables::Tier& tier, std::int64_t spanMs, std::size_t maxPoints) {
-    for (const int seconds : {1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 21600})
+    for (const int seconds : {1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 21600})
         if (seconds % tier.step.count() == 0 && double(spanMs) <= 1000.0 * seconds * double(maxPoints))
             return std::chrono::seconds(seconds);
     return std::chrono::hours(24);

@@ -148,10 +148,12 @@ class HtmlReportWriter {
 
     void writeFindings() {
         add("<h2>", text(Core::tr("Findings")), "</h2>\n");
+        const bool polled =
+            std::ranges::any_of(report_.members, [](const Member& member) { return member.polled.ms != 0; });
         if (report_.findings.empty())
             add("<p>",
-                text(report_.members.empty() ? Core::tr("No member has been polled yet.")
-                                             : Core::tr("No problems were found.")),
+                text(polled ? Core::tr("No problems were found.")
+                            : Core::tr("No member has been polled yet.")),
                 "</p>\n");
         for (const Finding& finding : report_.findings) {
             add("<article class='", name(finding.severity), "'>\n<h3>", text(finding.title), "</h3>\n");

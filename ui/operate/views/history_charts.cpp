@@ -26,10 +26,10 @@
 namespace viv {
 namespace {
 
-// The points per member in a chart, which has about one for each pixel, and in a CSV file, which has all.
-constexpr std::size_t kHistoryChartPoints = 360, kHistoryCsvPoints = 3600;
+// The points per member. A chart has one for about every two pixels, and a CSV file has all that are stored.
+constexpr std::size_t kHistoryChartPoints = 180, kHistoryImagePoints = 360, kHistoryCsvPoints = 3600;
 constexpr std::size_t kHistoryReportEvents = 1000;
-constexpr std::int64_t kHistoryLongestReloadMs = 30'000;
+constexpr std::int64_t kHistoryLongestReloadMs = 9'000;
 
 std::string translateHistoryReport(std::string_view text) {
     return QCoreApplication::translate("Core", std::string(text).c_str()).toStdString();
@@ -158,9 +158,9 @@ void HistoryCharts::showEvent(QShowEvent* event) {
 void HistoryCharts::contextMenuEvent(QContextMenuEvent* event) {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(tr("Export charts as &PNG…"), this, &HistoryCharts::exportImage);
-    menu->addAction(tr("Export history as &CSV…"), this, &HistoryCharts::exportCsv);
-    menu->addAction(tr("Save &report…"), this, &HistoryCharts::saveReport);
+    menu->addAction(tr("Export the charts as PNG…"), this, &HistoryCharts::exportImage);
+    menu->addAction(tr("Export the history as CSV…"), this, &HistoryCharts::exportCsv);
+    menu->addAction(tr("Save report…"), this, &HistoryCharts::saveReport);
     menu->popup(event->globalPos());
 }
 
@@ -200,7 +200,7 @@ bool HistoryCharts::canExport(const zk::health::History& history) {
 }
 
 void HistoryCharts::exportImageTo(const QString& file) {
-    query(kHistoryChartPoints, [this, file](zk::health::History history) {
+    query(kHistoryImagePoints, [this, file](zk::health::History history) {
         if (!canExport(history)) return;
         const auto keys = zk::health::chartKeys(history, health_.report()->members);
         const QImage image =

@@ -143,10 +143,11 @@ QFont HistoryPlot::labelFont() const {
 
 void HistoryPlot::layOut() {
     const QFontMetricsF metrics(labelFont());
-    double labels = metrics.horizontalAdvance(QStringLiteral("000"));
+    // Exported charts are stacked, so they get the same margin.
+    double labels = metrics.horizontalAdvance(live_ ? QStringLiteral("000") : QStringLiteral("00,000,000"));
     for (const std::string& label : lines_.labels)
         labels = std::max(labels, metrics.horizontalAdvance(fromUtf8(label)));
-    const double left = std::ceil(labels) + 10, top = std::ceil(metrics.height() / 2) + 1.5;
+    const double left = std::ceil(labels) + 10, top = std::ceil(metrics.height()) + 0.5;
     area_ = QRectF(left, top, std::max(1.0, width() - left - 3),
                    std::max(2.0, 2 * std::floor((height() - top - metrics.height() - 6) / 2)));
     chart()->setPlotArea(area_.adjusted(0, -kHistoryOverhang, 0, kHistoryOverhang));
@@ -301,26 +302,21 @@ void HistoryPlot::drawTimeAxis(QPainter& painter) const {
     }
 }
 
-// A band is labelled if there is room before the next one.
+// The labels are above the plot, where no line crosses them. If two would overlap, the earlier one is drawn.
 void HistoryPlot::drawElections(QPainter& painter, const Theme& theme) const {
     const QString label = tr("election");
     const QFontMetricsF metrics(painter.font());
-    const double needed = metrics.horizontalAdvance(label) + 2 * kHistoryBandWidth;
-    const double baseline = area_.top() + 2 + metrics.ascent();
-    const auto& elections = history_->elections;
-    double taken = area_.left(); // The right end of the previous band or label.
+    const double labelWidth = metrics.horizontalAdvance(label);
+    double free = area_.left(); // Labels start after this position.
     painter.setPen(theme.looking);
-    for (std::size_t i = 0; i < elections.size(); ++i) {
-        const double x = xOf(elections[i]);
-        const bool last = i + 1 == elections.size();
+    for (const zk::WallTime election : history_->elections) {
+        const double x = xOf(election);
         painter.fillRect(QRectF(x - kHistoryBandWidth / 2, area_.top(), kHistoryBandWidth, area_.height()),
                          historyElectionColour(theme));
-        const bool fits = x + needed <= (last ? area_.right() : xOf(elections[i + 1]));
-        if (fits)
-            painter.drawText(QPointF(x + kHistoryBandWidth, baseline), label);
-        else if (last && x - needed >= taken)
-            painter.drawText(QPointF(x - needed + kHistoryBandWidth, baseline), label);
-        taken = fits ? x + needed : x;
+        const double left = std::max(area_.left(), std::min(x - labelWidth / 2, area_.right() - labelWidth));
+        if (left < free) continue;
+        painter.drawText(QPointF(left, metrics.ascent()), label);
+        free = left + labelWidth + 8;
     }
 }
 

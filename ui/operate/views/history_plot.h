@@ -32,7 +32,7 @@ class HistoryPlot : public QChartView {
                  zk::health::Metric shown);
     // Shows the values of the period that starts at this time, or hides them.
     void select(std::optional<zk::WallTime> time);
-    // If this is false, the right end of the time axis is not labelled "now".
+    // Pass false for an exported chart. The right end of its time axis is not labelled "now".
     void setLive(bool live) { live_ = live; }
 
     QSize sizeHint() const override { return {320, 150}; }

@@ -44,9 +44,9 @@ void settleArchives() {
     QCoreApplication::processEvents();
 }
 
-class StoredHistory : public testing::Test {
+class HealthArchiveTest : public testing::Test {
   protected:
-    ~StoredHistory() override { HealthArchive::waitForWrites(); }
+    ~HealthArchiveTest() override { HealthArchive::waitForWrites(); }
 
     static void record(HealthArchive& archive, Report report) {
         archive.record(std::make_shared<const Report>(std::move(report)));
@@ -65,7 +65,7 @@ class StoredHistory : public testing::Test {
     const QString file = folder.filePath(QStringLiteral("ensemble/history.sqlite"));
 };
 
-TEST_F(StoredHistory, NothingIsLostWhenTheArchiveIsDestroyed) {
+TEST_F(HealthArchiveTest, NothingIsLostWhenTheArchiveIsDestroyed) {
     {
         HealthArchive first(file);
         record(first,
@@ -83,7 +83,7 @@ TEST_F(StoredHistory, NothingIsLostWhenTheArchiveIsDestroyed) {
     EXPECT_EQ(order, (std::vector<std::string>{"begun", "10.0.0.2", "2"}));
 }
 
-TEST_F(StoredHistory, TheQueueIsBoundedWhileTheDiskIsStuck) {
+TEST_F(HealthArchiveTest, TheQueueIsBoundedWhileTheDiskIsStuck) {
     HealthArchive archive{QString()};
     QSemaphore disk;
     HealthArchive::afterWrites([&] { disk.acquire(); });
@@ -97,7 +97,7 @@ TEST_F(StoredHistory, TheQueueIsBoundedWhileTheDiskIsStuck) {
     EXPECT_EQ(stored, HealthArchive::kWaitingWithSessions);
 }
 
-TEST_F(StoredHistory, ADamagedFileIsKeptAndReported) {
+TEST_F(HealthArchiveTest, ADamagedFileIsKeptAndReported) {
     const QString path = folder.filePath(QStringLiteral("history.sqlite"));
     const QString kept = path + QStringLiteral(".damaged");
     for (const char filler : {'a', 'b'}) {
@@ -119,7 +119,7 @@ TEST_F(StoredHistory, ADamagedFileIsKeptAndReported) {
     }
 }
 
-TEST_F(StoredHistory, AnUnusablePathFallsBackToMemory) {
+TEST_F(HealthArchiveTest, AnUnusablePathFallsBackToMemory) {
     HealthArchive archive(folder.path());
     const QSignalSpy failed(&archive, &HealthArchive::failed);
     record(archive, invented::reportAt(0));
