@@ -94,6 +94,7 @@ CompareList::CompareList(DifferenceModel& model, QWidget* parent)
     kind_->setAccessibleName(tr("Kind of difference"));
     kind_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     makeTable();
+    setFocusProxy(table_);
     auto* filters = new QHBoxLayout;
     filters->setContentsMargins(9, 0, 0, 0); // Aligns the check box with those of the rows.
     filters->addWidget(all_);

@@ -1,5 +1,6 @@
 #include "ui/operate/views/compare_page.h"
 
+#include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/icons.h"
@@ -18,10 +19,19 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
+#include <QStyle>
 #include <QToolButton>
 #include <QVBoxLayout>
 
 namespace viv {
+namespace {
+
+void markStatusAsProblem(QLabel& status, bool problem) {
+    status.setProperty("problem", problem);
+    status.style()->polish(&status);
+}
+
+} // namespace
 
 ComparePage::ComparePage(EnsembleHealth& health, ConnectionTabs& tabs, QWidget* parent)
     : QWidget(parent), tabs_(tabs), model_(new DifferenceModel(this)),
@@ -75,7 +85,10 @@ QHBoxLayout* ComparePage::makeActions() {
     const auto add = [this](const char* name, void (ComparePage::*action)(WhichSide), WhichSide side) {
         auto* button = new QPushButton(this);
         button->setObjectName(QString::fromLatin1(name));
-        connect(button, &QPushButton::clicked, this, [this, action, side] { (this->*action)(side); });
+        connect(button, &QPushButton::clicked, this, [this, action, side] {
+            list_->setFocus(); // The button is about to be disabled.
+            (this->*action)(side);
+        });
         return button;
     };
     copy_.left = add("copyToLeft", &ComparePage::copyTo, WhichSide::Left);
@@ -129,6 +142,7 @@ void ComparePage::start(const ComparisonJob::Request& request, std::vector<Diffe
     connect(comparison_, &ComparisonJob::failed, this, [this](const QString& problem) {
         discard(tr("There is no result."));
         status_->setText(problem);
+        markStatusAsProblem(*status_, true);
     });
     for (const WhichSide side : kBothSides)
         if (Session* session = comparison_->session(side)) watch(*session);
@@ -169,6 +183,8 @@ void ComparePage::showStatus() {
     const bool comparing = comparison_ != nullptr && comparison_->isRunning();
     form_->setRunning(comparing || reading_);
     progress_->setVisible(comparing || reading_);
+    markStatusAsProblem(*status_, false);
+    details_->setVisible(!model_->differences().empty());
     if (comparing) return showProgress();
     status_->setText(reading_                 ? tr("Reading the selected znodes…")
                      : comparison_ != nullptr ? resultText()
@@ -202,7 +218,7 @@ QString ComparePage::resultText() const {
             differences[0].kind == onlyOn(otherSide(side)))
             sentences += tr("%1 does not exist.").arg(comparison_->describe(side, ""));
         const std::string& other = scope.roots[otherSide(side)];
-        if (scope.sameTree && scope.excludes(side, other))
+        if (scope.sameTree && zk::tree::isAtOrBelow(other, scope.roots[side]) && scope.excludes(side, other))
             sentences +=
                 tr("%1 is not compared as a part of %2.").arg(fromUtf8(other), fromUtf8(scope.roots[side]));
     }

@@ -118,6 +118,12 @@ TEST_F(CompareWindow, DeletesNothingThatWasNotListed) {
 
     press("undoApplied");
     EXPECT_TRUE(lists("/config /new /new/leaf /old /old/late /old/one /old/two"));
+
+    // A change that is made while the page is hidden does not start a comparison.
+    console->window().showWorkspace(nullptr);
+    Journal::of(*console->session()).created("/a/more", {});
+    open();
+    EXPECT_TRUE(reports("may be out of date"));
 }
 
 TEST_F(CompareWindow, ObeysTheLockAndTheConfirmationsOfProduction) {
@@ -176,7 +182,11 @@ TEST_F(CompareWindow, ReportsBadInputCancellationAndAClosedConnection) {
     start("/none", "");
     EXPECT_TRUE(reports("Neither /none nor /none exists."));
     start();
-    ASSERT_TRUE(reports("Differences: 5004."));
+    ASSERT_TRUE(reports("could not be fully compared"));
+    EXPECT_EQ(part<QTreeView>("differences").model()->rowCount(), 5004);
+    EXPECT_FALSE(part<QLabel>("comparisonStatus").text().contains(u"as a part of"));
+    start("/b", "/b/old");
+    EXPECT_TRUE(reports("/b/old is not compared as a part of /b."));
 
     start();
     press("runComparison");
@@ -210,6 +220,9 @@ TEST_F(CompareWindow, TempPictures) {
     connectToProduction();
     console->window().resize(1280, 720);
     open();
+    shot("empty");
+    start("/x", "/y");
+    reports("Neither");
     shot("empty");
     start();
     reports("Compared");
