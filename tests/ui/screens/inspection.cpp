@@ -269,7 +269,8 @@ QString AllMarked::translate(const char*, const char* text, const char*, int) co
 }
 
 QStringList cutOffIn(QWidget& root) {
-    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest); // each has its place now
+    for (int level = 0; level < 8; ++level) // Each pass takes a change of size up one level of layouts.
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     QStringList found;
     for (const QWidget* each : root.findChildren<QWidget*>())
         if (!each->visibleRegion().isEmpty() && each->window() == root.window() && isCutOff(*each))

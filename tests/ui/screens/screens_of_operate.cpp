@@ -12,6 +12,7 @@
 #include "ui/operate/views/monitor_settings_dialog.h"
 #include "ui/operate/views/operate_workspace.h"
 #include "ui/operate/views/sessions_page.h"
+#include "ui/value/views/code_editor.h"
 
 #include <QComboBox>
 #include <QToolButton>
@@ -57,7 +58,7 @@ class InventedEnsemble {
         const bool elected = poll_ > electionAt, incident = troubled_ && poll_ > polls_ * 2 / 3;
         const bool slow = incident && id == 2;
         const double noise = 1 + 0.08 * std::sin(poll_ * 0.21 + id) + 0.05 * std::sin(poll_ * 0.57 * id);
-        const int clients = slow ? 17 : 36 + id + (incident ? 11 : 0) + int(2 * noise);
+        const int clients = slow ? 17 : 36 + id + (incident ? 11 : 0) + (poll_ / (23 + 7 * id)) % 2;
         zk::health::Sample made;
         made.at = now();
         made.time = time();
@@ -83,6 +84,8 @@ class InventedEnsemble {
         made.metrics["znode_count"] = 182'044;
         made.metrics["watch_count"] = slow ? 3002 : 9000 + 310 * id;
         made.metrics["uptime"] = 41 * 86'400'000.0 + 5000 * poll_;
+        made.metrics["datadir_size"] = made.metrics["logdir_size"] = 3e8;
+        made.settings["maxClientCnxns"] = "60";
         if (made.sources.cons) made.connections = connections(id);
         return made;
     }
@@ -173,6 +176,7 @@ void sessionScreens(Tour& tour) {
                            -1, &activity, [](const auto&) {});
     }
     selectFirstRow(tour, "activityTable");
+    if (qEnvironmentVariableIsSet("VIV_PICTURES")) selectFirstRow(tour, "busiestTable");
     tour.look("operate-activity", tour.window());
 
     QWidget& commands = openPage(tour, OperatePage::Commands);
@@ -205,7 +209,7 @@ void treeScreens(Tour& tour) {
     source->setCurrentIndex(source->findText(tour.text("staging")));
     tour.press("runComparison", &compare);
     selectFirstRow(tour, "differences", 3);
-    ASSERT_TRUE(tour.wait([&] { return shownChild<QWidget>(compare, "leftValue") != nullptr; }));
+    ASSERT_TRUE(tour.wait([&] { return !tour.child<CodeEditor>("leftValue", &compare)->text().empty(); }));
     tour.look("operate-compare", tour.window());
 }
 

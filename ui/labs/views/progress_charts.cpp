@@ -62,11 +62,12 @@ ProgressChart::ProgressChart(const QString& accessibleName, const QString& empty
     chart()->layout()->setContentsMargins(0, 0, 0, 0);
     seconds_->setRange(-span_, 0);
     seconds_->setTickCount(7);
-    chart()->setLocalizeNumbers(true); // Otherwise Qt Charts converts the label formats to Latin-1.
-    seconds_->setLabelFormat(ZxidChart::tr("%1 s").arg(QStringLiteral("%d")));
+    // Otherwise Qt Charts converts the label formats to Latin-1. In this mode, a format needs a precision.
+    chart()->setLocalizeNumbers(true);
+    seconds_->setLabelFormat(ZxidChart::tr("%1 s").arg(QStringLiteral("%.0f")));
     height_->setRange(0, kTicks - 1);
     height_->setTickCount(kTicks);
-    height_->setLabelFormat(QStringLiteral("%d"));
+    height_->setLabelFormat(QStringLiteral("%.0f"));
     chart()->addAxis(seconds_, Qt::AlignBottom);
     chart()->addAxis(height_, Qt::AlignLeft);
 }

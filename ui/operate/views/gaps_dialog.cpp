@@ -23,15 +23,20 @@ GapsDialog::GapsDialog(const std::vector<zk::health::Gap>& gaps, QWidget* parent
     column->setSpacing(6);
     QFont bold = font();
     bold.setBold(true);
-    for (const zk::health::Gap& gap : gaps) {
-        auto* missing = new QLabel(fromCore(gap.missing), this);
-        missing->setFont(bold);
-        for (QLabel* label : {missing, new QLabel(fromCore(gap.remedy), this)}) {
-            label->setWordWrap(true);
-            label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-            column->addWidget(label);
-        }
-        if (!gap.setting.empty()) column->addWidget(makeSetting(fromUtf8(gap.setting)));
+    const auto addText = [this, column](const zk::Sentence& text) {
+        auto* label = new QLabel(fromCore(text), this);
+        label->setWordWrap(true);
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        column->addWidget(label);
+        return label;
+    };
+    for (auto gap = gaps.begin(); gap != gaps.end(); ++gap) {
+        addText(gap->missing)->setFont(bold);
+        // Consecutive gaps with the same remedy share it.
+        const auto next = std::next(gap);
+        if (next != gaps.end() && next->remedy == gap->remedy && next->setting == gap->setting) continue;
+        addText(gap->remedy);
+        if (!gap->setting.empty()) column->addWidget(makeSetting(fromUtf8(gap->setting)));
         column->addSpacing(10);
     }
     auto* buttons = new QDialogButtonBox(this);
@@ -44,6 +49,8 @@ GapsDialog::GapsDialog(const std::vector<zk::health::Gap>& gaps, QWidget* parent
     });
     column->addStretch(1);
     column->addWidget(buttons);
+    ensurePolished();
+    resize(minimumWidth(), heightForWidth(minimumWidth()));
 }
 
 QWidget* GapsDialog::makeSetting(const QString& setting) {

@@ -134,10 +134,9 @@ void HealthPage::refresh() {
     sources_->setText(sourcesText());
     footer_->setVisible(!report.gaps.empty());
     if (!report.gaps.empty()) {
-        const int further = int(report.gaps.size()) - 1;
         gaps_->setText(oneAfterTheOther(
             {fromCore(report.gaps.front().missing),
-             further > 0 ? tr("%Ln more items are missing.", nullptr, further) : QString()}));
+             report.gaps.size() > 1 ? tr("Other information is also missing.") : QString()}));
     }
     // The archive has already received the events of this report.
     const std::int64_t now = report.time.ms != 0 ? report.time.ms : QDateTime::currentMSecsSinceEpoch();

@@ -96,15 +96,17 @@ TEST_F(NightCall, TheFrozenServerIsNamedAndTheFloodingClientIsTwoClicksAway) {
     sinceFrozen.start();
     freeze(*frozen);
 
-    ASSERT_TRUE(wait([&] { return shownChild<QPushButton>(window, "problems") != nullptr; }));
-    std::cout << "FACT the problem was shown after " << sinceFrozen.elapsed() << " ms" << std::endl;
-    EXPECT_EQ(shownText("responding"), QStringLiteral("2 of 3 servers respond"));
+    ASSERT_TRUE(wait([this] { return shownText("responding") == QStringLiteral("2 of 3 servers respond"); }));
+    std::cout << "FACT the frozen server was named after " << sinceFrozen.elapsed() << " ms" << std::endl;
     EXPECT_EQ(window.findChildren<MemberCard*>().at(frozen - members.begin())->accessibleName(),
               QStringLiteral("Server %1: NOT RESPONDING").arg(*frozen->id));
 
+    ASSERT_TRUE(wait([&] { return shownChild<QPushButton>(window, "problems") != nullptr; }));
     QTest::mouseClick(shownChild<QPushButton>(window, "problems"), Qt::LeftButton);
-    EXPECT_TRUE(std::ranges::any_of(window.findChildren<FindingCard*>(), [&](const FindingCard* card) {
-        return card->isVisible() && card->finding().member == frozen->address;
+    EXPECT_TRUE(wait([&] {
+        return std::ranges::any_of(window.findChildren<FindingCard*>(), [&](const FindingCard* card) {
+            return card->isVisible() && card->finding().member == frozen->address;
+        });
     }));
     auto* tabs = shownChild<QTabBar>(window, "operateTabs");
     QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(int(OperatePage::Sessions)).center());
