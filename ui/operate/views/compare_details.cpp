@@ -2,7 +2,6 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
-#include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/value/views/code_editor.h"
 
@@ -42,7 +41,7 @@ void showAlignedText(CodeEditor& editor, const AlignedText& aligned, WhichSide s
 
 CompareDetails::CompareDetails(QWidget* parent) : QWidget(parent), problem_(new QLabel(this)) {
     auto* grid = new QGridLayout(this);
-    grid->setContentsMargins(12, 0, 0, 0);
+    grid->setContentsMargins(12, 6, 0, 0);
     grid->setHorizontalSpacing(8);
     grid->setVerticalSpacing(4);
     for (const WhichSide side : kBothSides)
@@ -66,7 +65,7 @@ void CompareDetails::makePane(WhichSide side, QGridLayout& grid) {
     pane.title->setFont(fixedFont());
     pane.open = new QToolButton(this);
     pane.open->setObjectName(left ? QStringLiteral("openLeft") : QStringLiteral("openRight"));
-    pane.open->setIcon(icon(QStringLiteral("forward")));
+    pane.open->setText(tr("Open"));
     pane.open->setToolTip(left ? tr("Open the left znode in Browse") : tr("Open the right znode in Browse"));
     pane.open->setAccessibleName(pane.open->toolTip());
     connect(pane.open, &QToolButton::clicked, this, [this, side] {
@@ -91,12 +90,12 @@ void CompareDetails::makePane(WhichSide side, QGridLayout& grid) {
         editor->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
         editor->setMinimumSize(120, 36);
     }
-    auto* heading = new QHBoxLayout;
-    heading->addWidget(pane.title, 1);
-    heading->addWidget(pane.open);
+    auto* summaryRow = new QHBoxLayout;
+    summaryRow->addWidget(pane.summary, 1);
+    summaryRow->addWidget(pane.open);
     const int column = left ? 0 : 1;
-    grid.addLayout(heading, 0, column);
-    grid.addWidget(pane.summary, 1, column);
+    grid.addWidget(pane.title, 0, column);
+    grid.addLayout(summaryRow, 1, column);
     grid.addWidget(pane.value, 2, column);
     grid.addWidget(aclCaption, 3, column);
     grid.addWidget(pane.acl, 4, column);
@@ -108,8 +107,8 @@ void CompareDetails::makePane(WhichSide side, QGridLayout& grid) {
 void CompareDetails::clear() {
     ++generation_;
     comparison_.clear();
-    panes_.left.title->setText(tr("Left"));
-    panes_.right.title->setText(tr("Right"));
+    for (const WhichSide side : kBothSides)
+        panes_[side].title->clear();
     showProblem({});
     display({});
 }

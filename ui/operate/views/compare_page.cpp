@@ -245,6 +245,7 @@ void ComparePage::showActions() {
         const auto update = [&](QPushButton& button, int count, const QString& label, const QString& help) {
             button.setText(label.arg(countText(std::size_t(count))));
             button.setEnabled(count > 0 && obstacle.isEmpty() && !reading_);
+            button.setVisible(!model_->differences().empty());
             button.setToolTip(obstacle.isEmpty() ? help : obstacle);
         };
         update(*copy_[side], changed + model_->selected(onlyOn(otherSide(side))),
