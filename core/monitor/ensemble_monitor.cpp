@@ -12,6 +12,14 @@ constexpr std::uint64_t kSurveyPeriod = 6, kProbePeriod = 12; // In ticks.
 // A report and the discovery wait this long for silent members.
 constexpr Duration kStragglerWait = std::chrono::seconds(1);
 
+Sentence notAMember(const client::Address& address, const health::Membership& membership) {
+    std::string known;
+    for (const health::MemberInfo& member : membership.members)
+        known += (known.empty() ? "" : ", ") + client::toString(member.address);
+    return Core::tr("%1 is not a member of this ensemble. Use one of these addresses: %2",
+                    client::toString(address), known);
+}
+
 } // namespace
 
 EnsembleMonitor::EnsembleMonitor(net::Loop& loop, net::Tunnels tunnels, ClosingSessions& closing,
@@ -259,7 +267,7 @@ void EnsembleMonitor::send(health::Command command, const std::optional<client::
         members.emplace_back().address = *member;
         // An address from the connect string stays usable if its server is listed under another name.
         if (!problem && !targets_.contains(client::toString(*member)))
-            problem = Core::tr("%1 is not a member of this ensemble.", client::toString(*member));
+            problem = notAMember(*member, plan_.membership);
     }
     if (problem || members.empty()) {
         for (const health::MemberInfo& target : members)
