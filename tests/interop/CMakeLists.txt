@@ -23,8 +23,11 @@ zk_program(c_recipes SOURCES c_recipes.cpp EXTERNAL ${ZOOKEEPER_MT})
 target_compile_definitions(c_recipes PRIVATE THREADED)
 # Our own recipes as a program that the tests drive line by line.
 zk_program(recipes_client SOURCES recipes_client.cpp DEPENDS net)
+# It is preloaded into Apache's servers, so it is built without the project's options, which may include sanitizers.
+add_library(slow_disk MODULE slow_disk.cpp)
+set_target_properties(slow_disk PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
-set(suites limits histories configuration reconfig returning older names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data bad_input mixed znodes differential words)
+set(suites incidents health keeper limits histories configuration reconfig returning older names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data bad_input mixed znodes differential words)
 if(TARGET vivarium_console)
   list(APPEND suites console)
   set(window_test "WINDOW_TEST=$<TARGET_FILE:window_test>;")
@@ -34,7 +37,10 @@ function(interop_test name suite)
   add_test(NAME interop.${name} COMMAND ${INTEROP_PYTHON} -W ignore ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
   set_tests_properties(interop.${name} PROPERTIES LABELS interop TIMEOUT 600 COST 100 # the longest ones begin first
     ENVIRONMENT "INTEROP_PORTS=${ports};${window_test}VIV=$<TARGET_FILE:viv>;C_CLIENT=$<TARGET_FILE:c_client>;C_RECIPES=$<TARGET_FILE:c_recipes>;RECIPES_CLIENT=$<TARGET_FILE:recipes_client>;NODE_FOLDER=${CMAKE_CURRENT_BINARY_DIR}/node;PYTHONDONTWRITEBYTECODE=1;${ARGN}")
-  math(EXPR ports "${ports} + 400")
+  math(EXPR ports "${ports} + 300") # PORTS in peers.py
+  if(ports GREATER 32768)
+    message(FATAL_ERROR "interop.${name} would use ports that the system assigns to outgoing connections. Reduce the range of each suite.")
+  endif()
   set(ports ${ports} PARENT_SCOPE)
 endfunction()
 foreach(suite IN LISTS suites)

@@ -44,7 +44,7 @@ JAVA_CLASSPATH, APACHE = find_apache()
 # The tests' Java programs run for seconds, so the optimising compiler costs more than it saves. Benchmarks do not use this.
 JAVA = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"]
 # Suites that run at the same time are told where each one's ports begin.
-PORTS = 400
+PORTS = 300
 _first_port = int(os.environ.get("INTEROP_PORTS", 22000 + os.getpid() * 37 % 9000))
 _next_port = _first_port
 _claims = {}  # by which labs leave these ports alone, and these tests those of labs: core/local/held_ports.h
@@ -114,6 +114,7 @@ class Server:
         self.config.write_text(config)
         self.log = folder / "server.log"
         self.process = None
+        self.environment = {}  # Additional variables for the next start.
 
     def command(self):
         if self.kind == "apache":
@@ -124,7 +125,7 @@ class Server:
 
     def start(self):
         with open(self.log, "ab") as log:
-            self.process = subprocess.Popen(self.command(), stdout=log, stderr=log, cwd=self.folder)
+            self.process = subprocess.Popen(self.command(), stdout=log, stderr=log, cwd=self.folder, env={**os.environ, **self.environment})
 
     def freeze(self):
         """Stops every thread of the process, and returns once they all stand still."""

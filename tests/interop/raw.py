@@ -7,8 +7,8 @@ import struct
 class Stream:
     """Frames on a connection to a client port; nothing is said unasked, not even the handshake."""
 
-    def __init__(self, port, patience=10):
-        self.socket = socket.create_connection(("127.0.0.1", port), timeout=patience)
+    def __init__(self, port, patience=10, source=None):
+        self.socket = socket.create_connection(("127.0.0.1", port), timeout=patience, source_address=source and (source, 0))
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.unread = b""
 
@@ -30,8 +30,8 @@ class Stream:
 
 
 class RawClient(Stream):
-    def __init__(self, port, timeout_ms=4000, session=0, password=bytes(16), last_zxid=0, patience=10):
-        super().__init__(port, patience)
+    def __init__(self, port, timeout_ms=4000, session=0, password=bytes(16), last_zxid=0, patience=10, source=None):
+        super().__init__(port, patience, source)
         self.send(struct.pack(">iqiqi", 0, last_zxid, timeout_ms, session, 16) + password + b"\0")
         answer = self.receive()
         self.timeout_ms, self.session = struct.unpack(">iq", answer[4:16])

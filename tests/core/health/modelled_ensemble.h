@@ -1,0 +1,146 @@
+// A model of an ensemble that feeds samples to a Tracker, in virtual time.
+#pragma once
+
+#include "health/tracker.h"
+
+#include <algorithm>
+
+namespace zk::health {
+
+// It starts as three healthy, idle Apache servers, of which the third leads.
+class ModelledEnsemble {
+  public:
+    static constexpr std::chrono::seconds kInterval{5};
+
+    struct Server {
+        State state = State::Following;
+        std::int64_t behind = 0; // Transactions.
+        double extraZnodes = 0, fsyncMs = 2;
+        Duration delay{}; // How long after the start of a round it is polled.
+        decltype(Sample::metrics) metrics{{"watch_count", 100},
+                                          {"num_alive_connections", 10},
+                                          {"open_file_descriptor_count", 60},
+                                          {"max_file_descriptor_count", 1024},
+                                          {"approximate_data_size", 1e6},
+                                          {"datadir_size", 7e7},
+                                          {"logdir_size", 7e7},
+                                          {"stale_sessions_expired", 0},
+                                          {"connection_rejected", 0},
+                                          {"digest_mismatches_count", 0}};
+        std::vector<ClientConnection> connections;
+    };
+
+    ModelledEnsemble() {
+        servers[2].state = State::Leading;
+        monitor({0, 1, 2}, 3);
+    }
+
+    static client::Address address(std::size_t index) { return {"zk" + std::to_string(index + 1), 2181}; }
+
+    // Sets the servers that are polled, and the number of voters in the configuration.
+    void monitor(std::vector<std::size_t> indexes, std::optional<std::size_t> voters) {
+        Membership membership{{}, voters};
+        for (const std::size_t index : indexes)
+            membership.members.push_back({address(index), static_cast<Sid>(index + 1), false, true, false});
+        tracker.setMembership(membership);
+    }
+
+    // Adds sessions to a server. Each sends this many requests per second.
+    void connect(std::size_t server, const std::string& host, const std::string& operation,
+                 std::int64_t perSecond, int count = 1) {
+        for (int made = 0; made < count; ++made) {
+            ClientConnection& connection = servers[server].connections.emplace_back();
+            connection.session = static_cast<SessionId>(rates_.size()) + 1;
+            connection.host = host;
+            connection.timeoutMs = 10'000;
+            connection.lastOperation = operation;
+            rates_.push_back(perSecond);
+        }
+    }
+
+    void elect(std::size_t leader) {
+        for (std::size_t index = 0; index < servers.size(); ++index)
+            if (isServing(servers[index].state))
+                servers[index].state = index == leader ? State::Leading : State::Following;
+        if (product != Product::Keeper) zxid = Zxid(zxid.epoch() + 1, 0);
+    }
+
+    // Runs rounds of polls. `eachRound` is called before each one.
+    const Report& poll(int rounds = 1) {
+        for (int round = 0; round < rounds; ++round) {
+            if (eachRound) eachRound();
+            now += kInterval;
+            zxid = Zxid(zxid.value + writesPerSecond * kInterval.count());
+            znodes += znodesPerSecond * kInterval.count();
+            for (std::size_t index = 0; index < servers.size(); ++index)
+                tracker.take(address(index), sampleOf(servers[index]));
+            if (rounds_++ % 6 == 0) tracker.take(surveyed, now);
+            report = tracker.report(now, wallTime());
+            events.insert(events.end(), report.events.begin(), report.events.end());
+        }
+        return report;
+    }
+
+    const Finding* finding(std::string_view id) const {
+        const auto found = std::ranges::find(report.findings, id, &Finding::id);
+        return found == report.findings.end() ? nullptr : &*found;
+    }
+
+    std::vector<std::string> eventTexts(Event::Kind kind) const {
+        std::vector<std::string> texts;
+        for (const Event& event : events)
+            if (event.kind == kind) texts.push_back(event.text.english());
+        return texts;
+    }
+
+    WallTime wallTime() const { return {now.time_since_epoch() / std::chrono::milliseconds(1)}; }
+
+    std::vector<Server> servers = std::vector<Server>(3);
+    Product product = Product::Apache;
+    bool srvrOnly = false;
+    int unseenFollowers = 0; // The leader counts them, although they cannot be polled.
+    Zxid zxid{7, 1000};
+    std::int64_t writesPerSecond = 0;
+    double znodes = 5000, znodesPerSecond = 0;
+    std::vector<ZnodeSize> surveyed;
+    std::function<void()> eachRound;
+
+    Tracker tracker{kInterval, kDefaultPacketLimit};
+    Instant now;
+    Report report;
+    std::vector<Event> events;
+
+  private:
+    Sample sampleOf(Server& server) {
+        Sample sample;
+        sample.at = now + server.delay;
+        sample.time = wallTime();
+        sample.state = server.state;
+        if (server.state == State::Down) sample.problem = Sentence::data("connection refused");
+        if (!isServing(server.state)) return sample;
+        sample.product = product;
+        sample.zxid =
+            Zxid(zxid.value - server.behind + server.delay * writesPerSecond / std::chrono::seconds(1));
+        if (!srvrOnly) {
+            if (writesPerSecond > 0) {
+                server.metrics["cnt_fsynctime"] += 10;
+                server.metrics["sum_fsynctime"] += 10 * server.fsyncMs;
+            }
+            for (ClientConnection& each : server.connections)
+                each.received += rates_[static_cast<std::size_t>(each.session - 1)] * kInterval.count();
+            sample.metrics = server.metrics;
+            sample.connections = server.connections;
+            sample.settings["maxClientCnxns"] = "60";
+            if (server.state == State::Leading)
+                sample.metrics["synced_followers"] = static_cast<double>(
+                    std::ranges::count(servers, State::Following, &Server::state) + unseenFollowers);
+        }
+        sample.metrics["znode_count"] = znodes + server.extraZnodes;
+        return sample;
+    }
+
+    std::vector<std::int64_t> rates_; // By session.
+    int rounds_ = 0;
+};
+
+} // namespace zk::health

@@ -1,0 +1,336 @@
+// Checks that each rule raises and clears its finding, and that harmless conditions raise none. With
+// VIV_REWRITE=1, the last test regenerates the tables in resources/help/findings.md.
+#include "health/rules.h"
+#include "modelled_ensemble.h"
+
+#include <cstdlib>
+#include <fstream>
+#include <gtest/gtest.h>
+#include <iterator>
+
+namespace zk::health {
+namespace {
+
+using Model = ModelledEnsemble;
+using ModelChange = void (*)(Model&);
+
+struct ModelledIncident {
+    std::string_view id;
+    Severity severity;
+    int polls; // The finding must be present after this many polls.
+    ModelChange begin, end;
+    std::string_view message; // The title and the evidence.
+};
+
+void restoreServers(Model& m) {
+    m.eachRound = nullptr;
+    m.servers = Model().servers;
+    m.writesPerSecond = 0;
+    m.znodesPerSecond = 0;
+    m.unseenFollowers = 0;
+    m.surveyed.clear();
+}
+
+// clang-format off
+const ModelledIncident kModelledIncidents[] = {
+    {"no-quorum", Severity::Critical, 1,
+     [](Model& m) { m.servers[0].state = m.servers[1].state = State::Down, m.servers[2].state = State::Looking; },
+     restoreServers,
+     "The ensemble has no quorum. It accepts no writes and no new sessions. Down: 1 (zk1:2181), 2 (zk2:2181). "
+     "Looking for a leader: 3 (zk3:2181)."},
+    {"no-quorum", Severity::Critical, 1,
+     [](Model& m) { m.monitor({0}, 3), m.servers[0].state = State::Looking; }, restoreServers,
+     "No monitored server is part of a quorum."},
+    {"no-quorum", Severity::Critical, 1,
+     [](Model& m) { m.monitor({0}, 3), m.servers[0].state = State::NotResponding; }, restoreServers,
+     "No server responds."},
+    {"two-leaders", Severity::Critical, 2, [](Model& m) { m.servers[0].state = State::Leading; }, restoreServers,
+     "These servers accept writes independently of each other: 1 (zk1:2181), 3 (zk3:2181)."},
+    {"members-disagree", Severity::Critical, 2, [](Model& m) { m.servers[1].extraZnodes = -3; }, restoreServers,
+     "Server 2 has different data than the leader. At zxid 0x7000003e8 it has 4,997 znodes, but the leader has 5,000."},
+    {"members-disagree", Severity::Critical, 1,
+     [](Model& m) { m.servers[1].metrics["digest_mismatches_count"] = 4; }, restoreServers,
+     "Digest mismatches since it started: 4."},
+    {"member-hung", Severity::Warning, 1, [](Model& m) { m.servers[1].state = State::NotResponding; },
+     restoreServers, "Server 2 (zk2:2181) is not responding."},
+    {"member-down", Severity::Warning, 1, [](Model& m) { m.servers[1].state = State::Down; }, restoreServers,
+     "Server 2 (zk2:2181) is down. The last poll failed: connection refused."},
+    {"member-down", Severity::Warning, 1, [](Model& m) { m.monitor({1, 2}, 3), m.servers[0].state = State::Down; },
+     restoreServers, "The leader counts only 2 of 3 voters."},
+    {"member-looking", Severity::Warning, 2, [](Model& m) { m.servers[0].state = State::Looking; }, restoreServers,
+     "Server 1 (zk1:2181) is not part of the quorum."},
+    {"no-failure-tolerated", Severity::Warning, 1,
+     [](Model& m) { m.srvrOnly = true, m.servers[1].state = State::NotResponding; }, restoreServers,
+     "Only 2 of 3 voters are serving, which is the minimum for a quorum. Not responding: 2 (zk2:2181)."},
+    {"small-ensemble", Severity::Info, 1, [](Model& m) { m.monitor({2}, {}), m.servers[2].state = State::Standalone; },
+     [](Model& m) { restoreServers(m), m.monitor({0, 1, 2}, 3); }, "A standalone server tolerates no failure."},
+    {"slow-disk", Severity::Critical, 4,
+     [](Model& m) { m.writesPerSecond = 50, m.servers[1].fsyncMs = 840, m.servers[1].behind = 52; },
+     [](Model& m) { m.servers[1].fsyncMs = 2, m.servers[1].behind = 0; },
+     "Server 2 has a slow disk. fsync takes 840 ms there and 2.0 ms on the fastest other server. It is 50 transactions behind."},
+    {"slow-disk", Severity::Warning, 4,
+     [](Model& m) { m.writesPerSecond = 5; for (auto& each : m.servers) each.fsyncMs = 300; },
+     [](Model& m) { for (auto& each : m.servers) each.fsyncMs = 2; }, "fsync takes 300 ms there."},
+    {"slow-disk", Severity::Warning, 3,
+     [](Model& m) { m.eachRound = [&m] { ++m.servers[0].metrics["fsync_threshold_exceed_count"]; }; },
+     restoreServers, "fsync exceeded the server's warning threshold 2 times in the last 60 seconds."},
+    {"member-lagging", Severity::Warning, 2,
+     [](Model& m) { m.writesPerSecond = 50, m.eachRound = [&m] { m.servers[0].behind += 250; }; }, restoreServers,
+     "It is 498 transactions behind, so its clients read stale data. The delay is at least 5 seconds."},
+    {"member-lagging", Severity::Warning, 3, [](Model& m) { m.writesPerSecond = 1000, m.servers[0].behind = 3000; },
+     restoreServers, "Server 1 lags behind the leader. It is 2,960 transactions behind"},
+    {"repeated-elections", Severity::Warning, 3, [](Model& m) { m.eachRound = [&m] { m.elect(2); }; }, restoreServers,
+     "There were 3 elections in the last 10 minutes."},
+    {"sessions-expiring", Severity::Warning, 1,
+     [](Model& m) {
+         m.connect(0, "10.2.0.17", "PING", 1, 6), m.poll();
+         m.servers[0].connections.clear(), m.servers[2].metrics["stale_sessions_expired"] += 6;
+     },
+     restoreServers,
+     "6 sessions expired in the last 60 seconds, and their ephemeral znodes were deleted. Clients that disconnected before that: 10.2.0.17."},
+    {"write-flood", Severity::Warning, 3,
+     [](Model& m) { m.writesPerSecond = 900, m.connect(0, "10.0.0.9", "SETD", 900), m.connect(1, "10.0.0.1", "GETD", 5000); },
+     restoreServers,
+     "Client 10.0.0.9 floods the ensemble with writes. The ensemble commits 900 writes per second; the usual rate is 0. "
+     "Session 0x1 sends 900 requests per second."},
+    {"write-flood", Severity::Warning, 3,
+     [](Model& m) { m.srvrOnly = true, m.writesPerSecond = 900, m.znodesPerSecond = 900; }, restoreServers,
+     "The tree grows by 900 znodes per second."},
+    {"write-flood", Severity::Info, 3, [](Model& m) { m.srvrOnly = true, m.writesPerSecond = 900; }, restoreServers,
+     "The write rate has risen sharply."},
+    {"watch-flood", Severity::Warning, 2,
+     [](Model& m) { m.connect(1, "10.0.0.9", "EXIS", 900), m.poll(), m.servers[1].metrics["watch_count"] = 50'000; },
+     restoreServers,
+     "The servers hold 50,200 watches; the usual number is 300. They rose fastest on server 2, whose busiest client then was 10.0.0.9."},
+    {"connection-limit", Severity::Warning, 1, [](Model& m) { m.connect(0, "10.0.0.9", "PING", 0, 50); },
+     restoreServers, "Client 10.0.0.9 holds 50 of the 60 connections"},
+    {"connection-limit", Severity::Warning, 1, [](Model& m) { m.servers[0].metrics["connection_rejected"] = 9; },
+     restoreServers, "Server 1 rejects connections. Connections rejected in the last 60 seconds: 9."},
+    {"descriptor-limit", Severity::Critical, 1,
+     [](Model& m) { m.servers[0].metrics["open_file_descriptor_count"] = 1000; }, restoreServers,
+     "It uses 1,000 of 1,024."},
+    {"tree-growing", Severity::Warning, 60, [](Model& m) { m.writesPerSecond = 50, m.znodesPerSecond = 50; },
+     restoreServers, "It grew steadily from 5,250 to 20,000 znodes in 5 minutes, which is 50 per second."},
+    {"tree-growing", Severity::Warning, 720, [](Model& m) { m.writesPerSecond = 4, m.znodesPerSecond = 4; },
+     restoreServers, "in 59 minutes, which is 240 per minute."},
+    {"tree-growing", Severity::Warning, 60,
+     [](Model& m) { m.eachRound = [&m] { m.servers[2].metrics["approximate_data_size"] += 2e6; }; }, restoreServers,
+     "Its data grew steadily from 2.86 MB to 115 MB in 5 minutes."},
+    {"data-directory-growing", Severity::Warning, 1, [](Model& m) { m.servers[0].metrics["logdir_size"] = 4e10; },
+     restoreServers, "Its snapshots and logs take 37.3 GB, but the tree holds only 977 kB."},
+    {"large-value", Severity::Warning, 6, [](Model& m) { m.surveyed = {{"/big", 900'000, 0, 88, 0}}; }, restoreServers,
+     "The value of /big is near the packet limit. It has 879 kB, and the limit is 1.00 MB (jute.maxbuffer)."},
+    {"large-child-list", Severity::Critical, 6, [](Model& m) { m.surveyed = {{"/q", 0, 60'000, 1'200'000, 0}}; },
+     restoreServers, "The child list of /q exceeds the packet limit. Listing its 60,000 children takes about 1.14 MB"},
+    {"large-child-list", Severity::Warning, 60,
+     [](Model& m) {
+         m.surveyed = {{"/q", 0, 20'000, 400'000, 0}};
+         m.eachRound = [&m] { m.surveyed[0].children += 1, m.surveyed[0].listBytes += 20; };
+     },
+     restoreServers, "The child list of /q will exceed the packet limit in about 45 hours."},
+    {"sequence-overflow", Severity::Critical, 6, [](Model& m) { m.surveyed = {{"/q", 0, 0, 88, 0x7fff'ffff}}; },
+     restoreServers, "The sequence numbers under /q are used up."},
+    {"sequence-overflow", Severity::Warning, 60,
+     [](Model& m) { m.surveyed = {{"/q", 0, 0, 88, 1'500'000'000}}, m.eachRound = [&m] { m.surveyed[0].sequence += 5000; }; },
+     restoreServers, "The sequence numbers under /q will overflow in about 7 days."},
+    {"zxid-overflow", Severity::Warning, 20,
+     [](Model& m) { m.elect(2), m.zxid = Zxid(8, 4'000'000'000), m.writesPerSecond = 1000; }, [](Model& m) { m.elect(1); },
+     "The zxid will overflow in about 3 days. The counter of epoch 8 is at 4,000,100,000 of 4,294,967,295."},
+};
+
+struct HarmlessCondition {
+    std::string_view what;
+    ModelChange begin;
+};
+
+const HarmlessCondition kHarmlessConditions[] = {
+    {"heavy load from several sessions, polled at different moments", [](Model& m) {
+         m.writesPerSecond = 20'000;
+         for (std::size_t index = 0; index < 3; ++index) m.connect(index, "10.0.0.1", index == 0 ? "SETD" : "GETD", 30'000);
+         m.connect(1, "10.0.0.1", "SETD", 30'000);
+         m.servers[2].delay = std::chrono::milliseconds(200);
+         m.eachRound = [&m] { for (auto& each : m.servers) each.metrics["logdir_size"] += 2e7; };
+     }},
+    {"a busy reader beside several writers", [](Model& m) {
+         m.writesPerSecond = 1000, m.connect(0, "10.0.0.1", "GETD", 50'000), m.connect(1, "10.0.0.2", "SETD", 250, 4);
+     }},
+    {"one election", [](Model& m) { m.elect(0); }},
+    {"followers that still report the previous epoch", [](Model& m) { m.elect(2), m.servers[0].behind = (1LL << 32) - 1000; }},
+    {"a few commits that are held back", [](Model& m) { m.servers[0].behind = 2; }},
+    {"znode counts that differ while writes are applied", [](Model& m) { m.writesPerSecond = 10, m.servers[0].extraZnodes = 1; }},
+    {"occasional slow syncs", [](Model& m) {
+         m.writesPerSecond = 10;
+         m.eachRound = [&m] { m.servers[0].fsyncMs = m.servers[0].fsyncMs == 2 ? 900 : 2; };
+     }},
+    {"a single import", [](Model& m) { m.znodes += 500'000; }},
+    {"a queue that fills and drains", [](Model& m) { m.eachRound = [&m] { m.znodes = m.znodes < 25'000 ? m.znodes + 2000 : 5000; }; }},
+    {"a few expiries among many sessions", [](Model& m) {
+         m.servers[0].metrics["num_alive_connections"] = 5000;
+         m.eachRound = [&m] { ++m.servers[2].metrics["stale_sessions_expired"]; };
+     }},
+    {"many connections from different addresses", [](Model& m) {
+         for (int host = 0; host < 10; ++host) m.connect(0, "10.0.0." + std::to_string(host), "PING", 1, 10);
+     }},
+    {"a large value that does not grow", [](Model& m) { m.surveyed = {{"/big", 600'000, 0, 88, 0}}; }},
+    {"a large value under a raised limit", [](Model& m) {
+         m.tracker.setPacketLimit(8 << 20), m.surveyed = {{"/big", 2'000'000, 0, 88, 0}};
+     }},
+    {"a high zxid of Keeper", [](Model& m) { m.product = Product::Keeper, m.zxid = Zxid(7, 4'290'000'000); }},
+    {"voters that are not monitored", [](Model& m) { m.srvrOnly = true, m.monitor({0}, 3); }},
+    {"an observer", [](Model& m) { m.servers.emplace_back().state = State::Observing, m.monitor({0, 1, 2, 3}, 3); }},
+};
+// clang-format on
+
+TEST(Rules, EachIncidentRaisesOneFindingThatStaysAndThenClears) {
+    for (const ModelledIncident& incident : kModelledIncidents) {
+        SCOPED_TRACE(incident.message);
+        Model model;
+        ASSERT_TRUE(model.poll(10).findings.empty());
+        incident.begin(model);
+        model.poll(incident.polls);
+        const Finding* finding = model.finding(incident.id);
+        EXPECT_TRUE(finding);
+        if (!finding) continue;
+        const std::string message = finding->title.english() + ". " + finding->evidence.english();
+        EXPECT_NE(message.find(incident.message), std::string::npos) << message;
+        EXPECT_EQ(finding->severity, incident.severity);
+        EXPECT_TRUE(finding->remedy);
+
+        const WallTime since = finding->since;
+        model.poll(8);
+        EXPECT_TRUE(model.finding(incident.id) && model.finding(incident.id)->since.ms == since.ms);
+        incident.end(model);
+        for (int round = 0; round < 500 && model.finding(incident.id); ++round)
+            model.poll();
+        EXPECT_FALSE(model.finding(incident.id));
+        EXPECT_FALSE(model.eventTexts(Event::Kind::FindingCleared).empty());
+    }
+}
+
+TEST(Rules, HarmlessConditionsRaiseNothingInTenMinutes) {
+    for (const HarmlessCondition& condition : kHarmlessConditions) {
+        for (const int quietPolls : {0, 10}) {
+            Model model;
+            model.poll(quietPolls);
+            condition.begin(model);
+            model.poll(120);
+            EXPECT_EQ(model.eventTexts(Event::Kind::FindingRaised), std::vector<std::string>())
+                << condition.what << ", after " << quietPolls << " polls";
+        }
+    }
+}
+
+TEST(Rules, AFloodThatIsAlreadyRunningShowsInThreePolls) {
+    Model model;
+    model.writesPerSecond = 300;
+    model.znodesPerSecond = 300;
+    model.connect(0, "10.0.0.9", "CREA", 300);
+    model.servers[1].state = State::NotResponding;
+    model.poll(3);
+    ASSERT_TRUE(model.finding("write-flood"));
+    EXPECT_EQ(model.finding("write-flood")->severity, Severity::Warning);
+    EXPECT_EQ(model.finding("write-flood")->client, "10.0.0.9");
+    ASSERT_TRUE(model.finding("member-hung"));
+    EXPECT_EQ(model.finding("member-hung")->member, Model::address(1));
+
+    model.surveyed = {{"/queue", 0, 0, 88, 0}};
+    model.eachRound = [&] { model.surveyed[0].children += 1500; };
+    model.poll(12);
+    EXPECT_EQ(model.finding("write-flood")->path, "/queue");
+}
+
+TEST(Rules, OneSteadyWriterIsInformationButASurgeStaysAWarning) {
+    for (const int quietPolls : {0, 10}) {
+        Model model;
+        model.poll(quietPolls);
+        model.writesPerSecond = 500;
+        model.connect(0, "10.0.0.9", "SETD", 500);
+        model.poll(200);
+        ASSERT_TRUE(model.finding("write-flood"));
+        EXPECT_EQ(model.finding("write-flood")->severity,
+                  quietPolls > 0 ? Severity::Warning : Severity::Info);
+    }
+}
+
+TEST(Rules, FindingsDoNotFlap) {
+    Model model;
+    for (int round = 0; round < 30; ++round) {
+        model.servers[0].state = round % 2 == 0 ? State::NotResponding : State::Following;
+        model.servers[1].metrics["open_file_descriptor_count"] = round % 10 == 0 ? 830 : 800;
+        model.poll();
+    }
+    EXPECT_EQ(model.report.findings.size(), 3u);
+    EXPECT_EQ(model.eventTexts(Event::Kind::FindingRaised).size(), 3u);
+}
+
+TEST(Rules, ADisagreementIsKeptWhileWritesHideIt) {
+    Model model;
+    model.servers[0].extraZnodes = 1;
+    model.poll(2);
+    model.writesPerSecond = 10;
+    model.poll(20);
+    EXPECT_TRUE(model.finding("members-disagree"));
+    model.servers[0].state = State::Looking;
+    model.poll();
+    model.servers[0] = {};
+    EXPECT_TRUE(model.poll(5).findings.empty());
+}
+
+TEST(Rules, AMemberThatOnlyTheLeaderReachesIsInformation) {
+    Model model;
+    model.unseenFollowers = 1;
+    model.servers[0].state = State::NotResponding;
+    model.poll();
+    EXPECT_TRUE(model.finding("member-hung")) << "the leader may not have noticed yet";
+    const Report& report = model.poll(20);
+    ASSERT_EQ(report.findings.size(), 1u);
+    EXPECT_EQ(report.findings[0].severity, Severity::Info);
+    EXPECT_EQ(report.quorum.tolerated, 1u);
+}
+
+TEST(Rules, ADirectoryThatIsNotPurgedForTwoDaysIsReported) {
+    Model model;
+    model.eachRound = [&] {
+        model.now += Model::kInterval * 575;
+        model.servers[0].metrics["logdir_size"] += 1e8;
+    };
+    model.poll(59);
+    EXPECT_FALSE(model.finding("data-directory-growing"));
+    model.poll();
+    EXPECT_TRUE(model.finding("data-directory-growing"));
+}
+
+TEST(Rules, EveryRuleHasAnIncident) {
+    for (const rules::Rule& rule : rules::table())
+        EXPECT_NE(std::ranges::find(kModelledIncidents, rule.id, &ModelledIncident::id),
+                  std::end(kModelledIncidents))
+            << rule.id;
+}
+
+TEST(Rules, TheManualMatchesTheTable) {
+    std::string conditions = "| Finding | Severity | Condition | Needs |\n|---|---|---|---|\n";
+    std::string remedies = "| Finding | What to do |\n|---|---|\n";
+    for (const rules::Rule& rule : rules::table()) {
+        const std::string start = "| `" + std::string(rule.id) + "` | ";
+        conditions += start + std::string(name(rule.severity)) + " | " + std::string(rule.detects) + " | " +
+                      std::string(rule.needs) + " |\n";
+        remedies += start + rule.remedy.english() + " |\n";
+    }
+    const std::string file = std::string(VIV_TESTS_DIR) + "/../resources/help/findings.md";
+    std::ifstream input(file, std::ios::binary);
+    const std::string page(std::istreambuf_iterator<char>(input), {});
+    std::string expected = page;
+    const auto replace = [&expected](const std::string& marker, const std::string& table) {
+        const std::string begin = "<!-- " + marker + " -->\n";
+        const auto from = expected.find(begin), to = expected.find("<!-- end of " + marker + " -->\n");
+        ASSERT_TRUE(from < to && to != std::string::npos) << marker;
+        expected.replace(from, to - from, begin + table);
+    };
+    replace("conditions", conditions);
+    replace("remedies", remedies);
+    if (std::getenv("VIV_REWRITE") != nullptr) std::ofstream(file, std::ios::binary) << expected;
+    EXPECT_EQ(page, expected) << "run this test with VIV_REWRITE=1";
+}
+
+} // namespace
+} // namespace zk::health

@@ -1,0 +1,169 @@
+#include "health/rules_wording.h"
+#include "modelled_ensemble.h"
+
+#include <gtest/gtest.h>
+
+namespace zk::health {
+namespace {
+
+using EventTexts = std::vector<std::string>;
+
+// Returns the member's figure after two polls with these metrics.
+std::optional<double> figureAfter(Metric figure, decltype(Sample::metrics) first,
+                                  decltype(Sample::metrics) second) {
+    ModelledEnsemble model;
+    for (const auto* metrics : {&first, &second}) {
+        Sample sample;
+        sample.at = model.now += ModelledEnsemble::kInterval;
+        sample.state = State::Following;
+        sample.metrics = *metrics;
+        model.tracker.take(ModelledEnsemble::address(0), sample);
+    }
+    return model.tracker.report(model.now, {}).members[0].value(figure);
+}
+
+TEST(Tracker, LatencyCoversOnlyTheLatestPoll) {
+    const auto sums = [](double count, double sum) {
+        return decltype(Sample::metrics){{"cnt_readlatency", count},
+                                         {"sum_readlatency", sum},
+                                         {"cnt_updatelatency", 50},
+                                         {"sum_updatelatency", 500}};
+    };
+    EXPECT_EQ(figureAfter(Metric::Latency, sums(1e6, 1e6), sums(1e6 + 10, 1e6 + 9120)), 912);
+    EXPECT_EQ(figureAfter(Metric::Latency, sums(10, 10), sums(10, 10)), std::nullopt) << "no request";
+    EXPECT_EQ(figureAfter(Metric::Latency, sums(1e6, 1e6), sums(10, 10)), std::nullopt) << "srst";
+}
+
+TEST(Tracker, LatencyIsEstimatedFromTheLifetimeAverageIfThatIsPreciseEnough) {
+    const auto estimate = [](double packets, double mean, double laterPackets, double laterMean) {
+        return figureAfter(Metric::Latency, {{"packets_received", packets}, {"avg_latency", mean}},
+                           {{"packets_received", laterPackets}, {"avg_latency", laterMean}});
+    };
+    EXPECT_NEAR(estimate(1e6, 0.5, 1e6 + 1000, 1.2987).value_or(0), 800, 1);
+    EXPECT_EQ(estimate(1e6, 1, 1e6 + 1000, 2), std::nullopt) << "the integers of old versions";
+    EXPECT_EQ(estimate(1e10, 0.5, 1e10 + 1000, 0.5001), std::nullopt) << "a long uptime";
+    EXPECT_EQ(estimate(100, 0.5, 103, 0.5), std::nullopt) << "only the polls themselves";
+    EXPECT_EQ(estimate(1e6, 0.5, 1000, 3.5), std::nullopt) << "srst";
+}
+
+TEST(Tracker, ARestartLeavesRatesEmptyEvenIfTheCountersAreHigher) {
+    const auto fsync = [](double laterUptime) {
+        return figureAfter(Metric::Fsync, {{"uptime", 9000}, {"cnt_fsynctime", 1}, {"sum_fsynctime", 1}},
+                           {{"uptime", laterUptime}, {"cnt_fsynctime", 5}, {"sum_fsynctime", 41}});
+    };
+    EXPECT_EQ(fsync(14'000), 10);
+    EXPECT_EQ(fsync(2000), std::nullopt);
+}
+
+TEST(Tracker, LagIsNotAnArtefactOfPollingOrOfEpochs) {
+    ModelledEnsemble model;
+    model.writesPerSecond = 10'000;
+    model.servers[2].delay = std::chrono::milliseconds(100);
+    model.poll(3);
+    EXPECT_EQ(model.report.members[0].value(Metric::Lag), 0);
+    EXPECT_EQ(model.report.members[2].value(Metric::Lag), std::nullopt);
+    EXPECT_EQ(model.report.members[2].value(Metric::Writes), 10'000);
+
+    model.writesPerSecond = 0;
+    const Zxid old = model.zxid;
+    model.elect(2);
+    model.zxid = Zxid(8, 30);
+    model.servers[0].behind = model.zxid.value - old.value;
+    EXPECT_EQ(model.poll().members[2].value(Metric::Writes), std::nullopt);
+    EXPECT_EQ(model.poll().members[0].value(Metric::Lag), 30);
+}
+
+TEST(Tracker, TheQuorumSummaryClaimsOnlyWhatIsKnown) {
+    ModelledEnsemble model;
+    EXPECT_EQ(model.tracker.report({}, {}).quorum.summary, "Quorum: unknown");
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: 3 of 3 voters, tolerates 1 failure");
+    model.unseenFollowers = 2;
+    model.monitor({1, 2}, 5);
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: 5 of 5 voters, tolerates 2 failures");
+    model.monitor({1}, 5);
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 3 of 5 voters");
+    model.monitor({1}, std::nullopt);
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: yes, the number of voters is unknown");
+    model.servers[1].state = State::Unknown;
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: unknown");
+    EXPECT_TRUE(model.report.findings.empty());
+    model.servers[1].state = State::Looking;
+    EXPECT_EQ(model.poll().quorum.summary, "No quorum");
+}
+
+TEST(Tracker, AnElectionIsRecordedOnceWithItsLeaderAndEpoch) {
+    ModelledEnsemble model;
+    model.poll(2);
+    model.servers[2].state = State::Down;
+    model.elect(1);
+    model.poll(3);
+    EXPECT_EQ(model.eventTexts(Event::Kind::Started).size(), 1u);
+    EXPECT_EQ(model.eventTexts(Event::Kind::Election),
+              EventTexts{"Election: server 2 leads epoch 8; server 3 led before"});
+    EXPECT_EQ(model.eventTexts(Event::Kind::StateChanged),
+              (EventTexts{"Server 2: LEADING (was FOLLOWING)", "Server 3: down (was LEADING)"}));
+    EXPECT_EQ(model.report.rounds, 5u);
+}
+
+TEST(Tracker, ElectionsAreSeenWithoutTheLeaderAndWithoutEpochs) {
+    ModelledEnsemble follower, keeper;
+    follower.monitor({0}, 3);
+    keeper.product = Product::Keeper;
+    for (ModelledEnsemble* model : {&follower, &keeper}) {
+        model->poll(3);
+        model->elect(1);
+        model->poll(3);
+    }
+    EXPECT_EQ(follower.eventTexts(Event::Kind::Election), EventTexts{"Election: epoch 8 began"});
+    EXPECT_EQ(keeper.eventTexts(Event::Kind::Election),
+              EventTexts{"Election: server 2 leads; server 3 led before"});
+}
+
+TEST(Tracker, EndedSessionsAreSummarised) {
+    ModelledEnsemble model;
+    model.connect(0, "10.2.0.17", "PING", 1, 2);
+    model.connect(0, "10.2.0.18", "PING", 1, 2);
+    model.tracker.setMonitorSession(4);
+    model.poll();
+    model.servers[0].connections.clear();
+    model.poll(20);
+    EXPECT_EQ(model.eventTexts(Event::Kind::SessionsEnded),
+              EventTexts{"3 sessions ended (10.2.0.17, 10.2.0.18)"});
+}
+
+TEST(Tracker, EventsAreBounded) {
+    ModelledEnsemble model;
+    for (std::size_t index = 0; index < Tracker::kEventsKept; ++index) {
+        Sample sample;
+        sample.state = index % 2 == 0 ? State::Down : State::Following;
+        model.tracker.take(ModelledEnsemble::address(0), sample);
+    }
+    EXPECT_EQ(model.tracker.report({}, {}).events.size(), Tracker::kEventsKept);
+    EXPECT_TRUE(model.tracker.report({}, {}).events.empty());
+}
+
+TEST(Tracker, GapsNameTheServersAndTheSetting) {
+    ModelledEnsemble model;
+    EXPECT_TRUE(model.poll(3).gaps.empty());
+    model.srvrOnly = true;
+    EXPECT_TRUE(model.poll().gaps.empty()) << "one poll may lack a response";
+    ASSERT_EQ(model.poll(2).gaps.size(), 2u);
+    EXPECT_EQ(model.report.gaps[1].missing,
+              "Sessions are missing for servers 1, 2, 3, because cons is not allowed.");
+    EXPECT_TRUE(model.report.gaps[1].affectsSessions);
+    EXPECT_EQ(model.report.gaps[1].setting, "4lw.commands.whitelist=srvr,mntr,cons,conf,dirs");
+    model.product = Product::Keeper;
+    EXPECT_TRUE(model.poll().gaps[0].setting.starts_with("<four_letter_word_white_list>"));
+}
+
+TEST(Tracker, NumbersAreReadable) {
+    EXPECT_EQ(rules::grouped(1'234'567.6), "1,234,568");
+    EXPECT_EQ(rules::grouped(-5), "0");
+    EXPECT_EQ(rules::millisText(0.04), "0.0 ms");
+    EXPECT_EQ(rules::sizeText(512), "512 B");
+    EXPECT_EQ(rules::rateText(0.002), "173 per day");
+    EXPECT_EQ(rules::listText({"a", "b", "c", "d", "e", "f", "g"}), "a, b, c, d, e and 2 more");
+}
+
+} // namespace
+} // namespace zk::health

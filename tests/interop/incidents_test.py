@@ -1,0 +1,408 @@
+"""Creates an incident for every health rule on real Apache servers, and watches `viv health` raise and clear the finding.
+
+No response is faked. Four conditions that would take weeks to arise are prepared instead: the zxid starts near its limit
+(Apache's own test property), a snapshot holds a high sequence number, a snapshot holds a znode that the other servers lack, and
+a large preallocation makes the logs huge but sparse. Set INTEROP_CLASSPATH to test another version of Apache ZooKeeper.
+
+The test of heavy load runs for HEALTHY_SECONDS (default 10). With HEALTHY_INTERVAL (default 0.25), the time windows of the rules
+are twenty times shorter than usual. This runs it at full length:
+
+    HEALTHY_SECONDS=600 HEALTHY_INTERVAL=5 python3 tests/interop/incidents_test.py Replicated.test_heavy_load_raises_no_finding
+"""
+import contextlib
+import itertools
+import json
+import os
+import pathlib
+import re
+import resource
+import socket
+import struct
+import subprocess
+import threading
+import time
+import unittest
+import zlib
+
+import peers
+import proxy
+from raw import PingingClient, text
+
+SLOW_DISK = pathlib.Path(peers.VIV).with_name("slow_disk.so")
+OTHER_HOST = "127.0.0.9"  # The source address of misbehaving clients, which distinguishes them from the monitor.
+CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, GET_CHILDREN = 1, 2, 3, 4, 5, 8
+OPEN_ACL = struct.pack(">ii", 1, 31) + text("world") + text("anyone")
+COVERED = set()
+
+
+def covers(*ids):
+    COVERED.update(ids)
+    return lambda test: test
+
+
+def create(path, sequential=False):
+    return CREATE, text(path) + text("") + OPEN_ACL + struct.pack(">i", 2 * sequential)
+
+
+def delete(path):
+    return DELETE, text(path) + struct.pack(">i", -1)
+
+
+def set_data(path):
+    return SET_DATA, text(path) + text("x" * 100) + struct.pack(">i", -1)
+
+
+def write_snapshot(server, cversions):
+    """Gives a server an initial snapshot with these znodes, each with the number of children that it has ever had."""
+    znodes = {"": 0, "/zookeeper": 0, "/zookeeper/config": 0, "/zookeeper/quota": 0, **cversions}
+    body = b"ZKSN" + struct.pack(">iqii", 2, -1, 0, 0)
+    for path, cversion in znodes.items():
+        body += text(path) + text("") + struct.pack(">q4q3i2q", -1, 0, 0, 0, 0, 0, cversion, 0, 0, 0)
+    body += text("/")
+    (server.data / "version-2").mkdir()
+    (server.data / "version-2/snapshot.0").write_bytes(body + struct.pack(">q", zlib.adler32(body)) + text("/"))
+
+
+class Watch:
+    """Runs `viv health --watch`. Each wait considers only the reports that arrive after it began."""
+
+    def __init__(self, servers, interval=0.25, timeout=20):
+        self.process = subprocess.Popen([peers.VIV, "health", "-server", ",".join(server.address for server in servers), "--watch", "--json",
+                                         "--interval", str(interval), "--timeout", str(timeout)], stdout=subprocess.PIPE, text=True)
+        self.reports = []
+        self.reader = threading.Thread(target=lambda: [self.reports.append(json.loads(line)) for line in self.process.stdout])
+        self.reader.start()
+
+    def close(self):
+        self.process.kill()
+        self.process.wait()
+        self.reader.join()
+        self.process.stdout.close()
+
+    def until(self, what, condition):
+        start = len(self.reports)
+        try:
+            return peers.wait_for(what, lambda: next(filter(None, map(condition, self.reports[start:])), None), 90)
+        except AssertionError as error:
+            raise AssertionError(f"{error}; the last report: {self.reports[-1:]}") from None
+
+    def polls(self, count):
+        wanted = len(self.reports) + count
+        peers.wait_for(f"{count} reports", lambda: len(self.reports) >= wanted)
+
+    def appears(self, rule, containing="", **fields):
+        def find(report):
+            return next((each for each in report["findings"]
+                         if each["id"] == rule and containing in each["message"] and fields.items() <= each.items()), None)
+        print(f"{rule}:", self.until(f"{rule} with {containing!r} {fields}", find)["message"])
+
+    def clears(self, *rules):
+        self.until(f"{rules} to clear", lambda report: not any(each["id"] in rules for each in report["findings"]))
+
+
+class Incidents(unittest.TestCase):
+    def watch(self, *servers, **options):
+        watch = Watch(servers or self.ensemble.servers, **options)
+        self.addCleanup(watch.close)
+        watch.polls(1 if "interval" in options else 4)
+        return watch
+
+    def connect(self, server, timeout_ms=60000, source=None):
+        client = peers.wait_for(f"a session on {server}", lambda: PingingClient(server.client_port, timeout_ms, source=source))
+        self.addCleanup(client.vanish)
+        return client
+
+    @contextlib.contextmanager
+    def repeating(self, client, requests, pause=0.0):
+        """Sends the requests again and again, at most once per `pause` seconds."""
+        stop, errors = threading.Event(), []
+
+        def run():
+            try:
+                while not stop.wait(pause):
+                    client.requests(requests)
+            except OSError as error:
+                errors.append(error)
+        thread = threading.Thread(target=run)
+        thread.start()
+        try:
+            yield
+        finally:
+            stop.set()
+            thread.join()
+        self.assertEqual(errors, [])
+
+    def check_once(self, *servers, timeout=20):
+        """Returns the exit status of a single `viv health`, and its findings by id."""
+        done = subprocess.run([peers.VIV, "health", "-server", ",".join(server.address for server in servers), "--json",
+                               "--timeout", str(timeout)], capture_output=True, text=True, timeout=120)
+        return done.returncode, {each["id"]: each for each in json.loads(done.stdout)["findings"]}
+
+
+class Standalone(Incidents):
+    @classmethod
+    def setUpClass(cls):
+        cls.ensemble = peers.Ensemble(["apache"], tick_ms=100)
+        cls.addClassCleanup(cls.ensemble.__exit__, None)
+        cls.server = cls.ensemble.servers[0]
+        cls.server.config.write_text(cls.server.config.read_text().replace("maxClientCnxns=0", "maxClientCnxns=20"))
+        write_snapshot(cls.server, {"/locks": 2_100_000_000})
+        cls.ensemble.start()
+
+    @covers("sequence-overflow")
+    def test_sequence_numbers_near_their_limit(self):
+        watch, client = self.watch(), self.connect(self.server)
+        watch.appears("sequence-overflow", "2,100,000,000", path="/locks")
+        with self.repeating(client, [create("/locks/lock-", sequential=True)], pause=0.1):
+            watch.appears("sequence-overflow", "will overflow in about")
+        names = re.findall(rb"lock-\d{10}", client.request(GET_CHILDREN, text("/locks") + b"\0")[2])
+        self.assertIn(b"lock-2100000000", names)
+        client.requests([*(delete(f"/locks/{name.decode()}") for name in names), delete("/locks"), create("/locks")])
+        watch.clears("sequence-overflow")
+
+    @covers("large-value")
+    def test_a_value_near_the_packet_limit(self):
+        client = self.connect(self.server)
+        client.create("/large", b"x" * 950_000)
+        watch = self.watch()
+        watch.appears("large-value", "928 kB", path="/large")
+        client.set("/large", b"")
+        watch.clears("large-value")
+
+    @covers("sessions-expiring")
+    def test_a_wave_of_expired_sessions(self):
+        watch = self.watch()
+        for _ in range(8):
+            self.connect(self.server, timeout_ms=2000, source=OTHER_HOST)  # These clients never ping.
+        watch.appears("sessions-expiring", OTHER_HOST)
+        watch.clears("sessions-expiring")
+
+    @covers("connection-limit")
+    def test_a_client_that_leaks_connections(self):
+        watch = self.watch()
+        clients = [self.connect(self.server, source=OTHER_HOST) for _ in range(20)]
+        watch.appears("connection-limit", "holds 20 of the 20", client=OTHER_HOST)
+        for _ in range(3):
+            socket.create_connection(("127.0.0.1", self.server.client_port), source_address=(OTHER_HOST, 0)).close()
+        watch.appears("connection-limit", "rejects connections")
+        for client in clients:
+            client.close()
+        watch.clears("connection-limit")
+
+    @covers("descriptor-limit")
+    def test_few_descriptors_left(self):
+        watch, pid = self.watch(), self.server.process.pid
+        usual = resource.prlimit(pid, resource.RLIMIT_NOFILE)
+        self.addCleanup(resource.prlimit, pid, resource.RLIMIT_NOFILE, usual)
+        used = len(os.listdir(f"/proc/{pid}/fd"))
+        resource.prlimit(pid, resource.RLIMIT_NOFILE, (used + used // 6, usual[1]))
+        watch.appears("descriptor-limit", member=self.server.address)
+        resource.prlimit(pid, resource.RLIMIT_NOFILE, usual)
+        watch.clears("descriptor-limit")
+
+    @covers("watch-flood")
+    def test_a_flood_of_watches(self):
+        client = self.connect(self.server, source=OTHER_HOST)
+        watch = self.watch()
+        for batch in range(24):
+            client.requests([(EXISTS, text(f"/watched-{batch}-{index}") + b"\1") for index in range(500)])
+        watch.appears("watch-flood", client=OTHER_HOST)
+        client.close()
+        watch.clears("watch-flood")
+
+    @covers("tree-growing", "large-child-list")
+    def test_a_queue_that_nobody_consumes(self):
+        client, name = self.connect(self.server), "/jobs/" + "job-" * 14
+        client.create("/jobs")
+        watch = self.watch(interval=0.1)
+        with self.repeating(client, [create(name, sequential=True)] * 100, pause=0.02):
+            watch.appears("large-child-list", path="/jobs")
+            watch.appears("tree-growing")
+            watch.appears("large-child-list", "exceeds", severity="critical")
+        for start in itertools.count(0, 500):
+            if client.requests([delete(f"{name}{number:010}") for number in range(start, start + 500)])[-1][0]:
+                break
+        watch.clears("tree-growing", "large-child-list")
+
+    @covers("data-directory-growing", "two-leaders", "small-ensemble")
+    def test_a_second_server_that_never_purges(self):
+        with peers.Ensemble(["apache"], extra="preAllocSize=1048576\nsnapCount=10\n") as other:
+            server = other.start()
+            watch = self.watch(self.server, server, interval=0.1)
+            watch.appears("two-leaders", server.address, severity="critical")
+            watch.appears("small-ensemble", severity="info")
+            client = self.connect(server)
+            while len(logs := sorted(server.data.glob("version-2/log.*"), key=lambda log: int(log.suffix[1:], 16))) < 25:
+                client.set("/", b"")
+            watch.appears("data-directory-growing", member=server.address)
+            for log in logs[:-3]:
+                log.unlink()
+            watch.clears("data-directory-growing")
+            alone = self.watch(server, interval=0.1)
+            alone.appears("small-ensemble")
+            server.kill()
+            alone.clears("small-ensemble")
+            watch.clears("two-leaders")
+
+
+class Replicated(Incidents):
+    @classmethod
+    def setUpClass(cls):
+        cls.ensemble = peers.Ensemble(["apache"] * 3, init_limit=120, sync_limit=120)
+        cls.addClassCleanup(cls.ensemble.__exit__, None)
+        for server in cls.ensemble.servers:
+            server.environment = {"LD_PRELOAD": str(SLOW_DISK), "SLOW_DISK_FLAG": str(server.folder / "slow")}
+        cls.ensemble.start()
+
+    def setUp(self):
+        self.leader = self.ensemble.wait_serving()
+        self.followers = [server for server in self.ensemble.servers if server is not self.leader]
+
+    def test_heavy_load_raises_no_finding(self):
+        watch = self.watch(interval=float(os.environ.get("HEALTHY_INTERVAL", 0.25)))
+        watch.polls(3)
+        clients = [self.connect(server) for server in self.ensemble.servers * 2]
+        with contextlib.ExitStack() as load:
+            for index, client in enumerate(clients):
+                client.create(f"/load{index}")
+            for index, client in enumerate(clients):
+                load.enter_context(self.repeating(client, [set_data(f"/load{index}"), (GET_DATA, text(f"/load{index}") + b"\0")] * 50))
+            time.sleep(float(os.environ.get("HEALTHY_SECONDS", 10)))  # This is the duration of the load, not a wait.
+            self.assertEqual(self.check_once(*self.ensemble.servers), (0, {}))
+        print("heavy load:", sum(client.xid for client in clients), "requests,", len(watch.reports), "reports")
+        self.assertEqual([report["findings"] for report in watch.reports if report["findings"]][:1], [])
+
+    @covers("member-hung", "write-flood")
+    def test_a_frozen_follower_and_a_flooded_queue(self):
+        frozen, other = self.followers
+        client = self.connect(other, source=OTHER_HOST)
+        client.create("/queue")
+        with self.repeating(client, [create("/queue/item-", sequential=True)] * 50, pause=0.05):
+            frozen.freeze()
+            self.addCleanup(frozen.thaw)
+            watch = self.watch(self.leader, other, frozen, timeout=2)
+            watch.appears("member-hung", member=frozen.address)
+            watch.appears("write-flood", client=OTHER_HOST, severity="warning")
+            status, findings = self.check_once(*self.ensemble.servers, timeout=2)
+            self.assertEqual(status, 4)
+            self.assertLessEqual({"member-hung", "no-failure-tolerated", "write-flood"}, findings.keys())
+        frozen.thaw()
+        watch.clears("member-hung", "write-flood", "no-failure-tolerated")
+
+    @covers("slow-disk")
+    def test_a_slow_disk(self):
+        slow, watch = self.followers[0], self.watch()
+        with self.repeating(self.connect(self.leader), [set_data("/")], pause=0.05):
+            (slow.folder / "slow").touch()
+            self.addCleanup((slow.folder / "slow").unlink, missing_ok=True)
+            watch.appears("slow-disk", member=slow.address)
+            (slow.folder / "slow").unlink()
+            watch.clears("slow-disk")
+
+    @covers("member-down", "no-failure-tolerated", "no-quorum")
+    def test_the_followers_crash_one_after_the_other(self):
+        watch = self.watch()
+        self.addCleanup(lambda: [server.start() for server in self.followers if not server.process])
+        self.followers[0].kill()
+        watch.appears("member-down", member=self.followers[0].address, severity="warning")
+        watch.appears("no-failure-tolerated")
+        self.followers[1].kill()
+        watch.appears("no-quorum", severity="critical")
+        for server in self.followers:
+            server.start()
+        watch.clears("member-down", "no-failure-tolerated", "no-quorum")
+
+
+class Proxied(Incidents):
+    """The followers reach the leader through proxies, which can hold back or cut its traffic."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.ensemble = peers.Ensemble(["apache"] * 3, tick_ms=200, init_limit=300, sync_limit=300)
+        cls.addClassCleanup(cls.ensemble.__exit__, None)
+        cls.gates, cls.proxies = {server: threading.Event() for server in cls.ensemble.servers}, []
+        for server, peer in itertools.permutations(cls.ensemble.servers, 2):
+            gate = cls.gates[server]
+            gate.set()
+            link = proxy.between(server, peer, "quorum", lambda pieces, gate=gate: (each for each in pieces if gate.wait()), patience=2)
+            cls.proxies.append((server, link))
+        write_snapshot(cls.ensemble[2], {"/stray": 0})
+        cls.ensemble[3].java = ["-Dzookeeper.testingonly.initialZxid=4200000000"]
+        cls.ensemble.start_led_by_last()
+
+    def cut(self, *servers):
+        for server, link in self.proxies:
+            if server in servers:
+                link.cut()
+
+    def hold_back(self, server):
+        self.gates[server].clear()
+        self.addCleanup(self.gates[server].set)
+
+    @covers("members-disagree", "zxid-overflow")
+    def test_1_a_diverged_follower_and_a_zxid_near_its_limit(self):
+        """This test comes first, because it repairs what setUpClass has prepared."""
+        watch, diverged, leader = self.watch(), self.ensemble[2], self.ensemble[3]
+        watch.appears("members-disagree", "znodes, but the leader has", member=diverged.address, severity="critical")
+        with self.repeating(self.connect(leader), [set_data("/")] * 10, pause=0.1):
+            watch.appears("members-disagree", "Digest mismatches", member=diverged.address)
+            watch.appears("zxid-overflow", "will overflow in about")
+        diverged.kill()
+        diverged.wipe()
+        diverged.start()
+        self.ensemble.wait_serving()
+        leader.kill()
+        leader.java = []
+        leader.start()
+        self.ensemble.wait_serving()
+        watch.polls(8)
+        watch.clears("members-disagree", "zxid-overflow", "member-down")
+
+    @covers("member-lagging", "member-looking")
+    def test_a_follower_that_is_cut_off_from_the_leader(self):
+        leader, follower, watch = self.ensemble.wait_serving(), self.ensemble.follower(), self.watch()
+        client = self.connect(leader)
+        client.set("/", b"")
+        self.hold_back(follower)
+        with self.repeating(client, [set_data("/")] * 5, pause=0.1):
+            watch.appears("member-lagging", member=follower.address)
+            self.gates[follower].set()
+            watch.clears("member-lagging")
+        self.hold_back(follower)
+        self.cut(follower)
+        watch.appears("member-looking", member=follower.address)
+        self.gates[follower].set()
+        watch.clears("member-looking")
+
+    @covers("repeated-elections")
+    def test_links_that_keep_breaking(self):
+        self.ensemble.wait_serving()
+        watch = self.watch(interval=0.1)
+
+        def epoch(report):
+            return next((int(each["zxid"], 16) >> 32 for each in report["members"] if each["state"] == "LEADING"), 0)
+
+        def elect_again():
+            before = watch.until("a leader", epoch)
+            self.cut(*self.ensemble.servers)
+            # The leader keeps its role if the followers return before it notices their absence.
+            for gate in self.gates.values():
+                gate.clear()
+            watch.until("the leader to step down", lambda report: epoch(report) != before)
+            for gate in self.gates.values():
+                gate.set()
+            watch.until("an election", lambda report: epoch(report) > before)
+            return any(each["id"] == "repeated-elections" for each in watch.reports[-1]["findings"])
+        peers.wait_for("repeated-elections", elect_again, 90)
+        watch.clears("repeated-elections")
+
+
+class Coverage(unittest.TestCase):
+    def test_every_rule_has_an_incident(self):
+        """The manual's page is generated from the table of rules."""
+        page = pathlib.Path(__file__).resolve().parents[2] / "resources/help/findings.md"
+        self.assertEqual(COVERED, set(re.findall(r"(?m)^\| `([a-z-]+)` \|", page.read_text(encoding="utf-8"))))
+
+
+if __name__ == "__main__":
+    unittest.main()
