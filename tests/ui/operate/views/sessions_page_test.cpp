@@ -317,6 +317,9 @@ using SessionsLive = LabWindow;
 
 TEST_F(SessionsLive, AnEphemeralsStatLeadsToItsSessionAndItsAddress) {
     make("/lock", "", zk::jute::CreateMode::Ephemeral);
+    MonitorSettings settings = health().settings();
+    settings.intervalSeconds = 1;
+    health().setSettings(settings);
     const QString owner = fromUtf8(zk::hex(second->status().session));
     ASSERT_TRUE(go("/lock"));
     press("showSession");
