@@ -49,15 +49,5 @@ TEST(SpaceFile, RejectsNewerAndDamagedFiles) {
     EXPECT_FALSE(readSpaceFile("[]"));
 }
 
-// TEMPORARY-BEGIN
-TEST(SpaceFile, Variants) {
-    if (const char* file = std::getenv("SPACE_FILE")) {
-        const auto scan = openSpaceFile(file);
-        fputs((scan ? writeSpaceFile(*scan) : scan.error().message()).c_str(), stderr);
-        _Exit(scan ? 0 : 1);
-    }
-}
-// TEMPORARY-END
-
 } // namespace
 } // namespace zk::formats

@@ -4,7 +4,6 @@
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/lab_window.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/style.h" // TEMPORARY
 #include "ui/operate/models/space_scans.h"
 #include "ui/operate/views/space_table.h"
 #include "ui/operate/views/treemap_view.h"
@@ -20,7 +19,6 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
-#include <QStyle> // TEMPORARY
 #include <QTabBar>
 
 namespace viv::test {
@@ -374,54 +372,6 @@ TEST_F(SpaceOnAServer, TheSizesAreThoseOfTheResponses) {
     EXPECT_FALSE(canRead(zk::acts::valueResponseBytes(queue.ownBytes) - 1));
     EXPECT_TRUE(canRead(zk::acts::valueResponseBytes(queue.ownBytes)));
 }
-
-// TEMPORARY-BEGIN
-TEST_F(SpacePages, Pics) {
-    const QString into = qEnvironmentVariable("SPACE_PICS");
-    if (into.isEmpty()) return;
-    QLocale::setDefault(QLocale(QLocale::English));
-    for (const Theme* theme : themes()) {
-        applyTheme(*qApp, *theme);
-        reopen(false);
-        page->setObjectName(QStringLiteral("page"));
-        page->setAttribute(Qt::WA_StyledBackground);
-        page->style()->polish(page.get());
-        const auto shot = [&](const char* name) {
-            QTest::qWait(20);
-            page->grab().save(into + QLatin1String("/space-") + QLatin1String(name) + QLatin1Char('-') +
-                              theme->name + QLatin1String(".png"));
-        };
-        shot("empty");
-        if (theme == &lightTheme()) {
-            for (const std::string top : {"/clickhouse", "/brokers", "/solr", "/hbase", "/locks"}) {
-                add(top);
-                int k = 0;
-                for (const char* sub : {"/tables", "/topics", "/task_queue", "/replicas", "/ids"}) {
-                    add(top + sub, 4000 * top.size() * std::size_t(++k));
-                    for (int i = 0; i < int(top.size() * top.size()) * 3 / k; ++i)
-                        add(top + sub + "/n" + std::to_string(i), 300);
-                }
-            }
-            add("/solr/state.json", 1'100'000);
-        }
-        scan();
-        addJobs(420);
-        scan();
-        part<TreemapView>().setFocus();
-        shot("subtrees");
-        part<QTabBar>().setCurrentIndex(1);
-        shot("values");
-        part<QTabBar>().setCurrentIndex(2);
-        shot("lists");
-        page->resize(740, 400);
-        part<QTabBar>().setCurrentIndex(0);
-        scans().setRate(100);
-        startScan("/");
-        QTest::qWait(200);
-        shot("small");
-    }
-}
-// TEMPORARY-END
 
 } // namespace
 } // namespace viv::test
