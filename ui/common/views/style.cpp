@@ -20,8 +20,7 @@
 namespace viv {
 namespace {
 
-// %text and its like stand for the theme's colours, %mode for "light" or "dark". Qt uses a header's
-// up-arrow for descending order, so its image points down.
+// %text and its like stand for the theme's colours, %mode for "light" or "dark".
 const char kSheet[] = R"(
 QToolTip { color: %text; background: %raised; border: 1px solid %line; padding: 4px; }
 QMainWindow, QDialog { background: %raised; }
@@ -66,9 +65,6 @@ QPlainTextEdit:focus, QsciScintilla:focus, viv--HexView:focus { border-color: %a
 QsciScintilla, viv--HexView { border: 1px solid %line; }
 QTreeView { background: %ground; border: 0; outline: 0; }
 QHeaderView::section { background: %raised; color: %quiet; border: 0; border-bottom: 1px solid %line; padding: 4px 12px; }
-QHeaderView::up-arrow, QHeaderView::down-arrow { subcontrol-origin: padding; subcontrol-position: center right; width: 11px; height: 11px; }
-QHeaderView::up-arrow { image: url(:/icons/arrow-%mode.svg); }
-QHeaderView::down-arrow { image: url(:/icons/arrow-up-%mode.svg); }
 QTabWidget::pane { border: 0; border-top: 1px solid %line; }
 QTabBar::tab { background: transparent; color: %quiet; border: 0; border-bottom: 2px solid transparent; padding: 7px 12px 6px; }
 QTabBar::tab:selected { color: %text; border-bottom-color: %accent; }

@@ -20,6 +20,12 @@ namespace viv {
 
 static constexpr int kLowestHealthCharts = 160, kHighestHealthCharts = 320;
 
+static QLabel* makeHealthCaption(const QString& text, QWidget* parent) {
+    auto* label = new QLabel(text, parent);
+    makeCaption(*label);
+    return label;
+}
+
 HealthPage::HealthPage(EnsembleHealth& health, QWidget* parent) : QWidget(parent), health_(health) {
     auto* scroll = new QScrollArea(this);
     scroll->setFrameShape(QFrame::NoFrame);
@@ -37,11 +43,6 @@ HealthPage::HealthPage(EnsembleHealth& health, QWidget* parent) : QWidget(parent
 QWidget* HealthPage::makeContent() {
     auto* content = new QFrame(this);
     content->setObjectName(QStringLiteral("page"));
-    const auto caption = [content](const QString& text) {
-        auto* label = new QLabel(text, content);
-        makeCaption(*label);
-        return label;
-    };
     findings_ = new FindingCards(content);
     connect(findings_, &FindingCards::pageRequested, this, &HealthPage::pageRequested);
     sources_ = new CutLabel(content);
@@ -49,17 +50,9 @@ QWidget* HealthPage::makeContent() {
     sources_->setFont(scaled(font(), 0.88));
     makeQuiet(*sources_);
     members_ = new MembersTable(content);
-    charts_ = new HistoryCharts(health_, content);
-    events_ = new EventsTable(content);
-    // The page scrolls only if these two do not get their minimum heights.
-    charts_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    charts_->setMinimumHeight(kLowestHealthCharts);
-    charts_->setMaximumHeight(kHighestHealthCharts);
-    events_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    events_->setMinimumHeight(2 * kRowHeight);
 
     auto* membersHead = new QHBoxLayout;
-    membersHead->addWidget(caption(tr("MEMBERS")), 1);
+    membersHead->addWidget(makeHealthCaption(tr("MEMBERS"), content), 1);
     membersHead->addWidget(sources_);
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins(20, 12, 20, 4);
@@ -70,12 +63,30 @@ QWidget* HealthPage::makeContent() {
     column->addSpacing(2);
     column->addWidget(members_);
     column->addSpacing(12);
+    column->addWidget(makeHistory(content), 1);
+    return content;
+}
+
+// The scroll area scrolls as soon as a widget does not get its preferred height. The preferred height of this
+// container is therefore the minimum height of its charts and events.
+QWidget* HealthPage::makeHistory(QWidget* parent) {
+    auto* history = new QWidget(parent);
+    charts_ = new HistoryCharts(health_, history);
+    charts_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    charts_->setMinimumHeight(kLowestHealthCharts);
+    charts_->setMaximumHeight(kHighestHealthCharts);
+    events_ = new EventsTable(history);
+    events_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    events_->setMinimumHeight(2 * kRowHeight);
+    auto* column = new QVBoxLayout(history);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
     column->addWidget(charts_, 3);
     column->addSpacing(10);
-    column->addWidget(caption(tr("EVENTS")));
+    column->addWidget(makeHealthCaption(tr("EVENTS"), history));
     column->addSpacing(4);
     column->addWidget(events_, 2);
-    return content;
+    return history;
 }
 
 QWidget* HealthPage::makeFooter() {

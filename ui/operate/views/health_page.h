@@ -37,6 +37,7 @@ class HealthPage : public QWidget {
 
   private:
     QWidget* makeContent();
+    QWidget* makeHistory(QWidget* parent);
     QWidget* makeFooter();
     QString sourcesText() const;
     void refresh();

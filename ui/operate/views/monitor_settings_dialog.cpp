@@ -23,7 +23,6 @@ MonitorSettingsDialog::MonitorSettingsDialog(EnsembleHealth& health, QWidget* pa
       problem_(new QLabel(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Monitoring settings for %1").arg(health.session().name()));
-    setMinimumWidth(680);
     const MonitorSettings& settings = health.settings();
     members_->setObjectName(QStringLiteral("addedMembers"));
     members_->setText(addressListText(settings.addedMembers));
@@ -66,8 +65,6 @@ MonitorSettingsDialog::MonitorSettingsDialog(EnsembleHealth& health, QWidget* pa
     column->addWidget(problem_);
     column->addStretch(1);
     column->addWidget(buttons);
-    ensurePolished();
-    resize(minimumWidth(), heightForWidth(minimumWidth()));
 }
 
 QFormLayout* MonitorSettingsDialog::makeForm() {
@@ -82,8 +79,6 @@ QFormLayout* MonitorSettingsDialog::makeForm() {
         field->setAccessibleDescription(explanation);
         form->addRow(label, field);
         auto* hint = new QLabel(explanation, this);
-        hint->setWordWrap(true);
-        hint->setAlignment(Qt::AlignTop);
         hint->setContentsMargins(0, 0, 0, 8);
         makeQuiet(*hint);
         form->addRow(QString(), hint);
