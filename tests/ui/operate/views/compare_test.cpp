@@ -3,7 +3,6 @@
 #include "tests/ui/support/tree_window.h"
 
 #include "ui/common/views/file_field.h"
-#include "ui/common/views/style.h"
 #include "ui/operate/models/compare_model.h"
 #include "ui/operate/views/compare_page.h"
 #include "ui/value/views/code_editor.h"
@@ -198,50 +197,6 @@ TEST_F(CompareWindow, ReportsBadInputCancellationAndAClosedConnection) {
     Q_EMIT console->window().closeSessionAsked(other);
     EXPECT_TRUE(reports("was closed"));
     EXPECT_EQ(part<QTreeView>("differences").model()->rowCount(), 0);
-}
-
-TEST_F(CompareWindow, TempPictures) {
-    if (qEnvironmentVariableIsEmpty("PICS")) return;
-    const auto shot = [&](const char* name, QWidget* w = nullptr) {
-        QTest::qWait(300);
-        (w ? w : &console->window())
-            ->grab()
-            .save(QStringLiteral("/var/tmp/m/pics/compare-%1.png").arg(QLatin1String(name)));
-    };
-    const std::string json =
-        R"({"host":"db1.example.org","port":5432,"pool":{"min":2,"max":20,"idle":30},"tls":true,"replicas":["a","b"],"timeout":30})";
-    std::string other = json;
-    other.replace(other.find("20"), 2, "50,\"queue\":100");
-    make("/a/db", json, zk::jute::CreateMode::Persistent, restricted);
-    make("/b/db", other);
-    make("/a/secret");
-    make("/b/secret");
-    giveToJoe("/b/secret");
-    connectToProduction();
-    console->window().resize(1280, 720);
-    open();
-    shot("empty");
-    start("/x", "/y");
-    reports("Neither");
-    shot("empty");
-    start();
-    reports("Compared");
-    toggle("/new");
-    toggle("/db");
-    shot("list");
-    press("copyToRight");
-    shot("plan", shown<PreviewDialog>());
-    confirm("write");
-    reports("written", "comparisonMessage");
-    QTest::qWait(300);
-    toggle("/old");
-    toggle("/secret");
-    applyTheme(*qApp, darkTheme());
-    console->window().resize(960, 540);
-    shot("small");
-    press("deleteOnRight");
-    shot("delete", shown<PreviewDialog>());
-    shown<PreviewDialog>()->reject();
 }
 
 using CompareRecovery = ShopWindow;
