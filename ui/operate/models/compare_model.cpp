@@ -151,7 +151,7 @@ QVariant DifferenceModel::headerData(int section, Qt::Orientation orientation, i
     if (orientation != Qt::Horizontal) return {};
     if (section == CheckColumn) return role == Qt::AccessibleTextRole ? tr("Selected") : QVariant();
     if (role != Qt::DisplayRole) return {};
-    return section == PathColumn ? tr("Relative path") : tr("Difference");
+    return section == PathColumn ? tr("Path") : tr("Difference");
 }
 
 Qt::ItemFlags DifferenceModel::flags(const QModelIndex& index) const {
