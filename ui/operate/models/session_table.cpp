@@ -158,7 +158,7 @@ QString SessionTable::cell(const zk::health::SessionInfo& session, int column) c
     case Timeout: return tr("%1 s").arg(QLocale().toString(double(session.timeoutMs) / 1000));
     case Rate:
         if (!session.requestsPerSecond) return unknown;
-        return QLocale().toString(*session.requestsPerSecond, 'f', *session.requestsPerSecond < 100 ? 1 : 0);
+        return QLocale().toString(*session.requestsPerSecond, 'f', *session.requestsPerSecond < 10 ? 1 : 0);
     case Queued:
         if (session.status != zk::health::SessionInfo::Status::Connected) return unknown;
         return QLocale().toString(qlonglong(session.queued));

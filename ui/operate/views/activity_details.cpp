@@ -62,8 +62,12 @@ ActivityDetails::ActivityDetails(QWidget* parent)
         view->setFont(fixedFont());
         view->setMinimumHeight(48);
     }
-    connect(session_, &QPushButton::clicked, this, [this] { Q_EMIT sessionRequested(entry_->owner()); });
-    connect(open_, &QPushButton::clicked, this, [this] { Q_EMIT znodeRequested(std::string(entry_->path)); });
+    connect(session_, &QPushButton::clicked, this, [this] {
+        if (entry_) Q_EMIT sessionRequested(entry_->owner());
+    });
+    connect(open_, &QPushButton::clicked, this, [this] {
+        if (entry_) Q_EMIT znodeRequested(std::string(entry_->path));
+    });
     auto* top = new QHBoxLayout;
     top->setSpacing(8);
     top->addWidget(title_, 1);
@@ -92,7 +96,8 @@ void ActivityDetails::setEntry(const zk::acts::ActivityEntry* entry) {
     newCaption_->setText(newCaption());
     explanation_->setText(explanation());
     explanation_->setVisible(!explanation_->text().isEmpty());
-    session_->setVisible(entry_ && entry_->owner() != 0);
+    session_->setEnabled(entry_ && entry_->owner() != 0);
+    session_->setVisible(session_->isEnabled());
     open_->setEnabled(entry_ && entry_->isChange() && entry_->kind != zk::acts::ActivityEntry::Kind::Deleted);
     difference_ = {};
     display();

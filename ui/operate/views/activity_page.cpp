@@ -94,6 +94,7 @@ void ActivityPage::setUpTables() {
     changesView_->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
     busiestView_->setObjectName(QStringLiteral("busiestTable"));
     busiestView_->setModel(busiest_);
+    busiestView_->setEmptyText(tr("The paths that change most often appear here."));
     busiestView_->header()->setStretchLastSection(false);
     busiestView_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     busiestView_->header()->setSectionResizeMode(BusiestTable::Path, QHeaderView::Stretch);
@@ -223,9 +224,9 @@ QString ActivityPage::statusText(const zk::acts::Activity::Status& status) const
             {tr("The connection was lost. Reconnecting\u2026"), feed_->connectionError()});
     return oneAfterTheOther(
         {paused_ ? tr("Paused.") : QString(),
-         tr("Following %1. Changes: %2, now %3 per second.")
-             .arg(fromUtf8(root_), countText(std::size_t(status.changes)),
-                  countText(std::size_t(status.perSecond + 0.5))),
+         tr("Following %1. Changes: %2.").arg(fromUtf8(root_), countText(std::size_t(status.changes))),
+         status.perSecond >= 0.5 ? tr("Per second: %1.").arg(countText(std::size_t(status.perSecond + 0.5)))
+                                 : QString(),
          status.preloading ? tr("Reading the current values\u2026") : QString(),
          status.rootIsMissing ? tr("This znode does not exist.") : QString(),
          status.denied > 0 ? tr("ACLs hide %Ln znodes.", nullptr, int(status.denied)) : QString()});
