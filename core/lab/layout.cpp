@@ -112,7 +112,8 @@ Server newServer(const std::string& lab, Sid sid, int tickTimeMs) {
     config.dataDir = dataDirectory(server.directory);
     config.client.host = kHost;
     config.tickTime = std::chrono::milliseconds(tickTimeMs);
-    config.whitelist = {"srvr", "stat", "ruok", "mntr", "conf", "cons", "isro", "wchs", "dump", "envi"};
+    config.whitelist = {"srvr", "stat", "ruok", "mntr", "conf", "cons",
+                        "isro", "wchs", "dump", "envi", "dirs", "wchc"};
     config.preallocateKilobytes = kPreallocateKilobytes;
     config.purgeInterval = std::chrono::hours(1);
     return server;

@@ -11,7 +11,9 @@ import peers
 from keeper import Keeper
 
 # The tests of the window that browse and edit without the features that Keeper lacks.
-WINDOW_TESTS = ("TreeLive.*",)
+WINDOW_TESTS = ("TreeLive.ALargeBranchIsFilteredSortedAndFollowed", "TreeLive.DetailsFollowWhatIsInSight",
+                "TreeLive.MarkedZnodesGoThroughThePreview", "Value.JsonIsCheckedLaidOutAndSaved",
+                "Value.WhatTwoChangedIsBroughtTogether")
 
 
 def viv(*arguments, lines=()):
@@ -37,7 +39,7 @@ class OnKeeper(unittest.TestCase):
             printed = viv("shell", "-server", keeper.address, lines=[
                 "create /a one", "whoami", "create -c /container", "addWatch /a", "create -s /a/b- two", "set /a three",
                 "get /a", "getAcl /a", "cp -r /a /copy", f"export /copy {file}", "deleteall /a", "ls -R /copy"]).stdout
-            self.assertIn("world:anyone", file.read_text())
+            self.assertEqual(file.read_text(), "vivarium-branch 1\n\n/copy\n  | three\n/copy/b-0000000000\n  | two\n")
         self.assertEqual((keeper.unknown, keeper.sessions), ([], 1), printed)
         self.assertEqual(printed.count("not available with ClickHouse Keeper"), 3, printed)
         for expected in ("Created /a\n", "\nthree\n", "'world,'anyone", "/copy/b-0000000000"):
@@ -76,8 +78,8 @@ class OnKeeper(unittest.TestCase):
         ran = subprocess.run([console_test.PROGRAM, "--gtest_filter=" + ":".join(WINDOW_TESTS)], capture_output=True, text=True,
                              timeout=300, env={**os.environ, "VIV_SERVER": keeper.address})
         self.assertEqual(ran.returncode, 0, ran.stdout[-8000:])
-        for pattern in WINDOW_TESTS:
-            self.assertIn(f"[       OK ] {pattern.rstrip('*')}", ran.stdout)
+        for name in WINDOW_TESTS:
+            self.assertIn(f"[       OK ] {name} ", ran.stdout)
         self.assertEqual(keeper.unknown, [])
 
 
