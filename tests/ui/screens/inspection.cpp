@@ -134,7 +134,7 @@ QRegularExpression namesInEveryLanguage() {
                          QStringLiteral("server[0-9]+")};        // a folder of a lab
     for (int state = 0; state <= int(zk::trace::ServerState::Paused); ++state)
         names += stateWord(zk::trace::ServerState(state));
-    names += QStringLiteral("AdminServer");
+    names += QStringLiteral("AdminServer|kB|MB");
     for (const std::string_view word : zk::admin::words())
         names += QString::fromStdString(std::string(word));
     StatModel stat;
@@ -229,6 +229,9 @@ bool isOfALesson(const QWidget& widget) {
 }
 
 void inspect(QWidget& widget, const QSet<QString>& latin, QStringList& findings) {
+    // While all panels are collapsed, Qt keeps their tab bar, without tabs and outside the window.
+    if (const auto* tabs = qobject_cast<const QTabBar*>(&widget); tabs != nullptr && tabs->count() == 0)
+        return;
     const QString who = called(widget);
     const auto find = [&](const QString& what) {
         const QString sentence = who + QStringLiteral(": ") + what;

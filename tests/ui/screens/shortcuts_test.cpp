@@ -177,7 +177,9 @@ void operateShortcuts(Typist& user) {
     user.expect("Alt+1", shows(OperatePage::Health));
     user.focus(*window.findChild<EnsembleList*>());
     user.expectWindow<HelpWindow>("F1");
-    EXPECT_EQ(window.findChild<HelpWindow*>()->view().page()->file, QStringLiteral("operate.md"));
+    const ManualPage* help = window.findChild<HelpWindow*>()->view().page();
+    ASSERT_NE(help, nullptr);
+    EXPECT_EQ(help->file.toStdString(), "operate.md");
 }
 
 void treeShortcuts(Typist& user) {

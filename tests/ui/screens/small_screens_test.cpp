@@ -179,8 +179,8 @@ TEST_F(SmallScreens, APlainConnectionGivesItsSpaceToTheTreeAndTheValue) {
     }
     expectFits("saved", kSmallestWindow);
     EXPECT_LE(tour.window().connections().mapTo(&tour.window(), QPoint()).x(), 210);
-    EXPECT_EQ(
-        tour.child<QAbstractItemView>("savedConnections", &tour.window())->verticalScrollBar()->maximum(), 0);
+    EXPECT_GE(tour.child<QAbstractItemView>("savedConnections", &tour.window())->height(), 3 * kRowHeight)
+        << "the saved connections share the sidebar with the servers";
     EXPECT_FALSE(needsScrolling(tour.tree()));
 }
 

@@ -119,6 +119,7 @@ void OperateWorkspace::focusFilter() {
 void OperateWorkspace::showEvent(QShowEvent* event) {
     QFrame::showEvent(event);
     refresh();
+    if (focusWidget() == nullptr && list_->isVisible()) list_->setFocus();
 }
 
 EnsembleList::Row OperateWorkspace::rowOf(const Browser& browser) {
