@@ -48,7 +48,7 @@ void Activity::watch(client::Client& client) {
         const bool isLost = code == jute::ErrorCode::ConnectionLoss;
         if (code == jute::ErrorCode::Unimplemented)
             fail(Core::tr("This server does not support recursive watches. Following changes requires "
-                          "ZooKeeper 3.6 or later, or a ClickHouse Keeper with persistent watches enabled."));
+                          "ZooKeeper 3.6 or later, and does not work with ClickHouse Keeper."));
         else if ((!isLost && code != jute::ErrorCode::SessionExpired) || ++failedAttempts_ >= kWatchAttempts)
             fail(Core::tr("Cannot watch %1: %2", root_, result.error()));
         else if (isLost) // After an expiry, the owner calls start() with a new session.
