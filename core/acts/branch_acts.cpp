@@ -130,10 +130,12 @@ Subtree::Known asPlanned(std::shared_ptr<const Images> images, std::size_t ances
     const Image* const first = images->data();
     return {std::move(images), {}, [first, ancestors](const Image& wanted, const Image& there) {
                 if (static_cast<std::size_t>(&wanted - first) < ancestors) return Obstacle::Same;
-                // Detects a copy onto itself. Different znodes never match in all these fields.
+                // Detects a copy onto itself. The zxids and times alone also match for znodes of one multi,
+                // and in a cloned ensemble. The ACL is not compared, because one side may see it masked.
                 const Stat &read = wanted.stat, &now = there.stat;
                 if (read.czxid.value != 0 && read.czxid == now.czxid && read.ctime == now.ctime &&
-                    read.mzxid == now.mzxid && read.mtime == now.mtime)
+                    read.mzxid == now.mzxid && read.mtime == now.mtime && read.aversion == now.aversion &&
+                    wanted.bytes == there.bytes)
                     return Obstacle::Itself;
                 const bool value = wanted.bytes != there.bytes, acl = wanted.acl != there.acl;
                 return value && acl ? Obstacle::OtherValueAndAcl

@@ -1,3 +1,4 @@
+#include "acts/branch_acts.h"
 #include "acts/bulk_acts.h"
 
 #include "fake_client.h"
@@ -89,6 +90,23 @@ TEST(Subtree, RootsBelowOthersAreLeftOut) {
     using Paths = std::vector<std::string>;
     EXPECT_EQ(withoutThoseBelowOthers({"/a/b", "/a-b", "/c", "/a", "/a"}), (Paths{"/a", "/a-b", "/c"}));
     EXPECT_EQ(withoutThoseBelowOthers({"/a", "/"}), Paths{"/"});
+}
+
+TEST(WritePlan, DoesNotMistakeAZnodeWithTheSameZxidsForTheSource) {
+    Image source{"/a", "one", jute::openAcl(), {}};
+    source.stat.czxid = source.stat.mzxid = Zxid(7);
+    const auto images = std::make_shared<const Images>(Images{source});
+    const Subtree::Known plan = asPlanned(images);
+    EXPECT_EQ(plan.compare(images->front(), source), Subtree::Obstacle::Itself);
+
+    Image ofTheSameMulti = source;
+    ofTheSameMulti.bytes = "two";
+    EXPECT_EQ(plan.compare(images->front(), ofTheSameMulti), Subtree::Obstacle::OtherValue);
+
+    Image inAClone = source;
+    inAClone.acl.front().perms = 1;
+    ++inAClone.stat.aversion;
+    EXPECT_EQ(plan.compare(images->front(), inAClone), Subtree::Obstacle::OtherAcl);
 }
 
 } // namespace
