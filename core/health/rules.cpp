@@ -10,7 +10,8 @@ using Page = Finding::Page;
 
 const std::vector<Rule> kRules{
     {"no-quorum", Severity::Critical, 0, Page::Commands, checkQuorum, "`srvr`",
-     "No server is leading, following, observing or standalone.",
+     "No server is leading, following, observing or standalone, or so many voters are LOOKING that no "
+     "majority remains.",
      Core::tr("Start the stopped voters. If a majority is running, check that the servers can resolve each "
               "other's names and reach the quorum and election ports, and that their server lists are "
               "identical.")},

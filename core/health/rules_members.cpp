@@ -155,8 +155,8 @@ void checkLooking(const Situation& situation, Alarm& alarm) {
         const auto servesMeanwhile = [&](const MemberTrend& other) {
             return other.serves() && other.polledAt > each.stateSince;
         };
-        if (each.member.state == State::Looking && each.polledAt > each.stateSince &&
-            std::ranges::any_of(situation.members, servesMeanwhile))
+        if (situation.voting.quorum.exists && each.member.state == State::Looking &&
+            each.polledAt > each.stateSince && std::ranges::any_of(situation.members, servesMeanwhile))
             alarm.raise(each, Core::tr("Server %1 is not part of the quorum", fullName(each.member)),
                         Core::tr("It is running, but has not joined the leader that the others follow."));
         else

@@ -118,12 +118,13 @@ Voting Situation::countVotes() const {
     Voting result;
     Quorum& quorum = result.quorum;
     result.allPolled = !members.empty();
-    std::size_t listed = 0, seen = 0;
+    std::size_t listed = 0, seen = 0, looking = 0;
     for (const MemberTrend& each : members) {
         if (each.polls == 0) result.allPolled = false;
         if (each.serves()) quorum.exists = true;
         if (each.member.observer) continue;
         ++listed;
+        if (each.member.state == State::Looking) ++looking;
         if (each.serves())
             ++seen;
         else if (each.member.state == State::Unknown)
@@ -136,6 +137,9 @@ Voting Situation::countVotes() const {
     const auto counted = votersWithLeader(leader());
     result.sizeKnown = size.has_value();
     quorum.voters = size.value_or(std::max(listed, counted.value_or(0)));
+    // A leader may keep its role for a while after its followers have reported that they left it.
+    if (result.sizeKnown && seen < result.majority() && looking + result.majority() > quorum.voters)
+        quorum.exists = false;
     const std::size_t possible = quorum.voters - std::min(quorum.voters, result.failed);
     quorum.serving = std::min(quorum.voters, std::max(seen, std::min(counted.value_or(0), possible)));
     result.exact = result.sizeKnown && (counted || seen >= possible);

@@ -18,7 +18,7 @@ struct Voting {
     std::size_t unknown = 0; // The polled voters whose state is unknown.
 
     std::size_t majority() const { return quorum.voters / 2 + 1; }
-    // Returns true if no member serves, and those in an unknown state do not leave that in doubt.
+    // Returns true if there is no quorum, and members in an unknown state do not leave that in doubt.
     bool isLost() const {
         return !quorum.exists && allPolled && failed > 0 &&
                (unknown == 0 || failed + majority() > quorum.voters);

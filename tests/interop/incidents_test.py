@@ -63,12 +63,16 @@ def write_snapshot(server, cversions):
     (server.data / "version-2/snapshot.0").write_bytes(body + struct.pack(">q", zlib.adler32(body)) + text("/"))
 
 
+def health_command(servers, timeout):
+    return [peers.VIV, "health", "-server", ",".join(server.address for server in servers), "--json", "--timeout", str(timeout)]
+
+
 class Watch:
     """Runs `viv health --watch`. Each wait considers only the reports that arrive after it began."""
 
     def __init__(self, servers, interval=0.25, timeout=20):
-        self.process = subprocess.Popen([peers.VIV, "health", "-server", ",".join(server.address for server in servers), "--watch", "--json",
-                                         "--interval", str(interval), "--timeout", str(timeout)], stdout=subprocess.PIPE, text=True)
+        command = [*health_command(servers, timeout), "--watch", "--interval", str(interval)]
+        self.process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
         self.reports = []
         self.reader = threading.Thread(target=lambda: [self.reports.append(json.loads(line)) for line in self.process.stdout])
         self.reader.start()
@@ -134,8 +138,7 @@ class Incidents(unittest.TestCase):
 
     def check_once(self, *servers, timeout=20):
         """Returns the exit status of a single `viv health`, and its findings by id."""
-        done = subprocess.run([peers.VIV, "health", "-server", ",".join(server.address for server in servers), "--json",
-                               "--timeout", str(timeout)], capture_output=True, text=True, timeout=120)
+        done = subprocess.run(health_command(servers, timeout), capture_output=True, text=True, timeout=120)
         return done.returncode, {each["id"]: each for each in json.loads(done.stdout)["findings"]}
 
 
@@ -384,13 +387,8 @@ class Proxied(Incidents):
 
         def elect_again():
             before = watch.until("a leader", epoch)
-            self.cut(*self.ensemble.servers)
             # The leader keeps its role if the followers return before it notices their absence.
-            for gate in self.gates.values():
-                gate.clear()
-            watch.until("the leader to step down", lambda report: epoch(report) != before)
-            for gate in self.gates.values():
-                gate.set()
+            peers.wait_for("the leader to step down", lambda: self.cut(*self.ensemble.servers) or epoch(watch.reports[-1]) != before, 30)
             watch.until("an election", lambda report: epoch(report) > before)
             return any(each["id"] == "repeated-elections" for each in watch.reports[-1]["findings"])
         peers.wait_for("repeated-elections", elect_again, 90)

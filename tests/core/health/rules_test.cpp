@@ -44,6 +44,8 @@ const ModelledIncident kModelledIncidents[] = {
     {"no-quorum", Severity::Critical, 1,
      [](Model& m) { m.monitor({0}, 3), m.servers[0].state = State::NotResponding; }, restoreServers,
      "No server responds."},
+    {"no-quorum", Severity::Critical, 1, [](Model& m) { m.servers[0].state = m.servers[1].state = State::Looking; },
+     restoreServers, "The ensemble has no quorum."},
     {"two-leaders", Severity::Critical, 2, [](Model& m) { m.servers[0].state = State::Leading; }, restoreServers,
      "These servers accept writes independently of each other: 1 (zk1:2181), 3 (zk3:2181)."},
     {"members-disagree", Severity::Critical, 2, [](Model& m) { m.servers[1].extraZnodes = -3; }, restoreServers,
