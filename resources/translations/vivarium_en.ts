@@ -2,6 +2,26 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en_US" sourcelanguage="en">
 <context>
+    <name>CompareText</name>
+    <message numerus="yes">
+        <source>… %Ln identical lines</source>
+        <translation>
+            <numerusform>… %Ln identical line</numerusform>
+            <numerusform>… %Ln identical lines</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>HealthSummary</name>
+    <message numerus="yes">
+        <source>%Ln problems</source>
+        <translation>
+            <numerusform>%Ln problem</numerusform>
+            <numerusform>%Ln problems</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Java</name>
     <message numerus="yes">
         <source>%Ln bytes of custom data</source>
@@ -55,6 +75,26 @@
         <translation>
             <numerusform>&amp;Set the ACL of %Ln znode</numerusform>
             <numerusform>&amp;Set the ACL of %Ln znodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ActivityPage</name>
+    <message numerus="yes">
+        <source>ACLs hide %Ln znodes.</source>
+        <translation>
+            <numerusform>ACLs hide %Ln znode.</numerusform>
+            <numerusform>ACLs hide %Ln znodes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ActivityTable</name>
+    <message numerus="yes">
+        <source>%Ln changes not listed</source>
+        <translation>
+            <numerusform>%Ln change not listed</numerusform>
+            <numerusform>%Ln changes not listed</numerusform>
         </translation>
     </message>
 </context>
@@ -120,6 +160,44 @@
     </message>
 </context>
 <context>
+    <name>viv::ComparePage</name>
+    <message numerus="yes">
+        <source>%Ln znodes could not be fully compared.</source>
+        <translation>
+            <numerusform>%Ln znode could not be fully compared.</numerusform>
+            <numerusform>%Ln znodes could not be fully compared.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes were skipped.</source>
+        <translation>
+            <numerusform>%Ln ephemeral znode was skipped.</numerusform>
+            <numerusform>%Ln ephemeral znodes were skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln parent znodes are copied too, because they are missing at the destination.</source>
+        <translation>
+            <numerusform>%Ln parent znode is copied too, because it is missing at the destination.</numerusform>
+            <numerusform>%Ln parent znodes are copied too, because they are missing at the destination.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected znodes are skipped, because they belong to /zookeeper or would overwrite the source.</source>
+        <translation>
+            <numerusform>%Ln selected znode is skipped, because it belongs to /zookeeper or would overwrite the source.</numerusform>
+            <numerusform>%Ln selected znodes are skipped, because they belong to /zookeeper or would overwrite the source.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected znodes cannot be deleted, because they have descendants that are not selected, or are reserved.</source>
+        <translation>
+            <numerusform>%Ln selected znode cannot be deleted, because it has descendants that are not selected, or is reserved.</numerusform>
+            <numerusform>%Ln selected znodes cannot be deleted, because they have descendants that are not selected, or are reserved.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::Console</name>
     <message numerus="yes">
         <source>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</source>
@@ -160,6 +238,16 @@
         <translation>
             <numerusform>%Ln difference found.</numerusform>
             <numerusform>%Ln differences found.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::FindingCards</name>
+    <message numerus="yes">
+        <source>Show %Ln more findings</source>
+        <translation>
+            <numerusform>Show %Ln more finding</numerusform>
+            <numerusform>Show %Ln more findings</numerusform>
         </translation>
     </message>
 </context>
@@ -279,6 +367,16 @@
         <translation>
             <numerusform>You have %Ln unsaved change. Save or commit it, or close without saving.</numerusform>
             <numerusform>You have %Ln unsaved changes. Save or commit them, or close without saving.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::MemberCards</name>
+    <message numerus="yes">
+        <source>Show %Ln problems</source>
+        <translation>
+            <numerusform>Show %Ln problem</numerusform>
+            <numerusform>Show %Ln problems</numerusform>
         </translation>
     </message>
 </context>
@@ -405,6 +503,37 @@
             <numerusform>%Ln znodes were skipped, because the operation failed on their descendants.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln znodes are skipped, because they were modified or deleted in the meantime.</source>
+        <translation>
+            <numerusform>%Ln znode is skipped, because it was modified or deleted in the meantime.</numerusform>
+            <numerusform>%Ln znodes are skipped, because they were modified or deleted in the meantime.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ResponsePane</name>
+    <message numerus="yes">
+        <source>first %1 of %Ln lines</source>
+        <translation>
+            <numerusform>first %1 of %Ln line</numerusform>
+            <numerusform>first %1 of %Ln lines</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lines</source>
+        <translation>
+            <numerusform>%Ln line</numerusform>
+            <numerusform>%Ln lines</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln matching lines</source>
+        <translation>
+            <numerusform>%Ln matching line</numerusform>
+            <numerusform>%Ln matching lines</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::SearchPanel</name>
@@ -413,6 +542,30 @@
         <translation>
             <numerusform>%Ln znode searched</numerusform>
             <numerusform>%Ln znodes searched</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::SessionsPage</name>
+    <message numerus="yes">
+        <source>%Ln sessions</source>
+        <translation>
+            <numerusform>%Ln session</numerusform>
+            <numerusform>%Ln sessions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The command also failed on %Ln other members.</source>
+        <translation>
+            <numerusform>The command also failed on %Ln other member.</numerusform>
+            <numerusform>The command also failed on %Ln other members.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>One member has %Ln watches.</source>
+        <translation>
+            <numerusform>One member has %Ln watch.</numerusform>
+            <numerusform>One member has %Ln watches.</numerusform>
         </translation>
     </message>
 </context>
@@ -430,6 +583,33 @@
         <translation>
             <numerusform>Changed the ACL of %Ln znode.</numerusform>
             <numerusform>Changed the ACL of %Ln znodes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::SpaceModel</name>
+    <message numerus="yes">
+        <source>(%Ln other children)</source>
+        <translation>
+            <numerusform>(%Ln other child)</numerusform>
+            <numerusform>(%Ln other children)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Room for about %Ln more children.</source>
+        <translation>
+            <numerusform>Room for about %Ln more child.</numerusform>
+            <numerusform>Room for about %Ln more children.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::SpacePage</name>
+    <message numerus="yes">
+        <source>The children of %Ln znodes could not be listed, so the totals are incomplete.</source>
+        <translation>
+            <numerusform>The children of %Ln znode could not be listed, so the totals are incomplete.</numerusform>
+            <numerusform>The children of %Ln znodes could not be listed, so the totals are incomplete.</numerusform>
         </translation>
     </message>
 </context>

@@ -2,6 +2,54 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>ActivityValueText</name>
+    <message>
+        <source>(empty)</source>
+        <translation>（空）</translation>
+    </message>
+    <message>
+        <source>(binary, %1)</source>
+        <translation>（二进制，%1）</translation>
+    </message>
+</context>
+<context>
+    <name>CompareText</name>
+    <message>
+        <source>… The rest is not shown.</source>
+        <translation>… 其余内容未显示。</translation>
+    </message>
+    <message numerus="yes">
+        <source>… %Ln identical lines</source>
+        <translation>
+            <numerusform>… %Ln 行相同内容</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The znode does not exist.</source>
+        <translation>该节点不存在。</translation>
+    </message>
+    <message>
+        <source>The file contains only its descendants.</source>
+        <translation>文件中只有它的后代节点。</translation>
+    </message>
+    <message>
+        <source>The ACL denies reading.</source>
+        <translation>ACL 不允许读取。</translation>
+    </message>
+    <message>
+        <source>The value is too large to read.</source>
+        <translation>值过大，无法读取。</translation>
+    </message>
+    <message>
+        <source>null</source>
+        <translation>null</translation>
+    </message>
+    <message>
+        <source>ephemeral</source>
+        <translation>临时</translation>
+    </message>
+</context>
+<context>
     <name>Core</name>
     <message>
         <source>cannot set a quota under the path: %1</source>
@@ -558,10 +606,6 @@
     <message>
         <source>Step %1, “%2”: %3</source>
         <translation>第 %1 步“%2”：%3</translation>
-    </message>
-    <message>
-        <source>%1 was not imported. %2</source>
-        <translation>未导入 %1。%2</translation>
     </message>
     <message>
         <source>The file has format version %1, but this program supports version %2. Open it with a newer version of Vivarium.</source>
@@ -4463,6 +4507,1070 @@
         <source>the transactions after zxid %1 are missing from the logs</source>
         <translation>日志中缺少 zxid %1 之后的事务</translation>
     </message>
+    <message>
+        <source>This server does not support recursive watches. Following changes requires ZooKeeper 3.6 or later, and does not work with ClickHouse Keeper.</source>
+        <translation>此服务器不支持递归监听。跟踪更改需要 ZooKeeper 3.6 或更高版本，且不支持 ClickHouse Keeper。</translation>
+    </message>
+    <message>
+        <source>Cannot watch %1: %2</source>
+        <translation>无法监听 %1：%2</translation>
+    </message>
+    <message>
+        <source>The value or the list of children on the left is too large.</source>
+        <translation>左侧的值或子节点列表过大。</translation>
+    </message>
+    <message>
+        <source>The value or the list of children on the right is too large.</source>
+        <translation>右侧的值或子节点列表过大。</translation>
+    </message>
+    <message>
+        <source>The ACL on the left denies reading. Authenticate as a user who may read it.</source>
+        <translation>左侧的 ACL 不允许读取。请以有读取权限的用户身份认证。</translation>
+    </message>
+    <message>
+        <source>The ACL on the right denies reading. Authenticate as a user who may read it.</source>
+        <translation>右侧的 ACL 不允许读取。请以有读取权限的用户身份认证。</translation>
+    </message>
+    <message>
+        <source>The ACLs cannot be compared, because the server hides their password digests. Authenticate as a user with the admin permission.</source>
+        <translation>服务器隐藏了密码摘要，因此无法比较 ACL。请以有 admin 权限的用户身份认证。</translation>
+    </message>
+    <message>
+        <source>the comparison is incomplete</source>
+        <translation>比较尚未完成</translation>
+    </message>
+    <message>
+        <source>Ephemeral znodes are not compared. Choose other paths.</source>
+        <translation>临时节点不参与比较。请选择其他路径。</translation>
+    </message>
+    <message>
+        <source>Neither %1 nor %2 exists. Check both paths.</source>
+        <translation>%1 和 %2 都不存在。请检查这两个路径。</translation>
+    </message>
+    <message>
+        <source>znodes measured: %1</source>
+        <translation>已测量的节点数：%1</translation>
+    </message>
+    <message>
+        <source>%1 refused the session, probably because its ensemble has no leader</source>
+        <translation>%1 拒绝建立会话，可能是因为其集群没有 Leader</translation>
+    </message>
+    <message>
+        <source>%1 is not available with ClickHouse Keeper and other third-party servers</source>
+        <translation>连接 ClickHouse Keeper 等第三方服务器时无法使用 %1</translation>
+    </message>
+    <message>
+        <source>the server does not support %1: it closes the connection instead of replying</source>
+        <translation>服务器不支持 %1：它没有响应，而是关闭了连接</translation>
+    </message>
+    <message>
+        <source>%1 could not be loaded. %2</source>
+        <translation>无法加载 %1。%2</translation>
+    </message>
+    <message>
+        <source>the file is damaged or is not a saved scan. Delete it.</source>
+        <translation>文件已损坏，或者不是已保存的扫描。请删除该文件。</translation>
+    </message>
+    <message>
+        <source>the scan has format version %1. Upgrade Vivarium to read it.</source>
+        <translation>该扫描的格式版本为 %1。请升级 Vivarium 后再读取。</translation>
+    </message>
+    <message>
+        <source>the key &quot;%1&quot; is missing or has an invalid value. Delete the file.</source>
+        <translation>键“%1”缺失或其值无效。请删除该文件。</translation>
+    </message>
+    <message>
+        <source>%1 is not a history file of Vivarium. Move or delete it.</source>
+        <translation>%1 不是 Vivarium 的历史数据文件。请移走或删除它。</translation>
+    </message>
+    <message>
+        <source>A newer version of Vivarium wrote the history file %1. Upgrade Vivarium, or move the file.</source>
+        <translation>历史数据文件 %1 由更新版本的 Vivarium 写入。请升级 Vivarium，或者移走该文件。</translation>
+    </message>
+    <message>
+        <source>The history file %1 is damaged (%2).</source>
+        <translation>历史数据文件 %1 已损坏（%2）。</translation>
+    </message>
+    <message>
+        <source>Another program has locked the history file %1.</source>
+        <translation>另一个程序锁定了历史数据文件 %1。</translation>
+    </message>
+    <message>
+        <source>The history file %1 could not be read or written (%2). Check its permissions and the free disk space.</source>
+        <translation>无法读取或写入历史数据文件 %1（%2）。请检查文件权限和磁盘剩余空间。</translation>
+    </message>
+    <message>
+        <source>Zxid progress</source>
+        <translation>zxid 进度</translation>
+    </message>
+    <message>
+        <source>Lag, transactions</source>
+        <translation>落后事务数</translation>
+    </message>
+    <message>
+        <source>Latency, ms</source>
+        <translation>延迟（毫秒）</translation>
+    </message>
+    <message>
+        <source>Fsync time, ms</source>
+        <translation>fsync 耗时（毫秒）</translation>
+    </message>
+    <message>
+        <source>Outstanding requests</source>
+        <translation>未完成的请求</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Znodes</source>
+        <translation>节点数</translation>
+    </message>
+    <message>
+        <source>Watches</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Writes per second</source>
+        <translation>每秒写入数</translation>
+    </message>
+    <message>
+        <source>Requests per second</source>
+        <translation>每秒请求数</translation>
+    </message>
+    <message>
+        <source>Critical</source>
+        <translation>严重</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>信息</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>已宕机</translation>
+    </message>
+    <message>
+        <source>not responding</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>Created by Vivarium %1. This report contains no znode values.</source>
+        <translation>由 Vivarium %1 生成。本报告不包含节点的值。</translation>
+    </message>
+    <message>
+        <source>Health report: %1</source>
+        <translation>健康报告：%1</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>诊断结果</translation>
+    </message>
+    <message>
+        <source>No problems were found.</source>
+        <translation>未发现问题。</translation>
+    </message>
+    <message>
+        <source>No member has been polled yet.</source>
+        <translation>尚未轮询任何成员。</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>始于 %1</translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>解决办法：%1</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史数据</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>Election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Missing information</source>
+        <translation>缺少的信息</translation>
+    </message>
+    <message>
+        <source>Unexpected response: %1</source>
+        <translation>意外的响应：%1</translation>
+    </message>
+    <message>
+        <source>Start the stopped voters. If a majority is running, check that the servers can resolve each other&apos;s names and reach the quorum and election ports, and that their server lists are identical.</source>
+        <translation>请启动已停止的投票成员。如果多数成员已在运行，请检查各服务器能否解析彼此的名称、能否访问同步端口和选举端口，以及服务器列表是否一致。</translation>
+    </message>
+    <message>
+        <source>Check that all addresses belong to one ensemble, and that the servers&apos; configurations list the same members. If the ensemble has split, stop the side with the wrong data, back up and empty its data directories, and let its servers rejoin one at a time.</source>
+        <translation>请检查所有地址是否属于同一个集群，以及各服务器配置中的成员是否相同。如果集群已经分裂，请停止数据有误的一方，备份并清空其数据目录，再让这些服务器逐台重新加入。</translation>
+    </message>
+    <message>
+        <source>Decide which servers have the correct data. Stop the other one, move its version-2 directories aside, and start it so that it copies the leader&apos;s data.</source>
+        <translation>请先确定哪些服务器的数据正确。停止另一台服务器，移走它的 version-2 目录，再启动它，使它复制 Leader 的数据。</translation>
+    </message>
+    <message>
+        <source>Check the machine for a paused process, long garbage collections, swapping or a blocked disk, and check the network. If the server does not recover, take a thread dump and restart it.</source>
+        <translation>请检查该机器上是否有进程被暂停、长时间垃圾回收、内存交换或磁盘阻塞，并检查网络。如果服务器没有恢复，请保存线程转储后重启它。</translation>
+    </message>
+    <message>
+        <source>Read the end of the server&apos;s log, fix the cause, and start the server. If it is running, check its address, the firewall, the TLS settings and maxClientCnxns.</source>
+        <translation>请查看该服务器日志的末尾，排除原因后启动服务器。如果它正在运行，请检查其地址、防火墙、TLS 设置和 maxClientCnxns。</translation>
+    </message>
+    <message>
+        <source>Check that it can reach the leader&apos;s quorum and election ports, and that its server list matches the leader&apos;s. If copying a large snapshot times out, raise initLimit.</source>
+        <translation>请检查它能否访问 Leader 的同步端口和选举端口，以及它的服务器列表是否与 Leader 的一致。如果复制大快照时超时，请调大 initLimit。</translation>
+    </message>
+    <message>
+        <source>Put the transaction log on a disk of its own (dataLogDir), and look for other processes or volume limits that slow the disk down. If this server leads, restart it so that another one takes over.</source>
+        <translation>请把事务日志放在独立的磁盘上（dataLogDir），并排查拖慢磁盘的其他进程或存储卷限额。如果这台服务器是 Leader，请重启它，让另一台服务器接替。</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s disk, CPU and garbage collection, and its network connection to the leader. Clients that must not read stale data should call sync first.</source>
+        <translation>请检查该服务器的磁盘、CPU 和垃圾回收，以及它与 Leader 之间的网络。不能读到旧数据的客户端应先调用 sync。</translation>
+    </message>
+    <message>
+        <source>Find the application behind the busiest session, and stop or throttle it. Then delete the znodes that it no longer needs.</source>
+        <translation>请找出最繁忙的会话所属的应用，停止它或限制其速率，然后删除它不再需要的节点。</translation>
+    </message>
+    <message>
+        <source>Bring the missing voters back before you restart or change any other server.</source>
+        <translation>在重启或更改其他任何服务器之前，请先恢复缺失的投票成员。</translation>
+    </message>
+    <message>
+        <source>Unless you are restarting the servers, find in the former leaders&apos; logs why they stepped down. Typical causes are long garbage collections, a slow disk, packet loss and a syncLimit that is too low.</source>
+        <translation>如果您并未在重启服务器，请在历任 Leader 的日志中查找其退位的原因。常见原因有长时间垃圾回收、磁盘缓慢、网络丢包和 syncLimit 过小。</translation>
+    </message>
+    <message>
+        <source>If the sessions belong to one host, look for pauses or network faults there. If they belong to many, check the servers&apos; disks and garbage collection. Consider a longer session timeout, which maxSessionTimeout limits.</source>
+        <translation>如果这些会话来自同一台主机，请排查该主机的停顿或网络故障。如果来自多台主机，请检查服务器的磁盘和垃圾回收。可以考虑延长会话超时，其上限由 maxSessionTimeout 决定。</translation>
+    </message>
+    <message>
+        <source>Find the client that sets the watches, and make it watch or cache a smaller subtree. If many clients are starting, start them in stages. Do not send wchc or wchp now, because they can stall the server.</source>
+        <translation>请找出设置这些监听的客户端，缩小它监听或缓存的子树。如果有大量客户端正在启动，请分批启动。此时不要发送 wchc 或 wchp，它们可能使服务器停顿。</translation>
+    </message>
+    <message>
+        <source>Check whether the client leaks connections. If many clients share the address, for example behind NAT, raise maxClientCnxns.</source>
+        <translation>请检查该客户端是否泄漏连接。如果许多客户端共用这个地址（例如经过 NAT），请调大 maxClientCnxns。</translation>
+    </message>
+    <message>
+        <source>Look for clients that leak connections, or raise the server&apos;s limit on open files (ulimit -n, or LimitNOFILE with systemd).</source>
+        <translation>请排查泄漏连接的客户端，或提高服务器的打开文件数上限（ulimit -n；使用 systemd 时为 LimitNOFILE）。</translation>
+    </message>
+    <message>
+        <source>Delete the children that are no longer needed, or spread them over several parents. Otherwise raise jute.maxbuffer on every server and client. Clients that list too many children lose their connection.</source>
+        <translation>请删除不再需要的子节点，或把它们分散到多个父节点下；否则请在所有服务器和客户端上调大 jute.maxbuffer。客户端列出过多子节点时会断开连接。</translation>
+    </message>
+    <message>
+        <source>Compress or split the value, or store it elsewhere. Otherwise raise jute.maxbuffer on every server and client. Clients that exceed the limit lose their connection.</source>
+        <translation>请压缩或拆分这个值，或把它存到别处；否则请在所有服务器和客户端上调大 jute.maxbuffer。超过上限的客户端会断开连接。</translation>
+    </message>
+    <message>
+        <source>Find the growing subtree in Space, and let its application delete what it no longer needs. The whole tree must fit into memory, and a larger tree takes longer to copy to a follower.</source>
+        <translation>请在“空间”页中找出正在增长的子树，让其所属应用删除不再需要的数据。整棵树必须能放入内存，而且树越大，复制到 Follower 所需的时间越长。</translation>
+    </message>
+    <message>
+        <source>Check the free disk space. Set autopurge.purgeInterval=1, or run zkCleanup.sh. Do not delete logs by hand, because the server needs the log that begins before its oldest snapshot.</source>
+        <translation>请检查磁盘剩余空间。设置 autopurge.purgeInterval=1，或运行 zkCleanup.sh。不要手动删除日志，因为服务器需要早于其最旧快照开始的那个日志。</translation>
+    </message>
+    <message>
+        <source>Stop the application, delete and recreate the parent znode, and start the application again. Its sequence numbers then restart at 0.</source>
+        <translation>请停止应用，删除并重新创建父节点，再启动应用。此后序号将从 0 重新开始。</translation>
+    </message>
+    <message>
+        <source>Restart the leader at a quiet time. The election starts a new epoch, whose counter begins at 0.</source>
+        <translation>请在业务空闲时重启 Leader。选举会开始新的纪元，其计数器从 0 开始。</translation>
+    </message>
+    <message>
+        <source>This is fine for development. In production, use three or five voters on separate machines.</source>
+        <translation>用于开发时没有问题。生产环境中请使用三个或五个投票成员，并部署在不同的机器上。</translation>
+    </message>
+    <message>
+        <source>Resolved: %1</source>
+        <translation>已解决：%1</translation>
+    </message>
+    <message>
+        <source>Client %1 holds %2 of the %3 connections that one address may have (maxClientCnxns).</source>
+        <translation>每个地址最多可有 %3 个连接（maxClientCnxns），客户端 %1 已占用 %2 个。</translation>
+    </message>
+    <message>
+        <source>Connections rejected in the last %1: %2.</source>
+        <translation>最近 %1内被拒绝的连接数：%2。</translation>
+    </message>
+    <message>
+        <source>Server %1 rejects connections</source>
+        <translation>服务器 %1 正在拒绝连接</translation>
+    </message>
+    <message>
+        <source>Client %1 is near the connection limit of server %2</source>
+        <translation>客户端 %1 接近服务器 %2 的连接数上限</translation>
+    </message>
+    <message>
+        <source>Server %1 is running out of file descriptors</source>
+        <translation>服务器 %1 的文件描述符即将耗尽</translation>
+    </message>
+    <message>
+        <source>It uses %1 of %2. At the limit, it can neither accept connections nor open a new log.</source>
+        <translation>已使用 %1 个，上限为 %2 个。达到上限后，它既无法接受连接，也无法打开新的日志。</translation>
+    </message>
+    <message>
+        <source>It grew steadily from %1 to %2 znodes in %3, which is %4.</source>
+        <translation>节点数在 %3内从 %1 持续增长到 %2，增速为%4。</translation>
+    </message>
+    <message>
+        <source>Its data grew steadily from %1 to %2 in %3.</source>
+        <translation>数据量在 %3内从 %1 持续增长到 %2。</translation>
+    </message>
+    <message>
+        <source>The tree keeps growing</source>
+        <translation>树在持续增长</translation>
+    </message>
+    <message>
+        <source>Its snapshots and logs take %1, but the tree holds only %2.</source>
+        <translation>快照和日志占用 %1，而树中只有 %2 的数据。</translation>
+    </message>
+    <message>
+        <source>The directory grew steadily from %1 to %2 in %3.</source>
+        <translation>该目录在 %3内从 %1 持续增长到 %2。</translation>
+    </message>
+    <message>
+        <source>Old files accumulate in the data directory of server %1</source>
+        <translation>服务器 %1 的数据目录中积压了旧文件</translation>
+    </message>
+    <message>
+        <source>The value of %1 exceeds the packet limit</source>
+        <translation>%1 的值超过了数据包上限</translation>
+    </message>
+    <message>
+        <source>The value of %1 will exceed the packet limit in about %2</source>
+        <translation>%1 的值将在约 %2后超过数据包上限</translation>
+    </message>
+    <message>
+        <source>The value of %1 is near the packet limit</source>
+        <translation>%1 的值接近数据包上限</translation>
+    </message>
+    <message>
+        <source>It has %1, and the limit is %2 (jute.maxbuffer).</source>
+        <translation>其大小为 %1，上限为 %2（jute.maxbuffer）。</translation>
+    </message>
+    <message>
+        <source>Listing its %1 children takes about %2, and the limit is %3 (jute.maxbuffer).</source>
+        <translation>列出它的 %1 个子节点约需 %2，上限为 %3（jute.maxbuffer）。</translation>
+    </message>
+    <message>
+        <source>The number of children grows by %1.</source>
+        <translation>子节点数的增速为%1。</translation>
+    </message>
+    <message>
+        <source>The child list of %1 exceeds the packet limit</source>
+        <translation>%1 的子节点列表超过了数据包上限</translation>
+    </message>
+    <message>
+        <source>The child list of %1 will exceed the packet limit in about %2</source>
+        <translation>%1 的子节点列表将在约 %2后超过数据包上限</translation>
+    </message>
+    <message>
+        <source>The child list of %1 is near the packet limit</source>
+        <translation>%1 的子节点列表接近数据包上限</translation>
+    </message>
+    <message>
+        <source>The counter of epoch %1 is at %2 of %3. At the limit, the leader steps down and all clients are disconnected.</source>
+        <translation>纪元 %1 的计数器已达到 %2，上限为 %3。达到上限时，Leader 会退位，所有客户端都会断开连接。</translation>
+    </message>
+    <message>
+        <source>It rises by %1.</source>
+        <translation>增速为%1。</translation>
+    </message>
+    <message>
+        <source>The zxid will overflow in about %1</source>
+        <translation>zxid 将在约 %1后溢出</translation>
+    </message>
+    <message>
+        <source>The zxid is close to overflowing</source>
+        <translation>zxid 即将溢出</translation>
+    </message>
+    <message>
+        <source>The next number is %1 of %2. Beyond that, sequential names are repeated or negative, which breaks locks and queues.</source>
+        <translation>下一个序号是 %1，上限为 %2。超过上限后，顺序节点的序号会重复或变为负数，导致锁和队列失效。</translation>
+    </message>
+    <message>
+        <source>The sequence numbers under %1 are used up</source>
+        <translation>%1 下的序号已用完</translation>
+    </message>
+    <message>
+        <source>The sequence numbers under %1 will overflow in about %2</source>
+        <translation>%1 下的序号将在约 %2后溢出</translation>
+    </message>
+    <message>
+        <source>The sequence numbers under %1 are close to overflowing</source>
+        <translation>%1 下的序号即将溢出</translation>
+    </message>
+    <message>
+        <source>fsync takes %1 there and %2 on the fastest other server.</source>
+        <translation>该服务器的 fsync 耗时 %1，其他服务器中最快的为 %2。</translation>
+    </message>
+    <message>
+        <source>fsync takes %1 there.</source>
+        <translation>该服务器的 fsync 耗时 %1。</translation>
+    </message>
+    <message>
+        <source>fsync exceeded the server&apos;s warning threshold %1 times in the last %2.</source>
+        <translation>最近 %2内，fsync 有 %1 次超过服务器的警告阈值。</translation>
+    </message>
+    <message>
+        <source>It is %1 transactions behind.</source>
+        <translation>它落后 %1 个事务。</translation>
+    </message>
+    <message>
+        <source>Server %1 has a slow disk</source>
+        <translation>服务器 %1 的磁盘缓慢</translation>
+    </message>
+    <message>
+        <source>%1 sessions expired in the last %2, and their ephemeral znodes were deleted.</source>
+        <translation>最近 %2内有 %1 个会话过期，它们的临时节点已被删除。</translation>
+    </message>
+    <message>
+        <source>Clients that disconnected before that: %1.</source>
+        <translation>此前断开连接的客户端：%1。</translation>
+    </message>
+    <message>
+        <source>Many sessions have expired</source>
+        <translation>大量会话已过期</translation>
+    </message>
+    <message>
+        <source>The ensemble commits %1 writes per second; the usual rate is %2.</source>
+        <translation>集群每秒提交 %1 次写入，平时为 %2 次。</translation>
+    </message>
+    <message>
+        <source>The ensemble commits %1 writes per second.</source>
+        <translation>集群每秒提交 %1 次写入。</translation>
+    </message>
+    <message>
+        <source>Session %1 sends %2 requests per second.</source>
+        <translation>会话 %1 每秒发送 %2 个请求。</translation>
+    </message>
+    <message>
+        <source>The busiest client is %1.</source>
+        <translation>最繁忙的客户端是 %1。</translation>
+    </message>
+    <message>
+        <source>The tree grows by %1 znodes per second.</source>
+        <translation>树每秒增加 %1 个节点。</translation>
+    </message>
+    <message>
+        <source>The tree grows by %1 znodes per second, fastest under %2.</source>
+        <translation>树每秒增加 %1 个节点，其中 %2 下增长最快。</translation>
+    </message>
+    <message>
+        <source>Client %1 floods the ensemble with writes</source>
+        <translation>客户端 %1 正在向集群大量写入</translation>
+    </message>
+    <message>
+        <source>Client %1 sends most of the writes</source>
+        <translation>大部分写入来自客户端 %1</translation>
+    </message>
+    <message>
+        <source>A flood of writes is filling the tree</source>
+        <translation>大量写入正在使树迅速膨胀</translation>
+    </message>
+    <message>
+        <source>The write rate has risen sharply</source>
+        <translation>写入速率急剧上升</translation>
+    </message>
+    <message>
+        <source>The number of watches has risen sharply</source>
+        <translation>监听数量急剧上升</translation>
+    </message>
+    <message>
+        <source>The servers hold %1 watches; the usual number is %2.</source>
+        <translation>服务器上共有 %1 个监听，平时为 %2 个。</translation>
+    </message>
+    <message>
+        <source>They rose fastest on server %1.</source>
+        <translation>服务器 %1 上增长最快。</translation>
+    </message>
+    <message>
+        <source>They rose fastest on server %1, whose busiest client then was %2.</source>
+        <translation>服务器 %1 上增长最快，当时它最繁忙的客户端是 %2。</translation>
+    </message>
+    <message>
+        <source>Down: %1.</source>
+        <translation>已宕机：%1。</translation>
+    </message>
+    <message>
+        <source>Not responding: %1.</source>
+        <translation>无响应：%1。</translation>
+    </message>
+    <message>
+        <source>Looking for a leader: %1.</source>
+        <translation>正在寻找 Leader：%1。</translation>
+    </message>
+    <message>
+        <source>The last poll failed: %1.</source>
+        <translation>上次轮询失败：%1。</translation>
+    </message>
+    <message>
+        <source>The last poll failed.</source>
+        <translation>上次轮询失败。</translation>
+    </message>
+    <message>
+        <source>No server responds</source>
+        <translation>没有任何服务器响应</translation>
+    </message>
+    <message>
+        <source>The servers have failed, or cannot be reached from this machine.</source>
+        <translation>这些服务器已发生故障，或者无法从本机访问。</translation>
+    </message>
+    <message>
+        <source>The ensemble has no quorum</source>
+        <translation>集群未达到法定人数</translation>
+    </message>
+    <message>
+        <source>It accepts no writes and no new sessions.</source>
+        <translation>它不接受写入，也不接受新的会话。</translation>
+    </message>
+    <message>
+        <source>No monitored server is part of a quorum</source>
+        <translation>被监控的服务器都没有加入法定多数</translation>
+    </message>
+    <message>
+        <source>The state of the other voters is unknown.</source>
+        <translation>其他投票成员的状态未知。</translation>
+    </message>
+    <message>
+        <source>More than one server acts as the leader</source>
+        <translation>有多台服务器在充当 Leader</translation>
+    </message>
+    <message>
+        <source>These servers accept writes independently of each other: %1. Clients see different data, depending on the server that they reach.</source>
+        <translation>以下服务器各自独立地接受写入：%1。客户端连接到不同的服务器时会看到不同的数据。</translation>
+    </message>
+    <message>
+        <source>At zxid %1 it has %2 znodes, but the leader has %3.</source>
+        <translation>在 zxid %1 时，它有 %2 个节点，而 Leader 有 %3 个。</translation>
+    </message>
+    <message>
+        <source>Digest mismatches since it started: %1.</source>
+        <translation>启动以来摘要不一致的次数：%1。</translation>
+    </message>
+    <message>
+        <source>Server %1 has different data than the leader</source>
+        <translation>服务器 %1 的数据与 Leader 不一致</translation>
+    </message>
+    <message>
+        <source>Server %1 has reported digest mismatches</source>
+        <translation>服务器 %1 曾报告摘要不一致</translation>
+    </message>
+    <message>
+        <source>Server %1 cannot be reached from this machine</source>
+        <translation>无法从本机访问服务器 %1</translation>
+    </message>
+    <message>
+        <source>The leader reports that all voters follow it.</source>
+        <translation>Leader 报告所有投票成员都在跟随它。</translation>
+    </message>
+    <message>
+        <source>To monitor it, allow connections to its client port, or use an SSH tunnel.</source>
+        <translation>要监控它，请允许访问其客户端端口，或使用 SSH 隧道。</translation>
+    </message>
+    <message>
+        <source>Server %1 is down</source>
+        <translation>服务器 %1 已宕机</translation>
+    </message>
+    <message>
+        <source>A voter that is not monitored has left the quorum</source>
+        <translation>一个未被监控的投票成员已脱离集群</translation>
+    </message>
+    <message>
+        <source>The leader counts only %1 of %2 voters.</source>
+        <translation>%2 个投票成员中，Leader 只统计到 %1 个。</translation>
+    </message>
+    <message>
+        <source>Server %1 is not responding</source>
+        <translation>服务器 %1 无响应</translation>
+    </message>
+    <message>
+        <source>Server %1 is not part of the quorum</source>
+        <translation>服务器 %1 没有加入法定多数</translation>
+    </message>
+    <message>
+        <source>It is running, but has not joined the leader that the others follow.</source>
+        <translation>它正在运行，但尚未加入其他服务器所跟随的 Leader。</translation>
+    </message>
+    <message>
+        <source>One more failure will stop the ensemble</source>
+        <translation>再有一台服务器故障，集群就会停止服务</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 voters are serving, which is the minimum for a quorum.</source>
+        <translation>%2 个投票成员中只有 %1 个在提供服务，恰好达到法定人数。</translation>
+    </message>
+    <message>
+        <source>A standalone server tolerates no failure</source>
+        <translation>单机服务器无法容忍任何故障</translation>
+    </message>
+    <message>
+        <source>The ensemble is too small to tolerate a failure</source>
+        <translation>集群规模太小，无法容忍故障</translation>
+    </message>
+    <message>
+        <source>The service stops if its only voter fails.</source>
+        <translation>唯一的投票成员发生故障时，服务就会停止。</translation>
+    </message>
+    <message>
+        <source>The service stops if either of its two voters fails.</source>
+        <translation>两个投票成员中的任何一个发生故障时，服务就会停止。</translation>
+    </message>
+    <message>
+        <source>It is %1 transactions behind, so its clients read stale data.</source>
+        <translation>它落后 %1 个事务，因此它的客户端会读到旧数据。</translation>
+    </message>
+    <message>
+        <source>The delay is at least %1.</source>
+        <translation>延迟至少为 %1。</translation>
+    </message>
+    <message>
+        <source>Server %1 lags behind the leader</source>
+        <translation>服务器 %1 落后于 Leader</translation>
+    </message>
+    <message>
+        <source>The ensemble keeps electing leaders</source>
+        <translation>集群在反复选举 Leader</translation>
+    </message>
+    <message>
+        <source>There were %1 elections in the last %2. Each one disconnects all clients.</source>
+        <translation>最近 %2内发生了 %1 次选举。每次选举都会断开所有客户端。</translation>
+    </message>
+    <message>
+        <source>%1 days</source>
+        <translation>%1 天</translation>
+    </message>
+    <message>
+        <source>%1 hours</source>
+        <translation>%1 小时</translation>
+    </message>
+    <message>
+        <source>%1 minutes</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>%1 seconds</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 per second</source>
+        <translation>每秒 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 per minute</source>
+        <translation>每分钟 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 per hour</source>
+        <translation>每小时 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 per day</source>
+        <translation>每天 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 以及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1%2</translation>
+    </message>
+    <message>
+        <source>Monitoring started</source>
+        <translation>已开始监控</translation>
+    </message>
+    <message>
+        <source>Server %1: %2 (was %3)</source>
+        <translation>服务器 %1：%2（之前：%3）</translation>
+    </message>
+    <message>
+        <source>Election: epoch %1 began</source>
+        <translation>选举：纪元 %1 开始</translation>
+    </message>
+    <message>
+        <source>Election: server %1 leads epoch %2</source>
+        <translation>选举：服务器 %1 成为纪元 %2 的 Leader</translation>
+    </message>
+    <message>
+        <source>Election: server %1 leads</source>
+        <translation>选举：服务器 %1 成为 Leader</translation>
+    </message>
+    <message>
+        <source>%1; server %2 led before</source>
+        <translation>%1；之前的 Leader 是服务器 %2</translation>
+    </message>
+    <message>
+        <source>1 session ended (%1)</source>
+        <translation>1 个会话已结束（%1）</translation>
+    </message>
+    <message>
+        <source>%1 sessions ended (%2)</source>
+        <translation>%1 个会话已结束（%2）</translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <translation>未达到法定人数</translation>
+    </message>
+    <message>
+        <source>Quorum: unknown</source>
+        <translation>法定人数：未知</translation>
+    </message>
+    <message>
+        <source>Standalone server</source>
+        <translation>单机服务器</translation>
+    </message>
+    <message>
+        <source>Quorum: yes, the number of voters is unknown</source>
+        <translation>法定人数：已达到，投票成员总数未知</translation>
+    </message>
+    <message>
+        <source>Quorum: at least %1 of %2 voters</source>
+        <translation>法定人数：%2 个投票成员中至少 %1 个在线</translation>
+    </message>
+    <message>
+        <source>Quorum: %1 of %2 voters, tolerates no failure</source>
+        <translation>法定人数：%2 个投票成员中 %1 个在线，无法容忍故障</translation>
+    </message>
+    <message>
+        <source>Quorum: %1 of %2 voters, tolerates 1 failure</source>
+        <translation>法定人数：%2 个投票成员中 %1 个在线，可容忍 1 个故障</translation>
+    </message>
+    <message>
+        <source>Quorum: %1 of %2 voters, tolerates %3 failures</source>
+        <translation>法定人数：%2 个投票成员中 %1 个在线，可容忍 %3 个故障</translation>
+    </message>
+    <message>
+        <source>server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>servers %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>Add these commands to four_letter_word_white_list in the keeper_server section, and restart the servers one at a time.</source>
+        <translation>请把这些命令加入 keeper_server 部分的 four_letter_word_white_list，然后逐台重启服务器。</translation>
+    </message>
+    <message>
+        <source>Add these commands to 4lw.commands.whitelist in zoo.cfg and restart the servers one at a time, or specify the AdminServer port.</source>
+        <translation>请把这些命令加入 zoo.cfg 的 4lw.commands.whitelist 并逐台重启服务器，或者指定 AdminServer 端口。</translation>
+    </message>
+    <message>
+        <source>The zxid and lag are missing for %1, because srvr is not allowed.</source>
+        <translation>%1 不允许 srvr，因此缺少 zxid 和落后量。</translation>
+    </message>
+    <message>
+        <source>Disk, watch and expiry metrics are missing for %1, because mntr is not allowed.</source>
+        <translation>%1 不允许 mntr，因此缺少磁盘、监听和会话过期指标。</translation>
+    </message>
+    <message>
+        <source>Sessions are missing for %1, because cons is not allowed.</source>
+        <translation>%1 不允许 cons，因此缺少会话信息。</translation>
+    </message>
+    <message>
+        <source>Limits or directory sizes are missing for %1, because conf or dirs is not allowed.</source>
+        <translation>%1 不允许 conf 或 dirs，因此缺少上限或目录大小。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid AdminServer command. Use a name such as monitor, optionally followed by ?key=value.</source>
+        <translation>“%1”不是有效的 AdminServer 命令。请使用 monitor 这样的名称，后面可以跟 ?key=value。</translation>
+    </message>
+    <message>
+        <source>The AdminServer port is not set. It is usually 8080.</source>
+        <translation>未设置 AdminServer 端口。该端口通常为 8080。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid four-letter word. Use four lower-case letters, such as srvr.</source>
+        <translation>“%1”不是有效的四字命令。请使用四个小写字母，例如 srvr。</translation>
+    </message>
+    <message>
+        <source>stmk is not supported, because it needs a binary argument. Use the AdminServer command set_trace_mask?traceMask=NUMBER instead.</source>
+        <translation>不支持 stmk，因为它需要二进制参数。请改用 AdminServer 命令 set_trace_mask?traceMask=NUMBER。</translation>
+    </message>
+    <message>
+        <source>The server closed the connection without responding. It may not know %1. ClickHouse Keeper also does this if %1 is not in four_letter_word_white_list.</source>
+        <translation>服务器未响应就关闭了连接，它可能不支持 %1。如果 %1 不在 four_letter_word_white_list 中，ClickHouse Keeper 也会这样做。</translation>
+    </message>
+    <message>
+        <source>The command failed: %1.</source>
+        <translation>命令失败：%1。</translation>
+    </message>
+    <message>
+        <source>The server does not allow %1. Add it to 4lw.commands.whitelist in zoo.cfg and restart the server.</source>
+        <translation>服务器不允许 %1。请将它添加到 zoo.cfg 的 4lw.commands.whitelist 中，然后重启服务器。</translation>
+    </message>
+    <message>
+        <source>The AdminServer reported an error: %1</source>
+        <translation>AdminServer 报告了错误：%1</translation>
+    </message>
+    <message>
+        <source>%1 is not an HTTP server</source>
+        <translation>%1 不是 HTTP 服务器</translation>
+    </message>
+    <message>
+        <source>%1 responded with HTTP status %2</source>
+        <translation>%1 返回了 HTTP 状态 %2</translation>
+    </message>
+    <message>
+        <source>%1 responded with HTTP status %2: %3</source>
+        <translation>%1 返回了 HTTP 状态 %2：%3</translation>
+    </message>
+    <message>
+        <source>several members run on %1, and the AdminServer on port %2 does not report the client port %3</source>
+        <translation>%1 上运行着多个成员，而端口 %2 上的 AdminServer 报告的客户端端口不是 %3</translation>
+    </message>
+    <message>
+        <source>%1 is not a member of this ensemble. Use one of these addresses: %2</source>
+        <translation>%1 不是此集群的成员。请使用以下地址之一：%2</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 servers in the ensemble&apos;s configuration can be monitored. The client addresses of the others are unknown or unreachable from this machine.</source>
+        <translation>集群配置中有 %2 台服务器，但只能监控其中 %1 台。其余服务器的客户端地址未知，或无法从本机访问。</translation>
+    </message>
+    <message>
+        <source>Add the client address of every server to the connect string.</source>
+        <translation>请将每台服务器的客户端地址添加到连接字符串中。</translation>
+    </message>
+    <message>
+        <source>The AdminServer of %1 cannot be used: %2.</source>
+        <translation>无法使用 %1 的 AdminServer：%2。</translation>
+    </message>
+    <message>
+        <source>Check the AdminServer port. Because the connection uses TLS, the AdminServer must accept HTTPS (admin.forceHttps or admin.portUnification).</source>
+        <translation>请检查 AdminServer 端口。由于连接使用 TLS，AdminServer 必须接受 HTTPS（admin.forceHttps 或 admin.portUnification）。</translation>
+    </message>
+    <message>
+        <source>Check the AdminServer port, and admin.enableServer and admin.serverAddress in zoo.cfg.</source>
+        <translation>请检查 AdminServer 端口，以及 zoo.cfg 中的 admin.enableServer 和 admin.serverAddress。</translation>
+    </message>
+    <message>
+        <source>The monitor has no session, so it cannot check the sizes of znodes: %1.</source>
+        <translation>监控没有会话，因此无法检查节点的大小：%1。</translation>
+    </message>
+    <message>
+        <source>Check the connect string and the credentials.</source>
+        <translation>请检查连接字符串和凭据。</translation>
+    </message>
+    <message>
+        <source>Too many commands are in progress. Try again when they have finished.</source>
+        <translation>正在执行的命令过多。请在它们完成后重试。</translation>
+    </message>
+    <message>
+        <source>the response of %1 exceeds the limit of %2 MiB</source>
+        <translation>%1 的响应超过了 %2 MiB 的上限</translation>
+    </message>
+    <message>
+        <source>the TLS connection to %1 failed: %2</source>
+        <translation>与 %1 的 TLS 连接失败：%2</translation>
+    </message>
+    <message>
+        <source>%1 closed the connection without responding</source>
+        <translation>%1 未响应就关闭了连接</translation>
+    </message>
+    <message>
+        <source>the SSH tunnel is not open yet</source>
+        <translation>SSH 隧道尚未建立</translation>
+    </message>
+    <message>
+        <source>cannot connect to %1 within %2 ms</source>
+        <translation>无法在 %2 毫秒内连接到 %1</translation>
+    </message>
+    <message>
+        <source>%1 accepted the connection but did not respond within %2 ms</source>
+        <translation>%1 接受了连接，但在 %2 毫秒内没有响应</translation>
+    </message>
+    <message>
+        <source>%1 did not finish its response in time</source>
+        <translation>%1 未能及时完成响应</translation>
+    </message>
+    <message>
+        <source>%1 is an HTTP server, not ZooKeeper&apos;s client port</source>
+        <translation>%1 是 HTTP 服务器，而不是 ZooKeeper 的客户端端口</translation>
+    </message>
+    <message>
+        <source>%1 requires TLS, but the connection is plaintext</source>
+        <translation>%1 要求使用 TLS，但连接是明文的</translation>
+    </message>
+    <message>
+        <source>the response of %1 is not from a ZooKeeper server</source>
+        <translation>%1 的响应不是来自 ZooKeeper 服务器</translation>
+    </message>
+    <message>
+        <source>%1 does not allow srvr; add it to 4lw.commands.whitelist in zoo.cfg</source>
+        <translation>%1 不允许 srvr；请将它添加到 zoo.cfg 的 4lw.commands.whitelist 中</translation>
+    </message>
+    <message>
+        <source>the response of %1 is not from a ZooKeeper AdminServer</source>
+        <translation>%1 的响应不是来自 ZooKeeper 的 AdminServer</translation>
+    </message>
+    <message>
+        <source>%1. The TLS settings may not match the port, this machine may have reached maxClientCnxns, or a proxy may be unable to reach the server</source>
+        <translation>%1。可能是 TLS 设置与端口不匹配、本机已达到 maxClientCnxns，或代理无法访问服务器</translation>
+    </message>
+    <message>
+        <source>%1 is reserved for ZooKeeper. Choose another path.</source>
+        <translation>%1 是 ZooKeeper 的保留路径。请选择其他路径。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only, so %1 is not allowed. Use --dry-run to see what it would change.</source>
+        <translation>此连接为只读，不允许执行 %1。可使用 --dry-run 查看它将做出的更改。</translation>
+    </message>
+    <message>
+        <source>Cannot copy %1 into itself (%2). Choose another target.</source>
+        <translation>不能将 %1 复制到它自身之中（%2）。请选择其他目标。</translation>
+    </message>
+    <message>
+        <source>The children of %1 are not copied. To copy them, use -r.</source>
+        <translation>%1 的子节点不会被复制。如需复制，请使用 -r。</translation>
+    </message>
+    <message>
+        <source>Node does not exist: %1. To compare with a file, write file:%1</source>
+        <translation>节点不存在：%1。如需与文件比较，请写作 file:%1</translation>
+    </message>
+    <message>
+        <source>To compare with another ensemble, export its subtree to a file, and compare with that file.</source>
+        <translation>如需与另一个集群比较，请先将其子树导出到文件，再与该文件比较。</translation>
+    </message>
+    <message>
+        <source>-d argument must not be negative</source>
+        <translation>-d 的参数不能为负数</translation>
+    </message>
+    <message>
+        <source>%1 is not a regular file. Choose another file.</source>
+        <translation>%1 不是普通文件。请选择其他文件。</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Use -f to replace it.</source>
+        <translation>%1 已存在。如需替换，请使用 -f。</translation>
+    </message>
+    <message>
+        <source>The export to %1 failed: %2</source>
+        <translation>导出到 %1 失败：%2</translation>
+    </message>
+    <message>
+        <source>Unknown format: %1. Use text or json.</source>
+        <translation>未知格式：%1。请使用 text 或 json。</translation>
+    </message>
+    <message>
+        <source>With --json, -format text requires a file.</source>
+        <translation>使用 --json 时，-format text 需要指定文件。</translation>
+    </message>
+    <message>
+        <source>The file name is empty.</source>
+        <translation>文件名为空。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not valid for -%2. Use a number such as 100, +100 or -100.</source>
+        <translation>“%1”不是 -%2 的有效参数。请使用 100、+100 或 -100 这样的数字。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid session ID. Use a hexadecimal ID such as 0x1000a3c0001.</source>
+        <translation>“%1”不是有效的会话 ID。请使用十六进制 ID，例如 0x1000a3c0001。</translation>
+    </message>
+    <message>
+        <source>A depth must not be negative.</source>
+        <translation>深度不能为负数。</translation>
+    </message>
+    <message>
+        <source>More than %1 znodes match. Narrow the search.</source>
+        <translation>匹配的节点超过 %1 个。请缩小搜索范围。</translation>
+    </message>
+    <message>
+        <source>-%1 can be given only once</source>
+        <translation>-%1 只能指定一次</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid regular expression: %2</source>
+        <translation>“%1”不是有效的正则表达式：%2</translation>
+    </message>
+    <message>
+        <source>The regular expression &quot;%1&quot; takes too long to match. Simplify it.</source>
+        <translation>正则表达式“%1”匹配耗时过长。请将其简化。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a four-letter word. Use a word such as srvr or mntr.</source>
+        <translation>“%1”不是四字命令。请使用 srvr 或 mntr 等命令。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid AdminServer command. Use a name such as monitor.</source>
+        <translation>“%1”不是有效的 AdminServer 命令。请使用 monitor 等命令名。</translation>
+    </message>
+    <message>
+        <source>-p argument must be a port from 1 to 65535</source>
+        <translation>-p 的参数必须是 1 到 65535 之间的端口</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid member. Use a server ID or HOST:PORT.</source>
+        <translation>“%1”不是有效的成员。请使用服务器 ID 或 HOST:PORT。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only, and %1 may change the server, so it was not sent.</source>
+        <translation>此连接为只读，而 %1 可能更改服务器，因此未发送。</translation>
+    </message>
+    <message>
+        <source>No member is known to have the ID %1. Use the address of a member: %2</source>
+        <translation>没有已知成员的 ID 为 %1。请使用成员的地址：%2</translation>
+    </message>
+    <message>
+        <source>%1 is an ephemeral znode, which cannot be copied or exported.</source>
+        <translation>%1 是临时节点，无法复制或导出。</translation>
+    </message>
+    <message>
+        <source>This shell cannot read or write files.</source>
+        <translation>此 Shell 不能读写文件。</translation>
+    </message>
+    <message>
+        <source>The subtree has more than %1 znodes. Choose a smaller subtree.</source>
+        <translation>子树的节点超过 %1 个。请选择较小的子树。</translation>
+    </message>
+    <message>
+        <source>The subtree has more than %1 MiB of values. Choose a smaller subtree.</source>
+        <translation>子树的值总计超过 %1 MiB。请选择较小的子树。</translation>
+    </message>
+    <message>
+        <source>&quot;-&quot; reads standard input only if the command is given on the command line of viv shell. Name a file instead.</source>
+        <translation>只有在 viv shell 的命令行上给出命令时，“-”才表示标准输入。请改为指定文件。</translation>
+    </message>
+    <message>
+        <source>No response.</source>
+        <translation>没有响应。</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>
@@ -4564,6 +5672,91 @@
     <message>
         <source>another client changed the znode after you read it. Reload it and try again.</source>
         <translation>该节点在您读取后已被其他客户端修改。请重新加载后再试。</translation>
+    </message>
+</context>
+<context>
+    <name>HealthSummary</name>
+    <message>
+        <source>Apache ZooKeeper %1</source>
+        <translation>Apache ZooKeeper %1</translation>
+    </message>
+    <message>
+        <source>Vivarium %1</source>
+        <translation>Vivarium %1</translation>
+    </message>
+    <message>
+        <source>ClickHouse Keeper %1</source>
+        <translation>ClickHouse Keeper %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln problems</source>
+        <translation>
+            <numerusform>%Ln 个问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>healthy</source>
+        <translation>健康</translation>
+    </message>
+    <message>
+        <source>checking…</source>
+        <translation>正在检查…</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Checking the servers…</source>
+        <translation>正在检查服务器…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 servers respond</source>
+        <translation>%2 台服务器中有 %1 台响应</translation>
+    </message>
+    <message>
+        <source>The server responds</source>
+        <translation>服务器响应正常</translation>
+    </message>
+    <message>
+        <source>The server does not respond</source>
+        <translation>服务器无响应</translation>
+    </message>
+    <message>
+        <source>Critical</source>
+        <translation>严重</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>信息</translation>
+    </message>
+    <message>
+        <source>UNKNOWN</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>DOWN</source>
+        <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>NOT RESPONDING</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>%1 since %2</source>
+        <translation>%1，自 %2 起</translation>
+    </message>
+    <message>
+        <source>Added in the monitoring settings</source>
+        <translation>在监控设置中添加</translation>
     </message>
 </context>
 <context>
@@ -4952,6 +6145,17 @@
     </message>
 </context>
 <context>
+    <name>MonitorSettings</name>
+    <message>
+        <source>%1 was written by a newer version of Vivarium, so this version neither uses nor changes it.</source>
+        <translation>%1 由较新版本的 Vivarium 写入，因此当前版本既不会使用也不会修改它。</translation>
+    </message>
+    <message>
+        <source>The monitoring settings in %1 cannot be read. Repair or delete that file, and reconnect.</source>
+        <translation>无法读取 %1 中的监控设置。请修复或删除该文件，然后重新连接。</translation>
+    </message>
+</context>
+<context>
     <name>QObject</name>
     <message>
         <source>this system has no keychain service</source>
@@ -5234,6 +6438,157 @@
     <message>
         <source>Select “Names”, “Values” or both.</source>
         <translation>请至少选中“名称”和“值”中的一项。</translation>
+    </message>
+</context>
+<context>
+    <name>ServerCommands</name>
+    <message>
+        <source>Shows the configuration.</source>
+        <translation>显示配置。</translation>
+    </message>
+    <message>
+        <source>Lists the client connections and their sessions.</source>
+        <translation>列出客户端连接及其会话。</translation>
+    </message>
+    <message>
+        <source>Resets the statistics of all connections.</source>
+        <translation>重置所有连接的统计信息。</translation>
+    </message>
+    <message>
+        <source>Shows the size of the snapshots and logs.</source>
+        <translation>显示快照和日志的大小。</translation>
+    </message>
+    <message>
+        <source>Lists the sessions and their ephemeral znodes.</source>
+        <translation>列出会话及其临时节点。</translation>
+    </message>
+    <message>
+        <source>Shows the server&apos;s environment.</source>
+        <translation>显示服务器的运行环境。</translation>
+    </message>
+    <message>
+        <source>Shows whether the server is in read-only mode.</source>
+        <translation>显示服务器是否处于只读模式。</translation>
+    </message>
+    <message>
+        <source>Lists the metrics.</source>
+        <translation>列出各项指标。</translation>
+    </message>
+    <message>
+        <source>Checks that the server process is running.</source>
+        <translation>检查服务器进程是否在运行。</translation>
+    </message>
+    <message>
+        <source>Resets the server&apos;s statistics.</source>
+        <translation>重置服务器的统计信息。</translation>
+    </message>
+    <message>
+        <source>Shows the version, state, zxid and latency.</source>
+        <translation>显示版本、状态、zxid 和延迟。</translation>
+    </message>
+    <message>
+        <source>Shows the server&apos;s status and its clients.</source>
+        <translation>显示服务器的状态及其客户端。</translation>
+    </message>
+    <message>
+        <source>Lists the data watches by session.</source>
+        <translation>按会话列出数据监听。</translation>
+    </message>
+    <message>
+        <source>Lists the data watches by path.</source>
+        <translation>按路径列出数据监听。</translation>
+    </message>
+    <message>
+        <source>Counts the data watches.</source>
+        <translation>统计数据监听的数量。</translation>
+    </message>
+    <message>
+        <source>Shows the trace mask.</source>
+        <translation>显示跟踪掩码。</translation>
+    </message>
+    <message>
+        <source>Lists the recent digests of the tree.</source>
+        <translation>列出节点树最近的摘要。</translation>
+    </message>
+    <message>
+        <source>Shows the API version.</source>
+        <translation>显示 API 版本。</translation>
+    </message>
+    <message>
+        <source>Schedules a snapshot.</source>
+        <translation>安排生成一个快照。</translation>
+    </message>
+    <message>
+        <source>Lists the feature flags.</source>
+        <translation>列出功能开关。</translation>
+    </message>
+    <message>
+        <source>Shows the state of the Raft log.</source>
+        <translation>显示 Raft 日志的状态。</translation>
+    </message>
+    <message>
+        <source>Forces recovery mode, which can lose data.</source>
+        <translation>强制进入恢复模式，可能丢失数据。</translation>
+    </message>
+    <message>
+        <source>Asks the server to become the leader.</source>
+        <translation>请求该服务器成为 Leader。</translation>
+    </message>
+    <message>
+        <source>Asks the leader to give up its leadership.</source>
+        <translation>请求 Leader 让出领导权。</translation>
+    </message>
+    <message>
+        <source>Shows the configuration file as it was at startup.</source>
+        <translation>显示启动时的配置文件。</translation>
+    </message>
+    <message>
+        <source>Shows which server is the leader.</source>
+        <translation>显示哪台服务器是 Leader。</translation>
+    </message>
+    <message>
+        <source>Shows the zxid and time of the last snapshot.</source>
+        <translation>显示最近一个快照的 zxid 和时间。</translation>
+    </message>
+    <message>
+        <source>Lists the connected observers.</source>
+        <translation>列出已连接的观察者。</translation>
+    </message>
+    <message>
+        <source>Resets the statistics of the observers.</source>
+        <translation>重置观察者的统计信息。</translation>
+    </message>
+    <message>
+        <source>Takes a snapshot.</source>
+        <translation>生成一个快照。</translation>
+    </message>
+    <message>
+        <source>Sets the trace mask.</source>
+        <translation>设置跟踪掩码。</translation>
+    </message>
+    <message>
+        <source>Lists the system properties.</source>
+        <translation>列出系统属性。</translation>
+    </message>
+    <message>
+        <source>Lists the voting members.</source>
+        <translation>列出参与投票的成员。</translation>
+    </message>
+    <message>
+        <source>Shows the phase of the Zab protocol.</source>
+        <translation>显示 Zab 协议所处的阶段。</translation>
+    </message>
+    <message>
+        <source>Choose or type a command.</source>
+        <translation>请选择或输入一条命令。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a four-letter word. Type four lowercase letters.</source>
+        <translation>“%1”不是四字命令。请输入四个小写字母。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid AdminServer command. Use only ASCII characters, without spaces.</source>
+        <translation>“%1”不是有效的 AdminServer 命令。请只使用 ASCII 字符，且不要包含空格。</translation>
     </message>
 </context>
 <context>
@@ -5949,6 +7304,259 @@
     </message>
 </context>
 <context>
+    <name>viv::ActivityDetails</name>
+    <message>
+        <source>Show session</source>
+        <translation>显示会话</translation>
+    </message>
+    <message>
+        <source>Open in Browse</source>
+        <translation>在“浏览”中打开</translation>
+    </message>
+    <message>
+        <source>Old value</source>
+        <translation>旧值</translation>
+    </message>
+    <message>
+        <source>New value</source>
+        <translation>新值</translation>
+    </message>
+    <message>
+        <source>Old value: version %1, %2</source>
+        <translation>旧值：版本 %1，%2</translation>
+    </message>
+    <message>
+        <source>Earlier value: version %1, %2</source>
+        <translation>较早的值：版本 %1，%2</translation>
+    </message>
+    <message>
+        <source>New value: version %1, %2</source>
+        <translation>新值：版本 %1，%2</translation>
+    </message>
+    <message>
+        <source>Select a change to compare its old and new value.</source>
+        <translation>选中一项更改即可比较其旧值和新值。</translation>
+    </message>
+    <message>
+        <source>The changes came too fast to list them all. They are counted in the busiest paths. To see more of them, follow a smaller subtree.</source>
+        <translation>更改来得太快，无法全部列出，但已计入最繁忙的路径。要看到更多更改，请跟踪较小的子树。</translation>
+    </message>
+    <message>
+        <source>Changes that were made while the connection was lost are missing from the feed.</source>
+        <translation>连接断开期间发生的更改不在列表中。</translation>
+    </message>
+    <message>
+        <source>The old value is unknown, because it was not read before this change.</source>
+        <translation>旧值未知，因为在此次更改之前没有读取过它。</translation>
+    </message>
+    <message>
+        <source>The znode may have had other values after the earlier one. They were not read.</source>
+        <translation>在这个较早的值之后，该节点可能有过其他值，但没有被读取。</translation>
+    </message>
+    <message>
+        <source>Only the first %1 of each value were compared.</source>
+        <translation>只比较了每个值的前 %1。</translation>
+    </message>
+    <message>
+        <source>The values are the same.</source>
+        <translation>两个值相同。</translation>
+    </message>
+    <message>
+        <source>The new value was overwritten before it could be read.</source>
+        <translation>新值在读取之前已被覆盖。</translation>
+    </message>
+    <message>
+        <source>The znode was deleted before its value could be read.</source>
+        <translation>节点在其值被读取之前已被删除。</translation>
+    </message>
+    <message>
+        <source>The ACL does not allow reading the new value.</source>
+        <translation>ACL 不允许读取新值。</translation>
+    </message>
+    <message>
+        <source>The new value was not read, to limit the load on the server.</source>
+        <translation>为限制服务器的负载，没有读取新值。</translation>
+    </message>
+    <message>
+        <source>The new value could not be read.</source>
+        <translation>无法读取新值。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ActivityPage</name>
+    <message>
+        <source>Clear</source>
+        <translation>清空</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Busiest paths</source>
+        <translation>最繁忙的路径</translation>
+    </message>
+    <message>
+        <source>Path to follow</source>
+        <translation>要跟踪的路径</translation>
+    </message>
+    <message>
+        <source>Filter the changes by path</source>
+        <translation>按路径筛选更改</translation>
+    </message>
+    <message>
+        <source>Filter by path</source>
+        <translation>按路径筛选</translation>
+    </message>
+    <message>
+        <source>Freeze the tables. New changes are collected, and appear when you resume.</source>
+        <translation>冻结表格。新的更改仍会被收集，并在您恢复时显示。</translation>
+    </message>
+    <message>
+        <source>The paths that change most often appear here.</source>
+        <translation>更改最频繁的路径会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Cannot follow “%1”: %2</source>
+        <translation>无法跟踪“%1”：%2</translation>
+    </message>
+    <message>
+        <source>The feed uses one recursive watch, in a session of its own.</source>
+        <translation>更改列表在一个独立的会话中使用一个递归监听。</translation>
+    </message>
+    <message>
+        <source>Stopped following %1.</source>
+        <translation>已停止跟踪 %1。</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>No change matches the filter.</source>
+        <translation>没有符合筛选条件的更改。</translation>
+    </message>
+    <message>
+        <source>No changes yet.</source>
+        <translation>还没有更改。</translation>
+    </message>
+    <message>
+        <source>Enter a path and click Start to see the changes in its subtree.</source>
+        <translation>输入路径并单击“开始”，即可查看其子树中的更改。</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>正在连接…</translation>
+    </message>
+    <message>
+        <source>The connection was lost. Reconnecting…</source>
+        <translation>连接已断开。正在重新连接…</translation>
+    </message>
+    <message>
+        <source>Paused.</source>
+        <translation>已暂停。</translation>
+    </message>
+    <message>
+        <source>Following %1. Changes: %2.</source>
+        <translation>正在跟踪 %1。更改数：%2。</translation>
+    </message>
+    <message>
+        <source>Per second: %1.</source>
+        <translation>每秒：%1。</translation>
+    </message>
+    <message>
+        <source>Reading the current values…</source>
+        <translation>正在读取当前的值…</translation>
+    </message>
+    <message>
+        <source>This znode does not exist.</source>
+        <translation>该节点不存在。</translation>
+    </message>
+    <message numerus="yes">
+        <source>ACLs hide %Ln znodes.</source>
+        <translation>
+            <numerusform>有 %Ln 个节点因 ACL 而不可见。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ActivityTable</name>
+    <message>
+        <source>Created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>已更改</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>Gap</source>
+        <translation>缺口</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln changes not listed</source>
+        <translation>
+            <numerusform>%Ln 项更改未列出</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Connection lost</source>
+        <translation>连接已断开</translation>
+    </message>
+    <message>
+        <source>Reconnected</source>
+        <translation>已重新连接</translation>
+    </message>
+    <message>
+        <source>(unknown)</source>
+        <translation>（未知）</translation>
+    </message>
+    <message>
+        <source>(earlier) %1</source>
+        <translation>（较早）%1</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Old value</source>
+        <translation>旧值</translation>
+    </message>
+    <message>
+        <source>New value</source>
+        <translation>新值</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>会话</translation>
+    </message>
+</context>
+<context>
     <name>viv::AddressBar</name>
     <message>
         <source>Back (Alt+Left)</source>
@@ -6094,6 +7702,25 @@
     <message>
         <source>The chroot %1 does not exist on this ensemble. Connect without the chroot to see the whole tree or to create that znode.</source>
         <translation>此集群上不存在 chroot %1。请去掉 chroot 再连接，以查看整棵树或创建该节点。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::BusiestTable</name>
+    <message>
+        <source>Created: %1, changed: %2, deleted: %3</source>
+        <translation>创建：%1，更改：%2，删除：%3</translation>
+    </message>
+    <message>
+        <source>Busiest paths</source>
+        <translation>最繁忙的路径</translation>
+    </message>
+    <message>
+        <source>Changes/s</source>
+        <translation>更改/秒</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>总计</translation>
     </message>
 </context>
 <context>
@@ -6315,6 +7942,89 @@
     </message>
 </context>
 <context>
+    <name>viv::CommandsPage</name>
+    <message>
+        <source>Send</source>
+        <translation>发送</translation>
+    </message>
+    <message>
+        <source>Set the AdminServer port…</source>
+        <translation>设置 AdminServer 端口…</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Send a command to see the responses of the members side by side.</source>
+        <translation>发送一条命令，即可并排查看各成员的响应。</translation>
+    </message>
+    <message>
+        <source>Kind of command</source>
+        <translation>命令类型</translation>
+    </message>
+    <message>
+        <source>Four-letter word</source>
+        <translation>四字命令</translation>
+    </message>
+    <message>
+        <source>AdminServer</source>
+        <translation>AdminServer</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Member to send the command to</source>
+        <translation>接收命令的成员</translation>
+    </message>
+    <message>
+        <source>All members</source>
+        <translation>所有成员</translation>
+    </message>
+    <message>
+        <source>Copy the matching lines of all responses.</source>
+        <translation>复制所有响应中匹配的行。</translation>
+    </message>
+    <message>
+        <source>Filter the lines</source>
+        <translation>筛选行</translation>
+    </message>
+    <message>
+        <source>The port of the AdminServer is not set. It is usually 8080.</source>
+        <translation>尚未设置 AdminServer 的端口。它通常是 8080。</translation>
+    </message>
+    <message>
+        <source>“%1” was not sent, because it may change the server and this connection is read-only. Unlock the connection first.</source>
+        <translation>未发送“%1”，因为它可能更改服务器，而此连接是只读的。请先解锁连接。</translation>
+    </message>
+    <message>
+        <source>Send %1 to %2?</source>
+        <translation>要向 %2 发送 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Send %1 to all members?</source>
+        <translation>要向所有成员发送 %1 吗？</translation>
+    </message>
+    <message>
+        <source>This command can stall a server that has many watches or sessions.</source>
+        <translation>此命令可能使拥有大量监听或会话的服务器停顿。</translation>
+    </message>
+    <message>
+        <source>The console does not know this command. It may change the server.</source>
+        <translation>控制台不认识此命令。它可能更改服务器。</translation>
+    </message>
+    <message>
+        <source>This command changes the server.</source>
+        <translation>此命令会更改服务器。</translation>
+    </message>
+    <message>
+        <source>Send %1</source>
+        <translation>发送 %1</translation>
+    </message>
+</context>
+<context>
     <name>viv::CommitDialog</name>
     <message>
         <source>Commit the pending changes?</source>
@@ -6354,12 +8064,310 @@
         <translation>最近一分钟的每秒提交数</translation>
     </message>
     <message>
-        <source>Commits per second appear here while the lab is running.</source>
-        <translation>实验集群运行后，这里会显示每秒提交数。</translation>
+        <source>Commits per second appear here while the servers are running.</source>
+        <translation>服务器运行时，这里会显示每秒提交数。</translation>
     </message>
     <message>
-        <source>The number of transactions that the lab commits per second.</source>
-        <translation>实验集群每秒提交的事务数。</translation>
+        <source>The number of transactions that the ensemble commits per second.</source>
+        <translation>集群每秒提交的事务数。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::CompareDetails</name>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Open the left znode in Browse</source>
+        <translation>在“浏览”中打开左侧节点</translation>
+    </message>
+    <message>
+        <source>Open the right znode in Browse</source>
+        <translation>在“浏览”中打开右侧节点</translation>
+    </message>
+    <message>
+        <source>Value on the left</source>
+        <translation>左侧的值</translation>
+    </message>
+    <message>
+        <source>Value on the right</source>
+        <translation>右侧的值</translation>
+    </message>
+    <message>
+        <source>ACL</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>ACL on the left</source>
+        <translation>左侧的 ACL</translation>
+    </message>
+    <message>
+        <source>ACL on the right</source>
+        <translation>右侧的 ACL</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>正在读取…</translation>
+    </message>
+</context>
+<context>
+    <name>viv::CompareForm</name>
+    <message>
+        <source>Export file</source>
+        <translation>导出文件</translation>
+    </message>
+    <message>
+        <source>Exported subtrees (*.txt *.json)</source>
+        <translation>导出的子树 (*.txt *.json)</translation>
+    </message>
+    <message>
+        <source>Path on the left</source>
+        <translation>左侧路径</translation>
+    </message>
+    <message>
+        <source>Path, such as /app</source>
+        <translation>路径，例如 /app</translation>
+    </message>
+    <message>
+        <source>Path on the right</source>
+        <translation>右侧路径</translation>
+    </message>
+    <message>
+        <source>Connection or file on the right</source>
+        <translation>右侧的连接或文件</translation>
+    </message>
+    <message>
+        <source>&amp;Left:</source>
+        <translation>左侧(&amp;L)：</translation>
+    </message>
+    <message>
+        <source>&amp;Right:</source>
+        <translation>右侧(&amp;R)：</translation>
+    </message>
+    <message>
+        <source>This connection</source>
+        <translation>当前连接</translation>
+    </message>
+    <message>
+        <source>Path in the file (optional)</source>
+        <translation>文件中的路径（可选）</translation>
+    </message>
+    <message>
+        <source>Another path</source>
+        <translation>另一个路径</translation>
+    </message>
+    <message>
+        <source>Same path</source>
+        <translation>相同路径</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Compare</source>
+        <translation>比较(&amp;C)</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid path: %2</source>
+        <translation>“%1”不是有效的路径：%2</translation>
+    </message>
+    <message>
+        <source>Choose the export file to compare with.</source>
+        <translation>请选择要比较的导出文件。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::CompareList</name>
+    <message>
+        <source>&amp;All</source>
+        <translation>全部(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>Select all differences in the list</source>
+        <translation>选中列表中的所有差异</translation>
+    </message>
+    <message>
+        <source>Filter by path</source>
+        <translation>按路径筛选</translation>
+    </message>
+    <message>
+        <source>Kind of difference</source>
+        <translation>差异类型</translation>
+    </message>
+    <message>
+        <source>No difference matches the filter.</source>
+        <translation>没有符合筛选条件的差异。</translation>
+    </message>
+    <message>
+        <source>All kinds (%1)</source>
+        <translation>所有类型（%1）</translation>
+    </message>
+    <message>
+        <source>Only left (%1)</source>
+        <translation>仅在左侧（%1）</translation>
+    </message>
+    <message>
+        <source>Only right (%1)</source>
+        <translation>仅在右侧（%1）</translation>
+    </message>
+    <message>
+        <source>Value (%1)</source>
+        <translation>值（%1）</translation>
+    </message>
+    <message>
+        <source>ACL (%1)</source>
+        <translation>ACL（%1）</translation>
+    </message>
+    <message>
+        <source>Unreadable (%1)</source>
+        <translation>无法读取（%1）</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ComparePage</name>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>Choose two subtrees and click Compare. The znodes whose values or ACLs differ appear here.</source>
+        <translation>请选择两棵子树并单击“比较”。值或 ACL 不同的节点会显示在这里。</translation>
+    </message>
+    <message>
+        <source>&amp;Undo…</source>
+        <translation>撤销(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>Dismiss the message</source>
+        <translation>关闭消息</translation>
+    </message>
+    <message>
+        <source>Comparing…</source>
+        <translation>正在比较…</translation>
+    </message>
+    <message>
+        <source>The two subtrees have the same znodes, values and ACLs.</source>
+        <translation>两棵子树的节点、值和 ACL 完全相同。</translation>
+    </message>
+    <message>
+        <source>There is no result.</source>
+        <translation>没有结果。</translation>
+    </message>
+    <message>
+        <source>The comparison was cancelled.</source>
+        <translation>比较已取消。</translation>
+    </message>
+    <message>
+        <source>Reading the selected znodes…</source>
+        <translation>正在读取选中的节点…</translation>
+    </message>
+    <message>
+        <source>Znodes compared so far: %1. Differences: %2.</source>
+        <translation>已比较的节点：%1。差异：%2。</translation>
+    </message>
+    <message>
+        <source>Waiting for the connection “%1”.</source>
+        <translation>正在等待连接“%1”。</translation>
+    </message>
+    <message>
+        <source>Compared %1 with %2. Znodes: %3. Differences: %4.</source>
+        <translation>已比较 %1 与 %2。节点：%3。差异：%4。</translation>
+    </message>
+    <message>
+        <source>Only the first %1 are listed.</source>
+        <translation>仅列出前 %1 项。</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <translation>%1 不存在。</translation>
+    </message>
+    <message>
+        <source>%1 is not compared as a part of %2.</source>
+        <translation>%1 不作为 %2 的一部分参与比较。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes could not be fully compared.</source>
+        <translation>
+            <numerusform>有 %Ln 个节点无法完整比较。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes were skipped.</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个临时节点。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>You have changed znodes since then, so the result may be out of date.</source>
+        <translation>此后您更改过节点，因此结果可能已过时。</translation>
+    </message>
+    <message>
+        <source>An export file cannot be changed.</source>
+        <translation>导出文件不能更改。</translation>
+    </message>
+    <message>
+        <source>The connection “%1” is read-only. Unlock it to make changes.</source>
+        <translation>连接“%1”是只读的。请先解锁再更改。</translation>
+    </message>
+    <message>
+        <source>Copy to l&amp;eft (%1)…</source>
+        <translation>复制到左侧（%1）(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Copy to r&amp;ight (%1)…</source>
+        <translation>复制到右侧（%1）(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Create or overwrite the selected znodes on that side. Nothing is deleted.</source>
+        <translation>在该侧创建或覆盖选中的节点。不会删除任何节点。</translation>
+    </message>
+    <message>
+        <source>Delete on left (%1)…</source>
+        <translation>在左侧删除（%1）…</translation>
+    </message>
+    <message>
+        <source>Delete on right (%1)…</source>
+        <translation>在右侧删除（%1）…</translation>
+    </message>
+    <message>
+        <source>Delete the selected znodes that exist only on that side.</source>
+        <translation>删除仅存在于该侧的选中节点。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. Znodes cannot be copied to or from /zookeeper, or into the subtree that is being copied.</source>
+        <translation>未复制任何节点。不能向 /zookeeper 复制或从中复制节点，也不能复制到源子树内部。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied.</source>
+        <translation>未复制任何节点。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied, because the connection is read-only.</source>
+        <translation>连接是只读的，因此未复制任何节点。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln parent znodes are copied too, because they are missing at the destination.</source>
+        <translation>
+            <numerusform>目标位置缺少 %Ln 个父节点，将一并复制。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected znodes are skipped, because they belong to /zookeeper or would overwrite the source.</source>
+        <translation>
+            <numerusform>%Ln 个选中的节点属于 /zookeeper 或会覆盖源，将被跳过。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected znodes cannot be deleted, because they have descendants that are not selected, or are reserved.</source>
+        <translation>
+            <numerusform>%Ln 个选中的节点有未选中的后代节点或属于保留节点，无法删除。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6375,6 +8383,41 @@
     <message>
         <source>Close the comparison</source>
         <translation>关闭对比</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ComparisonJob</name>
+    <message>
+        <source>The session expired while the znodes were being read. Try again.</source>
+        <translation>读取节点期间会话已过期。请重试。</translation>
+    </message>
+    <message>
+        <source>The values total more than %1. Select fewer znodes.</source>
+        <translation>值的总大小超过 %1。请减少选中的节点。</translation>
+    </message>
+    <message>
+        <source>The connection has been closed.</source>
+        <translation>连接已关闭。</translation>
+    </message>
+    <message>
+        <source>The connection “%1” was closed. Choose another connection and compare again.</source>
+        <translation>连接“%1”已关闭。请选择其他连接后重新比较。</translation>
+    </message>
+    <message>
+        <source>The session expired during the comparison. Compare again.</source>
+        <translation>比较期间会话已过期。请重新比较。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Both sides are the same subtree. Choose another connection or another path.</source>
+        <translation>两侧是同一棵子树。请选择其他连接或路径。</translation>
+    </message>
+    <message>
+        <source>The comparison did not finish. Check both connections and compare again. Cause: %1</source>
+        <translation>比较未能完成。请检查两个连接后重新比较。原因：%1</translation>
     </message>
 </context>
 <context>
@@ -6611,14 +8654,6 @@
         <translation>紫色</translation>
     </message>
     <message>
-        <source>Keep undo histor&amp;y on disk</source>
-        <translation>在磁盘上保留撤销历史(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>The history contains the previous values of the znodes that you change. If it is not kept on disk, it is lost when the tab closes.</source>
-        <translation>撤销历史包含节点被您修改前的值。如果不保存到磁盘，关闭标签页后就会丢失。</translation>
-    </message>
-    <message>
         <source>The saved connections cannot be read, so these may be production servers.</source>
         <translation>无法读取已保存的连接，因此这些可能是生产环境的服务器。</translation>
     </message>
@@ -6697,6 +8732,18 @@
     <message>
         <source>Sa&amp;ve as</source>
         <translation>保存为(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Keep histor&amp;y on disk</source>
+        <translation>在磁盘上保留历史(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>The undo history contains the previous values of the znodes that you change.
+The health history contains the servers&apos; metrics and their clients&apos; addresses.
+If they are not kept on disk, they are lost when the tab closes.</source>
+        <translation>撤销历史包含您所更改节点的旧值。
+健康历史包含服务器的指标及其客户端的地址。
+如果不保存在磁盘上，关闭标签页后它们就会丢失。</translation>
     </message>
 </context>
 <context>
@@ -7266,6 +9313,49 @@ What to do: %2</source>
     </message>
 </context>
 <context>
+    <name>viv::DifferenceModel</name>
+    <message>
+        <source>Only on the left</source>
+        <translation>仅在左侧</translation>
+    </message>
+    <message>
+        <source>Only on the right</source>
+        <translation>仅在右侧</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>ACL</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>Value and ACL</source>
+        <translation>值和 ACL</translation>
+    </message>
+    <message>
+        <source>Unreadable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>(root)</source>
+        <translation>（根节点）</translation>
+    </message>
+    <message>
+        <source>Selected</source>
+        <translation>已选中</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>差异</translation>
+    </message>
+</context>
+<context>
     <name>viv::Dock</name>
     <message>
         <source>Collapse the panels (Ctrl+Shift+H)</source>
@@ -7308,6 +9398,104 @@ What to do: %2</source>
     <message>
         <source>This lab is empty. Connect string:</source>
         <translation>此实验集群为空。连接字符串：</translation>
+    </message>
+</context>
+<context>
+    <name>viv::EnsembleList</name>
+    <message>
+        <source>Connections and labs</source>
+        <translation>连接和实验集群</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>viv::EnsemblePages</name>
+    <message>
+        <source>Pages of the Operate workspace</source>
+        <translation>“运维”工作区的页面</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>健康状况</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>活动</translation>
+    </message>
+    <message>
+        <source>Space</source>
+        <translation>空间</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>比较</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>生产环境</translation>
+    </message>
+    <message>
+        <source>Time range of the charts and events</source>
+        <translation>图表和事件的时间范围</translation>
+    </message>
+    <message>
+        <source>Last 10 minutes</source>
+        <translation>最近 10 分钟</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>最近 1 小时</translation>
+    </message>
+    <message>
+        <source>Last 6 hours</source>
+        <translation>最近 6 小时</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>最近 24 小时</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>最近 7 天</translation>
+    </message>
+    <message>
+        <source>Save report…</source>
+        <translation>保存报告…</translation>
+    </message>
+    <message>
+        <source>Save the findings, members, charts and events as one HTML file</source>
+        <translation>把诊断结果、成员、图表和事件保存为一个 HTML 文件</translation>
+    </message>
+    <message>
+        <source>Exports and monitoring settings</source>
+        <translation>导出和监控设置</translation>
+    </message>
+    <message>
+        <source>Export the charts as PNG…</source>
+        <translation>将图表导出为 PNG…</translation>
+    </message>
+    <message>
+        <source>Export the history as CSV…</source>
+        <translation>将历史记录导出为 CSV…</translation>
+    </message>
+    <message>
+        <source>Monitoring settings…</source>
+        <translation>监控设置…</translation>
     </message>
 </context>
 <context>
@@ -7396,6 +9584,25 @@ This lab runs in another process.</source>
     </message>
 </context>
 <context>
+    <name>viv::EventsTable</name>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>There are no events in this time range.</source>
+        <translation>此时间范围内没有事件。</translation>
+    </message>
+</context>
+<context>
     <name>viv::Exhibit</name>
     <message>
         <source>ZooKeeper leader election</source>
@@ -7468,6 +9675,109 @@ This lab runs in another process.</source>
     </message>
 </context>
 <context>
+    <name>viv::FindingCard</name>
+    <message>
+        <source>Show sessions</source>
+        <translation>查看会话</translation>
+    </message>
+    <message>
+        <source>Show activity</source>
+        <translation>查看活动</translation>
+    </message>
+    <message>
+        <source>Show in Space</source>
+        <translation>在“空间”中查看</translation>
+    </message>
+    <message>
+        <source>Send a command</source>
+        <translation>发送命令</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>处理方法</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+</context>
+<context>
+    <name>viv::FindingCards</name>
+    <message>
+        <source>Findings</source>
+        <translation>诊断结果</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>未发现问题</translation>
+    </message>
+    <message>
+        <source>Last checked at %1.</source>
+        <translation>上次检查时间：%1。</translation>
+    </message>
+    <message>
+        <source>Not all servers are serving clients</source>
+        <translation>部分服务器未向客户端提供服务</translation>
+    </message>
+    <message>
+        <source>If this lasts, the cause and the remedy appear here.</source>
+        <translation>如果这种情况持续，这里会显示原因和处理方法。</translation>
+    </message>
+    <message>
+        <source>Checking the servers…</source>
+        <translation>正在检查服务器…</translation>
+    </message>
+    <message>
+        <source>Problems appear here with their causes and remedies.</source>
+        <translation>问题及其原因和处理方法会显示在这里。</translation>
+    </message>
+    <message>
+        <source>The state of some servers is unknown</source>
+        <translation>部分服务器的状态未知</translation>
+    </message>
+    <message>
+        <source>They respond, but do not allow any command that reports their state.</source>
+        <translation>这些服务器有响应，但不允许任何能报告其状态的命令。</translation>
+    </message>
+    <message>
+        <source>Show fewer findings</source>
+        <translation>收起诊断结果</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %Ln more findings</source>
+        <translation>
+            <numerusform>显示另外 %Ln 项诊断结果</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::GapsDialog</name>
+    <message>
+        <source>Missing information</source>
+        <translation>缺少的信息</translation>
+    </message>
+    <message>
+        <source>Monitoring settings…</source>
+        <translation>监控设置…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Line for the servers&apos; configuration</source>
+        <translation>要添加到服务器配置中的行</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+</context>
+<context>
     <name>viv::HappenedView</name>
     <message>
         <source>epoch %1</source>
@@ -7492,6 +9802,48 @@ This lab runs in another process.</source>
     <message>
         <source>Latency: %1 ms</source>
         <translation>延迟：%1 ms</translation>
+    </message>
+</context>
+<context>
+    <name>viv::HealthArchive</name>
+    <message>
+        <source>New history is kept in memory, and will be lost when you close this connection or lab.</source>
+        <translation>新的历史数据将保存在内存中，关闭此连接或实验集群后会丢失。</translation>
+    </message>
+    <message>
+        <source>Move or delete it.</source>
+        <translation>请移走或删除它。</translation>
+    </message>
+    <message>
+        <source>It was renamed to %1, and a new history was started.</source>
+        <translation>已将其重命名为 %1，并开始记录新的历史数据。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::HealthPage</name>
+    <message>
+        <source>MEMBERS</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>EVENTS</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>How to allow it</source>
+        <translation>如何启用</translation>
+    </message>
+    <message>
+        <source>Polled every %1 s</source>
+        <translation>每 %1 秒轮询一次</translation>
+    </message>
+    <message>
+        <source>From %1, every %2 s</source>
+        <translation>来自 %1，每 %2 秒一次</translation>
+    </message>
+    <message>
+        <source>Other information is also missing.</source>
+        <translation>此外还缺少其他信息。</translation>
     </message>
 </context>
 <context>
@@ -7542,6 +9894,119 @@ This lab runs in another process.</source>
     <message>
         <source>%1, overwrite mode</source>
         <translation>%1，改写模式</translation>
+    </message>
+</context>
+<context>
+    <name>viv::HistoryCharts</name>
+    <message>
+        <source>Choose the metric of this chart</source>
+        <translation>选择此图表的指标</translation>
+    </message>
+    <message>
+        <source>Metric: %1</source>
+        <translation>指标：%1</translation>
+    </message>
+    <message>
+        <source>Chart: %1</source>
+        <translation>图表：%1</translation>
+    </message>
+    <message>
+        <source>Export the charts as PNG…</source>
+        <translation>将图表导出为 PNG…</translation>
+    </message>
+    <message>
+        <source>Export the history as CSV…</source>
+        <translation>将历史记录导出为 CSV…</translation>
+    </message>
+    <message>
+        <source>Save report…</source>
+        <translation>保存报告…</translation>
+    </message>
+    <message>
+        <source>Export charts</source>
+        <translation>导出图表</translation>
+    </message>
+    <message>
+        <source>PNG images (*.png)</source>
+        <translation>PNG 图片 (*.png)</translation>
+    </message>
+    <message>
+        <source>Export history</source>
+        <translation>导出历史数据</translation>
+    </message>
+    <message>
+        <source>CSV files (*.csv)</source>
+        <translation>CSV 文件 (*.csv)</translation>
+    </message>
+    <message>
+        <source>Save report</source>
+        <translation>保存报告</translation>
+    </message>
+    <message>
+        <source>HTML pages (*.html)</source>
+        <translation>HTML 页面 (*.html)</translation>
+    </message>
+    <message>
+        <source>Nothing was exported, because this time range has no history yet.</source>
+        <translation>此时间范围内还没有历史数据，因此未导出任何内容。</translation>
+    </message>
+    <message>
+        <source>en-GB</source>
+        <extracomment>The language tag of this translation, for HTML pages.</extracomment>
+        <translation>zh-CN</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已保存 %1</translation>
+    </message>
+</context>
+<context>
+    <name>viv::HistoryPlot</name>
+    <message>
+        <source>election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>已宕机</translation>
+    </message>
+    <message>
+        <source>not responding</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Press the Left and Right keys to read the values.</source>
+        <translation>按左右方向键可查看数值。</translation>
+    </message>
+    <message>
+        <source>MMM d, HH:mm</source>
+        <extracomment>A date and time in the format of QDateTime::toString().</extracomment>
+        <translation>M月d日 HH:mm</translation>
+    </message>
+    <message>
+        <source>The chart appears after the first poll.</source>
+        <translation>第一次轮询后将显示图表。</translation>
+    </message>
+    <message>
+        <source>No server reported this metric in this time range.</source>
+        <translation>在此时间范围内，没有服务器报告此指标。</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>MMM d</source>
+        <extracomment>A date in the format of QDateTime::toString().</extracomment>
+        <translation>M月d日</translation>
     </message>
 </context>
 <context>
@@ -9156,6 +11621,50 @@ This lab runs in another process.</source>
         <source>Action</source>
         <translation>操作</translation>
     </message>
+    <message>
+        <source>Operate</source>
+        <translation>运维</translation>
+    </message>
+    <message>
+        <source>Ctrl+3</source>
+        <translation>Ctrl+3</translation>
+    </message>
+    <message>
+        <source>&amp;Operate</source>
+        <translation>运维(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Show the ensemble&apos;s health</source>
+        <translation>查看集群的健康状况</translation>
+    </message>
+    <message>
+        <source>Show the sessions</source>
+        <translation>查看会话</translation>
+    </message>
+    <message>
+        <source>Show live activity</source>
+        <translation>查看实时活动</translation>
+    </message>
+    <message>
+        <source>Show space usage</source>
+        <translation>查看空间占用</translation>
+    </message>
+    <message>
+        <source>Compare two subtrees</source>
+        <translation>比较两棵子树</translation>
+    </message>
+    <message>
+        <source>Send a command to the servers</source>
+        <translation>向服务器发送命令</translation>
+    </message>
+    <message>
+        <source>Save a health report…</source>
+        <translation>保存健康报告…</translation>
+    </message>
+    <message>
+        <source>Monitoring settings…</source>
+        <translation>监控设置…</translation>
+    </message>
 </context>
 <context>
     <name>viv::ManualView</name>
@@ -9166,6 +11675,255 @@ This lab runs in another process.</source>
     <message>
         <source>Manual page</source>
         <translation>手册页面</translation>
+    </message>
+</context>
+<context>
+    <name>viv::MemberCard</name>
+    <message>
+        <source>zxid %1</source>
+        <translation>zxid %1</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>Server %1: %2</source>
+        <translation>服务器 %1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>viv::MemberCards</name>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>ENSEMBLE · %1</source>
+        <translation>集群 · %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %Ln problems</source>
+        <translation>
+            <numerusform>查看 %Ln 个问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show health</source>
+        <translation>查看健康状况</translation>
+    </message>
+</context>
+<context>
+    <name>viv::MembersModel</name>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 小时</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 天</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>The server&apos;s line colour in the charts, its ID and its client address</source>
+        <translation>服务器在图表中的线条颜色、ID 和客户端地址</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>The server&apos;s role in the ensemble</source>
+        <translation>服务器在集群中的角色</translation>
+    </message>
+    <message>
+        <source>Zxid</source>
+        <translation>zxid</translation>
+    </message>
+    <message>
+        <source>The server&apos;s latest transaction, as epoch·counter</source>
+        <translation>服务器最新的事务，格式为“纪元·计数”</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>落后</translation>
+    </message>
+    <message>
+        <source>The number of transactions by which the server is behind the leader</source>
+        <translation>服务器落后于 Leader 的事务数</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>The mean request latency since the previous poll</source>
+        <translation>自上次轮询以来请求的平均延迟</translation>
+    </message>
+    <message>
+        <source>Fsync</source>
+        <translation>Fsync</translation>
+    </message>
+    <message>
+        <source>The mean time of a transaction log sync since the previous poll</source>
+        <translation>自上次轮询以来同步事务日志的平均耗时</translation>
+    </message>
+    <message>
+        <source>Queued</source>
+        <translation>排队</translation>
+    </message>
+    <message>
+        <source>The number of outstanding requests</source>
+        <translation>未完成的请求数</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>The number of client connections</source>
+        <translation>客户端连接数</translation>
+    </message>
+    <message>
+        <source>Znodes</source>
+        <translation>节点数</translation>
+    </message>
+    <message>
+        <source>The number of znodes</source>
+        <translation>节点数</translation>
+    </message>
+    <message>
+        <source>Watches</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>The number of watches that this server&apos;s clients have set</source>
+        <translation>该服务器的客户端设置的监听数</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>The version of the server&apos;s software</source>
+        <translation>服务器软件的版本</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>运行时间</translation>
+    </message>
+    <message>
+        <source>The uptime that the server reports</source>
+        <translation>服务器报告的运行时间</translation>
+    </message>
+</context>
+<context>
+    <name>viv::MembersTable</name>
+    <message>
+        <source>Members of the ensemble</source>
+        <translation>集群成员</translation>
+    </message>
+    <message>
+        <source>The servers appear here after the first poll.</source>
+        <translation>首次轮询后，服务器会显示在这里。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::MonitorSettingsDialog</name>
+    <message>
+        <source>&amp;Check for znodes that are near a limit</source>
+        <translation>检查接近上限的节点(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Monitoring settings for %1</source>
+        <translation>%1 的监控设置</translation>
+    </message>
+    <message>
+        <source>not used</source>
+        <translation>不使用</translation>
+    </message>
+    <message>
+        <source> bytes</source>
+        <translation> 字节</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Apply settings</source>
+        <translation>应用设置</translation>
+    </message>
+    <message>
+        <source>This connection keeps no history on disk, so these settings last until you close it.</source>
+        <translation>此连接不在磁盘上保留历史，因此这些设置只在连接关闭前有效。</translation>
+    </message>
+    <message>
+        <source>Additional &amp;servers</source>
+        <translation>其他服务器(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Client addresses that are neither in the connect string nor in /zookeeper/config.</source>
+        <translation>既不在连接字符串中、也不在 /zookeeper/config 中的客户端地址。</translation>
+    </message>
+    <message>
+        <source>&amp;AdminServer port</source>
+        <translation>AdminServer 端口(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Usually 8080. It is used for information that the four-letter words do not provide.</source>
+        <translation>通常为 8080，用于获取四字命令未提供的信息。</translation>
+    </message>
+    <message>
+        <source>&amp;Packet limit</source>
+        <translation>数据包上限(&amp;P)</translation>
+    </message>
+    <message>
+        <source>The servers&apos; jute.maxbuffer. They do not report it, so enter it here if you have changed it.</source>
+        <translation>即服务器的 jute.maxbuffer。服务器不会报告该值，如果您修改过，请在此填写。</translation>
+    </message>
+    <message>
+        <source>Poll &amp;interval</source>
+        <translation>轮询间隔(&amp;I)</translation>
+    </message>
+    <message>
+        <source>The time between two polls of each server.</source>
+        <translation>对每台服务器两次轮询之间的时间。</translation>
+    </message>
+    <message>
+        <source>Reads the Stat and the child list of a limited number of znodes, but no values.</source>
+        <translation>读取有限数量节点的 Stat 和子节点列表，但不读取值。</translation>
+    </message>
+    <message>
+        <source>The additional servers are invalid: %1</source>
+        <translation>其他服务器的地址无效：%1</translation>
+    </message>
+    <message>
+        <source>Enter the additional servers without the chroot %1.</source>
+        <translation>填写其他服务器时请去掉 chroot %1。</translation>
+    </message>
+    <message>
+        <source>Enter at most %1 additional servers.</source>
+        <translation>其他服务器最多只能填写 %1 台。</translation>
     </message>
 </context>
 <context>
@@ -9678,6 +12436,53 @@ Check the hosts and ports, and make sure that a server is running. The console k
     </message>
 </context>
 <context>
+    <name>viv::OperateWorkspace</name>
+    <message>
+        <source>Monitor an ensemble</source>
+        <translation>监控集群</translation>
+    </message>
+    <message>
+        <source>Connect to ZooKeeper or start a lab to see the state of its servers, its problems and their remedies, its sessions, and what uses its space.</source>
+        <translation>连接到 ZooKeeper 或启动实验集群，即可查看服务器状态、问题及处理方法、会话和空间占用。</translation>
+    </message>
+    <message>
+        <source>Connect to ZooKeeper…</source>
+        <translation>连接到 ZooKeeper…</translation>
+    </message>
+    <message>
+        <source>Start a lab</source>
+        <translation>启动实验集群</translation>
+    </message>
+    <message>
+        <source>connecting…</source>
+        <translation>正在连接…</translation>
+    </message>
+    <message>
+        <source>connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>CONNECTIONS</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>LABS</source>
+        <translation>实验集群</translation>
+    </message>
+</context>
+<context>
     <name>viv::OwnedDialog</name>
     <message>
         <source>&amp;Stop</source>
@@ -10046,12 +12851,11 @@ Check the hosts and ports, and make sure that a server is running. The console k
         <source>This operation is too large to undo: the undo data would need %1 of memory, and the limit is %2. Before you continue, back up any data that you need.</source>
         <translation>此操作的数据量过大，无法撤销：撤销数据需要 %1 内存，而上限为 %2。继续之前，请先备份所需的数据。</translation>
     </message>
-</context>
-<context>
-    <name>viv::ProgressChart</name>
-    <message>
-        <source>%d s</source>
-        <translation>%d s</translation>
+    <message numerus="yes">
+        <source>%Ln znodes are skipped, because they were modified or deleted in the meantime.</source>
+        <translation>
+            <numerusform>%Ln 个节点在此期间已被修改或删除，将被跳过。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10323,6 +13127,47 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>Znodes remaining at %1: %2. Not copied: %3. Modified after copying: %4. Copied but not deleted: %5.</source>
         <translation>%1 中剩余的节点：%2 个。未复制：%3 个。复制后被修改：%4 个。已复制但未删除：%5 个。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ResponsePane</name>
+    <message>
+        <source>Server %1 (%2)</source>
+        <translation>服务器 %1（%2）</translation>
+    </message>
+    <message>
+        <source>Waiting for the response…</source>
+        <translation>正在等待响应…</translation>
+    </message>
+    <message>
+        <source>Response of %1</source>
+        <translation>%1 的响应</translation>
+    </message>
+    <message>
+        <source>The command failed</source>
+        <translation>命令失败</translation>
+    </message>
+    <message numerus="yes">
+        <source>first %1 of %Ln lines</source>
+        <translation>
+            <numerusform>共 %Ln 行，显示前 %1 行</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lines</source>
+        <translation>
+            <numerusform>%Ln 行</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln matching lines</source>
+        <translation>
+            <numerusform>%Ln 行匹配</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 ms, %2</source>
+        <translation>%1 毫秒，%2</translation>
     </message>
 </context>
 <context>
@@ -10740,6 +13585,275 @@ Double-click for details</source>
     </message>
 </context>
 <context>
+    <name>viv::SessionDetails</name>
+    <message>
+        <source>Search for its ephemerals…</source>
+        <translation>搜索其临时节点…</translation>
+    </message>
+    <message>
+        <source>Read the whole tree to find this session&apos;s ephemeral znodes. This works without dump.</source>
+        <translation>读取整棵节点树来查找此会话的临时节点。此方法不需要 dump。</translation>
+    </message>
+    <message>
+        <source>Data watches</source>
+        <translation>数据监听</translation>
+    </message>
+    <message>
+        <source>Ephemeral znodes</source>
+        <translation>临时节点</translation>
+    </message>
+    <message>
+        <source>Double-click a path or press Enter to open it in Browse.</source>
+        <translation>双击路径或按 Enter 键，可在“浏览”中打开它。</translation>
+    </message>
+    <message>
+        <source>Looking for session %1…</source>
+        <translation>正在查找会话 %1…</translation>
+    </message>
+    <message>
+        <source>The address of session %1 is unknown, because some members do not list their clients.</source>
+        <translation>会话 %1 的地址未知，因为部分成员不列出其客户端。</translation>
+    </message>
+    <message>
+        <source>The address of session %1 is unknown. No member has reported it while the console was monitoring. It may be new or have ended, or its server may not be responding.</source>
+        <translation>会话 %1 的地址未知。在控制台监控期间，没有成员报告过它。它可能刚刚建立或已经结束，也可能是其服务器无响应。</translation>
+    </message>
+    <message>
+        <source>Session %1 is connected from %2 to %3.</source>
+        <translation>会话 %1 从 %2 连接到 %3。</translation>
+    </message>
+    <message>
+        <source>Session %1 was last seen at %2, connected from %3 to %4.</source>
+        <translation>会话 %1 最后见于 %2，当时从 %3 连接到 %4。</translation>
+    </message>
+    <message>
+        <source>It may still be open.</source>
+        <translation>它可能仍然有效。</translation>
+    </message>
+    <message>
+        <source>Data watches at %1</source>
+        <translation>%1 时的数据监听</translation>
+    </message>
+    <message>
+        <source>Ephemeral znodes at %1</source>
+        <translation>%1 时的临时节点</translation>
+    </message>
+    <message>
+        <source>%1 (%2 of %3 listed)</source>
+        <translation>%1（共 %3 个，列出 %2 个）</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>Not loaded. wchc lists data watches only, not child watches.</source>
+        <translation>尚未加载。wchc 只列出数据监听，不列出子节点监听。</translation>
+    </message>
+    <message>
+        <source>Not loaded. Load the ephemerals, or search for them.</source>
+        <translation>尚未加载。请加载或搜索临时节点。</translation>
+    </message>
+    <message>
+        <source>%1 is outside this connection&apos;s chroot, %2. To open it, connect without the chroot.</source>
+        <translation>%1 位于此连接的 chroot（%2）之外。要打开它，请不带 chroot 进行连接。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SessionNotice</name>
+    <message>
+        <source>Copy setting</source>
+        <translation>复制配置</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SessionOwnership</name>
+    <message>
+        <source>No member is serving. Try again when the ensemble has recovered.</source>
+        <translation>没有成员在提供服务。请在集群恢复后重试。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SessionTable</name>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>Ended %1</source>
+        <translation>已结束 %1</translation>
+    </message>
+    <message>
+        <source>Seen %1</source>
+        <translation>最后见于 %1</translation>
+    </message>
+    <message>
+        <source>This console</source>
+        <translation>本控制台</translation>
+    </message>
+    <message>
+        <source>Connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>Requests per second, including pings</source>
+        <translation>每秒请求数，包括心跳</translation>
+    </message>
+    <message>
+        <source>Requests that are waiting for a response</source>
+        <translation>正在等待响应的请求</translation>
+    </message>
+    <message>
+        <source>The last operation, as the server names it</source>
+        <translation>最近一次操作，使用服务器给出的名称</translation>
+    </message>
+    <message>
+        <source>Data watches only</source>
+        <translation>仅数据监听</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>超时</translation>
+    </message>
+    <message>
+        <source>Requests/s</source>
+        <translation>请求/秒</translation>
+    </message>
+    <message>
+        <source>Queued</source>
+        <translation>排队</translation>
+    </message>
+    <message>
+        <source>Last op</source>
+        <translation>最近操作</translation>
+    </message>
+    <message>
+        <source>Ephemerals</source>
+        <translation>临时节点</translation>
+    </message>
+    <message>
+        <source>Watches</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SessionsPage</name>
+    <message>
+        <source>Show ended</source>
+        <translation>显示已结束的会话</translation>
+    </message>
+    <message>
+        <source>Load ephemerals (dump)</source>
+        <translation>加载临时节点 (dump)</translation>
+    </message>
+    <message>
+        <source>Load watches (wchc)</source>
+        <translation>加载监听 (wchc)</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Filter the sessions</source>
+        <translation>筛选会话</translation>
+    </message>
+    <message>
+        <source>Session or address</source>
+        <translation>会话或地址</translation>
+    </message>
+    <message>
+        <source>Send dump to one member, to list the ephemeral znodes of every session.</source>
+        <translation>向一个成员发送 dump，以列出每个会话的临时节点。</translation>
+    </message>
+    <message>
+        <source>Send wchc to every member. It lists data watches only, not child watches.</source>
+        <translation>向每个成员发送 wchc。它只列出数据监听，不列出子节点监听。</translation>
+    </message>
+    <message>
+        <source>Copy all listed sessions. To copy one row, select it and press Ctrl+C.</source>
+        <translation>复制列出的所有会话。要复制一行，请选中它并按 Ctrl+C。</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln sessions</source>
+        <translation>
+            <numerusform>%Ln 个会话</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No session matches the filter.</source>
+        <translation>没有符合筛选条件的会话。</translation>
+    </message>
+    <message>
+        <source>Waiting for the members to respond…</source>
+        <translation>正在等待成员响应…</translation>
+    </message>
+    <message>
+        <source>No member reports a session.</source>
+        <translation>没有成员报告任何会话。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The command also failed on %Ln other members.</source>
+        <translation>
+            <numerusform>该命令在另外 %Ln 个成员上也失败了。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>You can still select a session and search for its ephemerals.</source>
+        <translation>您仍可以选中一个会话并搜索其临时节点。</translation>
+    </message>
+    <message>
+        <source>The number of watches is unknown.</source>
+        <translation>监听的数量未知。</translation>
+    </message>
+    <message numerus="yes">
+        <source>One member has %Ln watches.</source>
+        <translation>
+            <numerusform>某个成员有 %Ln 个监听。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A server that is listing many watches can stall, and its clients&apos; sessions can expire.</source>
+        <translation>服务器在列出大量监听时可能停顿，其客户端的会话可能因此过期。</translation>
+    </message>
+    <message>
+        <source>Send wchc anyway</source>
+        <translation>仍然发送 wchc</translation>
+    </message>
+</context>
+<context>
     <name>viv::Settings</name>
     <message>
         <source>The settings file %1 has been corrected. Restart Vivarium to use it. Until then, your changes are not saved.</source>
@@ -10971,6 +14085,26 @@ Double-click for details</source>
         <source>In the console, -v cannot be combined with -R, because -R shows a preview and checks each znode&apos;s version automatically.</source>
         <translation>在控制台中，-v 不能与 -R 同时使用，因为 -R 会先显示预览，并自动检查每个节点的版本。</translation>
     </message>
+    <message>
+        <source>Nothing was written, because you switched to another connection.</source>
+        <translation>您已切换到其他连接，因此未写入任何内容。</translation>
+    </message>
+    <message>
+        <source>This command can stall a busy server of %1. Enter it again to confirm.</source>
+        <translation>此命令可能使 %1 中繁忙的服务器停顿。请再次输入以确认。</translation>
+    </message>
+    <message>
+        <source>This command may change the servers of %1. Enter it again to confirm.</source>
+        <translation>此命令可能更改 %1 的服务器。请再次输入以确认。</translation>
+    </message>
+    <message>
+        <source>Server commands are not available for this connection.</source>
+        <translation>此连接无法使用服务器命令。</translation>
+    </message>
+    <message>
+        <source>Cancelled. The servers may already have received the command.</source>
+        <translation>已取消。服务器可能已经收到该命令。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ShellPanel</name>
@@ -11041,6 +14175,331 @@ Double-click for details</source>
         <translation>
             <numerusform>已更改 %Ln 个节点的 ACL。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation>未写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Znodes that now match the source: %1 of %2.</source>
+        <translation>现已与源一致的节点：%1 个，共 %2 个。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SpaceModel</name>
+    <message numerus="yes">
+        <source>(%Ln other children)</source>
+        <translation>
+            <numerusform>（%Ln 个其他子节点）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>(this znode)</source>
+        <translation>（此节点）</translation>
+    </message>
+    <message>
+        <source>too large</source>
+        <translation>过大</translation>
+    </message>
+    <message>
+        <source>%1%</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>exceeded</source>
+        <translation>已超出</translation>
+    </message>
+    <message>
+        <source>The list exceeds the console&apos;s reply limit, so the children were counted but not measured.</source>
+        <translation>该列表超过了控制台的响应大小上限，因此只统计了子节点的数量，没有测量其大小。</translation>
+    </message>
+    <message>
+        <source>Clients that use this packet limit cannot read the response.</source>
+        <translation>使用此数据包上限的客户端无法读取该响应。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Room for about %Ln more children.</source>
+        <translation>
+            <numerusform>大约还能容纳 %Ln 个子节点。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>The response has %1 of at most %2 bytes.</source>
+        <translation>响应为 %1 字节，上限为 %2 字节。</translation>
+    </message>
+    <message>
+        <source>Subtree</source>
+        <translation>子树</translation>
+    </message>
+    <message>
+        <source>Znode</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Znodes</source>
+        <translation>节点数</translation>
+    </message>
+    <message>
+        <source>Children</source>
+        <translation>子节点数</translation>
+    </message>
+    <message>
+        <source>Growth</source>
+        <translation>增长</translation>
+    </message>
+    <message>
+        <source>Response</source>
+        <translation>响应</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Ephemeral</source>
+        <translation>临时</translation>
+    </message>
+    <message>
+        <source>Limit used</source>
+        <translation>上限占用</translation>
+    </message>
+    <message>
+        <source>Remaining</source>
+        <translation>剩余</translation>
+    </message>
+    <message>
+        <source>Growth in size</source>
+        <translation>大小的增长</translation>
+    </message>
+    <message>
+        <source>Growth in znodes</source>
+        <translation>节点数的增长</translation>
+    </message>
+    <message>
+        <source>Growth in children</source>
+        <translation>子节点数的增长</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SpacePage</name>
+    <message>
+        <source>Scan progress</source>
+        <translation>扫描进度</translation>
+    </message>
+    <message>
+        <source>Enter a path and click Scan to find the largest subtrees, values and child lists, and their distance to the packet limit.
+A scan sends one read request per znode. It does not read values or change anything.</source>
+        <translation>输入路径并单击“扫描”，即可找出最大的子树、值和子节点列表，以及它们离数据包上限还有多远。
+扫描为每个节点发送一个读请求，不读取值，也不做任何更改。</translation>
+    </message>
+    <message>
+        <source>Path to scan</source>
+        <translation>要扫描的路径</translation>
+    </message>
+    <message>
+        <source>&amp;Scan</source>
+        <translation>扫描(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Rate limit of the scan</source>
+        <translation>扫描的速率限制</translation>
+    </message>
+    <message>
+        <source>%1 znodes/s</source>
+        <translation>每秒 %1 个节点</translation>
+    </message>
+    <message>
+        <source>No limit</source>
+        <translation>不限速</translation>
+    </message>
+    <message>
+        <source>&amp;Path</source>
+        <translation>路径(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Rate limit</source>
+        <translation>速率限制(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Cancel &amp;scan</source>
+        <translation>取消扫描(&amp;S)</translation>
+    </message>
+    <message>
+        <source>The scan of %1 is waiting for the connection. Znodes measured: %2.</source>
+        <translation>对 %1 的扫描正在等待连接。已测量的节点数：%2。</translation>
+    </message>
+    <message>
+        <source>Scanning %1. Znodes measured: %2 of about %3.</source>
+        <translation>正在扫描 %1。已测量的节点数：%2，共约 %3。</translation>
+    </message>
+    <message>
+        <source>Scanning %1. Znodes measured: %2.</source>
+        <translation>正在扫描 %1。已测量的节点数：%2。</translation>
+    </message>
+    <message>
+        <source>Reading the saved scans…</source>
+        <translation>正在读取已保存的扫描…</translation>
+    </message>
+    <message>
+        <source>Scan of %1 from %2.</source>
+        <translation>%1 的扫描结果，时间为 %2。</translation>
+    </message>
+    <message>
+        <source>Partial scan of %1 from %2: the real totals may be larger.</source>
+        <translation>%1 的部分扫描结果，时间为 %2：实际总数可能更大。</translation>
+    </message>
+    <message>
+        <source>Znodes: %1. Total size of the values: %2.</source>
+        <translation>节点数：%1。值的总大小：%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The children of %Ln znodes could not be listed, so the totals are incomplete.</source>
+        <translation>
+            <numerusform>有 %Ln 个节点的子节点无法列出，因此总数不完整。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::SpaceResults</name>
+    <message>
+        <source>Kind of result</source>
+        <translation>结果类型</translation>
+    </message>
+    <message>
+        <source>Subtrees</source>
+        <translation>子树</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Child lists</source>
+        <translation>子节点列表</translation>
+    </message>
+    <message>
+        <source>Earlier scan to compare with</source>
+        <translation>用于对比的较早扫描</translation>
+    </message>
+    <message>
+        <source>Compare &amp;with</source>
+        <translation>对比基准(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Go to the parent</source>
+        <translation>转到父节点</translation>
+    </message>
+    <message>
+        <source>Go to the parent (Backspace)</source>
+        <translation>转到父节点 (Backspace)</translation>
+    </message>
+    <message>
+        <source>Show the children</source>
+        <translation>显示子节点</translation>
+    </message>
+    <message>
+        <source>Show the children (Space)</source>
+        <translation>显示子节点 (Space)</translation>
+    </message>
+    <message>
+        <source>Area of the tiles</source>
+        <translation>方块的面积</translation>
+    </message>
+    <message>
+        <source>Znodes</source>
+        <translation>节点数</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>&amp;Area</source>
+        <translation>面积(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Not for a partial scan</source>
+        <translation>部分扫描无法对比</translation>
+    </message>
+    <message>
+        <source>No earlier scan</source>
+        <translation>没有更早的扫描</translation>
+    </message>
+    <message>
+        <source>No comparison</source>
+        <translation>不对比</translation>
+    </message>
+    <message>
+        <source>Packet limit (jute.maxbuffer): %1 bytes</source>
+        <translation>数据包上限（jute.maxbuffer）：%1 字节</translation>
+    </message>
+    <message>
+        <source>All values in this subtree are empty.</source>
+        <translation>此子树中的所有值均为空。</translation>
+    </message>
+    <message>
+        <source>No znode in this subtree has children.</source>
+        <translation>此子树中没有节点含有子节点。</translation>
+    </message>
+    <message>
+        <source>&amp;Open in Browse</source>
+        <translation>在“浏览”中打开(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Show the c&amp;hildren</source>
+        <translation>显示子节点(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Scan this subtree</source>
+        <translation>扫描此子树(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Copy the path</source>
+        <translation>复制路径(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Sort &amp;by</source>
+        <translation>排序依据(&amp;B)</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SpaceScanner</name>
+    <message>
+        <source>The scan ended early because the session was lost. Scan again.</source>
+        <translation>会话已丢失，扫描提前结束。请重新扫描。</translation>
+    </message>
+    <message>
+        <source>%1 does not exist. Check the path.</source>
+        <translation>%1 不存在。请检查路径。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SpaceScans</name>
+    <message>
+        <source>“%1” is not a valid path: %2</source>
+        <translation>“%1”不是有效的路径：%2</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SpaceStore</name>
+    <message>
+        <source>A saved scan was skipped. %1</source>
+        <translation>已跳过一个保存的扫描。%1</translation>
+    </message>
+    <message>
+        <source>The scan could not be saved, so it will be lost when the connection is closed. %1</source>
+        <translation>无法保存此次扫描，关闭连接后它将丢失。%1</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SpaceTable</name>
+    <message>
+        <source>Scan results</source>
+        <translation>扫描结果</translation>
     </message>
 </context>
 <context>
@@ -11357,6 +14816,14 @@ Double-click for details</source>
     <message>
         <source>Copy all fields, formatted and raw. To copy one field, select it and press Ctrl+C.</source>
         <translation>复制所有字段的格式化值和原始值。要复制单个字段，请选中它并按 Ctrl+C。</translation>
+    </message>
+    <message>
+        <source>Show sessio&amp;n</source>
+        <translation>显示会话(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Show the session that owns this znode, with its client&apos;s address.</source>
+        <translation>显示拥有此节点的会话及其客户端的地址。</translation>
     </message>
 </context>
 <context>
@@ -11800,6 +15267,17 @@ Double-click for details</source>
     <message>
         <source>Columns</source>
         <translation>列</translation>
+    </message>
+</context>
+<context>
+    <name>viv::TreemapView</name>
+    <message>
+        <source>Treemap of the scan results</source>
+        <translation>扫描结果的矩形树图</translation>
+    </message>
+    <message>
+        <source>All values in this subtree are empty.</source>
+        <translation>此子树中的所有值均为空。</translation>
     </message>
 </context>
 <context>
@@ -12362,8 +15840,16 @@ The rest of the value cannot be shown. %1</source>
         <translation>%1 秒</translation>
     </message>
     <message>
-        <source>Each server&apos;s lag behind the leader appears here while the lab is running.</source>
-        <translation>实验集群运行时，这里会显示各服务器落后 Leader 的程度。</translation>
+        <source>NOT RESPONDING</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>UNKNOWN</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Each server&apos;s lag behind the leader appears here while the servers are running.</source>
+        <translation>服务器运行时，这里会显示每台服务器落后于 Leader 的程度。</translation>
     </message>
 </context>
 </TS>
