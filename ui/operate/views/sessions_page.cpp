@@ -74,6 +74,7 @@ void SessionsPage::arrange() {
     filter_->setAccessibleName(tr("Filter the sessions"));
     filter_->setPlaceholderText(tr("Session or address"));
     filter_->setClearButtonEnabled(true);
+    filter_->setMinimumWidth(120);
     filter_->setMaximumWidth(240);
     withEnded_->setObjectName(QStringLiteral("showEnded"));
     summary_->setObjectName(QStringLiteral("sessionCount"));
