@@ -44,7 +44,7 @@ struct ComparedPath {
     bool sameValue = false;
 
     bool foundOnBoth() const {
-        return znode.left.status == ReplyStatus::Found && znode.right.status == ReplyStatus::Found;
+        return znode.left.status == ReplyStatus::Present && znode.right.status == ReplyStatus::Present;
     }
     bool needsValues() const {
         return foundOnBoth() && znode.left.stat.dataLength == znode.right.stat.dataLength;
@@ -78,7 +78,8 @@ std::optional<Difference> differenceAt(const ComparedPath& each) {
     if (each.foundOnBoth()) return differenceOfContents(each);
     for (const WhichSide side : kBothSides)
         if (const ZnodeReply& znode = each.znode[side];
-            znode.status == ReplyStatus::Found && each.znode[otherSide(side)].status == ReplyStatus::Missing)
+            znode.status == ReplyStatus::Present &&
+            each.znode[otherSide(side)].status == ReplyStatus::Missing)
             return Difference{each.path, onlyOn(side), {}, znode.stat.czxid, znode.stat.version};
     return std::nullopt; // The znode is missing on both sides, or an export file only implies it.
 }

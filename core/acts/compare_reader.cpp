@@ -48,7 +48,7 @@ class ServerQueryBatch : public std::enable_shared_from_this<ServerQueryBatch> {
             if (!result) return self->failed(index, retries, result.error());
             self->replies_[index].stat = result->stat;
             fillReply(self->replies_[index], std::move(*result));
-            self->complete(index, ZnodeReply::Status::Found);
+            self->complete(index, ZnodeReply::Status::Present);
         };
         const std::string& path = queries_[index].path;
         switch (queries_[index].property) {
@@ -97,7 +97,7 @@ ZnodeReply replyFromFile(const Branch& file, const ZnodeQuery& query) {
     if (znodes.empty()) return reply;
     reply.status = ZnodeReply::Status::Implied;
     if (const Image& image = znodes.front(); image.path == query.path) {
-        reply.status = ZnodeReply::Status::Found;
+        reply.status = ZnodeReply::Status::Present;
         reply.stat.ephemeralOwner = image.stat.ephemeralOwner;
         reply.stat.dataLength = static_cast<std::int32_t>(image.bytes ? image.bytes->size() : 0);
         if (query.property == ZnodeQuery::Property::Acl) reply.acl = image.acl;

@@ -17,7 +17,7 @@ struct ZnodeQuery {
 struct ZnodeReply {
     enum class Status {
         Missing,
-        Found,
+        Present,
         Implied,  // An export file contains descendants of the znode, but not the znode itself.
         Denied,   // The ACL does not allow the request.
         TooLarge, // The response exceeds the client's limit.

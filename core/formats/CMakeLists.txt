@@ -1,7 +1,6 @@
-file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 # File and value formats that the console and the command line share.
 zk_module(formats
-  SOURCES ${sources}
+  SOURCES branch_file.cpp branch_json.cpp branch_lines.cpp json_merge.cpp packing.cpp space_file.cpp znode_text.cpp
   DEPENDS acts
   EXTERNAL Boost::json fmt::fmt)
 if(TARGET Snappy::snappy)

@@ -1,4 +1,3 @@
-file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 zk_module(monitor
-  SOURCES ${sources}
+  SOURCES access.cpp broadcast.cpp channel.cpp ensemble_monitor.cpp exchange.cpp own_session.cpp poller.cpp service.cpp
   DEPENDS health net)

@@ -1,4 +1,4 @@
-file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 zk_test(acts
-  SOURCES ${sources}
+  SOURCES activity_test.cpp compare_test.cpp delete_branch_test.cpp natural_order_test.cpp quota_test.cpp search_test.cpp
+          space_test.cpp subtree_test.cpp walk_test.cpp
   DEPENDS acts)

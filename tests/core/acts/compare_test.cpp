@@ -204,7 +204,7 @@ struct GeneratedTree {
         for (std::size_t at = 0; at < queries.size(); ++at) {
             const auto depth = std::ranges::count(queries[at].path, '/');
             ZnodeReply& reply = replies[at];
-            reply.status = ZnodeReply::Status::Found;
+            reply.status = ZnodeReply::Status::Present;
             reply.stat.dataLength = kClaimedBytes;
             reply.stat.numChildren = depth == 1 ? parents : depth == 2 ? leaves : 0;
             if (queries[at].property == ZnodeQuery::Property::Value) bytes += kClaimedBytes;

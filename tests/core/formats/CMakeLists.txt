@@ -1,2 +1,3 @@
-file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-zk_test(formats SOURCES ${sources} DEPENDS formats EXTERNAL ZLIB::ZLIB)
+zk_test(formats
+  SOURCES branch_file_test.cpp json_merge_test.cpp packing_test.cpp space_file_test.cpp
+  DEPENDS formats EXTERNAL ZLIB::ZLIB)

@@ -1,2 +1,4 @@
-file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-zk_test(health SOURCES ${sources} DEPENDS health)
+zk_test(health
+  SOURCES archive_test.cpp history_export_test.cpp responses_test.cpp roster_test.cpp rules_test.cpp sessions_test.cpp
+          survey_test.cpp tracker_test.cpp
+  DEPENDS health)

@@ -120,7 +120,7 @@ QString summaryForComparison(const ZnodeReply& reply, const ValueDocument& docum
     case ZnodeReply::Status::Implied: return CompareText::tr("The file contains only its descendants.");
     case ZnodeReply::Status::Denied: return CompareText::tr("The ACL denies reading.");
     case ZnodeReply::Status::TooLarge: return CompareText::tr("The value is too large to read.");
-    case ZnodeReply::Status::Found: break;
+    case ZnodeReply::Status::Present: break;
     }
     QStringList parts{reply.value ? document.words() : CompareText::tr("null")};
     if (reply.value && !reply.value->empty()) parts += sizeText(qint64(reply.value->size()));
@@ -133,7 +133,7 @@ PerSide<AlignedText> alignReadable(const PerSide<ZnodeReply>& replies, const Per
     PerSide<AlignedText> aligned = alignLines(texts.left, texts.right);
     for (const WhichSide side : kBothSides) {
         const ZnodeReply::Status status = replies[side].status;
-        if (status == ZnodeReply::Status::Found) continue;
+        if (status == ZnodeReply::Status::Present) continue;
         aligned[side] = {};
         if (status != ZnodeReply::Status::Missing) aligned[otherSide(side)].changedRows.clear();
     }

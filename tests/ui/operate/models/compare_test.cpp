@@ -53,7 +53,7 @@ TEST(ComparedTexts, AreAlignedFoldedAndBounded) {
 TEST(ComparedTexts, AreDecodedUnlessThatHidesTheDifference) {
     const auto display = [](const zk::Buffer& left, const zk::Buffer& right) {
         PerSide<ZnodeReply> replies;
-        replies.left.status = replies.right.status = ZnodeReply::Status::Found;
+        replies.left.status = replies.right.status = ZnodeReply::Status::Present;
         replies.left.value = left;
         replies.right.value = right;
         return compareForDisplay(replies, replies, {"/a", "/b"});
