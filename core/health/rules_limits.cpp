@@ -35,8 +35,7 @@ struct Approach {
     }
 };
 
-// Calls `describe` for the znodes that are close to a limit: those that have a finding, and the closest
-// others.
+// Calls `describe` for the znodes near a limit: those that have a finding, and the closest others.
 template <class Measure, class Describe>
 void forCloseZnodes(const Situation& situation, const Alarm& alarm, const Margin& margin, Measure measure,
                     Describe describe) {

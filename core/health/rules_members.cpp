@@ -90,8 +90,7 @@ void checkAgreement(const Situation& situation, Alarm& alarm) {
         const bool differs = comparable && leader->before(0).znodes != reading.znodes;
         const double mismatches = each.metric("digest_mismatches_count").value_or(0);
         if (!differs && mismatches == 0) {
-            // Under load the counts cannot be compared. Only a restart may have repaired the member
-            // meanwhile.
+            // Under load the counts cannot be compared, so the finding stays until the member restarts.
             if (!comparable && reading.continues && each.before(1).continues && each.before(2).continues)
                 alarm.keep(subjectOf(each));
             continue;

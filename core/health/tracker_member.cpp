@@ -138,9 +138,9 @@ std::optional<double> MemberTrend::currentLatency(const Sample& sample) const {
     // requests, unless rounding hides it or most of the new packets are four-letter words.
     constexpr double kFewestPackets = 20;
     const auto mean = sample.metric("avg_latency"), earlierMean = metric("avg_latency");
-    const auto packets = increase(sample, "packets_received");
+    const auto packets = increase(sample, "packets_sent"); // Requests in progress are not in the mean yet.
     if (!mean || !earlierMean || !packets || *packets < kFewestPackets) return std::nullopt;
-    const double weight = *metric("packets_received") / *packets;
+    const double weight = *metric("packets_sent") / *packets;
     const double estimate = *mean + (*mean - *earlierMean) * weight;
     const bool integers = *mean == std::floor(*mean) && *earlierMean == std::floor(*earlierMean);
     const double error = (integers ? 1 : 0.0001) * (weight + 1);

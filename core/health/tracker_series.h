@@ -38,8 +38,7 @@ class Series {
     // Returns the median of all points except the latest `ignored`, or nothing if there are none.
     std::optional<double> median(std::size_t ignored) const;
     // Returns the growth if there are at least `minPoints` points (4 or more), and the lowest value of each
-    // quarter of them is clearly above that of the previous quarter. A single step or a sawtooth is not
-    // growth.
+    // quarter of them is clearly above that of the previous quarter. A step or a sawtooth is not growth.
     std::optional<Growth> growth(std::size_t minPoints) const;
 
   private:

@@ -36,8 +36,8 @@ TEST(Tracker, LatencyCoversOnlyTheLatestPoll) {
 
 TEST(Tracker, LatencyIsEstimatedFromTheLifetimeAverageIfThatIsPreciseEnough) {
     const auto estimate = [](double packets, double mean, double laterPackets, double laterMean) {
-        return figureAfter(Metric::Latency, {{"packets_received", packets}, {"avg_latency", mean}},
-                           {{"packets_received", laterPackets}, {"avg_latency", laterMean}});
+        return figureAfter(Metric::Latency, {{"packets_sent", packets}, {"avg_latency", mean}},
+                           {{"packets_sent", laterPackets}, {"avg_latency", laterMean}});
     };
     EXPECT_NEAR(estimate(1e6, 0.5, 1e6 + 1000, 1.2987).value_or(0), 800, 1);
     EXPECT_EQ(estimate(1e6, 1, 1e6 + 1000, 2), std::nullopt) << "the integers of old versions";
