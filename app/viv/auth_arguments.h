@@ -3,7 +3,7 @@
 
 #include "client/client.h"
 
-namespace CLI {
+namespace CLI { // NOLINT(readability-identifier-naming): this is the namespace of CLI11.
 class App;
 }
 

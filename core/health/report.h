@@ -82,16 +82,16 @@ struct Event {
 
 // Information that the servers do not provide, and how to enable it.
 struct Gap {
-    Sentence missing; // A whole sentence that names the members and what is missing.
-    Sentence remedy;  // Whole sentences.
+    Sentence missing;    // A whole sentence that names the members and what is missing.
+    Sentence remedy;     // Whole sentences.
     std::string setting; // The line to add to the servers' configuration, if there is one.
     bool affectsSessions = false;
 };
 
 struct Quorum {
-    std::size_t voters = 0;  // The size of the ensemble, as far as it is known.
-    std::size_t serving = 0; // The voters that are leading or following.
-    bool exists = false;     // True if the ensemble accepts writes.
+    std::size_t voters = 0;    // The size of the ensemble, as far as it is known.
+    std::size_t serving = 0;   // The voters that are leading or following.
+    bool exists = false;       // True if the ensemble accepts writes.
     std::size_t tolerated = 0; // How many more voters may fail.
     Sentence summary;          // Such as "Quorum: 3 of 3 voters, tolerates 1 failure".
 };

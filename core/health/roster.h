@@ -56,8 +56,8 @@ class Roster {
     // What is known about one address.
     struct Facts {
         bool polled = false, responded = false, standalone = false;
-        std::string endpoint; // The IP address and port of the last connection.
-        std::string fingerprint;                             // The settings that identify the server.
+        std::string endpoint;    // The IP address and port of the last connection.
+        std::string fingerprint; // The settings that identify the server.
         std::optional<Sid> reportedId, sessionId, matchedId; // From `conf`, a session, and an equal endpoint.
         bool operator==(const Facts&) const = default;
     };

@@ -28,7 +28,7 @@ class WriteDialog : public PreviewDialog {
         using Read = std::function<void(const Branch& branch, const QString& problem)>;
         std::function<void(QObject* receiver, const Read& done)> reread = {};
         std::vector<std::string> changed =
-            {}; // If this plan replaces an outdated one, the paths that changed.
+            {};                  // If this plan replaces an outdated one, the paths that changed.
         bool overwrites = false; // If true, the option to overwrite existing znodes is selected initially.
     };
     WriteDialog(Session& session, const Plan& plan, QWidget* parent = nullptr);
