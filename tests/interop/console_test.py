@@ -36,8 +36,6 @@ LEFT_OUT = {
     "OperateWindow.*": NO_SERVER,
     "SessionsPageTest.*": NO_SERVER,
     "CommandsPageTest.*": NO_SERVER,
-    "ActivityValuesShown.*": NO_SERVER,
-    "ActivityRows.*": NO_SERVER,
     "CompareRecovery.*": NO_SERVER,
     "HealthArchiveTest.*": NO_SERVER,
     "HistoryChartsTest.*": NO_SERVER,

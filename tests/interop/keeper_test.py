@@ -37,12 +37,13 @@ class OnKeeper(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             file = pathlib.Path(folder) / "a.txt"
             printed = viv("shell", "-server", keeper.address, lines=[
-                "create /a one", "whoami", "create -c /container", "addWatch /a", "create -s /a/b- two", "set /a three",
-                "get /a", "getAcl /a", "cp -r /a /copy", f"export /copy {file}", "deleteall /a", "ls -R /copy"]).stdout
+                "create /edit one", "whoami", "create -c /container", "addWatch /edit", "create -s /edit/b- two",
+                "set /edit three", "get /edit", "getAcl /edit", "cp -r /edit /copy", f"export /copy {file}", "deleteall /edit",
+                "ls -R /copy"]).stdout
             self.assertEqual(file.read_text(), "vivarium-branch 1\n\n/copy\n  | three\n/copy/b-0000000000\n  | two\n")
         self.assertEqual((keeper.unknown, keeper.sessions), ([], 1), printed)
         self.assertEqual(printed.count("not available with ClickHouse Keeper"), 3, printed)
-        for expected in ("Created /a\n", "\nthree\n", "'world,'anyone", "/copy/b-0000000000"):
+        for expected in ("Created /edit\n", "\nthree\n", "'world,'anyone", "/copy/b-0000000000"):
             self.assertIn(expected, printed)
 
     def test_a_lost_connection_is_reported_as_an_expired_session(self):

@@ -14,7 +14,8 @@ import sys
 import tempfile
 import xml.etree.ElementTree as xml
 
-KEYS = re.compile(r"\t?((Ctrl|Alt|Shift|Meta)\+)*([A-Z]|F\d+|Del|Tab|Space|Left|Right|,)")
+# Without a modifier, "Space" is the name of a page.
+KEYS = re.compile(r"(?!Space$)\t?((Ctrl|Alt|Shift|Meta)\+)*([A-Z]|F\d+|Del|Tab|Space|Left|Right|,)")
 END = re.compile(r"(:|：|…)(?=(\(&\w\))?…?\s*$)|…$")
 
 

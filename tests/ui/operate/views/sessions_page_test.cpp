@@ -334,18 +334,11 @@ TEST_F(SessionsLive, AnEphemeralsStatLeadsToItsSessionAndItsAddress) {
     ASSERT_TRUE(wait([&] { return paths.rowCount() == 1; }));
     EXPECT_EQ(paths.index(0, 0).data().toString(), QStringLiteral("/lock"));
 
-    // Apache's test server allows every word, but a lab does not allow wchc.
     ASSERT_TRUE(ask<zk::client::Data>(
         [](auto& client, auto done) { client.getData("/lock", [](const auto&) {}, done); }));
     press("loadWatches");
     const QAbstractItemModel& watches = *child<Table>("sessionWatches", sessions)->model();
-    EXPECT_TRUE(wait([&] {
-        return qEnvironmentVariableIsSet("VIV_SERVER")
-                   ? watches.index(0, 0).data().toString() == QLatin1String("/lock")
-                   : child<QLabel>("pageNotice", sessions)
-                         ->text()
-                         .contains(QLatin1String("4lw.commands.whitelist"));
-    }));
+    EXPECT_TRUE(wait([&] { return watches.index(0, 0).data().toString() == QLatin1String("/lock"); }));
 
     CommandsPage& commands = operate<CommandsPage>(OperatePage::Commands);
     press("commandSend");
