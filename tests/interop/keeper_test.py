@@ -42,7 +42,7 @@ class OnKeeper(unittest.TestCase):
                 "ls -R /copy"]).stdout
             self.assertEqual(file.read_text(), "vivarium-branch 1\n\n/copy\n  | three\n/copy/b-0000000000\n  | two\n")
         self.assertEqual((keeper.unknown, keeper.sessions), ([], 1), printed)
-        self.assertEqual(printed.count("not available with ClickHouse Keeper"), 3, printed)
+        self.assertEqual(printed.count("Unimplemented"), 3, printed)
         for expected in ("Created /edit\n", "\nthree\n", "'world,'anyone", "/copy/b-0000000000"):
             self.assertIn(expected, printed)
 

@@ -2,6 +2,8 @@
 // they do not know.
 #include "script.h"
 
+#include <algorithm>
+
 namespace zk::client {
 namespace {
 

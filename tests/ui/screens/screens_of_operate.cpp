@@ -185,7 +185,7 @@ void sessionScreens(Tour& tour) {
     std::vector<zk::health::Reply> replies;
     for (const zk::health::Member& member : tour.console->health()->report()->members)
         replies.push_back(
-            {member,
+            {static_cast<const zk::health::MemberInfo&>(member),
              tour.word("Latency min/avg/max: 0/1.2/48\nReceived: 1440210\nSent: 1440209\n"
                        "Connections: 48\nOutstanding: 0\nNode count: 182044\nMode: ") +
                  tour.word(member.state == zk::health::State::Leading ? "leader\n" : "follower\n"),
