@@ -138,9 +138,12 @@ Result<void> Archive::record(const Report& report) {
     for (const Member& member : report.members) {
         if (member.state == State::Unknown && member.polled.ms == 0) continue;
         const HistoryPoint point = historyPointOf(member, report.interval);
+        // A report also repeats the figures of members that have not been polled since the previous one.
+        const WallTime polled = member.polled.ms != 0 ? member.polled : now_;
         for (const tables::Tier& tier : tables::kTiers) {
-            tables::SampleRow& row = unwritten_->samples[{tier.step.count(), periodStart(now_, tier.step).ms,
-                                                          member.address.host, member.address.port}];
+            tables::SampleRow& row =
+                unwritten_->samples[{tier.step.count(), periodStart(polled, tier.step).ms,
+                                     member.address.host, member.address.port}];
             if (member.id) row.id = member.id;
             row.point.merge(point);
         }

@@ -61,6 +61,17 @@ class ArchiveFile : public testing::Test {
     std::optional<Archive> archive;
 };
 
+TEST_F(ArchiveFile, StoresARepeatedSampleAtTheTimeOfItsPoll) {
+    open();
+    record(reportAt(100));
+    record(reportAt(105));
+    Report repeated = reportAt(105);
+    repeated.time = second(109);
+    record(repeated);
+    flush();
+    EXPECT_EQ(count("samples WHERE step = 1"), 2 * 3);
+}
+
 TEST_F(ArchiveFile, KeepsStatesAndMetricsAcrossRestarts) {
     open();
     record(reportAt(100));

@@ -172,6 +172,8 @@ void operateShortcuts(Typist& user) {
     user.expect("Alt+4", shows(OperatePage::Space));
     user.expect("Alt+3", shows(OperatePage::Activity));
     user.expect("Alt+2", shows(OperatePage::Sessions));
+    const QLineEdit* const firstControl = user.child<QLineEdit>("sessionFilter", &window);
+    EXPECT_TRUE(firstControl->hasFocus());
     user.focus(*window.findChild<EnsembleList*>());
     user.expect("Ctrl+F", [&] { return user.child<QLineEdit>("sessionFilter", &window)->hasFocus(); });
     user.expect("Alt+1", shows(OperatePage::Health));

@@ -28,6 +28,14 @@
 namespace viv {
 
 static constexpr QSize kSmallestOperatePage(360, 120); // A page that needs more than it gets scrolls.
+static constexpr int kWidestEnsembleName = 280; // A long connect string must leave room for the quorum.
+
+static void focusFirstControl(QWidget& page) {
+    for (QWidget* each = page.nextInFocusChain(); each != &page; each = each->nextInFocusChain())
+        if (page.isAncestorOf(each) && each->isVisibleTo(&page) && each->isEnabled() &&
+            (each->focusPolicy() & Qt::TabFocus) != 0)
+            return each->setFocus(Qt::ShortcutFocusReason);
+}
 
 EnsemblePages::EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections, QWidget* parent)
     : QFrame(parent), health_(health), connections_(connections) {
@@ -47,7 +55,7 @@ EnsemblePages::EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections
         const QKeySequence keys(Qt::ALT | Qt::Key(Qt::Key_1 + tab));
         tabs_->setTabToolTip(tab, tr("%1 (%2)").arg(title, keys.toString(QKeySequence::NativeText)));
         connect(new QShortcut(keys, this), &QShortcut::activated, this,
-                [this, tab] { showPage(OperatePage(tab)); });
+                [this, tab] { focusFirstControl(showPage(OperatePage(tab))); });
     }
     auto* tabsRow = new QHBoxLayout;
     tabsRow->setContentsMargins(8, 0, 8, 0);
@@ -70,6 +78,7 @@ QLayout* EnsemblePages::makeHeader() {
     QFont large = scaled(font(), 1.35);
     large.setBold(true);
     name_->setFont(large);
+    name_->setMaximumWidth(kWidestEnsembleName);
     production_ = new QLabel(tr("Production"), this);
     production_->setObjectName(QStringLiteral("badge"));
     summary_ = new CutLabel(this);
