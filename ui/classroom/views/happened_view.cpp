@@ -1,7 +1,7 @@
 #include "ui/classroom/views/happened_view.h"
 
+#include "ui/classroom/models/meanings.h"
 #include "ui/classroom/views/letter_dialog.h"
-#include "ui/classroom/views/meanings.h"
 
 #include <QAction>
 #include <QKeyEvent>

@@ -5,8 +5,8 @@
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/models/words.h"
 #include "ui/classroom/views/picture.h"
-#include "ui/classroom/views/words.h"
 
 #include <QPixmap>
 #include <QPointer>

@@ -4,7 +4,7 @@
 #include "jute/archive.h"
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/causes.h"
-#include "ui/classroom/views/meanings.h"
+#include "ui/classroom/models/meanings.h"
 #include "ui/common/views/style.h"
 
 #include <QGridLayout>

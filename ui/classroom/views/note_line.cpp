@@ -1,7 +1,7 @@
 #include "ui/classroom/views/note_line.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/views/words.h"
+#include "ui/classroom/models/words.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 

@@ -1,8 +1,8 @@
 #include "ui/classroom/views/stage_painter.h"
 
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/words.h"
 #include "ui/classroom/views/tally.h"
-#include "ui/classroom/views/words.h"
 #include "ui/common/models/state_look.h"
 
 #include <QPainter>

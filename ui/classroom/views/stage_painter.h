@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/classroom/models/recording.h"
-#include "ui/classroom/views/ring.h"
+#include "ui/classroom/models/ring.h"
 #include "ui/common/models/theme.h"
 
 #include <QFont>

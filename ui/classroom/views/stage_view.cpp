@@ -1,7 +1,7 @@
 #include "ui/classroom/views/stage_view.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/views/meanings.h"
+#include "ui/classroom/models/meanings.h"
 #include "ui/common/models/state_look.h"
 #include "ui/common/views/style.h"
 

@@ -1,8 +1,8 @@
 #include "ui/classroom/views/time_bar.h"
 
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/words.h"
 #include "ui/classroom/views/note_line.h"
-#include "ui/classroom/views/words.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 

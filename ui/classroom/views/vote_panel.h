@@ -2,8 +2,8 @@
 // leader.
 #pragma once
 
+#include "ui/classroom/models/meanings.h"
 #include "ui/classroom/models/staged_ensemble.h"
-#include "ui/classroom/views/meanings.h"
 #include "ui/classroom/views/picture.h"
 
 #include <QPointer>

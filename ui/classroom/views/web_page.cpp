@@ -1,11 +1,11 @@
 #include "ui/classroom/views/web_page.h"
 
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/words.h"
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/stage_view.h"
 #include "ui/classroom/views/time_bar.h"
 #include "ui/classroom/views/vote_panel.h"
-#include "ui/classroom/views/words.h"
 #include "ui/common/models/state_look.h"
 
 #include <QDir>

@@ -2,7 +2,7 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
-#include "ui/classroom/views/meanings.h"
+#include "ui/classroom/models/meanings.h"
 #include "ui/common/views/style.h"
 
 #include <QPainter>

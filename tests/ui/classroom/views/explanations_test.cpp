@@ -1,11 +1,11 @@
 // Tests the classroom's tooltips and message details.
 #include "tests/ui/classroom/views/staging.h"
 
+#include "ui/classroom/models/words.h"
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/letter_dialog.h"
 #include "ui/classroom/views/stage_view.h"
 #include "ui/classroom/views/vote_panel.h"
-#include "ui/classroom/views/words.h"
 
 #include <QApplication>
 #include <QHelpEvent>

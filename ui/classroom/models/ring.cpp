@@ -1,4 +1,4 @@
-#include "ui/classroom/views/ring.h"
+#include "ui/classroom/models/ring.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "ui/classroom/views/meanings.h"
+#include "ui/classroom/models/meanings.h"
 
 namespace viv {
 

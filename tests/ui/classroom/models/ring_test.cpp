@@ -1,7 +1,7 @@
 // Tests that servers neither overlap nor leave the view, for any number of servers and any size of view.
 #include "tests/ui/classroom/views/staging.h"
 
-#include "ui/classroom/views/ring.h"
+#include "ui/classroom/models/ring.h"
 #include "ui/classroom/views/stage_painter.h"
 
 #include <gtest/gtest.h>

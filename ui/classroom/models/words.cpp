@@ -1,4 +1,4 @@
-#include "ui/classroom/views/words.h"
+#include "ui/classroom/models/words.h"
 
 #include "ui/bridge/text.h"
 

@@ -2,7 +2,7 @@
 // sentences.
 #pragma once
 
-#include "ui/classroom/views/words.h"
+#include "ui/classroom/models/words.h"
 
 #include <QCoreApplication>
 
