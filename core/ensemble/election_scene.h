@@ -7,6 +7,7 @@
 
 #include "base/quorum.h"
 #include "ensemble/ensemble.h"
+#include "ensemble/scene_log.h"
 
 #include <map>
 #include <optional>
@@ -45,6 +46,7 @@ struct SceneServer : Seat {
     Wait notice;                      // The delay until it resends its vote.
     Wait patience;                    // The timeout for a silent leader or silent followers.
     bool polls = false; // It uses the older election, which has neither `notice` nor `lastWait`.
+    SceneLog log;
 
     bool isUp() const;
     bool operator==(const SceneServer&) const = default;

@@ -5,6 +5,7 @@
 #include "lesson/acts.h"
 #include "lesson/conditions.h"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -28,6 +29,9 @@ struct Question {
     Text why;
 };
 
+// What the classroom shows during a step. The first three views also show the servers.
+enum class View { Votes, Logs, Timeline, Clients };
+
 struct Step {
     Text title, text;
     std::vector<Act> acts;
@@ -35,10 +39,17 @@ struct Step {
     Duration within = std::chrono::seconds(30);
     int slower = 100; // The factor by which playback is slowed down.
     std::optional<Question> question;
+    View view = View::Votes; // The key `show`. If the file omits it, read() chooses a view from the actions.
+    // The messages that remain as labelled arrows on the step's last frame, such as "TRUNC" or "VOTE".
+    std::vector<std::string> messages;
+    // A short status for a client, such as "holds the lock". It appears when the step ends, and remains until
+    // a later step replaces it.
+    std::map<std::string, Text> labels;
 };
 
 struct Lesson {
     Text title, about;
+    Text group; // The heading under which the gallery lists the lesson. It may be empty.
     Seats seats;
     std::uint64_t seed = 1;     // The random seed of the simulated ensemble.
     bool olderElection = false; // Use PolledElection instead of FastElection.

@@ -174,12 +174,21 @@ struct PacketReceived {
     ZK_FIELDS(PacketReceived, from, type, zxid);
 };
 
+// The server appended a transaction to its log. The transaction may not be committed yet.
+struct Logged {
+    Zxid zxid;
+    std::string operation; // Such as "create", "setData" or "createSession".
+    std::string path;      // Empty if the operation has no path. At most kForeignLimit bytes.
+    SessionId session = 0; // The session that requested the operation.
+    ZK_FIELDS(Logged, zxid, operation, path, session);
+};
+
 // A new one goes to the end: their order is known to the control port.
 using What =
     std::variant<Log, StateChanged, VoteSent, VoteReceived, ElectionDecided, EpochProposed, EpochAgreed,
                  SyncStarted, SyncFinished, Serving, Proposed, Acknowledged, Committed, SessionOpened,
                  SessionClosed, LinkUp, LinkDown, LogTruncated, SnapshotTaken, ClientConnected,
-                 ClientDisconnected, DigestMismatch, Started, PacketSent, PacketReceived>;
+                 ClientDisconnected, DigestMismatch, Started, PacketSent, PacketReceived, Logged>;
 
 struct Event {
     Instant at{}; // by the driver's clock
@@ -218,6 +227,9 @@ constexpr bool isOfTransaction(const Acknowledged&) {
     return true;
 }
 constexpr bool isOfTransaction(const Committed&) {
+    return true;
+}
+constexpr bool isOfTransaction(const Logged&) {
     return true;
 }
 bool isOfTransaction(const PacketSent& packet); // not those of discovery and synchronisation: they are few

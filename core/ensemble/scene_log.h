@@ -1,0 +1,46 @@
+// SceneLog is the end of one server's transaction log, as the classroom draws it. ElectionScene maintains it
+// from the servers' events. It is a value type.
+#pragma once
+
+#include "trace/trace.h"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace zk::ensemble {
+
+struct LogEntry {
+    Zxid zxid;
+    // These are empty if only the zxid is known, for example in a recording of version 1.
+    std::string operation, path;
+    SessionId session = 0;
+    bool committed = false; // True once this server knows that the transaction is committed.
+    bool operator==(const LogEntry&) const = default;
+};
+
+// The synchronisation of a server's log with its leader's.
+struct LogSync {
+    jute::PacketType method = jute::PacketType::Diff; // Diff, Trunc or Snap.
+    Sid leader = 0;
+    Zxid zxid;                // The zxid in the packet. After a TRUNC, it is the last entry that remains.
+    Zxid before;              // The server's last zxid when the synchronisation started.
+    Instant started{};        // When the leader sent the packet.
+    Instant applied = kNever; // When the server truncated its log, or installed the snapshot or the DIFF.
+    std::vector<LogEntry> removed; // The entries that the server discards. They leave the log at `applied`.
+    std::vector<Zxid> added;       // The entries that it has received from the leader so far.
+    bool operator==(const LogSync&) const = default;
+};
+
+struct SceneLog {
+    // Only this many entries are kept.
+    static constexpr std::size_t kMostEntries = 24;
+
+    std::vector<LogEntry> entries; // In zxid order.
+    bool hasEarlier = false;       // True if the log has older entries that are not listed.
+    std::optional<LogSync> sync;   // The latest synchronisation since the server last started an election.
+    bool operator==(const SceneLog&) const = default;
+};
+
+} // namespace zk::ensemble

@@ -1,0 +1,56 @@
+// ClientScene is the state of a lesson's clients at one moment: their sessions, their watches, the
+// notifications that they receive, and the znodes. All types here are plain values.
+#pragma once
+
+#include "lesson/lesson.h"
+#include "lesson/znodes.h"
+
+#include <span>
+#include <string>
+#include <vector>
+
+namespace zk::lesson {
+
+struct Played;
+
+struct SceneClient {
+    enum class State { Connecting, Connected, Disconnected, Expired, Closed };
+    std::string name; // Empty for the unnamed client.
+    State state = State::Connecting;
+    Sid server = 0;        // The server that it is or was last connected to, or 0.
+    SessionId session = 0; // 0 until it has a session.
+    Text label;            // See Step::labels.
+    // Its latest command in the current step, and the response once that has arrived. Both may be empty. The
+    // response may have several lines.
+    std::string command, response;
+    bool operator==(const SceneClient&) const = default;
+};
+
+struct SceneWatch {
+    enum class Kind { Data, Children, Exists, Persistent, Recursive };
+    std::string client, path;
+    Kind kind = Kind::Data;
+    bool operator==(const SceneWatch&) const = default;
+};
+
+struct Notification {
+    std::string client, path;
+    std::string event;          // Such as "NodeDeleted".
+    Instant sent{}, received{}; // `sent` is earlier than `received`.
+    bool operator==(const Notification&) const = default;
+};
+
+struct ClientScene {
+    std::vector<SceneClient> clients;        // In the order of their names.
+    Znodes znodes;                           // Includes watched paths that do not exist.
+    Znodes deleted;                          // Deleted since the step started, and not created again.
+    std::vector<SceneWatch> watches;         // A one-time watch is removed when its notification is sent.
+    std::vector<Notification> notifications; // Sent since the step started. Some may still be in flight.
+    bool operator==(const ClientScene&) const = default;
+};
+
+// Returns the scene at a moment of a step. `played` has the results of the lesson's first steps, and `step`
+// is an index into it.
+ClientScene clientsAt(const Lesson& lesson, std::span<const Played> played, std::size_t step, Instant moment);
+
+} // namespace zk::lesson

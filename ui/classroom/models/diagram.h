@@ -1,0 +1,56 @@
+// Lays out the classroom's diagram: the servers with their votes, their logs or a timeline, or the clients
+// with the znodes. Use these functions on the GUI thread only.
+#pragma once
+
+#include "lesson/clients.h"
+#include "ui/classroom/models/canvas.h"
+#include "ui/classroom/models/recording.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace viv {
+
+using zk::lesson::View;
+
+// Everything that decides what a diagram shows.
+struct DiagramInput {
+    const Recording& recording;
+    Instant moment{};
+    View view = View::Votes;
+    Instant since{};     // The start of the step, or of the recording. Older changes are not emphasised.
+    Duration shortest{}; // The minimum time for which a message is visible, in recording time.
+    // True for the last frame of a step. It shows no messages in flight, except those named in `messages`.
+    bool clean = false;
+    std::vector<std::string> messages{}; // See Step::messages.
+    bool paused = false;                 // Playback is paused, so labels of messages must not overlap.
+    bool reducedMotion = false;          // A message in flight stays in the middle of its path.
+    bool predicts = true;                // False while the predicted leader would give away an answer.
+    std::optional<Sid> selected{};
+    zk::lesson::ClientScene clients{};
+    QString caption{}; // If space is short, paths and zxids that occur in it are dropped last.
+};
+
+// Returns the diagram for an area of this size. An area that is taller than it is wide gets a stacked layout.
+Frame layOutDiagram(const DiagramInput& input, QSizeF size);
+// Returns the size below which the diagram of this input would lose important content, for an area with the
+// proportions of `available`. A view that has less space scales the diagram down.
+QSizeF leastDiagramSize(const DiagramInput& input, QSizeF available);
+// Returns a one-line summary, such as "Synchronisation, epoch 2 · quorum: 2 of 3".
+QString statusOf(const DiagramInput& input);
+
+// The parts of a diagram. Each stays inside its area, and includes its own heading and legend.
+void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area);
+void drawVotes(Canvas& canvas, const DiagramInput& input, const QRectF& area);
+void drawLogs(Canvas& canvas, const DiagramInput& input, const QRectF& area);
+void drawTimeline(Canvas& canvas, const DiagramInput& input, const QRectF& area);
+void drawClients(Canvas& canvas, const DiagramInput& input, const QRectF& area);
+
+// Returns the protocol's name of the message that an event sends, such as "FOLLOWERINFO", or "VOTE".
+std::string messageName(const zk::trace::Event& sending);
+// Returns the label of that message, such as "TRUNC 1·2", and its colour.
+QString messageLabel(const zk::trace::Event& sending);
+Hue messageHue(const zk::trace::Event& sending);
+
+} // namespace viv

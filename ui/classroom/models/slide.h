@@ -1,0 +1,50 @@
+// A Slide is what the audience reads around the diagram: the title, the caption, the question and the
+// progress. Presentation mode and exported images lay it out as a frame. An exported page shows the same
+// texts as HTML. Use these functions on the GUI thread only.
+#pragma once
+
+#include "ui/classroom/models/diagram.h"
+
+#include <QStringList>
+
+#include <optional>
+#include <vector>
+
+namespace viv {
+
+class LessonPlay;
+class StagedEnsemble;
+
+// All texts are plain text in the current language.
+struct Slide {
+    struct Question {
+        QString ask{}, why{};
+        QStringList answers{};
+        QStringList keys{}; // The key that chooses each answer.
+        std::size_t right = 0;
+        bool revealed = false;
+        std::optional<std::size_t> chosen{};
+        std::vector<int> hands{}; // The raised hands for each answer. Empty if they are not counted.
+        std::optional<std::size_t> counting{}; // The answer whose count is being typed.
+    };
+    QString title{};                    // The title of the lesson, or the name of the ensemble.
+    QString subtitle{};                 // The title of the step.
+    QString status{};                   // See statusOf().
+    QString caption{};                  // The text of the step, or the latest note of a recording.
+    std::size_t step = 0, steps = 0;    // `steps` is 0 without a lesson.
+    std::optional<Question> question{}; // Set while the question replaces the caption.
+};
+
+// Returns the keys that choose these answers. If every answer is a different single digit, each key is that
+// digit. Otherwise the keys are the letters A, B, C and so on.
+QStringList answerKeys(const QStringList& answers);
+
+// These two describe the playback position. `lesson` may be null. The input has the view of the lesson's
+// step, or View::Votes without a lesson, and refers to the recording of `staged`.
+DiagramInput diagramInputOf(const StagedEnsemble& staged, const LessonPlay* lesson);
+Slide slideOf(const StagedEnsemble& staged, const LessonPlay* lesson);
+
+// Returns the whole slide with its diagram. The size is at least 1024×720 units.
+Frame layOutSlide(const Slide& slide, const DiagramInput& input, QSizeF size);
+
+} // namespace viv
