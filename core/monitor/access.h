@@ -1,7 +1,8 @@
-// Access holds what all connections of one monitor share: the TLS context, the SSH tunnel and the timeout.
-// Use it on the loop's thread.
+// Access holds what all connections of one monitor share: the TLS context, the SSH tunnel, the proxy and the
+// timeout. Use it on the loop's thread.
 #pragma once
 
+#include "net/proxy.h"
 #include "net/route.h"
 #include "net/tls.h"
 
@@ -31,6 +32,8 @@ class Access {
     Result<std::shared_ptr<const net::TlsContext>> tls();
 
     Duration timeout{}; // How long a server may be silent.
+    // Returns the proxy settings. It is called for each connection, so that a change takes effect.
+    std::function<net::ProxySettings()> proxies = net::systemProxies;
 
   private:
     struct Secrets;

@@ -40,7 +40,7 @@ Exchange::Exchange(Access& access, client::Address server, const std::string& ip
     } else if (!ip.empty()) {
         dial({ip, server_.port}, {}, true);
     } else {
-        const net::ProxySettings proxies = net::systemProxies();
+        const net::ProxySettings proxies = access.proxies();
         dial(server_, proxies, !net::proxyFor(server_.host, proxies));
     }
 }

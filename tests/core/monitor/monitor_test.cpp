@@ -34,7 +34,9 @@ class FakeServer {
     // Returns the response, or nothing to stay silent.
     using Respond = std::function<std::optional<std::string>(const std::string& request)>;
 
-    explicit FakeServer(Respond respond) : respond_(std::move(respond)) {
+    // `handshake` has requests with fixed responses, after which the connection stays open.
+    explicit FakeServer(Respond respond, std::map<std::string, std::string> handshake = {})
+        : respond_(std::move(respond)), handshake_(std::move(handshake)) {
         std::promise<std::uint16_t> opened;
         thread_.post([&] {
             listener_ = *net::Listener::open(thread_.loop(), "127.0.0.1", 0, 64, Sentence::data("fake port"));
@@ -70,6 +72,11 @@ class FakeServer {
                 const std::lock_guard lock(server.mutex_);
                 ++server.requests_[std::string(bytes)];
             }
+            if (const auto known = server.handshake_.find(std::string(bytes));
+                known != server.handshake_.end()) {
+                out += known->second;
+                return stream->flush();
+            }
             const auto response = server.respond_(std::string(bytes));
             if (!response) return;
             out = *response;
@@ -83,6 +90,7 @@ class FakeServer {
     };
 
     const Respond respond_;
+    const std::map<std::string, std::string> handshake_;
     mutable std::mutex mutex_;
     std::map<std::string, std::uint64_t> requests_;
     net::LoopThread thread_;
@@ -349,6 +357,39 @@ TEST_F(MonitorTest, UsesTlsForEveryConnection) {
     monitor->configure(options);
     ASSERT_TRUE(reports([&] { return has(1, State::Down); }));
     EXPECT_TRUE(mentions(report.members[0].problem, "missing.pem")) << report.members[0].problem;
+}
+
+// The proxy itself responds in place of the server, whose name only the proxy could resolve.
+TEST_F(MonitorTest, PollsThroughTheSocksProxy) {
+    const std::string greeting("\5\1\0", 3), connect("\5\1\0\3\7zk.test\x08\x85", 14);
+    const FakeServer proxy(
+        onlySrvr, {{greeting, std::string("\5\0", 2)}, {connect, std::string("\5\0\0\1\0\0\0\0\0\0", 10)}});
+    net::LoopThread thread;
+    std::unique_ptr<Poller> poller;
+    for (const std::uint64_t polls : {1u, 2u}) {
+        std::promise<std::pair<health::Sample, std::string>> polled;
+        thread.post([&] {
+            if (!poller) {
+                const auto access = std::make_shared<Access>(thread.loop(), client::Options(), nullptr);
+                access->timeout = host::kPatience;
+                access->proxies = [&] {
+                    return net::ProxySettings{"socks=" + client::toString(proxy.address), ""};
+                };
+                poller = std::make_unique<Poller>(access, client::Address{"zk.test", 2181}, std::nullopt);
+            }
+            poller->poll(Poller::Depth::Full, [&](health::Sample sample, const std::string& ip) {
+                polled.set_value({std::move(sample), ip});
+            });
+        });
+        const auto [sample, ip] = polled.get_future().get();
+        EXPECT_EQ(sample.state, State::Standalone) << sample.problem;
+        EXPECT_EQ(sample.zxid, Zxid(7));
+        EXPECT_EQ(ip, "") << "the proxy's address must not be taken for the server's";
+        EXPECT_EQ(proxy.requests()["srvr"], polls);
+        EXPECT_GE(proxy.requests()[connect], polls);
+    }
+    thread.post([&] { poller.reset(); });
+    thread.finish();
 }
 
 TEST_F(MonitorTest, DiscoveredMembersShareOneTunnelAndOnePassword) {
