@@ -4,6 +4,7 @@
 #include "host/process_status.h"
 #include "net/clock.h"
 #include "server/recovery.h"
+#include "storage/log_prefetch.h"
 
 #include <random>
 
@@ -64,7 +65,10 @@ Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig co
                                         std::unique_ptr<storage::Disk> disk, trace::Sink& sink) {
     std::unique_ptr<Run> run(new Run(loop, std::move(config), std::move(disk), sink));
     run->tracer_.setTime(net::now(), net::wallNow());
-    auto store = storage::Store::open(run->disk_, storeOptions(run->config_));
+    const storage::StoreOptions options = storeOptions(run->config_);
+    const storage::LogPrefetch prefetch(options.prefillBytes > 0 ? storage::logsToReplay(run->disk_, options)
+                                                                 : std::vector<std::string>());
+    auto store = storage::Store::open(run->disk_, options);
     if (!store) return storeProblem(store.error());
     run->store_ = std::move(*store);
     if (const auto bound = run->bind(); !bound) return bound.error();

@@ -1,0 +1,48 @@
+#include "storage/log_prefetch.h"
+
+#include "storage/txn_log.h"
+
+#include <algorithm>
+
+namespace zk::storage {
+
+std::vector<std::string> logsToReplay(Disk& disk, const StoreOptions& options) {
+    const std::string& logDir = options.dataLogDir.empty() ? options.dataDir : options.dataLogDir;
+    const auto snapshots = filesNamed(disk, options.dataDir + "/version-2", "snapshot");
+    const auto logs = filesNamed(disk, logDir + "/version-2", "log");
+    if (!snapshots || !logs) return {};
+    const Zxid loaded = snapshots->empty() ? Zxid(0) : snapshots->back().zxid;
+    std::vector<std::string> paths;
+    for (const NamedFile& log : *logs) {
+        if (log.zxid <= loaded) paths.clear();
+        paths.push_back(log.path);
+    }
+    if (!paths.empty()) std::rotate(paths.begin(), paths.end() - 1, paths.end());
+    return paths;
+}
+
+LogPrefetch::LogPrefetch(std::vector<std::string> paths) {
+    if (!paths.empty()) thread_ = std::thread([this, paths = std::move(paths)] { read(paths); });
+}
+
+LogPrefetch::~LogPrefetch() {
+    stopping_ = true;
+    if (thread_.joinable()) thread_.join();
+}
+
+void LogPrefetch::read(const std::vector<std::string>& paths) {
+    constexpr std::size_t kPiece = std::size_t{1} << 20;
+    const std::unique_ptr<Disk> disk = systemDisk();
+    for (const std::string& path : paths) {
+        const auto file = disk->openToRead(path);
+        if (!file) continue;
+        for (std::uint64_t offset = 0;; offset += kPiece) {
+            if (stopping_ || bytesRead_ >= kMostBytes) return;
+            const auto piece = (*file)->read(offset, kPiece);
+            if (!piece || piece->empty()) break;
+            bytesRead_ += piece->size();
+        }
+    }
+}
+
+} // namespace zk::storage
