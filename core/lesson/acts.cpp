@@ -38,6 +38,11 @@ Result<Act::What> ofClient(const Given& given, const std::string& line) {
     if (!command) return command.error();
     using shell::Verb;
     const Verb verb = command->spec->verb;
+    // Lessons are shared, so they must not be able to read or write the files of the person who opens them.
+    if (verb == Verb::Diff || verb == Verb::Export || verb == Verb::Import || command->has("file"))
+        return Error{Errc::Malformed,
+                     Core::tr("The command “%1” can access local files, which is not allowed in a lesson.",
+                              std::string(command->spec->name) + (command->has("file") ? " -file" : ""))};
     if (verb == Verb::Help || (verb >= Verb::Version && verb != Verb::Quit))
         return Error{Errc::Malformed,
                      Core::tr("The command “%1” is available only in the interactive shell, not in a lesson.",
@@ -82,6 +87,16 @@ constexpr std::array kActs{
            [](const Given& given, const Seats&) { return ofClient(given, "create " + given.line); }},
 };
 
+// Returns nothing if the line has none of the forms.
+std::optional<Result<Act::What>> matchAct(const std::string& line, const Seats& seats) {
+    Sentence wrong;
+    for (const ActRow& row : kActs) {
+        if (const auto given = match(row.form.form, line, seats, wrong)) return row.make(*given, seats);
+        if (wrong) return Result<Act::What>(Error{Errc::Malformed, wrong});
+    }
+    return std::nullopt;
+}
+
 } // namespace
 
 std::span<const Form> actForms() {
@@ -94,15 +109,15 @@ std::span<const Form> actForms() {
 }
 
 Result<Act> parseAct(const std::string& line, const Seats& seats) {
-    Sentence wrong;
-    for (const ActRow& row : kActs) {
-        if (const auto given = match(row.form.form, line, seats, wrong)) {
-            auto what = row.make(*given, seats);
-            if (!what) return what.error();
-            return Act{line, std::move(*what)};
-        }
-        if (wrong) return Error{Errc::Malformed, wrong};
+    if (auto what = matchAct(line, seats)) {
+        if (!*what) return what->error();
+        return Act{line, std::move(**what)};
     }
+    const Sentence cause = explainMismatch(line, actForms(), [&](const std::string& corrected) {
+        const auto what = matchAct(corrected, seats);
+        return what && *what;
+    });
+    if (cause) return Error{Errc::Malformed, cause};
     return Error{
         Errc::Malformed,
         Core::tr("Unknown action. Examples of valid actions are “start 1”, “cut 1 3” and “A: ls /”.")};

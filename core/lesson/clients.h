@@ -7,6 +7,7 @@
 
 #include <span>
 #include <string>
+#include <variant>
 #include <vector>
 
 namespace zk::lesson {
@@ -21,8 +22,9 @@ struct SceneClient {
     SessionId session = 0; // 0 until it has a session.
     Text label;            // See Step::labels.
     // Its latest command in the current step, and the response once that has arrived. Both may be empty. The
-    // response may have several lines.
+    // response may have several lines. A command from an earlier step remains if it had no response then.
     std::string command, response;
+    bool pending = false; // True until `command` has a response. Some responses have no text.
     bool operator==(const SceneClient&) const = default;
 };
 
@@ -49,8 +51,33 @@ struct ClientScene {
     bool operator==(const ClientScene&) const = default;
 };
 
+// One change in the state of a client. Player records these, and clientsAt() replays them.
+struct ClientChange {
+    struct Session {
+        SceneClient::State state = SceneClient::State::Connecting;
+        Sid server = 0;
+        SessionId id = 0;
+    };
+    struct Command {
+        std::string line;
+    };
+    struct Response { // The response to the client's latest command.
+        std::string text;
+    };
+    struct Watch {
+        SceneWatch watch;
+        bool added = true; // False if the watch was removed.
+    };
+    using What = std::variant<Session, Command, Response, Watch, Notification>;
+
+    Instant at{};
+    std::string client;
+    What what;
+};
+
 // Returns the scene at a moment of a step. `played` has the results of the lesson's first steps, and `step`
-// is an index into it.
+// is an index into it. The scene is empty if that step has not been played. A moment outside the step counts
+// as its start or its end. The time taken is proportional to the number of changes up to that moment.
 ClientScene clientsAt(const Lesson& lesson, std::span<const Played> played, std::size_t step, Instant moment);
 
 } // namespace zk::lesson

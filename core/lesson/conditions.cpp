@@ -9,12 +9,14 @@ using ensemble::ElectionScene;
 using ensemble::Phase;
 using ensemble::SceneServer;
 using trace::ServerState;
+using Topic = Condition::Topic;
 
 namespace {
 
 struct ConditionRow {
     Form form;
     bool (*holds)(const Given& given, const Situation& now);
+    Topic topic = Topic::Servers;
 };
 
 bool isTrueOfAll(const std::vector<Sid>& sids, const ElectionScene& scene, const auto& what) {
@@ -36,6 +38,51 @@ bool isTold(const Given& given, const Situation& now) {
     });
 }
 
+bool isToldNothing(const Given& given, const Situation& now) {
+    return std::ranges::none_of(now.said,
+                                [&](const Said& said) { return !said.typed && said.client == given.client; });
+}
+
+// Returns true if each of the first servers has sent, or received, the message. If the line has a second list
+// of servers, each of those must have been at the other end.
+template <bool Received>
+bool hasExchanged(const Given& given, const Situation& now) {
+    const auto exchanged = [&](Sid sid, std::optional<Sid> peer) {
+        return std::ranges::any_of(now.messages, [&](const Message& each) {
+            const Sid own = Received ? each.to : each.from, other = Received ? each.from : each.to;
+            return each.name == given.message && each.received == Received && own == sid &&
+                   other == peer.value_or(other);
+        });
+    };
+    return std::ranges::all_of(given.servers[0], [&](Sid sid) {
+        if (given.servers.size() == 1) return exchanged(sid, std::nullopt);
+        return std::ranges::all_of(given.servers[1],
+                                   [&](Sid peer) { return peer == sid || exchanged(sid, peer); });
+    });
+}
+
+// Returns the latest entry for the path in the server's log, or null.
+const ensemble::LogEntry* latestEntry(const SceneServer& server, const std::string& path) {
+    const auto& entries = server.log.entries;
+    const auto found = std::find_if(entries.rbegin(), entries.rend(),
+                                    [&](const ensemble::LogEntry& each) { return each.path == path; });
+    return found == entries.rend() ? nullptr : &*found;
+}
+
+template <bool Logged>
+bool hasLogged(const Given& given, const Situation& now) {
+    return isTrueOfAll(given.servers[0], now.scene, [&](const SceneServer& one) {
+        return (latestEntry(one, given.path) != nullptr) == Logged;
+    });
+}
+
+bool hasCommitted(const Given& given, const Situation& now) {
+    return isTrueOfAll(given.servers[0], now.scene, [&](const SceneServer& one) {
+        const ensemble::LogEntry* const entry = latestEntry(one, given.path);
+        return entry != nullptr && entry->committed;
+    });
+}
+
 constexpr std::array kConditions{
     ConditionRow{{"SERVERS is/are STATE", "1 and 2 are LOOKING", "All of these servers are in this state."},
                  [](const Given& given, const Situation& now) {
@@ -54,15 +101,18 @@ constexpr std::array kConditions{
                      return isTrueOfAll(given.servers[0], now.scene, [&](const SceneServer& one) {
                          return one.vote && one.vote->leader == given.servers[1][0];
                      });
-                 }},
+                 },
+                 Topic::Votes},
     ConditionRow{{"SERVER has a majority", "3 has a majority",
                   "A majority of the voting servers vote for this candidate."},
                  [](const Given& given, const Situation& now) {
                      return majorityFor(now.scene) == given.servers[0][0];
-                 }},
+                 },
+                 Topic::Votes},
     ConditionRow{
         {"nobody has a majority", "nobody has a majority", "No candidate has a majority of the votes."},
-        [](const Given&, const Situation& now) { return majorityFor(now.scene) == 0; }},
+        [](const Given&, const Situation& now) { return majorityFor(now.scene) == 0; },
+        Topic::Votes},
     ConditionRow{{"SERVERS serve/serves", "all serve", "These servers are serving clients."},
                  [](const Given& given, const Situation& now) {
                      return isTrueOfAll(given.servers[0], now.scene, [](const SceneServer& one) {
@@ -84,36 +134,87 @@ constexpr std::array kConditions{
                      return isTrueOfAll(given.servers[0], now.scene, [&](const SceneServer& one) {
                          return one.vote && one.vote->round == given.number;
                      });
-                 }},
+                 },
+                 Topic::Votes},
     ConditionRow{{"SERVERS have/has the same log", "all have the same log",
                   "The logs of these servers end with the same zxid."},
                  [](const Given& given, const Situation& now) {
                      const Zxid first = now.scene.servers.at(given.servers[0][0]).zxid;
                      return isTrueOfAll(given.servers[0], now.scene,
                                         [&](const SceneServer& one) { return one.zxid == first; });
-                 }},
+                 },
+                 Topic::Zxids},
     ConditionRow{{"SERVER is ahead of SERVERS", "5 is ahead of 1 and 2",
                   "The first server has a higher last zxid than each of the other listed servers."},
                  [](const Given& given, const Situation& now) {
                      const Zxid ahead = now.scene.servers.at(given.servers[0][0]).zxid;
                      return isTrueOfAll(given.servers[1], now.scene,
                                         [&](const SceneServer& one) { return one.zxid < ahead; });
-                 }},
-    ConditionRow{{"CLIENT is told nothing", "A is told nothing",
+                 },
+                 Topic::Zxids},
+    ConditionRow{{"SERVERS have/has logged PATH", "5 has logged /half",
+                  "The log of each of these servers has a transaction for this path."},
+                 hasLogged<true>,
+                 Topic::Log},
+    ConditionRow{{"SERVERS have/has not logged PATH", "1 and 2 have not logged /half",
+                  "None of these servers has a transaction for this path in its log."},
+                 hasLogged<false>,
+                 Topic::Log},
+    ConditionRow{{"SERVERS have/has committed PATH", "all have committed /app",
+                  "Each of these servers has committed the latest transaction for this path in its log."},
+                 hasCommitted,
+                 Topic::Log},
+    ConditionRow{{"SERVERS have/has sent MESSAGE", "2 has sent TRUNC",
+                  "Each of these servers has sent this message during the step."},
+                 hasExchanged<false>,
+                 Topic::Message},
+    ConditionRow{{"SERVERS have/has sent MESSAGE to SERVERS", "3 has sent COMMIT to 1 and 2",
+                  "Each of the first servers has sent this message to each of the others during the step."},
+                 hasExchanged<false>,
+                 Topic::Message},
+    ConditionRow{{"SERVERS have/has received MESSAGE", "1 has received UPTODATE",
+                  "Each of these servers has received this message during the step."},
+                 hasExchanged<true>,
+                 Topic::Message},
+    ConditionRow{
+        {"SERVERS have/has received MESSAGE from SERVERS", "3 has received ACK from 1",
+         "Each of the first servers has received this message from each of the others during the step."},
+        hasExchanged<true>,
+        Topic::Message},
+    ConditionRow{{"CLIENT receives nothing", "A receives nothing",
                   "The client has received no output since the step started."},
-                 [](const Given& given, const Situation& now) {
-                     return std::ranges::none_of(now.said, [&](const Said& said) {
-                         return !said.typed && said.client == given.client;
-                     });
-                 }},
-    ConditionRow{{"CLIENT is told WORDS", "B is told NodeDataChanged /config",
+                 isToldNothing,
+                 Topic::Client},
+    ConditionRow{{"CLIENT receives WORDS", "B receives NodeDataChanged /config",
                   "Since the step started, the client has received a response or watch event that contains "
                   "all of these words."},
-                 isTold},
+                 isTold,
+                 Topic::Client},
+    ConditionRow{{"CLIENT is told nothing", "A is told nothing", "The same as `receives nothing`."},
+                 isToldNothing,
+                 Topic::Client},
+    ConditionRow{
+        {"CLIENT is told WORDS", "B is told Created", "The same as `receives`."}, isTold, Topic::Client},
     ConditionRow{{"TIME has/have passed", "3 s have passed",
                   "The given time has passed since the step's last action finished."},
-                 [](const Given& given, const Situation& now) { return now.passed >= given.time; }},
+                 [](const Given& given, const Situation& now) { return now.passed >= given.time; },
+                 Topic::Time},
 };
+
+// Returns nothing if the line has none of the forms.
+std::optional<Result<Condition>> matchCondition(const std::string& line, const Seats& seats) {
+    Sentence wrong;
+    for (const ConditionRow& row : kConditions) {
+        if (const auto given = match(row.form.form, line, seats, wrong)) {
+            const auto holds = [values = *given, test = row.holds](const Situation& now) {
+                return test(values, now);
+            };
+            return Result<Condition>(Condition{line, given->client, holds, row.topic, given->message});
+        }
+        if (wrong) return Result<Condition>(Error{Errc::Malformed, wrong});
+    }
+    return std::nullopt;
+}
 
 } // namespace
 
@@ -127,18 +228,21 @@ std::span<const Form> conditionForms() {
 }
 
 Result<Condition> parseCondition(const std::string& line, const Seats& seats) {
-    Sentence wrong;
-    for (const ConditionRow& row : kConditions) {
-        if (const auto given = match(row.form.form, line, seats, wrong))
-            return Condition{line, given->client, [given = *given, holds = row.holds](const Situation& now) {
-                                 return holds(given, now);
-                             }};
-        if (wrong) return Error{Errc::Malformed, wrong};
-    }
+    if (auto condition = matchCondition(line, seats)) return std::move(*condition);
+    const Sentence cause = explainMismatch(line, conditionForms(), [&](const std::string& corrected) {
+        const auto condition = matchCondition(corrected, seats);
+        return condition && *condition;
+    });
+    if (cause) return Error{Errc::Malformed, cause};
     return Error{
         Errc::Malformed,
         Core::tr(
             "Unknown condition. Examples of valid conditions are “3 is LEADING” and “1 and 2 vote for 3”.")};
+}
+
+bool followsProtocol(const std::vector<Condition>& all) {
+    return std::ranges::any_of(
+        all, [](const Condition& each) { return each.topic == Topic::Message || each.topic == Topic::Log; });
 }
 
 std::string unmet(const std::vector<Condition>& all, const Situation& now) {

@@ -8,6 +8,9 @@
 
 #include <functional>
 #include <span>
+#include <string>
+#include <string_view>
+#include <vector>
 
 namespace zk::lesson {
 
@@ -20,22 +23,37 @@ struct Said {
     bool operator==(const Said&) const = default;
 };
 
+// A message between two servers, which has been sent or received.
+struct Message {
+    std::string_view name; // One of messageNames().
+    Sid from = 0, to = 0;
+    bool received = false; // False for the sender's report, true for the receiver's.
+    bool operator==(const Message&) const = default;
+};
+
 // The state that conditions are evaluated against.
 struct Situation {
     const ensemble::ElectionScene& scene;
     std::span<const Said> said; // Since the start of the step.
     Duration passed{0};         // Since the step's last action finished.
+    std::span<const Message> messages{}; // Since the end of the previous step, without repetitions.
 };
 
 struct Condition {
+    // Zxids compares the last zxids of servers, and Log tests for one entry.
+    enum class Topic { Servers, Votes, Zxids, Log, Message, Client, Time };
     std::string line;   // The line as written.
     std::string client; // The client whose output is tested. Empty if the condition is not about a client.
     std::function<bool(const Situation&)> holds;
+    Topic topic = Topic::Servers;
+    std::string_view message{}; // The name of the message, if that is the topic.
 };
 
 std::span<const Form> conditionForms();
 // Fails with Errc::Malformed and a description of the error if the line is not a valid condition.
 Result<Condition> parseCondition(const std::string& line, const Seats& seats);
+// Returns true if one of the conditions is about a message between servers, or about an entry in a log.
+bool followsProtocol(const std::vector<Condition>& all);
 // Returns the lines of the conditions that are not met, separated by commas.
 std::string unmet(const std::vector<Condition>& all, const Situation& now);
 

@@ -45,6 +45,9 @@ struct Step {
     // A short status for a client, such as "holds the lock". It appears when the step ends, and remains until
     // a later step replaces it.
     std::map<std::string, Text> labels;
+    // If true, a simulation stops within 0.1 ms of the event that meets `until`, before any message that this
+    // event sent can arrive. read() sets it if followsProtocol() is true for this step or the next one.
+    bool precise = false;
 };
 
 struct Lesson {

@@ -5,7 +5,9 @@
 
 #include "ensemble/ensemble.h"
 
+#include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,6 +33,8 @@ struct Given {
     Duration time{0};                                       // TIME, such as "3 s" or "200 ms".
     std::vector<std::string> words;                         // WORDS: the rest of the line, split.
     std::string line;                                       // LINE: the rest of the line, as written.
+    std::string_view message;                               // MESSAGE: one of messageNames().
+    std::string path;                                       // PATH.
 };
 
 // Returns the placeholder values, or nothing if the line does not match the form. If the line has this form
@@ -40,9 +44,19 @@ std::optional<Given> match(std::string_view form, std::string_view line, const S
 // Parses a duration such as "3 s", "200 ms" or "2 min". Returns nothing if it is invalid or over one hour.
 std::optional<Duration> parseTime(std::string_view text);
 
+// Returns the names of the messages that a lesson can refer to, such as "VOTE" and "TRUNC".
+std::span<const std::string_view> messageNames();
+// Returns the element of messageNames() that equals the word. Fails with Errc::Malformed if there is none.
+Result<std::string_view> parseMessageName(std::string_view word);
+
 // A row of the table of actions or conditions.
 struct Form {
     std::string_view form, example, meaning;
 };
+
+// Explains why a line matches none of the forms: a full-width character, wrong capitals, a missing space or a
+// misspelt word. `isValid` tests possible corrections. Returns an empty message if it finds no such cause.
+Sentence explainMismatch(const std::string& line, std::span<const Form> forms,
+                         const std::function<bool(const std::string&)>& isValid);
 
 } // namespace zk::lesson

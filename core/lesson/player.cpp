@@ -1,6 +1,7 @@
 #include "lesson/player.h"
 
 #include "ensemble/group.h"
+#include "lesson/client_tracker.h"
 #include "shell/print.h"
 #include "shell/run.h"
 
@@ -13,6 +14,7 @@
 #include <span>
 #include <string_view>
 #include <utility>
+#include <variant>
 
 namespace zk::lesson {
 
@@ -24,6 +26,8 @@ namespace {
 
 // A simulation advances in steps of this length, so an action follows its trigger within this time.
 constexpr Duration kMoment = 1ms;
+// The step length for Step::precise. It must not exceed the shortest delay of the simulated network.
+constexpr Duration kPreciseMoment = 100us;
 // With real servers, the clock and the clients' responses are checked at this interval.
 constexpr Duration kGlance = 20ms;
 // If a client has no response after this time, the step continues and the request stays pending.
@@ -37,12 +41,50 @@ T waitFor(const std::function<void(std::function<void(T)>)>& request) {
     return told->get_future().get();
 }
 
+// Advances a simulation to `end` in slices, and stops early if `stop` returns true after a slice. The slices
+// follow each other on the simulation's thread, because a thread switch for each would be slow.
+void runInSlices(Timeline& timeline, Instant end, Duration slice, std::function<bool()> stop,
+                 std::function<void()> done) {
+    timeline.runTo(std::min(end, timeline.now() + slice),
+                   [&timeline, end, slice, stop = std::move(stop), done = std::move(done)] {
+                       if (timeline.now() >= end || stop()) return done();
+                       runInSlices(timeline, end, slice, stop, done);
+                   });
+}
+
+// Returns the message whose sending or receipt the event reports, if any.
+std::optional<Message> messageOf(const trace::Event& event) {
+    if (const auto* const vote = event.as<trace::VoteSent>())
+        return Message{"VOTE", event.server, vote->to, false};
+    if (const auto* const vote = event.as<trace::VoteReceived>())
+        return Message{"VOTE", vote->from, event.server, true};
+    if (const auto* const packet = event.as<trace::PacketSent>())
+        return Message{jute::name(packet->type), event.server, packet->to, false};
+    if (const auto* const packet = event.as<trace::PacketReceived>())
+        return Message{jute::name(packet->type), packet->from, event.server, true};
+    return std::nullopt;
+}
+
+void addOnce(std::vector<Message>& messages, const Message& message) {
+    if (std::ranges::find(messages, message) == messages.end()) messages.push_back(message);
+}
+
+// Returns true if the moment at which the conditions are met is that of a server's event.
+bool endsAtAnEvent(const std::vector<Condition>& until) {
+    const auto isOfServers = [](const Condition& each) {
+        return each.topic != Condition::Topic::Client && each.topic != Condition::Topic::Time;
+    };
+    return followsProtocol(until) || (!until.empty() && std::ranges::all_of(until, isOfServers));
+}
+
 } // namespace
 
 // Tracks the state of the ensemble and its clients, which report from their own threads.
 //
 // Events are applied one at a time, and only until the step's conditions are met. Polling would miss short
-// states: real servers are LOOKING for less than a millisecond.
+// states: real servers are LOOKING for less than a millisecond. In a step that follows the protocol,
+// the clients' output waits in the same queue, so that a response after the step's end counts for the next
+// step.
 class Player::Watch : public ensemble::Observer {
   public:
     Watch(const Seats& seats, Timeline* timeline) : timeline_(timeline) {
@@ -56,7 +98,8 @@ class Player::Watch : public ensemble::Observer {
     void event(const trace::Event& event) override {
         if (givenUp) return; // Further events would never be read.
         const std::lock_guard lock(mutex_);
-        unread_.push_back(event);
+        tracker_.take(event);
+        unread_.emplace_back(event);
         look();
     }
     void changed() override {}
@@ -70,7 +113,10 @@ class Player::Watch : public ensemble::Observer {
         while (text.ends_with('\n'))
             text.pop_back();
         latest_ = std::max(latest_, now());
-        if (!text.empty()) said_.push_back({latest_, client, std::move(text), typed});
+        if (!text.empty()) {
+            said_.push_back({latest_, client, std::move(text), typed});
+            unread_.emplace_back(said_.size());
+        }
         look();
     }
     // Returns false if the link was already in that state.
@@ -81,11 +127,12 @@ class Player::Watch : public ensemble::Observer {
     }
 
     // Call this before each action. It applies all earlier events, so that they are not attributed to the
-    // action.
-    void beginAct(const std::vector<Condition>& until) {
+    // action. Returns true if the conditions are already met.
+    bool beginAct(const std::vector<Condition>& until) {
         const std::lock_guard lock(mutex_);
         readAll();
         heldBefore_ = unmet(until, situation()).empty();
+        return heldBefore_;
     }
     // Starts checking these conditions after every event. If they were already true before the last action,
     // they must still be true after all the events received so far.
@@ -115,34 +162,51 @@ class Player::Watch : public ensemble::Observer {
         return unmet(all, situation());
     }
 
-    void beginStep() {
+    void beginStep(bool queuesOutput) {
         const std::lock_guard lock(mutex_);
-        stepFrom_ = said_.size();
+        stepFrom_ = saidRead_ = saidEnd();
+        queuesOutput_ = queuesOutput;
+    }
+    // Returns the step's commands and output. Messages before `messagesFrom` will not count for the next
+    // step.
+    std::vector<Said> endStep(Instant messagesFrom) {
+        const std::lock_guard lock(mutex_);
+        stepMessages_.clear();
+        messagesFrom_ = messagesFrom;
+        const std::span<const Said> said = situation().said;
+        return {said.begin(), said.end()};
     }
     void takeAllAsOneStep() {
         const std::lock_guard lock(mutex_);
         readAll();
         stepFrom_ = 0;
-    }
-    std::vector<Said> saidInStep() {
-        const std::lock_guard lock(mutex_);
-        return {said_.begin() + std::ptrdiff_t(stepFrom_), said_.end()};
+        stepMessages_ = allMessages_;
     }
 
-    auto withHoldings(const auto& use) {
+    auto track(const auto& use) {
         const std::lock_guard lock(mutex_);
-        return use(holdings_);
+        return use(tracker_);
     }
 
     std::atomic<bool> givenUp = false;
 
   private:
+    std::size_t saidEnd() const { return queuesOutput_ ? saidRead_ : said_.size(); }
     Situation situation() const {
-        return {scene_, std::span(said_).subspan(stepFrom_), std::max(now(), latest_) - since_};
+        return {scene_, std::span(said_).subspan(stepFrom_, saidEnd() - stepFrom_),
+                std::max(now(), latest_) - since_, stepMessages_};
     }
     void readNext() {
-        scene_.take(unread_.front());
-        latest_ = std::max(latest_, unread_.front().at);
+        if (const auto* const event = std::get_if<trace::Event>(&unread_.front())) {
+            scene_.take(*event);
+            latest_ = std::max(latest_, event->at);
+            if (const auto message = messageOf(*event)) {
+                addOnce(allMessages_, *message);
+                if (event->at >= messagesFrom_) addOnce(stepMessages_, *message);
+            }
+        } else {
+            saidRead_ = std::max(saidRead_, std::get<std::size_t>(unread_.front()));
+        }
         unread_.pop_front();
     }
     void readAll() {
@@ -159,14 +223,22 @@ class Player::Watch : public ensemble::Observer {
     Timeline* const timeline_;
     std::mutex mutex_; // Guards the members below.
     std::condition_variable woken_;
-    std::deque<trace::Event> unread_;
+    std::deque<std::variant<trace::Event, std::size_t>> unread_; // A number is a new size of said_.
     ensemble::ElectionScene scene_; // The state after all events read so far.
-    Holdings holdings_;
+    ClientTracker tracker_;
+    std::vector<Message> allMessages_, stepMessages_;
     std::vector<Said> said_;
     std::size_t stepFrom_ = 0; // The index in said_ at which this step starts.
-    Instant latest_{}, since_{};
+    std::size_t saidRead_ = 0; // The number of entries in said_ that have left the queue.
+    Instant latest_{}, since_{}, messagesFrom_{};
     const std::vector<Condition>* until_ = nullptr;
-    bool met_ = false, heldBefore_ = false;
+    bool met_ = false, heldBefore_ = false, queuesOutput_ = false;
+};
+
+struct Player::Client {
+    std::shared_ptr<ensemble::Dialer::Connection> connection;
+    ClientTracker::Connection id = 0;
+    std::weak_ptr<const void> alive; // Expires when the dialer destroys the client.
 };
 
 Player::Player(const Seats& seats, std::uint64_t seed, ensemble::Stage::Opened on)
@@ -184,18 +256,23 @@ Instant Player::now() const {
 }
 
 void Player::pass() {
+    passUntil(now() + kMoment, precise_ ? kPreciseMoment : kMoment);
+}
+
+// A simulation stops before `end` if the step's conditions are met after a slice. Real time just passes.
+void Player::passUntil(Instant end, Duration slice) {
     Timeline* const timeline = on_.ensemble->timeline();
     if (timeline == nullptr) return watch_->glance();
-    auto seen = waitFor<std::optional<Znodes>>([&](const auto& done) {
-        timeline->runTo(timeline->now() + kMoment, [] {});
-        timeline->znodes([done, watch = watch_](const Timeline::Znodes& all) {
-            if (!all) return done(std::nullopt);
-            done(watch->withHoldings([&](const Holdings& held) { return held.on(*all); }));
-        });
+    const auto tree = waitFor<Timeline::Znodes>([&](const auto& done) {
+        runInSlices(
+            *timeline, end, slice, [watch = watch_] { return watch->givenUp || watch->isMet(); },
+            [timeline, done] { timeline->znodes(done); });
     });
-    if (!seen || *seen == znodes_) return;
-    znodeChanges_.push_back(changeBetween(znodes_, *seen, now()));
-    znodes_ = std::move(*seen);
+    if (!tree) return;
+    auto [seen, at] = watch_->track([&](ClientTracker& tracker) { return tracker.sample(*tree, now()); });
+    if (seen == znodes_) return;
+    znodeChanges_.push_back(changeBetween(znodes_, seen, at));
+    znodes_ = std::move(seen);
 }
 
 // --- Actions ---
@@ -225,11 +302,12 @@ Sentence Player::carryOut(const Act::OnLinks& act, Played& played) {
     return {};
 }
 
-ensemble::Dialer::Connection& Player::client(const Act::OfClient& act) {
-    auto& connection = clients_[act.client];
-    if (connection != nullptr) return *connection;
+Player::Client& Player::connect(const Act::OfClient& act) {
+    auto& known = clients_[act.client];
+    if (known != nullptr) return *known;
+    const std::vector<ensemble::ServerView> servers = on_.ensemble->view().servers;
     client::Options options;
-    for (const ensemble::ServerView& server : on_.ensemble->view().servers)
+    for (const ensemble::ServerView& server : servers)
         if (!act.at || server.sid == *act.at)
             options.connect.servers.push_back({server.host, server.clientPort});
     options.seed = seed_ + clients_.size();
@@ -237,47 +315,70 @@ ensemble::Dialer::Connection& Player::client(const Act::OfClient& act) {
         client::SessionState state = client::SessionState::Connecting;
         bool met = false; // True after the first change of state.
     };
-    connection =
-        on_.dialer->dial(std::move(options), [watch = watch_, client = act.client,
-                                              last = std::make_shared<Last>()](const client::Status& status) {
-            watch->withHoldings([&](Holdings& held) { held.name(status.session, client); });
-            if (status.state == std::exchange(last->state, status.state)) return;
-            if (std::exchange(last->met, true))
-                watch->say(client, std::string(shell::zkCliName(status.state)), false);
+    const auto last = std::make_shared<Last>();
+    const auto id = watch_->track([&](ClientTracker& tracker) { return tracker.connect(act.client, now()); });
+    const auto onStatus = [watch = watch_, name = act.client, id, servers,
+                           last](const client::Status& status) {
+        const auto server = std::ranges::find_if(servers, [&](const ensemble::ServerView& each) {
+            return status.server == client::Address{each.host, each.clientPort};
         });
-    return *connection;
+        const Sid sid = server == servers.end() ? 0 : server->sid;
+        watch->track([&](ClientTracker& tracker) { tracker.setStatus(id, status, sid, watch->now()); });
+        if (status.state == std::exchange(last->state, status.state)) return;
+        if (std::exchange(last->met, true))
+            watch->say(name, std::string(shell::zkCliName(status.state)), false);
+    };
+    known = std::make_shared<Client>(Client{on_.dialer->dial(std::move(options), onStatus), id, last});
+    return *known;
+}
+
+// A simulated connection advances time until the requests made inside use() have their responses. To send a
+// request without that, this makes it between two calls of use(). All three run on the simulation's thread.
+void Player::submit(Client& sender, std::function<void(client::Client&)> request) {
+    Timeline* const timeline = on_.ensemble->timeline();
+    if (awaitsResponse_ || timeline == nullptr) return sender.connection->use(std::move(request));
+    const auto target = std::make_shared<client::Client*>(nullptr);
+    sender.connection->use([target](client::Client& client) { *target = &client; });
+    timeline->runTo(Instant(), [target, alive = sender.alive, request = std::move(request)] {
+        if (*target != nullptr && !alive.expired()) request(**target);
+    });
+    sender.connection->use([](client::Client&) {}); // Sends the request.
 }
 
 // If there is no quorum, the response may arrive after the next action has started.
 Sentence Player::carryOut(const Act::OfClient& act, Played&) {
+    const Instant asked = now(); // Read first, because a simulated client advances time on its own thread.
     watch_->say(act.client, act.line, true);
     if (act.command.spec->verb == shell::Verb::Quit) {
+        watch_->track([&](ClientTracker& tracker) { tracker.quit(act.client, act.line, asked); });
         clients_.erase(act.client);
-        pass();
+        passUntil(asked + kMoment, kMoment);
         return {};
     }
+    const auto number =
+        watch_->track([&](ClientTracker& tracker) { return tracker.command(act.client, act.line, asked); });
     const auto answered = std::make_shared<std::atomic<bool>>(false);
-    client(act).use([watch = watch_, act, answered](client::Client& client) {
-        const auto& words = act.command.arguments;
-        const bool watches = act.command.has("w") || act.command.spec->verb == shell::Verb::AddWatch;
-        // This token exists for as long as the client keeps the watcher.
-        const auto left =
-            watches && !words.empty()
-                ? watch->withHoldings([&](Holdings& held) { return held.leave(act.client, words[0]); })
-                : nullptr;
-        const auto watched = [watch, name = act.client, left](const client::WatchEvent& event) {
+    Client& sender = connect(act);
+    submit(sender, [watch = watch_, act, id = sender.id, number, answered](client::Client& client) {
+        const auto added = std::make_shared<std::optional<SceneWatch>>(); // Known once there is a response.
+        const auto watched = [watch, name = act.client, id, added](const client::WatchEvent& event) {
+            if (*added)
+                watch->track(
+                    [&](ClientTracker& tracker) { tracker.notify(id, **added, event, watch->now()); });
             watch->say(name, std::string(jute::name(event.type)) + " " + event.path, false);
         };
-        shell::Runner{client, false, watched}.run(
-            act.command, [watch, name = act.client, answered](const shell::Outcome& outcome) {
-                watch->say(name, outcome.out + outcome.err, false);
-                *answered = true;
+        shell::Runner{client, false, watched}.run(act.command, [=](const shell::Outcome& outcome) {
+            *added = watchSetBy(act, outcome);
+            watch->track([&](ClientTracker& tracker) {
+                tracker.respond(id, number, outcome.out + outcome.err, *added, watch->now());
             });
+            watch->say(act.client, outcome.out + outcome.err, false);
+            *answered = true;
+        });
     });
-    const Instant asked = now();
-    do
+    passUntil(awaitsResponse_ ? asked + kMoment : asked, kMoment);
+    while (awaitsResponse_ && !*answered && now() - asked < kResponseTimeout && !watch_->givenUp)
         pass();
-    while (!*answered && now() - asked < kResponseTimeout && !watch_->givenUp);
     return {};
 }
 
@@ -286,13 +387,18 @@ Sentence Player::carryOut(const Act::OfClient& act, Played&) {
 Played Player::play(const Step& step) {
     // Advances time first, so that this step's actions do not share an instant with the end of the previous
     // step.
-    if (std::exchange(hasPlayed_, true)) pass();
+    const bool wasPrecise = std::exchange(precise_, step.precise);
+    if (std::exchange(hasPlayed_, true))
+        passUntil(now() + (wasPrecise || precise_ ? Duration(1us) : kMoment), kMoment);
     Played played;
     played.from = now();
-    watch_->beginStep();
+    const bool ofProtocol = followsProtocol(step.until);
+    watch_->beginStep(ofProtocol);
     for (const Act& act : step.acts) {
         if (watch_->givenUp) break; // The user has taken over the ensemble.
-        watch_->beginAct(step.until);
+        const bool alreadyMet = watch_->beginAct(step.until);
+        // The step may have to end while the last action's request is still in progress.
+        awaitsResponse_ = !ofProtocol || alreadyMet || &act != &step.acts.back();
         const Sentence problem =
             std::visit([&](const auto& what) { return carryOut(what, played); }, act.what);
         if (!problem) continue;
@@ -301,8 +407,11 @@ Played Player::play(const Step& step) {
     }
     if (!played.problem) played.problem = await(step);
     played.until = now();
-    played.said = watch_->saidInStep();
+    // Real servers run ahead of the event that ended the step, and what they sent since counts for the next.
+    const bool runsAhead = on_.ensemble->timeline() == nullptr && endsAtAnEvent(step.until);
+    played.said = watch_->endStep(runsAhead ? Instant() : played.until - kPreciseMoment);
     played.znodeChanges = std::exchange(znodeChanges_, {});
+    played.clientChanges = watch_->track([](ClientTracker& tracker) { return tracker.takeChanges(); });
     return played;
 }
 

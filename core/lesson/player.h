@@ -4,10 +4,12 @@
 // Use a Player from one thread. Its calls block.
 #pragma once
 
+#include "lesson/clients.h"
 #include "lesson/lesson.h"
 #include "lesson/znodes.h"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -22,6 +24,7 @@ struct Played {
     std::vector<Said> said; // The clients' commands and output.
     // The changes since the previous step ended, in order. Only a simulated ensemble reports them.
     std::vector<ZnodeChange> znodeChanges;
+    std::vector<ClientChange> clientChanges; // Also since the previous step ended. See clientsAt().
     struct Link {
         Instant at{};
         ensemble::Link link;
@@ -47,23 +50,28 @@ class Player {
 
   private:
     class Watch;
+    struct Client;
 
     Instant now() const;
     void pass();
+    void passUntil(Instant end, Duration slice);
     Sentence carryOut(const Act::OnServers& act, Played& played);
     Sentence carryOut(const Act::OnLinks& act, Played& played);
     Sentence carryOut(const Act::OfClient& act, Played& played);
-    ensemble::Dialer::Connection& client(const Act::OfClient& act);
+    Client& connect(const Act::OfClient& act);
+    void submit(Client& sender, std::function<void(client::Client&)> request);
     Sentence await(const Step& step);
 
     const std::uint64_t seed_;
     const ensemble::Stage::Opened on_;
     const std::shared_ptr<Watch> watch_;
     ensemble::Subscription events_, transactions_;
-    std::map<std::string, std::shared_ptr<ensemble::Dialer::Connection>> clients_;
+    std::map<std::string, std::shared_ptr<Client>> clients_;
     Znodes znodes_;                         // As last seen.
     std::vector<ZnodeChange> znodeChanges_; // Not yet returned with a step.
     bool hasPlayed_ = false;                // True once a step has been run.
+    bool precise_ = false;                  // Step::precise of the latest step.
+    bool awaitsResponse_ = true;            // False if the current client action does not wait.
 };
 
 // The result of each step of a lesson, up to and including the first step that failed.

@@ -15,6 +15,8 @@ namespace zk::lesson {
 struct Read {
     Lesson lesson; // Complete only if there are no faults.
     std::vector<Fault> faults;
+    // Probable mistakes, in the order of their lines. They do not prevent the lesson from being played.
+    std::vector<Fault> warnings{};
 };
 
 inline constexpr std::size_t kMostBytes = 256 * 1024;

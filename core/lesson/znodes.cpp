@@ -37,34 +37,13 @@ void applyChange(Znodes& znodes, const ZnodeChange& change) {
     }
 }
 
-void Holdings::name(SessionId session, const std::string& client) {
-    names_[session] = client;
-}
-
-std::shared_ptr<const void> Holdings::leave(const std::string& client, const std::string& path) {
-    auto left = std::make_shared<const Left>(Left{client, path});
-    watches_.push_back(left);
-    return left;
-}
-
-Znodes Holdings::on(const std::vector<ensemble::Timeline::Znode>& tree) const {
-    Znodes all;
-    for (const auto& [path, value, owner] : tree) {
-        const bool named = owner != 0 && names_.contains(owner);
-        all.push_back({path, value, true, owner != 0, named ? names_.at(owner) : "", {}});
+void addWatcher(Znodes& znodes, const std::string& path, const std::string& client) {
+    auto place = std::ranges::lower_bound(znodes, path, tree::inTreeOrder, &Znode::path);
+    if (place == znodes.end() || place->path != path) {
+        const bool alwaysExists = path == "/" || tree::isReserved(path);
+        place = znodes.insert(place, {path, "", alwaysExists, false, "", {}});
     }
-    for (const auto& watch : watches_) {
-        const auto left = watch.lock();
-        if (left == nullptr) continue;
-        auto znode = std::ranges::find(all, left->path, &Znode::path);
-        if (znode == all.end()) {
-            const bool always = left->path == "/" || tree::isReserved(left->path);
-            znode = all.insert(znode, {left->path, "", always, false, "", {}});
-        }
-        znode->watchers.insert(left->client);
-    }
-    std::ranges::sort(all, tree::inTreeOrder, &Znode::path);
-    return all;
+    place->watchers.insert(client);
 }
 
 } // namespace zk::lesson

@@ -4,8 +4,6 @@
 
 #include "ensemble/timeline.h"
 
-#include <map>
-#include <memory>
 #include <set>
 #include <string>
 #include <vector>
@@ -33,20 +31,7 @@ ZnodeChange changeBetween(const Znodes& before, const Znodes& after, Instant at)
 // Applies a change, and keeps the znodes in tree order.
 void applyChange(Znodes& znodes, const ZnodeChange& change);
 
-// Maps sessions to client names, and tracks the clients' watches. Not thread-safe.
-class Holdings {
-  public:
-    void name(SessionId session, const std::string& client);
-    // Records that the client watches the path, until the returned token is destroyed.
-    std::shared_ptr<const void> leave(const std::string& client, const std::string& path);
-    Znodes on(const std::vector<ensemble::Timeline::Znode>& tree) const;
-
-  private:
-    struct Left {
-        std::string client, path;
-    };
-    std::map<SessionId, std::string> names_;
-    std::vector<std::weak_ptr<const Left>> watches_;
-};
+// Adds a client to the watchers of a path. If the path is not listed, inserts it as a missing znode.
+void addWatcher(Znodes& znodes, const std::string& path, const std::string& client);
 
 } // namespace zk::lesson

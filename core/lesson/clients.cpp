@@ -1,0 +1,130 @@
+#include "lesson/clients.h"
+
+#include "lesson/player.h"
+#include "tree/path.h"
+
+#include <algorithm>
+#include <map>
+
+namespace zk::lesson {
+
+namespace {
+
+// Applies the changes of a lesson in order. It refers to them instead of copying them, so they must outlive
+// it.
+class SceneReplay {
+  public:
+    void beginStep() {
+        deleted_.clear();
+        notifications_.clear();
+        for (auto& [name, state] : clients_)
+            if (state.response != nullptr) state.command = state.response = nullptr;
+    }
+
+    void apply(const ZnodeChange& change) {
+        for (const std::string& path : change.removed)
+            remove(path);
+        for (const Znode& znode : change.written) {
+            // A path that is listed only for its watchers is added again by scene().
+            if (!znode.exists || znode.path == "/" || tree::isReserved(znode.path)) {
+                remove(znode.path);
+                continue;
+            }
+            znodes_[znode.path] = &znode;
+            deleted_.erase(znode.path);
+        }
+    }
+
+    void apply(const ClientChange& change) {
+        ClientState& state = clients_[change.client];
+        if (const auto* const session = std::get_if<ClientChange::Session>(&change.what)) {
+            state.session = *session;
+        } else if (const auto* const command = std::get_if<ClientChange::Command>(&change.what)) {
+            state.command = &command->line;
+            state.response = nullptr;
+        } else if (const auto* const response = std::get_if<ClientChange::Response>(&change.what)) {
+            state.response = &response->text;
+        } else if (const auto* const changed = std::get_if<ClientChange::Watch>(&change.what)) {
+            if (changed->added)
+                state.watches.push_back(&changed->watch);
+            else
+                std::erase_if(state.watches, [&](const SceneWatch* each) { return *each == changed->watch; });
+        } else {
+            notifications_.push_back(&std::get<Notification>(change.what));
+        }
+    }
+
+    void label(const std::map<std::string, Text>& labels) {
+        for (const auto& [name, text] : labels)
+            if (const auto found = clients_.find(name); found != clients_.end()) found->second.label = &text;
+    }
+
+    ClientScene scene() const {
+        ClientScene made;
+        made.znodes = copyOf(znodes_);
+        made.deleted = copyOf(deleted_);
+        for (const auto& [name, state] : clients_) {
+            SceneClient& client = made.clients.emplace_back();
+            client.name = name;
+            client.state = state.session.state;
+            client.server = state.session.server;
+            client.session = state.session.id;
+            if (state.label != nullptr) client.label = *state.label;
+            if (state.command != nullptr) client.command = *state.command;
+            if (state.response != nullptr) client.response = *state.response;
+            client.pending = state.command != nullptr && state.response == nullptr;
+            for (const SceneWatch* const watch : state.watches) {
+                made.watches.push_back(*watch);
+                addWatcher(made.znodes, watch->path, watch->client);
+            }
+        }
+        for (const Notification* const each : notifications_)
+            made.notifications.push_back(*each);
+        return made;
+    }
+
+  private:
+    struct ClientState {
+        ClientChange::Session session;
+        const Text* label = nullptr;
+        const std::string *command = nullptr, *response = nullptr;
+        std::vector<const SceneWatch*> watches;
+    };
+    using ZnodesByPath = std::map<std::string_view, const Znode*>;
+
+    static Znodes copyOf(const ZnodesByPath& byPath) {
+        Znodes all;
+        for (const auto& [path, znode] : byPath)
+            all.push_back({znode->path, znode->value, true, znode->ephemeral, znode->owner, {}});
+        std::ranges::sort(all, tree::inTreeOrder, &Znode::path);
+        return all;
+    }
+    void remove(const std::string& path) {
+        if (auto entry = znodes_.extract(path)) deleted_.insert(std::move(entry));
+    }
+
+    std::map<std::string_view, ClientState> clients_;
+    ZnodesByPath znodes_, deleted_;
+    std::vector<const Notification*> notifications_;
+};
+
+} // namespace
+
+ClientScene clientsAt(const Lesson& lesson, std::span<const Played> played, std::size_t step,
+                      Instant moment) {
+    if (step >= played.size() || step >= lesson.steps.size()) return {};
+    moment = std::max(moment, played[step].from);
+    SceneReplay replay;
+    for (std::size_t each = 0; each <= step; ++each) {
+        const bool ended = each < step || moment >= played[each].until;
+        replay.beginStep();
+        for (const ZnodeChange& change : played[each].znodeChanges)
+            if (ended || change.at <= moment) replay.apply(change);
+        for (const ClientChange& change : played[each].clientChanges)
+            if (ended || change.at <= moment) replay.apply(change);
+        if (ended) replay.label(lesson.steps[each].labels);
+    }
+    return replay.scene();
+}
+
+} // namespace zk::lesson
