@@ -1,6 +1,7 @@
 #include "ui/classroom/models/classroom_model.h"
 
 #include "ui/bridge/guarded.h"
+#include "ui/classroom/models/built_in_lessons.h"
 
 #include <algorithm>
 #include <utility>
@@ -77,6 +78,10 @@ void ClassroomModel::teach(const zk::lesson::Lesson& lesson, const QString& plac
     });
 }
 
+void ClassroomModel::teachFirst() {
+    teach(builtInLessons().front(), builtInLessonPlace(0));
+}
+
 void ClassroomModel::open(const zk::ensemble::SimulationOptions& options, StagedEnsemble::Time time,
                           const std::function<void(const Opened& opened)>& begin) {
     const auto done = [this, time, begin, request = requests_](const zk::Result<Opened>& opened) {
@@ -88,6 +93,7 @@ void ClassroomModel::open(const zk::ensemble::SimulationOptions& options, Staged
         }
         auto ensemble = std::make_unique<LiveEnsemble>(opened->ensemble, false);
         auto staged = std::make_unique<StagedEnsemble>(*ensemble, opened->dialer, time);
+        staged->enableForks(opened->ensemble);
         setEnsemble(std::move(staged), std::move(ensemble));
         begin(*opened);
     };

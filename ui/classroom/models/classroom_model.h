@@ -57,6 +57,8 @@ class ClassroomModel : public QObject {
 
     // Opens a simulation for the lesson and plays it from step `from`. `place` labels it ("Lesson 2 of 29").
     void teach(const zk::lesson::Lesson& lesson, const QString& place, std::size_t from = 0);
+    // Starts the first built-in lesson.
+    void teachFirst();
     // Shows a recording. It replaces the previous recording in the list of sources.
     void replay(const zk::recording::Recorded& recorded, const QString& name);
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <utility>
 
 namespace viv {
 
@@ -61,7 +62,17 @@ void Playback::pause() {
     if (!plays_) return;
     plays_ = false;
     frames_.stop();
+    setSkipping(false);
     Q_EMIT changed();
+}
+
+void Playback::pauseAtEnd() {
+    pause();
+    seek(recording_.end());
+}
+
+void Playback::setSkipping(bool skipping) {
+    if (std::exchange(skipping_, skipping) != skipping) Q_EMIT skippingChanged();
 }
 
 void Playback::setSlowness(double times) {
@@ -144,7 +155,10 @@ Instant Playback::quickened(Instant to, Duration passed) const {
 
 void Playback::advance(Duration passed) {
     clock_.start();
-    show(std::min(quickened(moment_ + span(passed), passed), last()));
+    const Instant usual = moment_ + span(passed), quick = quickened(usual, passed);
+    // A live ensemble that is followed has no idle time to skip, apart from the lag of playback.
+    setSkipping(plays_ && !follows_ && quick > usual);
+    show(std::min(quick, last()));
     if (follows_ && moment_ == last()) frames_.stop();
     if (recording_.isOver() && moment_ == recording_.end()) pause();
     askForMore();

@@ -45,6 +45,8 @@ class Playback : public QObject {
     // so it does not grow while the ensemble is idle.
     Duration behind() const { return std::max(Duration(0), recording_.end() - moment_); }
     bool follows() const { return follows_; }
+    // Returns true while playback fast-forwards through an idle period, ignoring the selected speed.
+    bool isSkipping() const { return skipping_; }
     // Converts screen time to recording time at the current speed.
     Duration span(Duration onScreen) const;
 
@@ -54,6 +56,8 @@ class Playback : public QObject {
     // Sets whether playback keeps up with new events of a live ensemble. Enabling this jumps to the present.
     void setFollows(bool follows);
     void seek(Instant moment);
+    // Pauses at the end of the recording, all of which then counts as seen.
+    void pauseAtEnd();
     // Returns true while moved() is being emitted because of seek(), rather than by playing.
     bool seeks() const { return seeks_; }
     // Moves to the next or previous event of this kind. At the end of the recording, emits needed().
@@ -64,6 +68,7 @@ class Playback : public QObject {
   Q_SIGNALS:
     void moved();
     void changed(); // Playback started, paused or changed its speed.
+    void skippingChanged();
     // Requests that the simulation run up to this time.
     void needed(zk::Instant until);
 
@@ -72,6 +77,7 @@ class Playback : public QObject {
     void show(Instant moment);
     Instant last() const;
     void run();
+    void setSkipping(bool skipping);
     void askForMore();
     void goOn();
     Instant quickened(Instant to, Duration passed) const;
@@ -81,7 +87,7 @@ class Playback : public QObject {
     QElapsedTimer clock_;
     Instant moment_{}, seen_{};
     double slowness_ = 100;
-    bool plays_ = false, follows_ = false, seeks_ = false;
+    bool plays_ = false, follows_ = false, seeks_ = false, skipping_ = false;
     std::optional<Step> awaited_; // A step that is waiting for the simulation to advance.
 };
 

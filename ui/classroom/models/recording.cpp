@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 namespace viv {
 
@@ -115,6 +116,29 @@ Recorded Recording::kept(Instant until) const {
     return made;
 }
 
+Recording::Contents Recording::contents(Instant until) const {
+    return {kept(until), kept_.front().scene, sceneAt(until), written_};
+}
+
+void Recording::restore(Contents contents) {
+    start_ = contents.recorded.start;
+    end_ = contents.recorded.end;
+    events_ = std::move(contents.recorded.events);
+    links_ = std::move(contents.recorded.links);
+    notes_ = std::move(contents.recorded.notes);
+    written_ = std::move(contents.savedNotes);
+    kept_.assign(1, {std::move(contents.first), 0, 0});
+    forgetFrom(0);
+    indexAll();
+    Q_EMIT changed();
+}
+
+bool Recording::hasAnythingBetween(Instant from, Instant until) const {
+    const auto isBetween = [=](const auto& each) { return from < each.at && each.at <= until; };
+    return countAt(until) > countAt(from) || std::ranges::any_of(links_, isBetween) ||
+           std::ranges::any_of(notes_, isBetween);
+}
+
 void Recording::setServers(const std::vector<ServerView>& servers) {
     ElectionScene& first = kept_.front().scene;
     const bool same =
@@ -206,13 +230,18 @@ void Recording::shareAxis(Recording& other) {
     for (const Recording* each : {this, &other})
         for (const Event& event : each->events_)
             all.push_back(event.at);
-    std::ranges::sort(all);
-    axis_ = EventAxis(std::min(start_, other.start_));
+    std::ranges::inplace_merge(all, all.begin() + std::ptrdiff_t(events_.size()));
+    EventAxis shared(std::min(start_, other.start_));
     for (const Instant at : all)
-        axis_.add(at);
-    other.axis_ = axis_;
+        shared.add(at);
+    sharedAxis_ = shared;
+    other.sharedAxis_ = std::move(shared);
     Q_EMIT changed();
     Q_EMIT other.changed();
+}
+
+void Recording::useOwnAxis() {
+    if (std::exchange(sharedAxis_, std::nullopt)) Q_EMIT changed();
 }
 
 // --- Derived data ---
@@ -264,6 +293,25 @@ std::size_t Recording::arriving(const Event& event) const {
     return sent;
 }
 
+// Identical messages can be in flight together. The first arrival is attributed to the latest copy, because
+// the earlier one may be lost. If a second arrival follows, both have arrived, in the order of sending.
+void Recording::receive(std::size_t at) {
+    const Event& event = events_[at];
+    const std::size_t latest = arriving(event);
+    std::size_t waiting = latest;
+    while (waiting != kNone && messages_[waiting].receiving != kNone) {
+        waiting = messages_[waiting].former;
+        if (waiting != kNone && event.at - messages_[waiting].sent > kLostAfter) return;
+    }
+    if (waiting == kNone) return; // It was sent before the recording started.
+    for (std::size_t copy = latest, arrival = at; arrival != kNone; copy = messages_[copy].former) {
+        Message& message = messages_[copy];
+        message.received = events_[arrival].at;
+        longest_ = std::clamp(message.received - message.sent, longest_, kLongestWay);
+        std::swap(message.receiving, arrival);
+    }
+}
+
 void Recording::index(std::size_t at) {
     const Event& event = events_[at];
     axis_.add(event.at);
@@ -278,12 +326,7 @@ void Recording::index(std::size_t at) {
         latest->second = messages_.size() - 1;
         return;
     }
-    const std::size_t sent = arriving(event);
-    if (sent == kNone || messages_[sent].receiving != kNone) return; // Sent before the recording started.
-    Message& message = messages_[sent];
-    message.received = event.at;
-    message.receiving = at;
-    longest_ = std::clamp(event.at - message.sent, longest_, kLongestWay);
+    receive(at);
 }
 
 // Reverts index() for the events from `first` on, in reverse order. longest_ is kept, because it is only an
@@ -299,7 +342,9 @@ void Recording::unindexFrom(std::size_t first) {
             messages_.pop_back();
             continue;
         }
-        const std::size_t sent = arriving(event);
+        std::size_t sent = arriving(event);
+        while (sent != kNone && messages_[sent].receiving == kNone) // See receive().
+            sent = messages_[sent].former;
         if (sent == kNone || messages_[sent].receiving != at) continue;
         messages_[sent].received = zk::kNever;
         messages_[sent].receiving = kNone;
@@ -334,6 +379,36 @@ const ElectionScene& Recording::sceneAt(Instant moment) const {
     return shown_.scene;
 }
 
+zk::trace::ServerState Recording::stateAt(Sid server, Instant moment) const {
+    if (const auto changes = changes_.find(server); changes != changes_.end()) {
+        const auto next = std::ranges::lower_bound(changes->second, countAt(moment));
+        if (next != changes->second.begin())
+            return events_[*std::prev(next)].as<zk::trace::StateChanged>()->state;
+    }
+    const auto& servers = kept_.front().scene.servers;
+    const auto first = servers.find(server);
+    return first == servers.end() ? zk::trace::ServerState::Stopped : first->second.state;
+}
+
+// Returns true if the message's link is cut or its receiver is down at this time.
+bool Recording::isBlocked(const Message& message, Instant moment) const {
+    bool cut = kept_.front().scene.cuts.contains({message.from, message.to});
+    for (const Link& link : links_)
+        if (link.at <= moment && link.from == message.from && link.to == message.to) cut = link.cut;
+    return cut || !zk::ensemble::isRunning(stateAt(message.to, moment));
+}
+
+bool Recording::isLost(const Message& message) const {
+    if (message.receiving != kNone) return false;
+    // A comparison extends a finished recording, so its end says nothing about timeouts.
+    const Instant known = isOver_ ? events_.back().at : end_;
+    // A paused server reads its messages when it resumes.
+    const bool waits = stateAt(message.to, message.sent + kLostAfter) == zk::trace::ServerState::Paused &&
+                       stateAt(message.to, end_) == zk::trace::ServerState::Paused;
+    if (known - message.sent > kLostAfter && !waits) return true;
+    return isBlocked(message, message.sent) || isBlocked(message, end_);
+}
+
 std::vector<Recording::Flight> Recording::inFlight(Instant moment, Duration least) const {
     std::vector<Flight> all;
     const auto seconds = [](Duration span) { return std::chrono::duration<double>(span).count(); };
@@ -344,9 +419,7 @@ std::vector<Recording::Flight> Recording::inFlight(Instant moment, Duration leas
         const Message& message = *--next;
         if (message.sent < earliest) break;
         const bool arrives = message.receiving != kNone;
-        const bool lost =
-            !arrives && (end_ - message.sent > kLostAfter ||
-                         latest_.at(message.number) != std::size_t(&message - messages_.data()));
+        const bool lost = isLost(message);
         const Duration way = arrives ? std::max(message.received - message.sent, least)
                              : lost  ? falls
                                      : 2 * least;

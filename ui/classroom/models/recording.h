@@ -13,6 +13,7 @@
 #include "ui/classroom/models/event_axis.h"
 
 #include <cstdint>
+#include <optional>
 #include <unordered_map>
 
 namespace viv {
@@ -35,7 +36,7 @@ class Recording : public QObject {
     // Beyond this limit, the older half of the events is discarded.
     static constexpr std::size_t kMostEvents = zk::recording::Recorded::kMostEvents;
     static constexpr std::size_t kNone = SIZE_MAX;
-    // A message that has not been received after this time counts as lost.
+    // A message that has not been received after this time counts as lost. See isLost().
     static constexpr Duration kLostAfter = std::chrono::milliseconds(500);
 
     struct Message {
@@ -55,6 +56,13 @@ class Recording : public QObject {
     using Link = zk::recording::Link;
     using Note = zk::recording::Note;
 
+    // A copy of a recording from which it can be continued.
+    struct Contents {
+        zk::recording::Recorded recorded{};
+        ElectionScene first{}, last{};  // The scenes at the start and at the end.
+        std::vector<Note> savedNotes{}; // The notes as last saved.
+    };
+
     explicit Recording(QObject* parent = nullptr) : QObject(parent) {}
 
     // Starts a new recording from the current state of the servers.
@@ -65,6 +73,11 @@ class Recording : public QObject {
     // Returns everything up to `until`, for saving. If an election was in progress at the start of the
     // recording, only the servers' states are kept from before the start, not their votes.
     zk::recording::Recorded kept(Instant until) const;
+    // contents() copies everything up to `until`. restore() replaces the recording with such a copy.
+    Contents contents(Instant until) const;
+    void restore(Contents contents);
+    // Returns true if there is an event, a change to a link or a note after `from`, up to `until`.
+    bool hasAnythingBetween(Instant from, Instant until) const;
     // Updates the set of servers. Changes of state arrive as events instead.
     void setServers(const std::vector<zk::ensemble::ServerView>& servers);
     void take(const std::vector<zk::trace::Event>& events);
@@ -79,15 +92,16 @@ class Recording : public QObject {
     bool hasNewNotes() const { return !notes_.empty() && notes_ != written_; }
     // Marks these notes as saved. The content of the recording does not change.
     void notesAreWritten(const std::vector<Note>& notes) const { written_ = notes; }
-    // Gives both recordings the same axis, so that they can be compared. Both must be finished, and their
-    // timestamps must be aligned.
+    // Gives both recordings the same axis, so that they can be compared. Their timestamps must be aligned.
+    // Call it again after either has changed. useOwnAxis() ends the sharing for this recording.
     void shareAxis(Recording& other);
+    void useOwnAxis();
 
     Instant start() const { return start_; }
     Instant end() const { return end_; }
     const std::vector<zk::trace::Event>& events() const { return events_; }
     // Returns the time axis for drawing the recording.
-    const EventAxis& axis() const { return axis_; }
+    const EventAxis& axis() const { return sharedAxis_ ? *sharedAxis_ : axis_; }
     // Returns the number of events at or before this time.
     std::size_t countAt(Instant moment) const;
     // Returns the messages in the order in which they were sent.
@@ -101,6 +115,10 @@ class Recording : public QObject {
     const ElectionScene& sceneAt(Instant moment) const;
     // Returns the messages in flight. Each stays visible for at least `least`, even if it arrived sooner.
     std::vector<Flight> inFlight(Instant moment, Duration least) const;
+    // Returns true if the message will never arrive: its link is cut, its receiver is down, or it has timed
+    // out. A message that is neither received nor lost is still in flight at the end of the recording. This
+    // function and inFlight() do not invalidate the result of sceneAt().
+    bool isLost(const Message& message) const;
 
   Q_SIGNALS:
     void changed();
@@ -114,6 +132,9 @@ class Recording : public QObject {
     void forgetFrom(std::size_t event);
     void forgetOldest();
     std::size_t arriving(const zk::trace::Event& event) const;
+    void receive(std::size_t event);
+    zk::trace::ServerState stateAt(Sid server, Instant moment) const;
+    bool isBlocked(const Message& message, Instant moment) const;
     void index(std::size_t event);
     void unindexFrom(std::size_t first);
     void indexAll();
@@ -126,6 +147,7 @@ class Recording : public QObject {
     mutable std::vector<Note> written_; // The notes as last saved or loaded.
     bool isOver_ = false;
     EventAxis axis_;
+    std::optional<EventAxis> sharedAxis_;
     std::vector<Message> messages_;
     // The most recent message for each message number.
     std::unordered_map<std::uint64_t, std::size_t> latest_;

@@ -106,20 +106,45 @@ void StagedEnsemble::onMissed() {
 // --- Actions ---
 
 // Performs an action. A simulation is first rewound to the playback position, and continues from there.
-void StagedEnsemble::now(std::function<void(Instant)> act) {
+void StagedEnsemble::now(std::function<void(Instant)> act, bool alwaysForks) {
     if (!ensemble_) return;
     if (!simulated_) return act(clockNow());
-    const Instant moment = playback_.moment();
+    if (switching_) return afterPendingCalls([this, act, alwaysForks] { now(act, alwaysForks); });
+    const Instant moment = playback_.moment(), seen = playback_.seen();
+    // While a rewind is pending, the later events have already been dealt with.
+    const bool forks =
+        offersForks() && turning_ == 0 && (alwaysForks || recording_.hasAnythingBetween(moment, seen));
+    if (forks && !endings_.canFork(recording_))
+        return Q_EMIT said(tr("Cannot start another ending: at most %1 are kept, and the others all have "
+                              "unsaved notes. Switch to one of them, and save it or delete its notes.")
+                               .arg(Endings::kMost));
     if (std::exchange(led_, false)) Q_EMIT tookOver();
     ++turning_;
-    ensemble_->returnTo(moment, whileHere([this, moment, act = std::move(act)] {
-                            --turning_;
+    const auto restore = forks ? forkable_->saveHistory(seen) : nullptr;
+    ensemble_->returnTo(moment, whileHere([this, moment, seen, restore, act = std::move(act)] {
+                            const int previous = endings_.current().number;
+                            const auto removed =
+                                restore ? endings_.fork({recording_.contents(seen), restore}, moment)
+                                        : std::nullopt;
                             recording_.cutAfter(moment);
                             client_.reset(); // Its session no longer exists after the rewind.
                             act(moment);
-                            asked_ = moment;
-                            runTo(moment + 2 * Playback::kAhead);
+                            continueFrom(moment);
+                            if (!restore) return;
+                            Q_EMIT endingChanged();
+                            Q_EMIT forked(previous, removed.value_or(0));
                         }));
+}
+
+// Calls `next` once the simulation has processed all earlier calls and their events are in the recording.
+void StagedEnsemble::afterPendingCalls(std::function<void()> next) {
+    ensemble_->runTo({}, whileHere(std::move(next)));
+}
+
+void StagedEnsemble::continueFrom(Instant moment) {
+    --turning_;
+    asked_ = moment;
+    runTo(moment + 2 * Playback::kAhead);
 }
 
 void StagedEnsemble::act(Verb verb, Sid sid) {
@@ -175,6 +200,39 @@ void StagedEnsemble::createZnode() {
                         [this](const zk::Result<zk::client::Created>& made) {
                             if (!made) Q_EMIT said(failureSentence(Deed::Create, "/znode-", made.error()));
                         });
+    });
+}
+
+// --- Endings ---
+
+void StagedEnsemble::enableForks(const std::shared_ptr<zk::ensemble::Ensemble>& ensemble) {
+    forkable_ = std::dynamic_pointer_cast<zk::ensemble::Forkable>(ensemble);
+}
+
+void StagedEnsemble::fork() {
+    if (!offersForks()) return;
+    now([](Instant) {}, true);
+    playback_.pause();
+}
+
+void StagedEnsemble::switchToEnding(int number) {
+    if (!offersForks()) return;
+    if (turning_ > 0) return afterPendingCalls([this, number] { switchToEnding(number); });
+    if (endings_.find(number) == nullptr || number == endings_.current().number) return;
+    playback_.pause();
+    client_.reset();
+    ++turning_;
+    switching_ = true;
+    afterPendingCalls([this, number] {
+        const Instant seen = playback_.seen();
+        Endings::Saved next =
+            endings_.switchTo(number, {recording_.contents(seen), forkable_->saveHistory(seen)});
+        next.restore();
+        recording_.restore(std::move(next.contents));
+        playback_.pauseAtEnd();
+        switching_ = false;
+        continueFrom(recording_.end());
+        Q_EMIT endingChanged();
     });
 }
 

@@ -2,12 +2,13 @@
 // it. An ensemble that was loaded from a file has no servers and supports no actions.
 //
 // On a live ensemble, actions take effect immediately. A simulated ensemble advances as playback requires. An
-// action on it takes effect at the playback position and discards all later events. Use this class on the GUI
-// thread only.
+// action on it takes effect at the playback position. If later events have been shown, they are kept as
+// another ending, which the user can switch to and continue. Use this class on the GUI thread only.
 #pragma once
 
 #include "ui/bridge/live_ensemble.h"
 #include "ui/bridge/session.h"
+#include "ui/classroom/models/endings.h"
 #include "ui/classroom/models/playback.h"
 
 #include <QPointer>
@@ -39,6 +40,9 @@ class StagedEnsemble : public QObject {
     zk::recording::Recorded kept() const;
     void note(Instant moment, const std::string& text) { recording_.note(moment, text); }
     void shareAxis(StagedEnsemble& other) { recording_.shareAxis(other.recording_); }
+    void useOwnAxis() { recording_.useOwnAxis(); }
+    // Returns true if any ending has unsaved notes.
+    bool hasNewNotes() const { return recording_.hasNewNotes() || endings_.hasNewNotes(); }
     Playback& playback() { return playback_; }
     const Playback& playback() const { return playback_; }
     // Returns the scene at the playback position.
@@ -75,7 +79,23 @@ class StagedEnsemble : public QObject {
     // Creates a znode through a client, to show a write being proposed, logged and committed.
     void createZnode();
 
+    // --- Endings ---
+    // Enables forks if `ensemble`, which must be the one that is shown, supports them. Otherwise an action
+    // discards the later events.
+    void enableForks(const std::shared_ptr<zk::ensemble::Ensemble>& ensemble);
+    bool offersForks() const { return ensemble_ && forkable_ != nullptr; }
+    const Endings& endings() const { return endings_; }
+    // Keeps the current ending, starts a new one at the playback position, and pauses. Like any action that
+    // forks, it fails with said() if no ending can be removed without losing a note.
+    void fork();
+    // Keeps the current ending and pauses at the end of another. Playback and actions continue from there.
+    void switchToEnding(int number);
+
   Q_SIGNALS:
+    // A new ending was started. `previous` is the number of the ending that was kept, and `removed` is that
+    // of an ending that was removed to make room, or 0.
+    void forked(int previous, int removed);
+    void endingChanged();               // Another ending is now current, after a fork or a switch.
     void said(const QString& sentence); // An action failed.
     void tookOver();                    // A user action has ended Time::Led.
 
@@ -88,7 +108,9 @@ class StagedEnsemble : public QObject {
             if (alive) done();
         };
     }
-    void now(std::function<void(Instant)> act);
+    void now(std::function<void(Instant)> act, bool alwaysForks = false);
+    void afterPendingCalls(std::function<void()> next);
+    void continueFrom(Instant moment);
     void setOneWay(Sid from, Sid to, bool cut, Instant at);
     void runTo(Instant until);
     void onMissed();
@@ -99,6 +121,8 @@ class StagedEnsemble : public QObject {
     QPointer<LiveEnsemble> ensemble_;
     zk::ensemble::Subscription transactions_; // Subscribes to individual transactions.
     std::shared_ptr<zk::ensemble::Dialer> dialer_;
+    std::shared_ptr<zk::ensemble::Forkable> forkable_;
+    Endings endings_;
     const bool simulated_;
     Recording recording_;
     Playback playback_;
@@ -107,6 +131,7 @@ class StagedEnsemble : public QObject {
     Instant asked_{};                 // The time up to which the simulation has been asked to run.
     QTimer pass_;                     // Extends a live recording while a timeout is running.
     bool led_ = false;
+    bool switching_ = false; // True until the recording holds the ending that was requested.
     int turning_ = 0; // The number of actions waiting for a rewind. The simulation pauses until it is 0.
 };
 

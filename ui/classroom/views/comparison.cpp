@@ -12,9 +12,10 @@
 namespace viv {
 
 Comparison::Comparison(HappenedView& above, QWidget* parent)
-    : QWidget(parent), view_(new HappenedView(this)), name_(new QLabel(this)) {
+    : QWidget(parent), above_(above), view_(new HappenedView(this)), name_(new QLabel(this)) {
     makeCaption(*name_);
     view_->setAccessibleName(tr("Timeline of the second recording"));
+    view_->setFollowsPlayback(false); // It scrolls with the main timeline.
     auto* close = new QToolButton(this);
     close->setIcon(icon(QStringLiteral("close")));
     close->setToolTip(tr("Close the comparison"));
@@ -36,13 +37,35 @@ Comparison::Comparison(HappenedView& above, QWidget* parent)
 }
 
 void Comparison::begin(StagedEnsemble& first, const zk::recording::Recorded& other, const QString& name) {
+    end();
+    first_ = &first;
     other_ = std::make_unique<StagedEnsemble>(other);
-    first.shareAxis(*other_);
+    shareAxis();
     follow(first, *other_);
     follow(*other_, first);
     name_->setText(tr("Compared with %1").arg(name));
     view_->show(other_.get());
     setVisible(true);
+}
+
+void Comparison::beginWithEnding(StagedEnsemble& simulation, int number) {
+    const Endings::Ending* const ending = simulation.endings().find(number);
+    if (ending == nullptr || number == simulation.endings().current().number) return;
+    begin(simulation, ending->saved.contents.recorded, {});
+    name_->setText(tr("Ending %1 (above) compared with ending %2 (below)")
+                       .arg(simulation.endings().current().number)
+                       .arg(number));
+    connect(&simulation.recording(), &Recording::changed, other_.get(), [this] { shareAxis(); });
+    connect(&simulation, &StagedEnsemble::endingChanged, other_.get(), [this] { end(); });
+    const QScopedValueRollback moving(moving_, true);
+    other_->playback().seek(simulation.playback().moment());
+    above_.showPlaybackPosition();
+}
+
+void Comparison::shareAxis() {
+    if (moving_) return; // Sharing the axis changes both recordings.
+    const QScopedValueRollback moving(moving_, true);
+    first_->shareAxis(*other_);
 }
 
 void Comparison::follow(StagedEnsemble& leads, StagedEnsemble& follows) {
@@ -57,6 +80,8 @@ void Comparison::end() {
     hide();
     view_->show(nullptr);
     other_.reset();
+    if (first_) first_->useOwnAxis();
+    first_ = nullptr;
 }
 
 } // namespace viv

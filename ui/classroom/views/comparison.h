@@ -4,6 +4,7 @@
 
 #include "ui/classroom/views/happened_view.h"
 
+#include <QPointer>
 #include <QWidget>
 
 #include <memory>
@@ -20,16 +21,22 @@ class Comparison : public QWidget {
     explicit Comparison(HappenedView& above, QWidget* parent = nullptr);
     // The recordings must be aligned (see recording/recorded.h). `first` is the one that the classroom shows.
     void begin(StagedEnsemble& first, const zk::recording::Recorded& other, const QString& name);
+    // Compares the current ending of a simulation with another of its endings. The simulation stays usable.
+    // The comparison closes when the user switches endings or forks.
+    void beginWithEnding(StagedEnsemble& simulation, int number);
     void end();
     HappenedView& view() { return *view_; }
     // Returns the second recording, or null if there is no comparison.
     StagedEnsemble* other() const { return other_.get(); }
 
   private:
+    void shareAxis();
     void follow(StagedEnsemble& leads, StagedEnsemble& follows);
 
+    HappenedView& above_;
     HappenedView* view_;
     QLabel* name_;
+    QPointer<StagedEnsemble> first_;
     std::unique_ptr<StagedEnsemble> other_;
     bool moving_ = false;
 };

@@ -125,9 +125,14 @@ void HappenedView::look(double left, double span) {
 }
 
 // Scrolls to keep the playback position visible, with more room for the past than for the future.
-void HappenedView::follow() {
+void HappenedView::showPlaybackPosition() {
+    if (!staged_) return;
     const double place = staged_->recording().axis().at(staged_->playback().moment());
     if (place < left_ || place > left_ + span_ * 0.92) look(place - span_ * 2 / 3, span_);
+}
+
+void HappenedView::follow() {
+    if (followsPlayback_) showPlaybackPosition();
     update();
 }
 

@@ -27,6 +27,10 @@ class HappenedView : public Picture {
     void setShown(Matter matter, bool shown);
     // Sets the visible range, in units of the recording's axis.
     void look(double left, double span);
+    // Scrolls to the playback position if it is out of view. This happens automatically during playback,
+    // unless it is turned off with setFollowsPlayback().
+    void showPlaybackPosition();
+    void setFollowsPlayback(bool follows) { followsPlayback_ = follows; }
     void setShown(Sid server, bool shown);
     bool isShown(Sid server) const { return !away_.contains(server); }
     // Fills the menu with a checkable item that shows or hides each server.
@@ -89,6 +93,7 @@ class HappenedView : public Picture {
     QPixmap drawn_;                                 // A cache of the static part of the diagram.
     std::vector<std::pair<double, QString>> times_; // The position and text of each time label.
     std::optional<std::size_t> under_;              // The message under the pointer.
+    bool followsPlayback_ = true;
 };
 
 } // namespace viv

@@ -17,7 +17,11 @@ class LessonMenu : public QToolButton {
     explicit LessonMenu(QWidget* parent);
     // Opens a built-in lesson by its zero-based index. The index wraps around after the last lesson.
     void open(std::size_t number);
+    void openFirst() { open(0); }
     void openNext() { open(latest_ + 1); }
+    // Sets the lesson that is being played, or null for none. The gallery marks it, and if it is built in,
+    // openNext() continues from it.
+    void setCurrent(const zk::lesson::Lesson* lesson);
     // Continues from another menu's position in the list of lessons.
     void takeOver(const LessonMenu& former) { latest_ = former.latest_; }
     // Opens a lesson file. Emits refused() if the file is invalid.
@@ -28,6 +32,8 @@ class LessonMenu : public QToolButton {
     void chosen(const zk::lesson::Lesson& lesson, const QString& place);
     void freePlayChosen();
     void refused(const QString& why);
+    // Follows chosen() if the lesson file is valid but has likely mistakes.
+    void warned(const QString& warnings);
 
   private:
     void fill();

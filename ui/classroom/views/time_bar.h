@@ -56,6 +56,12 @@ class TimeBar : public QWidget {
     void playOrPause();
     void step(bool forwards);
 
+  Q_SIGNALS:
+    // The user wants to compare the current ending with this one; see Comparison::beginWithEnding().
+    void comparisonRequested(int ending);
+    // A fork has started a new ending. The sentence confirms it.
+    void forked(const QString& sentence);
+
   private:
     class Clock;
 

@@ -1,0 +1,21 @@
+// The built-in lessons in parsed form, for the gallery and the classroom.
+#pragma once
+
+#include "lesson/lesson.h"
+
+#include <QString>
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+namespace viv {
+
+// Returns the lessons in teaching order. The first call parses them.
+const std::vector<zk::lesson::Lesson>& builtInLessons();
+// Returns the index of the built-in lesson with the same title and description, if there is one.
+std::optional<std::size_t> builtInLessonIndex(const zk::lesson::Lesson& lesson);
+// Returns a label such as "Lesson 2 of 29" for a zero-based index.
+QString builtInLessonPlace(std::size_t index);
+
+} // namespace viv
