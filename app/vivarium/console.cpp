@@ -122,10 +122,15 @@ void Console::makePanels() {
     if (monitored_) window_->addOperate(*monitored_, saved_);
     theatre_ = new Theatre(classroom_);
     window_->addWorkspace(theatre_, tr("Classroom"), QKeySequence(tr("Ctrl+2")));
-    connect(theatre_, &Theatre::said, window_.get(), &MainWindow::say);
+    connect(theatre_, &Theatre::said, window_.get(), [this](const QString& sentence) {
+        window_->say(sentence)->until(&classroom_, &ClassroomModel::currentChanged);
+    });
     connect(&theatre_->records(), &RecordMenu::opened, window_.get(),
             [this] { window_->showWorkspace(theatre_); });
-    connect(window_.get(), &MainWindow::classroomAsked, this, [this] { window_->showWorkspace(theatre_); });
+    connect(window_.get(), &MainWindow::classroomAsked, this, [this] {
+        theatre_->records().letGo([this] { classroom_.teachFirst(); });
+        window_->showWorkspace(theatre_);
+    });
     connect(window_.get(), &MainWindow::openRecordingAsked, &theatre_->records(), &RecordMenu::askToOpen);
 }
 

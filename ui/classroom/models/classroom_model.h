@@ -41,6 +41,8 @@ class ClassroomModel : public QObject {
     explicit ClassroomModel(zk::ensemble::Stage& stage, zk::ensemble::Examiner* examiner = nullptr);
     ~ClassroomModel() override;
 
+    zk::ensemble::Stage& stage() const { return stage_; }
+
     // Returns the simulated ensemble, the labs, the remote ensembles and the last recording, in this order.
     const std::vector<Source>& sources() const { return sources_; }
     // Returns the index of the selected source.

@@ -68,6 +68,7 @@ void Recording::begin(const std::vector<ServerView>& servers, Instant at) {
                        : !server.isUp()                                ? Phase::Down
                        : view.state == zk::trace::ServerState::Looking ? Phase::Election
                                                                        : Phase::Discovery;
+        first.startLog(view.sid);
     }
     // The current leader was elected before the recording started, so the votes are reconstructed.
     const auto leader = std::ranges::find(servers, zk::trace::ServerState::Leading, &ServerView::state);

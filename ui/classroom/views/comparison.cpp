@@ -36,6 +36,11 @@ Comparison::Comparison(HappenedView& above, QWidget* parent)
     hide();
 }
 
+// The simulation outlives the window. It is notified later, because its other views are being destroyed too.
+Comparison::~Comparison() {
+    if (first_) QMetaObject::invokeMethod(first_.data(), &StagedEnsemble::useOwnAxis, Qt::QueuedConnection);
+}
+
 void Comparison::begin(StagedEnsemble& first, const zk::recording::Recorded& other, const QString& name) {
     end();
     first_ = &first;

@@ -19,6 +19,7 @@ class Comparison : public QWidget {
   public:
     // `above` is the main timeline.
     explicit Comparison(HappenedView& above, QWidget* parent = nullptr);
+    ~Comparison() override;
     // The recordings must be aligned (see recording/recorded.h). `first` is the one that the classroom shows.
     void begin(StagedEnsemble& first, const zk::recording::Recorded& other, const QString& name);
     // Compares the current ending of a simulation with another of its endings. The simulation stays usable.

@@ -1,12 +1,15 @@
 #include "ui/classroom/views/happened_view.h"
 
+#include "ui/bridge/text.h"
 #include "ui/classroom/models/meanings.h"
 #include "ui/classroom/views/letter_dialog.h"
 
 #include <QAction>
+#include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMenu>
 #include <QMouseEvent>
+#include <QToolTip>
 #include <QWheelEvent>
 
 #include <algorithm>
@@ -150,7 +153,19 @@ void HappenedView::forEachInSight(const std::function<void(const Message&)>& use
     }
 }
 
-// A lost message is a short line that does not reach the receiver.
+void HappenedView::forEachLogged(const std::function<void(const zk::trace::Event&, QPointF)>& use) const {
+    const Recording& recording = staged_->recording();
+    const auto [from, to] = inSight();
+    const std::size_t first = recording.countAt(from), last = recording.countAt(to);
+    if (hidden_.contains(Matter::Transactions) || last - first > kManyLines) return;
+    for (std::size_t each = first; each < last; ++each) {
+        const zk::trace::Event& logged = recording.events()[each];
+        if (logged.is<zk::trace::Logged>() && isShown(logged.server))
+            use(logged, {xOf(logged.at), laneOf(logged.server)});
+    }
+}
+
+// A message that is lost or still in flight is a short line that does not reach the receiver.
 QLineF HappenedView::lineOf(const Message& message) const {
     const QPointF from(xOf(message.sent), laneOf(message.from));
     if (message.receiving != Recording::kNone)
@@ -193,6 +208,12 @@ void HappenedView::open(std::size_t message) {
 
 // --- Navigation ---
 
+// A message under the pointer has its own box, so it gets no tooltip as well.
+bool HappenedView::event(QEvent* event) {
+    if (event->type() == QEvent::ToolTip && staged_ && under_) return true;
+    return Picture::event(event);
+}
+
 void HappenedView::resizeEvent(QResizeEvent*) {
     stale();
 }
@@ -216,9 +237,10 @@ void HappenedView::mouseMoveEvent(QMouseEvent* event) {
     if (!staged_) return;
     const QPointF place = inside(event->position());
     if (event->buttons() & Qt::LeftButton) return staged_->playback().seek(momentAt(place.x()));
-    const auto under = messageAt(place);
+    const auto under = explainLogged(place).isEmpty() ? messageAt(place) : std::nullopt;
     if (under == under_) return;
     under_ = under;
+    if (under) QToolTip::hideText();
     update();
 }
 
@@ -255,10 +277,26 @@ void HappenedView::keyPressEvent(QKeyEvent* event) {
     }
 }
 
+QString HappenedView::explainLogged(QPointF place) const {
+    QString text;
+    double nearest = kNear;
+    forEachLogged([&](const zk::trace::Event& found, QPointF mark) {
+        const double distance = QLineF(mark, place).length();
+        if (distance >= nearest || found.at > staged_->playback().seen()) return;
+        nearest = distance;
+        const auto& logged = *found.as<zk::trace::Logged>();
+        text = tr("Server %1 appended transaction %2 to its log: %3")
+                   .arg(QString::number(found.server), zxidText(logged.zxid),
+                        fromUtf8(logged.operation + ' ' + logged.path).trimmed());
+    });
+    return text;
+}
+
 QString HappenedView::explain(QPointF place) const {
     using Thing = Meanings::InHistory;
     if (!staged_ || !plot().contains(place)) return {};
     const Recording& recording = staged_->recording();
+    if (QString logged = explainLogged(place); !logged.isEmpty()) return logged;
     if (const auto message = messageAt(place))
         return Meanings::of(matterOf(recording.events()[recording.messages()[*message].sending]));
     if (std::abs(xOf(staged_->playback().moment()) - place.x()) < kNear) return Meanings::of(Thing::Moment);

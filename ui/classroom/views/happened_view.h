@@ -1,7 +1,7 @@
 // HappenedView is the classroom's timeline, a space-time diagram. Each server is a line in the colours of its
-// states, and messages are arrows between the lines. Hovering over a message highlights its cause and its
-// effects. A double click or Enter opens its details. Idle periods are compressed. Only the visible range is
-// processed, so long recordings stay fast.
+// states, and messages are arrows between the lines. A square marks a write to the log. Hovering over a
+// message highlights its cause and its effects. A double click or Enter opens its details. Idle periods are
+// compressed. Only the visible range is processed, so long recordings stay fast.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -45,6 +45,7 @@ class HappenedView : public Picture {
     void serverChosen(zk::Sid server, bool shown); // An item from listServers() was toggled.
 
   protected:
+    bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;
@@ -58,6 +59,7 @@ class HappenedView : public Picture {
 
   private:
     using Message = Recording::Message;
+    static constexpr std::size_t kManyLines = 1200;   // Above this count, details are omitted for speed.
     static constexpr double kMargin = 16, kAxis = 22; // The side margins, and the height of the time labels.
 
     double xOf(Instant moment) const;
@@ -69,6 +71,9 @@ class HappenedView : public Picture {
     void stale();
     // Calls `use` for each visible message.
     void forEachInSight(const std::function<void(const Message&)>& use) const;
+    // Calls `use` for each visible event that appends to a log, with the position of its mark.
+    void forEachLogged(const std::function<void(const zk::trace::Event&, QPointF)>& use) const;
+    QString explainLogged(QPointF place) const;
     QLineF lineOf(const Message& message) const;
     std::optional<std::size_t> messageAt(QPointF point) const;
     std::optional<std::size_t> lastArrived() const; // As of the playback position.
@@ -78,6 +83,8 @@ class HappenedView : public Picture {
     void drawSilences(QPainter& painter) const;
     void drawLives(QPainter& painter) const;
     void drawMessages(QPainter& painter) const;
+    void drawLabels(QPainter& painter) const;
+    void drawLogged(QPainter& painter) const;
     void drawEpochs(QPainter& painter) const;
     void drawCuts(QPainter& painter) const;
     void drawMoment(QPainter& painter) const;

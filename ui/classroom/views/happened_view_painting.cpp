@@ -3,13 +3,16 @@
 
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/causes.h"
+#include "ui/classroom/models/diagram.h"
 #include "ui/common/models/state_look.h"
 #include "ui/common/views/style.h"
 
 #include <QPainter>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
+#include <vector>
 
 namespace viv {
 
@@ -19,7 +22,6 @@ using zk::trace::StateChanged;
 namespace {
 
 constexpr double kLife = 5;
-constexpr std::size_t kManyLines = 1200; // Above this count, details are omitted for speed.
 
 double ms(Duration span) {
     return std::chrono::duration<double, std::milli>(span).count();
@@ -110,7 +112,7 @@ void HappenedView::drawMessages(QPainter& painter) const {
     std::size_t count = 0;
     forEachInSight([&](const Message& message) {
         const QLineF line = lineOf(message);
-        (message.receiving == Recording::kNone ? lost : arriving[matterOf(events[message.sending])])
+        (staged_->recording().isLost(message) ? lost : arriving[matterOf(events[message.sending])])
             .push_back(line);
         ++count;
     });
@@ -128,6 +130,40 @@ void HappenedView::drawMessages(QPainter& painter) const {
     }
     painter.setPen(QPen(theme.crashed, many ? 0 : 1.2, Qt::DotLine));
     painter.drawLines(lost);
+}
+
+// Labels the arrows that are wide enough, so more labels appear as the user zooms in.
+void HappenedView::drawLabels(QPainter& painter) const {
+    constexpr std::size_t kMostLabels = 100;
+    const Theme& theme = themeOf(*this);
+    painter.setFont(scaled(baseFont(), 0.8));
+    const QFontMetricsF metrics(painter.font());
+    std::vector<QRectF> taken;
+    forEachInSight([&](const Message& message) {
+        const QLineF line = lineOf(message);
+        if (line.dx() < 2 * metrics.height() || taken.size() == kMostLabels) return;
+        const zk::trace::Event& sending = staged_->recording().events()[message.sending];
+        const QString label = messageLabel(sending);
+        QRectF box(QPointF(), metrics.size(0, label) + QSizeF(4, 0));
+        // The label is between the sender's line and the next one, so that it covers neither.
+        const double lanes = std::abs(line.dy()) / (2 * (laneOf(lanes_.front()) - plot().top()));
+        box.moveCenter(line.pointAt(0.5 / std::max(1.0, lanes)));
+        const auto overlaps = [&box](const QRectF& other) { return other.intersects(box); };
+        if (box.width() > 2 * line.dx() || std::ranges::any_of(taken, overlaps)) return;
+        taken.push_back(box);
+        painter.fillRect(box, theme.ground);
+        painter.setPen(colourOf(matterOf(sending), theme));
+        painter.drawText(box, Qt::AlignCenter, label);
+    });
+}
+
+void HappenedView::drawLogged(QPainter& painter) const {
+    const Theme& theme = themeOf(*this);
+    painter.setPen(QPen(theme.text, 1.2));
+    painter.setBrush(theme.ground);
+    forEachLogged([&painter](const zk::trace::Event&, QPointF mark) {
+        painter.drawRect(QRectF(mark - QPointF(3, 3), QSizeF(6, 6)));
+    });
 }
 
 // Marks the times at which a leader starts serving in a new epoch.
@@ -182,6 +218,8 @@ void HappenedView::draw() {
     drawLives(painter);
     drawCuts(painter);
     drawMessages(painter);
+    drawLabels(painter);
+    drawLogged(painter);
     drawEpochs(painter);
 }
 
@@ -209,11 +247,13 @@ void HappenedView::drawLetter(QPainter& painter, const Message& message) const {
     const Theme& theme = themeOf(*this);
     const zk::trace::Event& sending = staged_->recording().events()[message.sending];
     const QPointF middle = lineOf(message).center();
-    const bool lost = message.receiving == Recording::kNone;
     const QString title =
-        tr("Server %1 to %2: %3").arg(message.from).arg(message.to).arg(letterOf(sending).brief);
-    const QString when = lost ? tr("Never received")
-                              : tr("Latency: %1 ms").arg(ms(message.received - message.sent), 0, 'f', 2);
+        tr("Server %1 to %2: %3").arg(message.from).arg(message.to).arg(messageLabel(sending));
+    QString when = tr("Still in flight");
+    if (staged_->recording().isLost(message))
+        when = tr("Never received");
+    else if (message.received <= staged_->playback().seen())
+        when = tr("Latency: %1 ms").arg(ms(message.received - message.sent), 0, 'f', 2);
     const QFont plain = baseFont();
     QFont bold = plain;
     bold.setBold(true);

@@ -1,67 +1,82 @@
 #include "ui/classroom/views/lesson_menu.h"
 
 #include "lesson/reader.h"
-#include "lesson/shipped.h"
 #include "ui/bridge/text.h"
-#include "ui/classroom/views/lesson_text.h"
+#include "ui/classroom/models/built_in_lessons.h"
+#include "ui/classroom/views/lesson_gallery.h"
 
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QMenu>
 #include <QStringList>
 
 #include <algorithm>
+#include <optional>
+#include <vector>
 
 namespace viv {
 
 namespace {
+
 constexpr std::size_t kFaultsShown = 3;
+
+// Lists the first faults with their lines. `more` is appended if there are others.
+QString lessonFaultsText(const std::vector<zk::lesson::Fault>& faults, const QString& more) {
+    QStringList sentences;
+    for (std::size_t each = 0; each < std::min(faults.size(), kFaultsShown); ++each) {
+        const QString what = fromCore(faults[each].what);
+        const auto line = faults[each].line;
+        sentences += line > 0 ? LessonMenu::tr("Line %1: %2").arg(line).arg(what) : what;
+    }
+    if (faults.size() > kFaultsShown) sentences += more;
+    return oneAfterTheOther(sentences);
 }
 
-LessonMenu::LessonMenu(QWidget* parent) : QToolButton(parent) {
-    setText(tr("Lessons"));
+} // namespace
+
+LessonMenu::LessonMenu(QWidget* parent) : QPushButton(parent) {
+    setText(tr("&Lessons…"));
     setToolTip(tr("Choose a lesson, or experiment without one"));
     setFocusPolicy(Qt::TabFocus);
-    setPopupMode(QToolButton::InstantPopup);
-    setMenu(new QMenu(this));
-    menu()->setObjectName(QStringLiteral("lesson")); // Marks the menu's text as lesson content.
-    connect(menu(), &QMenu::aboutToShow, this, &LessonMenu::fill);
+    connect(this, &QPushButton::clicked, this, &LessonMenu::showGallery);
 }
 
-// Fills the menu when it is first opened, to avoid parsing all lessons at startup.
-void LessonMenu::fill() {
-    if (!menu()->isEmpty()) return;
-    menu()->addAction(tr("&Free experiment (no lesson)"), this, &LessonMenu::freePlayChosen);
-    menu()->addSeparator();
-    const auto all = zk::lesson::shipped();
-    for (std::size_t each = 0; each < all.size(); ++each)
-        menu()->addAction(tr("%1. %2").arg(each + 1).arg(
-                              withoutKeys(textOf(zk::lesson::read(all[each].text).lesson.title))),
-                          this, [this, each] { open(each); });
-    menu()->addSeparator();
-    menu()->addAction(tr("&Open a lesson file…"), this, &LessonMenu::askForFile);
+void LessonMenu::showGallery() {
+    auto* gallery =
+        new LessonGallery(builtInLessons(), isLatestPlaying_ ? std::optional(latest_) : std::nullopt, *this);
+    connect(gallery, &LessonGallery::lessonChosen, this, &LessonMenu::open);
+    connect(gallery, &LessonGallery::freePlayChosen, this, &LessonMenu::freePlayChosen);
+    connect(gallery, &LessonGallery::fileRequested, this, &LessonMenu::askForFile);
+    connect(gallery, &LessonGallery::exportRequested, this, &LessonMenu::courseExportRequested);
+    gallery->open();
 }
 
+// The position changes in setCurrent(), because the user may still cancel the choice to keep unsaved notes.
 void LessonMenu::open(std::size_t number) {
-    const auto all = zk::lesson::shipped();
-    latest_ = number % all.size();
-    Q_EMIT chosen(zk::lesson::read(all[latest_].text).lesson,
-                  tr("Lesson %1 of %2").arg(latest_ + 1).arg(all.size()));
+    const std::size_t index = number % builtInLessons().size();
+    Q_EMIT chosen(builtInLessons()[index], builtInLessonPlace(index));
+}
+
+void LessonMenu::setCurrent(const zk::lesson::Lesson* lesson) {
+    const auto index = lesson != nullptr ? builtInLessonIndex(*lesson) : std::nullopt;
+    isLatestPlaying_ = index.has_value();
+    latest_ = index.value_or(latest_);
 }
 
 void LessonMenu::openFile(const QString& file) {
     const zk::lesson::Read made = zk::lesson::readFile(file.toStdString());
     const QString name = QFileInfo(file).fileName();
-    if (made.faults.empty()) return Q_EMIT chosen(made.lesson, name);
-    QStringList faults;
-    for (std::size_t each = 0; each < std::min(made.faults.size(), kFaultsShown); ++each) {
-        const auto& fault = made.faults[each];
-        const QString what = fromCore(fault.what);
-        faults += fault.line > 0 ? tr("Line %1: %2").arg(fault.line).arg(what) : what;
+    if (!made.faults.empty()) {
+        const int hidden = int(made.faults.size()) - int(kFaultsShown);
+        const QString more = tr("%Ln more errors are not shown.", nullptr, hidden);
+        return Q_EMIT refused(
+            tr("%1 is not a valid lesson file. %2").arg(name, lessonFaultsText(made.faults, more)));
     }
-    if (made.faults.size() > kFaultsShown)
-        faults += tr("%Ln more errors are not shown.", nullptr, int(made.faults.size() - kFaultsShown));
-    Q_EMIT refused(tr("%1 is not a valid lesson file. %2").arg(name, oneAfterTheOther(faults)));
+    Q_EMIT chosen(made.lesson, name);
+    if (made.warnings.empty()) return;
+    const int hidden = int(made.warnings.size()) - int(kFaultsShown);
+    const QString more = tr("%Ln more warnings are not shown.", nullptr, hidden);
+    Q_EMIT warned(tr("%1 can be played, but may contain mistakes. %2")
+                      .arg(name, lessonFaultsText(made.warnings, more)));
 }
 
 void LessonMenu::askForFile() {

@@ -1,16 +1,17 @@
-// LessonMenu is the toolbar button for choosing a built-in lesson, a lesson file, or a simulation without a
-// lesson.
+// LessonMenu is the toolbar button that opens the lesson gallery. It reports the user's choice: a built-in
+// lesson, a lesson file, or a simulation without a lesson.
 #pragma once
 
 #include "lesson/lesson.h"
 
-#include <QToolButton>
+#include <QPushButton>
 
 #include <cstddef>
+#include <cstdint>
 
 namespace viv {
 
-class LessonMenu : public QToolButton {
+class LessonMenu : public QPushButton {
     Q_OBJECT
 
   public:
@@ -34,13 +35,15 @@ class LessonMenu : public QToolButton {
     void refused(const QString& why);
     // Follows chosen() if the lesson file is valid but has likely mistakes.
     void warned(const QString& warnings);
+    void courseExportRequested();
 
   private:
-    void fill();
+    void showGallery();
     void askForFile();
 
     // The built-in lesson opened last. SIZE_MAX makes openNext() open the first.
     std::size_t latest_ = SIZE_MAX;
+    bool isLatestPlaying_ = false;
 };
 
 } // namespace viv

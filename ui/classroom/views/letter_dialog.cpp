@@ -4,6 +4,7 @@
 #include "jute/archive.h"
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/causes.h"
+#include "ui/classroom/models/diagram.h"
 #include "ui/classroom/models/meanings.h"
 #include "ui/common/views/style.h"
 
@@ -64,7 +65,7 @@ QString titleOf(const Recording& recording, std::size_t message) {
     return LetterDialog::tr("Server %1 to %2: %3")
         .arg(one.from)
         .arg(one.to)
-        .arg(letterOf(recording.events()[one.sending]).brief);
+        .arg(messageLabel(recording.events()[one.sending]));
 }
 
 } // namespace
@@ -110,7 +111,7 @@ std::optional<LetterDialog::Place> LetterDialog::placeOf(std::optional<std::size
     return Place{*message, staged_->recording().messages()[*message].sent};
 }
 
-// Opens another message, and seeks to its arrival or, if it was lost, to its sending.
+// Opens another message, and seeks to its arrival or, if it has not arrived, to its sending.
 void LetterDialog::go(const std::optional<Place>& place) {
     if (!staged_ || !place) return;
     const auto& messages = staged_->recording().messages();
@@ -127,10 +128,13 @@ void LetterDialog::read(std::size_t message) {
     title_->setText(titleOf(recording, message));
     whole_->setText(letterOf(sending).whole);
     const QString sent = Words::time(one.sent - recording.start());
-    way_->setText(
-        one.receiving == Recording::kNone
-            ? tr("Sent at %1 and never received.").arg(sent)
-            : tr("Sent at %1 and received %2 later.").arg(sent, Words::time(one.received - one.sent)));
+    if (recording.isLost(one))
+        way_->setText(tr("Sent at %1 and never received.").arg(sent));
+    else if (one.received > staged_->playback().seen())
+        way_->setText(tr("Sent at %1 and still in flight.").arg(sent));
+    else
+        way_->setText(
+            tr("Sent at %1 and received %2 later.").arg(sent, Words::time(one.received - one.sent)));
     meaning_->setText(Meanings::of(matterOf(sending)));
     readFields(message);
 

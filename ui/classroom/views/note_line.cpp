@@ -57,9 +57,15 @@ NoteLine::NoteLine(QWidget* parent) : QWidget(parent), time_(new QLabel(this)), 
 }
 
 void NoteLine::show(StagedEnsemble* staged) {
-    if (staged_) staged_->playback().disconnect(this);
+    if (staged_) {
+        staged_->playback().disconnect(this);
+        staged_->disconnect(this);
+    }
     staged_ = staged;
-    if (staged != nullptr) connect(&staged->playback(), &Playback::moved, this, &NoteLine::refresh);
+    if (staged != nullptr) {
+        connect(&staged->playback(), &Playback::moved, this, &NoteLine::refresh);
+        connect(staged, &StagedEnsemble::endingChanged, this, &NoteLine::end);
+    }
     end();
 }
 
@@ -119,8 +125,8 @@ void NoteLine::remove() {
     if (found == notes.end()) return refresh();
     const Recording::Note gone = *found;
     staged_->note(gone.at, {});
-    Q_EMIT removed([staged = staged_, gone] {
-        if (staged) staged->note(gone.at, gone.text);
+    Q_EMIT removed([staged = staged_, gone, ending = staged_->endings().current().number] {
+        if (staged && staged->endings().current().number == ending) staged->note(gone.at, gone.text);
     });
 }
 

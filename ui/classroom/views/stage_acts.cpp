@@ -17,10 +17,16 @@ namespace viv {
 using zk::ensemble::Verb;
 using zk::trace::ServerState;
 
+namespace {
+constexpr int kActionGroupGap = 12; // Between the actions on a server and those on the ensemble.
+}
+
 StageActs::StageActs(StageView& view, QWidget& page)
-    : QWidget(&page), view_(view), page_(page), row_(new QHBoxLayout(this)), question_(new Question(&page)) {
+    : QWidget(&page), view_(view), page_(page), row_(new QHBoxLayout(this)), more_(new QToolButton(this)),
+      question_(new Question(&page)) {
     row_->setContentsMargins(0, 0, 0, 0);
     row_->setSpacing(2);
+    row_->addStretch(1);
     const auto verb = [this](Verb what) { return [this, what](Sid sid) { staged_->act(what, sid); }; };
     start_ = add(QStringLiteral("play"), tr("&Start server"), QKeySequence(tr("Alt+S")), verb(Verb::Start));
     stop_ = add(QStringLiteral("stop"), tr("S&top server"), QKeySequence(tr("Alt+T")), verb(Verb::Stop));
@@ -36,13 +42,22 @@ StageActs::StageActs(StageView& view, QWidget& page)
                 [this](Sid sid) { wipe(sid); });
     advance_ = add(QStringLiteral("advance"), tr("Give this server the n&ewest zxid"),
                    QKeySequence(tr("Alt+E")), verb(Verb::Advance));
-    row_->addSpacing(12);
+    row_->addSpacing(kActionGroupGap);
     heal_ = add(QStringLiteral("heal"), tr("Restore all lin&ks"), QKeySequence(tr("Alt+J")),
                 [this](Sid) { staged_->healAll(); });
     startAll_ = add(QStringLiteral("lab"), tr("Start &all servers"), QKeySequence(tr("Alt+A")),
                     [this](Sid) { staged_->actOnAll(Verb::Start); });
     create_ = add(QStringLiteral("add"), tr("Create a &znode"), QKeySequence(tr("Alt+Z")),
                   [this](Sid) { staged_->createZnode(); });
+    more_->setIcon(icon(QStringLiteral("more")));
+    more_->setIconSize({20, 20});
+    more_->setToolTip(tr("All actions on servers"));
+    more_->setAccessibleName(more_->toolTip());
+    more_->setFocusPolicy(Qt::TabFocus);
+    more_->hide();
+    row_->addWidget(more_);
+    connect(more_, &QToolButton::clicked, this,
+            [this] { openMenu(more_->mapToGlobal(more_->rect().bottomLeft())); });
     connect(&view_, &StageView::choiceChanged, this, &StageActs::refresh);
     connect(&view_, &StageView::menuRequested, this, &StageActs::openMenu);
     refresh();
@@ -65,7 +80,27 @@ QAction* StageActs::add(const QString& name, const QString& text, const QKeySequ
     button->setIconSize({20, 20});
     button->setFocusPolicy(Qt::TabFocus);
     row_->addWidget(button);
+    buttons_.push_back(button);
     return action;
+}
+
+int StageActs::widthOf(std::size_t buttons) const {
+    return int(buttons) * (more_->sizeHint().width() + row_->spacing()) + kActionGroupGap;
+}
+
+QSize StageActs::sizeHint() const {
+    return {widthOf(buttons_.size()), more_->sizeHint().height()};
+}
+
+QSize StageActs::minimumSizeHint() const {
+    return {widthOf(1), more_->sizeHint().height()};
+}
+
+void StageActs::resizeEvent(QResizeEvent*) {
+    const bool overflows = width() < widthOf(buttons_.size());
+    for (std::size_t each = 0; each < buttons_.size(); ++each)
+        buttons_[each]->setVisible(!overflows || widthOf(each + 2) <= width());
+    more_->setVisible(overflows);
 }
 
 void StageActs::show(StagedEnsemble* staged) {

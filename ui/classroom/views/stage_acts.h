@@ -7,9 +7,12 @@
 #include <QPointer>
 #include <QWidget>
 
+#include <vector>
+
 class QAction;
 class QHBoxLayout;
 class QMenu;
+class QToolButton;
 
 namespace viv {
 
@@ -27,7 +30,15 @@ class StageActs : public QWidget {
     // Returns the widget that asks for confirmation before a disk is wiped.
     Question& question() { return *question_; }
 
+    // If the toolbar is narrow, the last buttons are replaced by one that opens the menu.
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
+
+  protected:
+    void resizeEvent(QResizeEvent* event) override;
+
   private:
+    int widthOf(std::size_t buttons) const;
     QAction* add(const QString& icon, const QString& text, const QKeySequence& key,
                  std::function<void(Sid)> act);
     void refresh();
@@ -39,6 +50,8 @@ class StageActs : public QWidget {
     StageView& view_;
     QWidget& page_;
     QHBoxLayout* row_;
+    std::vector<QToolButton*> buttons_;
+    QToolButton* more_;
     Question* question_;
     QPointer<StagedEnsemble> staged_;
     QAction *start_, *stop_, *crash_, *pause_, *isolate_, *wipe_, *advance_, *heal_, *create_, *startAll_;

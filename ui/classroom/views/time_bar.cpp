@@ -12,14 +12,18 @@
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QMenu>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QPushButton>
 #include <QToolButton>
 #include <QToolTip>
 #include <QVBoxLayout>
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
+#include <set>
 
 namespace viv {
 
@@ -30,6 +34,19 @@ namespace {
 constexpr double kEdge = 10, kGroove = 5, kMarksApart = 16;
 constexpr double kFlag = 8;    // The width of a note's flag, and the tolerance for hitting it.
 constexpr int kShares = 10000; // The slider's resolution.
+constexpr int kControlSpacing = 4;
+
+// Describes an ending by its origin and its outcome.
+QString endingLabel(const Endings::Ending& ending, const ElectionScene& last, Instant start) {
+    const Prediction outcome = last.predict();
+    const QString leader = outcome.kind == Prediction::Kind::Leads
+                               ? TimeBar::tr("leader: server %1").arg(outcome.leader)
+                               : TimeBar::tr("no leader");
+    if (!ending.forkedAt) return TimeBar::tr("Ending %1 (original, %2)").arg(ending.number).arg(leader);
+    return TimeBar::tr("Ending %1 (forked at %2, %3)")
+        .arg(ending.number)
+        .arg(Words::time(std::max(Duration(0), *ending.forkedAt - start)), leader);
+}
 } // namespace
 
 // --- Scrubber ---
@@ -177,12 +194,9 @@ void Scrubber::mouseMoveEvent(QMouseEvent* event) {
 void Scrubber::keyPressEvent(QKeyEvent* event) {
     if (!staged_) return QAbstractSlider::keyPressEvent(event);
     Playback& playback = staged_->playback();
-    const Duration page = (playback.seen() - staged_->recording().start()) / 10;
     switch (event->key()) {
     case Qt::Key_Left: return playback.step(Playback::Step::Message, false);
     case Qt::Key_Right: return playback.step(Playback::Step::Message, true);
-    case Qt::Key_PageUp: return playback.seek(playback.moment() - page);
-    case Qt::Key_PageDown: return playback.seek(playback.moment() + page);
     case Qt::Key_Home: return playback.seek(staged_->recording().start());
     case Qt::Key_End: return playback.seek(playback.seen());
     default: QAbstractSlider::keyPressEvent(event);
@@ -215,15 +229,15 @@ TimeBar::TimeBar(QWidget* parent) : QWidget(parent), notes_(new NoteLine(this)) 
     column->setSpacing(4);
     column->addWidget(notes_);
     auto* row = new QHBoxLayout;
-    row->setSpacing(4);
+    row->setSpacing(kControlSpacing);
     column->addLayout(row);
     const auto add = [&](const QString& icon, const QString& text, std::function<void()> act) {
         QToolButton* made = button(icon, text, std::move(act));
         row->addWidget(made);
         return made;
     };
-    add(QStringLiteral("to-start"), tr("Go to the start (Home)"),
-        [this] { staged_->playback().seek(staged_->recording().start()); });
+    toStart_ = add(QStringLiteral("to-start"), tr("Go to the start (Home)"),
+                   [this] { staged_->playback().seek(staged_->recording().start()); });
     add(QStringLiteral("step-back"), tr("Step back (Page up)"), [this] { step(false); });
     play_ = add(QStringLiteral("play"), tr("Play or pause (Space)"), [this] { playOrPause(); });
     add(QStringLiteral("step-forward"), tr("Step forward (Page down)"), [this] { step(true); });
@@ -238,6 +252,7 @@ TimeBar::TimeBar(QWidget* parent) : QWidget(parent), notes_(new NoteLine(this)) 
     scrubber_ = new Scrubber(this);
     row->addSpacing(8);
     row->addWidget(scrubber_, 1);
+    addSkipLabel();
     time_ = new Clock(this);
     time_->setFont(fixedFont());
     time_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -246,8 +261,8 @@ TimeBar::TimeBar(QWidget* parent) : QWidget(parent), notes_(new NoteLine(this)) 
     speed_ = new QComboBox(this);
     speed_->setAccessibleName(tr("Speed"));
     speed_->setToolTip(tr("Playback speed: 1:100 is 100 times slower than real time"));
-    for (const double slowness : Playback::speeds())
-        speed_->addItem(Words::speed(slowness), slowness);
+    speed_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    showSpeed(Playback::speeds().front());
     row->addWidget(speed_);
     live_ = add({}, tr("Jump to the present and follow live events"),
                 [this] { staged_->playback().setFollows(true); });
@@ -257,8 +272,103 @@ TimeBar::TimeBar(QWidget* parent) : QWidget(parent), notes_(new NoteLine(this)) 
     live_->setCheckable(true);
     connect(speed_, &QComboBox::activated, this,
             [this] { staged_->playback().setSlowness(speed_->currentData().toDouble()); });
+    addEndings(*row);
     addKeys(parent != nullptr ? *parent : *this);
     show(nullptr);
+}
+
+// The label covers a corner of the slider, so that the other controls do not move when it appears.
+void TimeBar::addSkipLabel() {
+    skipping_ = new QLabel(tr("Skipping idle time"), scrubber_);
+    skipping_->setObjectName(QStringLiteral("skipping"));
+    skipping_->setAttribute(Qt::WA_TransparentForMouseEvents);
+    skipping_->setAutoFillBackground(true);
+    skipping_->setBackgroundRole(QPalette::Base);
+    makeCaption(*skipping_);
+    auto* corner = new QHBoxLayout(scrubber_);
+    corner->setContentsMargins(0, 0, 0, 0);
+    corner->addWidget(skipping_, 0, Qt::AlignTop | Qt::AlignRight);
+}
+
+void TimeBar::addEndings(QHBoxLayout& row) {
+    fork_ = new QPushButton(tr("&Fork"), this);
+    fork_->setObjectName(QStringLiteral("fork"));
+    fork_->setToolTip(tr("Keep this ending and try another from the playback position (Alt+F)"));
+    connect(fork_, &QPushButton::clicked, this, [this] {
+        if (staged_) staged_->fork();
+    });
+    endings_ = new QPushButton(this);
+    endings_->setObjectName(QStringLiteral("endings"));
+    endings_->setToolTip(tr("Switch to another ending, or compare with it"));
+    endings_->setMenu(new QMenu(endings_));
+    connect(endings_->menu(), &QMenu::aboutToShow, this, &TimeBar::listEndings);
+    for (QPushButton* each : {fork_, endings_}) {
+        each->setFocusPolicy(Qt::TabFocus);
+        row.addWidget(each);
+    }
+}
+
+void TimeBar::listEndings() {
+    QMenu& menu = *endings_->menu();
+    menu.clear();
+    if (!staged_) return;
+    const Endings& endings = staged_->endings();
+    const Recording& recording = staged_->recording();
+    for (const Endings::Ending& ending : endings.all()) {
+        const bool isCurrent = &ending == &endings.current();
+        const ElectionScene& last =
+            isCurrent ? recording.sceneAt(staged_->playback().seen()) : ending.saved.contents.last;
+        QAction* const action = menu.addAction(endingLabel(ending, last, recording.start()), this,
+                                               [this, number = ending.number] {
+                                                   if (staged_) staged_->switchToEnding(number);
+                                               });
+        action->setCheckable(true);
+        action->setChecked(isCurrent);
+    }
+    menu.addSeparator();
+    for (const Endings::Ending& ending : endings.all())
+        if (&ending != &endings.current())
+            menu.addAction(tr("Compare with ending %1").arg(ending.number), this,
+                           [this, number = ending.number] { Q_EMIT comparisonRequested(number); });
+}
+
+void TimeBar::announceFork(int previous, int removed) {
+    QStringList sentences{tr("Started ending %1. You can switch back to ending %2 in the time bar.")
+                              .arg(staged_->endings().current().number)
+                              .arg(previous)};
+    if (removed != 0)
+        sentences +=
+            tr("Ending %1 was removed, because at most %2 are kept.").arg(removed).arg(Endings::kMost);
+    Q_EMIT forked(oneAfterTheOther(sentences));
+}
+
+int TimeBar::optionalWidth() const {
+    return toStart_->sizeHint().width() + step_->minimumSizeHint().width() + 2 * kControlSpacing;
+}
+
+QSize TimeBar::minimumSizeHint() const {
+    return QWidget::minimumSizeHint() - QSize(step_->isHidden() ? 0 : optionalWidth(), 0);
+}
+
+bool TimeBar::event(QEvent* event) {
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest) {
+        const bool hasRoom = width() >= minimumSizeHint().width() + optionalWidth();
+        toStart_->setVisible(hasRoom);
+        step_->setVisible(hasRoom);
+    }
+    return QWidget::event(event);
+}
+
+// A lesson can use any speed, so the list gets an entry for it if necessary.
+void TimeBar::showSpeed(double slowness) {
+    if (speed_->findData(slowness) < 0) {
+        std::set<double, std::greater<>> all(Playback::speeds().begin(), Playback::speeds().end());
+        all.insert(slowness);
+        speed_->clear();
+        for (const double each : all)
+            speed_->addItem(Words::speed(each), each);
+    }
+    speed_->setCurrentIndex(speed_->findData(slowness));
 }
 
 void TimeBar::addKeys(QWidget& place) {
@@ -286,7 +396,10 @@ QToolButton* TimeBar::button(const QString& name, const QString& text, std::func
 }
 
 void TimeBar::show(StagedEnsemble* staged) {
-    if (staged_) staged_->playback().disconnect(this);
+    if (staged_) {
+        staged_->playback().disconnect(this);
+        staged_->disconnect(this);
+    }
     staged_ = staged;
     scrubber_->show(staged);
     notes_->show(staged);
@@ -294,6 +407,9 @@ void TimeBar::show(StagedEnsemble* staged) {
     if (staged != nullptr) {
         connect(&staged->playback(), &Playback::changed, this, &TimeBar::refresh);
         connect(&staged->playback(), &Playback::moved, this, &TimeBar::refreshTime);
+        connect(&staged->playback(), &Playback::skippingChanged, this, &TimeBar::refresh);
+        connect(staged, &StagedEnsemble::endingChanged, this, &TimeBar::refresh);
+        connect(staged, &StagedEnsemble::forked, this, &TimeBar::announceFork);
     }
     refresh();
 }
@@ -302,9 +418,13 @@ void TimeBar::refresh() {
     const bool plays = staged_ && staged_->playback().plays();
     play_->setIcon(icon(plays ? QStringLiteral("pause") : QStringLiteral("play")));
     live_->setVisible(staged_ && staged_->isLive());
+    skipping_->setVisible(staged_ && staged_->playback().isSkipping());
+    fork_->setVisible(staged_ && staged_->offersForks());
+    endings_->setVisible(staged_ && staged_->endings().all().size() > 1);
     if (staged_) {
+        endings_->setText(tr("Ending %1").arg(staged_->endings().current().number));
         live_->setChecked(staged_->playback().follows());
-        speed_->setCurrentIndex(speed_->findData(staged_->playback().slowness()));
+        showSpeed(staged_->playback().slowness());
     }
     refreshTime();
 }

@@ -1,5 +1,6 @@
-// TimeBar contains the playback controls: play, pause, step, speed and the time slider. Scrubber is that
-// slider. It has a mark wherever a server started or stopped, and a flag for each note.
+// TimeBar contains the playback controls: play, pause, step, speed, the time slider, and the endings of a
+// simulation. Scrubber is that slider. It has a mark wherever a server started or stopped, and a flag for
+// each note.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -8,6 +9,9 @@
 #include <QPointer>
 
 class QComboBox;
+class QHBoxLayout;
+class QLabel;
+class QPushButton;
 class QToolButton;
 
 namespace viv {
@@ -51,6 +55,8 @@ class TimeBar : public QWidget {
     void show(StagedEnsemble* staged);
     Playback::Step chosenStep() const;
     NoteLine& notes() { return *notes_; }
+    // A narrow bar hides the choice of step and the button that goes to the start.
+    QSize minimumSizeHint() const override;
 
   public Q_SLOTS:
     void playOrPause();
@@ -62,19 +68,30 @@ class TimeBar : public QWidget {
     // A fork has started a new ending. The sentence confirms it.
     void forked(const QString& sentence);
 
+  protected:
+    bool event(QEvent* event) override;
+
   private:
     class Clock;
 
     QToolButton* button(const QString& icon, const QString& text, std::function<void()> act);
     void addKeys(QWidget& place);
+    void addSkipLabel();
+    void addEndings(QHBoxLayout& row);
+    void listEndings();
+    void announceFork(int previous, int removed);
+    int optionalWidth() const;
+    void showSpeed(double slowness);
     void refresh();
     void refreshTime();
 
     QPointer<StagedEnsemble> staged_;
     NoteLine* notes_;
     Scrubber* scrubber_;
-    QToolButton *play_, *live_;
-    QComboBox *step_, *speed_;
+    QToolButton *toStart_ = nullptr, *play_, *live_;
+    QPushButton *fork_ = nullptr, *endings_ = nullptr;
+    QLabel* skipping_ = nullptr;
+    QComboBox *step_ = nullptr, *speed_;
     Clock* time_ = nullptr;
 };
 

@@ -75,7 +75,7 @@ Welcome::Welcome(QWidget* parent) : QWidget(parent) {
     choice(QStringLiteral("connect"), tr("&Connect\u2026"),
            tr("Browse and edit an existing ZooKeeper ensemble"), &Welcome::connectAsked);
     choice(QStringLiteral("present"), tr("&Watch an election"),
-           tr("Open the classroom, with lessons and simulated servers"), &Welcome::classroomAsked);
+           tr("Start the first lesson, on simulated servers"), &Welcome::classroomAsked);
     others({{tr("&Open a recording\u2026"), &Welcome::openRecordingAsked}});
 
     auto* whole = new QVBoxLayout(this);

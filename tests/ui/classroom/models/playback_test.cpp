@@ -27,6 +27,23 @@ TEST(Playback, RunsSlowerThanItWas) {
     EXPECT_EQ(playback.moment(), three.at(1000)) << "where the recording ends";
 }
 
+TEST(Playback, ReportsWhenItSkipsIdleTime) {
+    Simulated three(3);
+    three.play("start all");
+    three.run(60000);
+    Playback playback(three.recording);
+    playback.seek(three.at(0));
+    playback.play();
+    playback.advance(16ms);
+    EXPECT_FALSE(playback.isSkipping());
+    playback.seek(three.at(10000));
+    playback.advance(16ms);
+    EXPECT_GT(playback.moment(), three.at(10100));
+    EXPECT_TRUE(playback.isSkipping());
+    playback.pause();
+    EXPECT_FALSE(playback.isSkipping());
+}
+
 TEST(Playback, OneThatIsOverEndsAndBeginsAnew) {
     Simulated three(3);
     three.play("start all");

@@ -91,6 +91,45 @@ TEST(Recording, AMessageIsOnItsWayUntilItArrivesOrFalls) {
         std::ranges::any_of(slow, [](const auto& flight) { return !flight.lost && flight.way < 0.5; }));
 }
 
+TEST(Recording, AMessageInFlightAtTheEndIsLostOnlyIfItCannotArrive) {
+    Simulated three(3);
+    three.play("start 1 2");
+    Recording& recording = three.recording;
+    const auto send = [&](double ms, Sid to, int counter) {
+        recording.take({{three.at(ms),
+                         {},
+                         1,
+                         zk::trace::PacketSent{to, zk::jute::PacketType::Ack, zk::Zxid(1, counter)}}});
+        return recording.messages().size() - 1;
+    };
+    const auto isLost = [&](std::size_t message) { return recording.isLost(recording.messages()[message]); };
+    const std::size_t first = send(1, 2, 1), copy = send(2, 2, 1), toStopped = send(2, 3, 1);
+    EXPECT_FALSE(isLost(first)) << "an identical later message does not replace it";
+    EXPECT_FALSE(isLost(copy));
+    EXPECT_TRUE(isLost(toStopped));
+    for (const auto& flight : recording.inFlight(three.at(2), std::chrono::milliseconds(2)))
+        EXPECT_EQ(flight.lost, flight.message->to == 3 && flight.message->receiving == Recording::kNone);
+
+    for (const double ms : {3, 4})
+        recording.take(
+            {{three.at(ms), {}, 2, zk::trace::PacketReceived{1, zk::jute::PacketType::Ack, zk::Zxid(1, 1)}}});
+    EXPECT_EQ(recording.messages()[first].received, three.at(3));
+    EXPECT_EQ(recording.messages()[copy].received, three.at(4));
+
+    const std::size_t cutOff = send(5, 2, 2);
+    recording.setLink({three.at(6), 1, 2, true});
+    EXPECT_TRUE(isLost(cutOff));
+    recording.setLink({three.at(7), 1, 2, false});
+    const std::size_t late = send(8, 2, 3);
+    EXPECT_FALSE(isLost(late));
+    recording.reach(three.at(9) + Recording::kLostAfter);
+    EXPECT_TRUE(isLost(late));
+
+    recording.cutAfter(three.at(2));
+    EXPECT_EQ(recording.messages()[first].receiving, Recording::kNone);
+    EXPECT_EQ(recording.messages()[copy].receiving, Recording::kNone);
+}
+
 TEST(Recording, WhatCameAfterAMomentCanBeUndone) {
     Simulated three(3);
     three.play("start all");

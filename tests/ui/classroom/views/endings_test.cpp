@@ -1,0 +1,246 @@
+// Tests forks of a simulation, and the time bar and timeline that show them.
+#include "tests/ui/classroom/views/staging.h"
+#include "ui/classroom/models/meanings.h"
+#include "ui/classroom/views/comparison.h"
+#include "ui/classroom/views/letter_dialog.h"
+#include "ui/classroom/views/time_bar.h"
+
+#include <QComboBox>
+#include <QHelpEvent>
+#include <QLabel>
+#include <QMenu>
+#include <QMouseEvent>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QToolTip>
+
+#include <algorithm>
+
+namespace viv::test {
+namespace {
+
+// Three simulated servers. Server 3 has been elected, and playback is paused at one second.
+class Forks : public testing::Test {
+  protected:
+    using Verb = StagedEnsemble::Verb;
+
+    Forks() {
+        staged.enableForks(three.opened.ensemble);
+        three.start({1, 2, 3});
+        three.go(1000);
+    }
+    void actAt(double ms, Verb verb, Sid sid) {
+        three.go(ms);
+        staged.act(verb, sid);
+        three.settle();
+    }
+    void fork() {
+        staged.fork();
+        three.settle();
+    }
+    void switchTo(int ending) {
+        staged.switchToEnding(ending);
+        three.settle();
+        ASSERT_EQ(staged.endings().current().number, ending);
+    }
+    Sid leader() const {
+        for (const auto& [sid, server] : staged.scene().servers)
+            if (server.state == zk::trace::ServerState::Leading) return sid;
+        return 0;
+    }
+
+    Staging three{3};
+    StagedEnsemble& staged = three.staged;
+};
+
+TEST_F(Forks, AnActionForksOnlyIfItWouldDiscardSomethingThatWasShown) {
+    actAt(1000, Verb::Crash, 1);
+    three.go(1500);
+    actAt(1400, Verb::Start, 1); // Nothing happens between 1400 and 1500 ms.
+    EXPECT_EQ(staged.endings().all().size(), 1U);
+    actAt(50, Verb::Crash, 3);
+    EXPECT_EQ(staged.endings().all().size(), 2U);
+    EXPECT_EQ(staged.endings().current().forkedAt, three.at(50));
+}
+
+TEST_F(Forks, BothEndingsCanBeContinued) {
+    staged.createZnode();
+    three.settle();
+    three.go(1500);
+    const ElectionScene original = staged.scene();
+    actAt(50, Verb::Crash, 3);
+    three.go(3000);
+    ASSERT_EQ(leader(), 2);
+    const ElectionScene forked = staged.scene();
+
+    switchTo(1);
+    EXPECT_EQ(staged.playback().moment(), three.at(1500));
+    EXPECT_TRUE(staged.scene() == original);
+    actAt(1500, Verb::Crash, 3);
+    three.go(5000);
+    EXPECT_EQ(leader(), 2);
+    EXPECT_EQ(staged.scene().servers.at(2).epoch, 2) << "the servers remember server 3's epoch";
+    EXPECT_GT(staged.scene().servers.at(2).zxid, zk::Zxid(1, 1)) << "and the znode";
+
+    switchTo(2);
+    EXPECT_TRUE(staged.scene() == forked);
+    actAt(3000, Verb::Start, 3);
+    three.go(4000);
+    EXPECT_EQ(staged.scene().servers.at(3).state, zk::trace::ServerState::Following);
+    EXPECT_EQ(staged.scene().servers.at(3).epoch, 1);
+    EXPECT_EQ(staged.endings().all().size(), 2U);
+}
+
+TEST_F(Forks, CutLinksBelongToTheirEnding) {
+    staged.isolate(3, true);
+    three.settle();
+    three.go(1100);
+    three.go(500);
+    fork();
+    EXPECT_TRUE(three.opened.ensemble->view().cuts.empty());
+    switchTo(1);
+    EXPECT_EQ(three.opened.ensemble->view().cuts.size(), 4U);
+    three.go(30000);
+    EXPECT_EQ(leader(), 2);
+}
+
+TEST_F(Forks, TheOldestEndingWithoutUnsavedNotesMakesRoom) {
+    const QSignalSpy forked(&staged, &StagedEnsemble::forked), refused(&staged, &StagedEnsemble::said);
+    const auto forkBeforeNote = [this] {
+        three.go(1000);
+        staged.note(three.at(1000), "ending " + std::to_string(staged.endings().current().number));
+        three.go(500);
+        fork();
+    };
+    forkBeforeNote();
+    EXPECT_FALSE(staged.recording().hasNewNotes());
+    EXPECT_TRUE(staged.hasNewNotes());
+    fork(); // Ending 2 has no note.
+    while (forked.size() < qsizetype(Endings::kMost) && refused.isEmpty() && !HasFailure()) {
+        const qsizetype before = forked.size();
+        forkBeforeNote();
+        ASSERT_EQ(forked.size(), before + 1);
+    }
+    EXPECT_EQ(forked.back().at(1).toInt(), 2);
+    EXPECT_EQ(staged.endings().all().size(), Endings::kMost);
+
+    forkBeforeNote();
+    EXPECT_EQ(refused.size(), 1);
+    EXPECT_EQ(staged.recording().notes().size(), 1U) << "the refused fork discards nothing";
+    switchTo(1);
+    ASSERT_EQ(staged.recording().notes().size(), 1U);
+    EXPECT_EQ(staged.recording().notes().front().text, "ending 1");
+}
+
+TEST_F(Forks, TheTimeBarForksSwitchesAndRequestsAComparison) {
+    TimeBar bar;
+    bar.show(&staged);
+    const QSignalSpy announced(&bar, &TimeBar::forked), compared(&bar, &TimeBar::comparisonRequested);
+    auto* const endings = bar.findChild<QPushButton*>(QStringLiteral("endings"));
+    EXPECT_TRUE(endings->isHidden());
+    three.go(50);
+    bar.findChild<QPushButton*>(QStringLiteral("fork"))->click();
+    three.settle();
+    EXPECT_EQ(announced.size(), 1);
+    EXPECT_FALSE(endings->isHidden());
+    EXPECT_EQ(endings->text().toStdString(), "Ending 2");
+
+    Q_EMIT endings->menu()->aboutToShow();
+    const QList<QAction*> actions = endings->menu()->actions();
+    ASSERT_EQ(actions.size(), 4);
+    EXPECT_EQ(actions[0]->text().toStdString(), "Ending 1 (original, leader: server 3)");
+    EXPECT_EQ(actions[1]->text().toStdString(), "Ending 2 (forked at 50.0 ms, no leader)");
+    EXPECT_TRUE(actions[1]->isChecked());
+    actions[3]->trigger();
+    ASSERT_EQ(compared.size(), 1);
+    EXPECT_EQ(compared.front().front().toInt(), 1);
+    actions[0]->trigger();
+    three.settle();
+    EXPECT_EQ(endings->text().toStdString(), "Ending 1");
+    EXPECT_EQ(leader(), 3);
+}
+
+TEST_F(Forks, TheSimulationContinuesDuringAComparison) {
+    actAt(50, Verb::Crash, 3);
+    HappenedView above;
+    above.show(&staged);
+    Comparison comparison(above);
+    comparison.beginWithEnding(staged, 1);
+    ASSERT_NE(comparison.other(), nullptr);
+    EXPECT_EQ(comparison.other()->playback().moment(), three.at(50));
+    three.go(5000);
+    EXPECT_EQ(leader(), 2);
+    EXPECT_EQ(comparison.other()->playback().moment(), three.at(1000)) << "the end of ending 1";
+    for (const double ms : {300, 4000})
+        EXPECT_EQ(staged.recording().axis().at(three.at(ms)),
+                  comparison.other()->recording().axis().at(three.at(ms)));
+    switchTo(1);
+    EXPECT_EQ(comparison.other(), nullptr);
+}
+
+TEST_F(Forks, TheTimeBarShowsAnySpeedAndSkippedTime) {
+    TimeBar bar;
+    bar.show(&staged);
+    const auto shows = [&bar](const char* text) {
+        return std::ranges::any_of(bar.findChildren<QComboBox*>(), [text](const QComboBox* box) {
+            return box->currentText() == QLatin1String(text);
+        });
+    };
+    for (const auto& [slowness, text] :
+         {std::pair(500, "1:500"), std::pair(7, "1:7"), std::pair(100, "1:100")}) {
+        staged.playback().setSlowness(slowness);
+        EXPECT_TRUE(shows(text)) << text;
+    }
+    const auto* const skipping = bar.findChild<QLabel*>(QStringLiteral("skipping"));
+    EXPECT_TRUE(skipping->isHidden());
+    staged.playback().play();
+    staged.playback().advance(std::chrono::milliseconds(16));
+    EXPECT_FALSE(skipping->isHidden());
+    staged.playback().pause();
+    EXPECT_TRUE(skipping->isHidden());
+}
+
+TEST_F(Forks, AMessageInFlightAtTheEndIsNotDescribedAsLost) {
+    const auto& messages = staged.recording().messages();
+    const auto last = std::ranges::find_if(messages, [this](const Recording::Message& each) {
+        const auto* const packet = staged.recording().events()[each.sending].as<zk::trace::PacketSent>();
+        return packet != nullptr && packet->type == zk::jute::PacketType::UpToDate;
+    });
+    ASSERT_NE(last, messages.end());
+    StagedEnsemble replayed(staged.recording().kept(last->sent));
+    const LetterDialog dialog(replayed, std::size_t(last - messages.begin()), nullptr);
+    QString texts;
+    for (const QLabel* each : dialog.findChildren<QLabel*>())
+        texts += each->text() + QLatin1Char('\n');
+    EXPECT_TRUE(texts.contains(QLatin1String("still in flight"))) << texts.toStdString();
+    EXPECT_TRUE(texts.section(QLatin1Char('\n'), 0, 0).endsWith(QLatin1String("UPTODATE")));
+}
+
+TEST_F(Forks, TheTimelineExplainsLogEntriesAndShowsOneTooltipAtATime) {
+    staged.createZnode();
+    three.settle();
+    three.go(1100);
+    HappenedView view;
+    view.resize(900, 140);
+    view.show(&staged);
+    const EventAxis& axis = staged.recording().axis();
+    const double from = axis.at(three.at(1000));
+    view.look(from, axis.at(three.at(1100)) - from);
+    QStringList tips;
+    for (int x = 60; x < view.width(); x += 4)
+        for (const int y : {23, 42}) { // On the line of server 1, and between servers 1 and 2.
+            const QPoint at(x, y);
+            QMouseEvent move(QEvent::MouseMove, at, view.mapToGlobal(at), Qt::NoButton, {}, {});
+            QCoreApplication::sendEvent(&view, &move);
+            QHelpEvent help(QEvent::ToolTip, at, view.mapToGlobal(at));
+            QCoreApplication::sendEvent(&view, &help);
+            tips += QToolTip::text().simplified();
+        }
+    QToolTip::hideText();
+    EXPECT_FALSE(
+        tips.filter(QStringLiteral("Server 1 appended transaction 1·2 to its log: create")).isEmpty());
+    EXPECT_FALSE(tips.contains(Meanings::of(Matter::Transactions).simplified()));
+}
+
+} // namespace
+} // namespace viv::test
