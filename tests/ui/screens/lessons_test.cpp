@@ -1,11 +1,13 @@
-// Checks that no text is clipped at the key moment of each lesson, in either language. If VIV_PICTURES names
-// a directory, the tests write screenshots into it.
+// Checks that the console starts lessons, and that no text is clipped at the key moment of each lesson, in
+// either language. If VIV_PICTURES names a directory, the tests write screenshots into it.
 #include "tests/ui/screens/inspection.h"
 #include "tests/ui/screens/tour.h"
 
 #include "lesson/shipped.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/theatre.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/window/views/welcome.h"
 
 #include <QDir>
 #include <QPointer>
@@ -45,7 +47,7 @@ TEST_P(LessonPictures, OfWhatEachIsAbout) {
         const std::size_t key = keyStep(lesson.lesson());
         ASSERT_TRUE(tour.wait([&] {
             if (lesson.step() == key && lesson.isOver() && !lesson.keepsQuiet()) return true;
-            lesson.goOn();
+            if (!lesson.isBusy()) lesson.goOn();
             return false;
         })) << name;
         EXPECT_EQ(lesson.problem().english(), "") << name;
@@ -66,6 +68,24 @@ INSTANTIATE_TEST_SUITE_P(All, LessonPictures,
                          [](const auto& test) {
                              return std::string(test.param.theme) + "_" + test.param.language;
                          });
+
+TEST(FirstPage, StartsTheFirstLessonAndAValidLessonEndsTheErrorNotice) {
+    Tour tour(QStringLiteral("light"), Tour::Letters::Latin, {}, QStringLiteral("en"));
+    auto* theatre = tour.window().findChild<Theatre*>();
+    const auto reaches = [&](const char* place) {
+        return tour.wait([&] { return theatre->model().lessonPlace().startsWith(QLatin1String(place)); });
+    };
+    Q_EMIT tour.window().findChild<Welcome*>()->classroomAsked();
+    EXPECT_TRUE(theatre->isVisible());
+    ASSERT_TRUE(reaches("Lesson 1 of"));
+
+    auto* lessons = theatre->findChild<LessonMenu*>();
+    lessons->openFile(QStringLiteral("no-such-lesson.yaml"));
+    EXPECT_TRUE(tour.window().notices().sentence().contains(QLatin1String("no-such-lesson.yaml")));
+    lessons->openNext();
+    EXPECT_TRUE(reaches("Lesson 2 of"));
+    EXPECT_FALSE(tour.window().notices().isVisible());
+}
 
 } // namespace
 } // namespace viv::test

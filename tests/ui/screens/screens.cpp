@@ -5,6 +5,7 @@
 #include "ui/classroom/views/comparison.h"
 #include "ui/classroom/views/gif_writer.h"
 #include "ui/classroom/views/happened_view.h"
+#include "ui/classroom/views/lesson_gallery.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/letter_dialog.h"
 #include "ui/classroom/views/record_menu.h"
@@ -169,6 +170,25 @@ void recordings(Tour& tour, Theatre& theatre) {
     tour.closeDialogs();
 }
 
+void endings(Tour& tour, Theatre& theatre) {
+    StagedEnsemble& staged = *theatre.staged();
+    staged.playback().step(Playback::Step::State, false);
+    tour.press("fork", &theatre);
+    ASSERT_TRUE(tour.wait([&] { return staged.endings().all().size() == 2; }));
+    QMenu& menu = *tour.child<QPushButton>("endings", &theatre)->menu();
+    tour.look("menu-endings", menu);
+    menu.actions().back()->trigger();
+    ASSERT_NE(theatre.comparison().other(), nullptr);
+    tour.look("classroom-forked", tour.window());
+}
+
+void presentation(Tour& tour, Theatre& theatre, const char* name) {
+    tour.press("present", &theatre);
+    tour.look(name, theatre);
+    QTest::keyClick(&theatre, Qt::Key_Escape);
+    ASSERT_TRUE(tour.wait([&] { return !theatre.isWindow(); }));
+}
+
 void classroom(Tour& tour) {
     auto* theatre = tour.window().findChild<Theatre*>();
     tour.window().showWorkspace(theatre);
@@ -182,22 +202,25 @@ void classroom(Tour& tour) {
     }));
     tour.look("classroom", tour.window());
     tour.lookAtContextMenu("menu-stage", theatre->view());
+    if (!tour.child<QAbstractButton>("messages", theatre)->isChecked()) tour.press("messages", theatre);
     QTest::keyClick(theatre->findChild<HappenedView*>(), Qt::Key_Return);
     tour.look("letter", *tour.dialog<LetterDialog>());
     tour.closeDialogs();
-    tour.press("present", theatre);
-    tour.look("classroom-presented", *theatre);
-    QTest::keyClick(theatre, Qt::Key_Escape);
+    presentation(tour, *theatre, "classroom-presented");
     auto* lessons = theatre->findChild<LessonMenu*>();
-    tour.look("menu-lessons", *lessons->menu());
     lessons->open(1);
     ASSERT_TRUE(tour.wait([&] { return theatre->lesson() != nullptr; }));
     LessonPlay& lesson = *theatre->lesson();
     ASSERT_TRUE(tour.wait([&] { // to its second question, and what is right
-        if (lesson.step() < 2 || !lesson.answered().revealed) lesson.goOn();
+        if (!lesson.isBusy() && (lesson.step() < 2 || !lesson.answered().revealed)) lesson.goOn();
         return lesson.step() == 2 && lesson.answered().revealed;
     }));
     tour.look("lesson", tour.window());
+    presentation(tour, *theatre, "lesson-presented");
+    lessons->click();
+    tour.look("lesson-gallery", *tour.dialog<LessonGallery>());
+    tour.closeDialogs();
+    endings(tour, *theatre);
     recordings(tour, *theatre);
     tour.window().showWorkspace(nullptr);
 }

@@ -4,6 +4,7 @@
 
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/preview_dialog.h"
+#include "ui/classroom/views/lesson_gallery.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/note_line.h"
 #include "ui/classroom/views/stage_view.h"
@@ -357,12 +358,17 @@ void classroomShortcuts(Typist& user) {
     user.expect("Alt+PgDown", [&] { return playback.moment() == last; });
     user.expect("Alt+N", [&] { return user.focusIsIn<NoteLine>(); });
     user.send("Esc");
+    for (const zk::Instant each : {first, last}) // Unsaved notes would prevent the lesson from opening.
+        staged.note(each, {});
     user.focus(theatre.view());
     user.expect("PgUp", [&] { return playback.moment() < last; });
     const zk::Instant earlier = playback.moment();
     user.expect("PgDown", [&] { return playback.moment() > earlier; });
     user.expect("Space", [&] { return playback.plays(); });
     playback.pause();
+    user.expect("Alt+F", [&] { return staged.endings().all().size() == 2; });
+    user.expectWindow<LessonGallery>("Alt+L");
+    user.focus(theatre.view());
     user.expect("Shift+F1", [] {
         return std::ranges::any_of(QApplication::topLevelWidgets(), [](const QWidget* each) {
             return each->isVisible() && each->inherits("QWhatsThat");
@@ -379,11 +385,12 @@ void classroomShortcuts(Typist& user) {
     ASSERT_TRUE(user.wait([&] { return theatre.lesson() != nullptr; }));
     LessonPlay& lesson = *theatre.lesson();
     ASSERT_TRUE(user.wait([&] { // Skips to the end of the first step.
-        if (!lesson.isOver()) lesson.goOn();
+        if (!lesson.isBusy() && !lesson.isOver()) lesson.goOn();
         return lesson.isOver();
     }));
     user.focus(theatre.view());
     user.expect("Alt+C", [&] { return lesson.step() == 1; });
+    user.expect("Alt+H", [&] { return lesson.countsHands(); });
 }
 
 struct ShortcutGroup {
@@ -411,7 +418,7 @@ const ShortcutGroup kShortcutGroups[] = {
     {"ReadAs", readAsShortcut, "Alt+R"},
     {"CreateDialog", createDialogShortcut, "Ctrl+Enter"},
     {"Stage", stageShortcuts, "Alt+Z Alt+O Alt+J Alt+P Alt+X Alt+S Alt+T Alt+E Alt+W Alt+A"},
-    {"Classroom", classroomShortcuts, "Alt+PgUp Alt+PgDown Alt+N Shift+F1 F5 Alt+C"}};
+    {"Classroom", classroomShortcuts, "Alt+PgUp Alt+PgDown Alt+N Alt+F Alt+L Shift+F1 F5 Alt+C Alt+H"}};
 
 class Shortcuts : public testing::TestWithParam<ShortcutGroup> {};
 

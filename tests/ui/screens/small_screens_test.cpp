@@ -3,6 +3,10 @@
 #include "tests/ui/screens/inspection.h"
 #include "tests/ui/screens/tour.h"
 
+#include "ui/classroom/views/comparison.h"
+#include "ui/classroom/views/lesson_gallery.h"
+#include "ui/classroom/views/lesson_menu.h"
+#include "ui/classroom/views/time_bar.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/quiet_message.h"
 #include "ui/labs/views/progress_charts.h"
@@ -52,6 +56,9 @@ class SmallScreens : public testing::Test {
         EXPECT_EQ(cutOffIn(window).join(QLatin1Char('\n')).toStdString(), "") << name;
         EXPECT_LE(window.minimumSizeHint().width(), kSmallestWindow.width()) << name;
         EXPECT_LE(window.minimumSizeHint().height(), kSmallestWindow.height()) << name;
+        savePicture(window, name, size);
+    }
+    static void savePicture(QWidget& window, const char* name, QSize size) {
         if (const QString into = qEnvironmentVariable("VIV_PICTURES"); !into.isEmpty())
             window.grab().save(
                 QDir(into).filePath(QStringLiteral("%1-%2.png").arg(QLatin1String(name)).arg(size.width())));
@@ -92,6 +99,36 @@ TEST_F(SmallScreens, EveryPageFits) {
     tour.window().showWorkspace(tour.window().findChild<Theatre*>());
     ASSERT_TRUE(tour.wait([this] { return tour.window().findChild<Theatre*>()->staged() != nullptr; }));
     expectFits("classroom", kSmallestWindow);
+}
+
+TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
+    auto* theatre = tour.window().findChild<Theatre*>();
+    auto* lessons = theatre->findChild<LessonMenu*>();
+    lessons->open(1);
+    tour.window().showWorkspace(theatre);
+    ASSERT_TRUE(tour.wait([theatre] {
+        LessonPlay* const lesson = theatre->lesson();
+        if (lesson != nullptr && !lesson->isBusy() && !lesson->showsQuestion()) lesson->goOn();
+        return lesson != nullptr && lesson->showsQuestion();
+    }));
+    for (const QSize size : {kLaptopWindow, kSmallestWindow}) {
+        expectFits("lesson", size);
+        lessons->click();
+        auto* gallery = tour.dialog<LessonGallery>();
+        EXPECT_EQ(gallery->size().boundedTo(size), gallery->size());
+        EXPECT_EQ(cutOffIn(*gallery).join(QLatin1Char('\n')).toStdString(), "");
+        savePicture(*gallery, "gallery", size);
+        tour.closeDialogs();
+    }
+    StagedEnsemble& staged = *theatre->staged();
+    staged.playback().step(Playback::Step::State, false);
+    tour.press("fork", theatre);
+    ASSERT_TRUE(tour.wait([&] { return staged.endings().all().size() == 2; }));
+    expectFits("fork", kSmallestWindow);
+    Q_EMIT theatre->findChild<TimeBar*>()->comparisonRequested(1);
+    ASSERT_TRUE(theatre->comparison().isVisible());
+    for (const QSize size : {kLaptopWindow, kSmallestWindow})
+        expectFits("fork-compared", size);
 }
 
 TEST_F(SmallScreens, SevenServersAndTheirLagAreReadable) {
