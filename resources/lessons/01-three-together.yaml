@@ -1,46 +1,77 @@
 # yaml-language-server: $schema=lesson.schema.json
-title: {en: Three servers start together, zh: 三台服务器同时启动}
+# Source: FastLeaderElection (lookForLeader, totalOrderPredicate); ZooKeeper Internals, "Leader Activation".
+title: {en: Three servers elect a leader, zh: 三台服务器选举 Leader}
+group: {en: Leader election, zh: Leader 选举}
 about:
-  en: How servers without any history agree on a leader.
-  zh: 没有任何历史数据的服务器如何选出 Leader。
+  en: The first election of a new ensemble, and the terms that the other lessons use.
+  zh: 新集群的第一次选举，以及后续课程要用到的术语。
 servers: 3
 steps:
-  - title: {en: Everybody votes for itself, zh: 先投自己}
+  - title: {en: An ensemble, zh: 集群}
     text:
       en: >-
-        All three servers start at the same moment. None knows of a leader, so each is LOOKING. A vote names a leader and says
-        how far that server's log goes. Each server begins with a vote for itself, and sends it to the others.
-      zh: 三台服务器在同一时刻启动。谁也不知道 Leader 是谁，所以都处于 LOOKING 状态。选票上写着投给谁，以及那台服务器的日志有多新。每台服务器先投自己，再把选票发给其他服务器。
+        A ZooKeeper ensemble is a group of servers that store the same data. Each has a unique server ID,
+        which is set in its myid file. Before they can serve clients, they must elect a leader: the one server
+        that puts all writes in order.
+      zh: ZooKeeper 集群是一组保存相同数据的服务器。每台服务器都有唯一的服务器 ID，写在它的 myid 文件中。为客户端提供服务之前，它们必须先选出 Leader，由它统一决定所有写入的顺序。
+    show: votes
+  - title: {en: Each server votes for itself, zh: 每台服务器先投自己}
+    text:
+      en: >-
+        All three servers start at the same time. A server that has no leader is in the LOOKING state. It
+        begins by voting for itself, and sends that vote to the other servers.
+      zh: 三台服务器同时启动。还没有找到 Leader 的服务器处于 LOOKING 状态。它先投自己一票，再把这张选票发给其他服务器。
+    show: votes
     do: start all
-    until: all are LOOKING
-    slower: 300
+    until: [all are LOOKING, 1 votes for 1, 2 votes for 2, 3 votes for 3]
     question:
-      ask: {en: "Who will lead?", zh: 谁会成为 Leader？}
-      answers: ["1", "2", "3"]
-      right: 3
+      ask: {en: "Which server will become the leader?", zh: 哪台服务器会成为 Leader？}
+      answers: [{en: Server 1, zh: 服务器 1}, {en: Server 2, zh: 服务器 2}, {en: Server 3, zh: 服务器 3}]
+      right: C
       why:
-        en: Their logs are all empty, so nothing but the ids can decide. The largest id wins.
-        zh: 三台服务器的日志都是空的，只能比较 id，大者胜出。
-  - title: {en: The better vote is passed on, zh: 改投更好的选票}
+        en: >-
+          The server with the most recent data wins. None of these servers has any data yet, so the largest
+          server ID breaks the tie.
+        zh: 数据最新的服务器胜出。这三台服务器都还没有数据，不分先后，所以服务器 ID 最大的当选。
+  - title: {en: Servers change their votes, zh: 改投更优的候选者}
     text:
       en: >-
-        Whoever hears of a better vote takes it over and tells everybody. What counts first is the epoch, then the zxid, then
-        the id. Here only the ids differ: 1 and 2 give up their own votes for 3. Look at the table on the right.
-      zh: 收到更好的选票，就改投它，并告诉所有服务器。先比纪元，再比 zxid，最后比 id。这里只有 id 不同：1 和 2 都改投 3。请看右边的表。
-    until: [all vote for 3, 3 has a majority]
-    slower: 1000
-  - title: {en: "A last wait, then 3 leads", zh: 最后再等 200 ms}
+        When a server receives a vote for a better candidate, it switches to that candidate and sends its new
+        vote to the others. Servers 1 and 2 now vote for server 3.
+      zh: 服务器收到选票后，如果其中的候选者更优，就改投这位候选者，并把新的选票发给其他服务器。现在服务器 1 和服务器 2 都改投服务器 3。
+    show: votes
+    until: all vote for 3
+  - title: {en: The epoch and the zxid, zh: 纪元和 zxid}
     text:
       en: >-
-        Two votes of three are a majority. But a better vote could still be on its way, so each server waits for 200 ms more.
-        None comes. 3 is LEADING, the others are FOLLOWING.
-      zh: 三票中有两票就过半了。但可能还有更好的选票在路上，所以每台服务器再等 200 ms。没有新的选票到来，于是 3 进入 LEADING，其余进入 FOLLOWING。
+        Two numbers show how recent a server's data is. Its epoch increases with each new leader. Its zxid is
+        the ID of the last write that it stored, shown as epoch·counter. These servers are new, so each has
+        epoch 0 and zxid 0·0.
+      zh: 数据的新旧由两个数表示。一是纪元 (epoch)，每选出一任新 Leader 就会增大。二是 zxid，即服务器保存的最后一次写入的编号，写作“纪元·计数”。这三台都是新服务器，所以纪元是 0，zxid 是 0·0。
+    show: votes
+  - title: {en: How candidates are compared, zh: 如何比较候选者}
+    text:
+      en: >-
+        The candidate with the larger epoch wins. If the epochs are equal, the larger zxid wins. If the zxids
+        are equal too, the larger server ID wins. Here only the server IDs differ, so server 3 is the best
+        candidate.
+      zh: 比较候选者时，纪元大的胜出；纪元相同，则 zxid 大的胜出；zxid 也相同，则服务器 ID 大的胜出。这里只有服务器 ID 不同，所以服务器 3 是最优的候选者。
+    show: votes
+  - title: {en: A quorum decides, zh: 过半即当选}
+    text:
+      en: >-
+        A candidate needs the votes of a quorum: more than half of all servers, here 2 of 3. After a final
+        wait of 200 ms for a better vote, server 3 is LEADING. The other servers are its followers, in the
+        FOLLOWING state.
+      zh: 候选者的得票必须达到法定人数 (quorum)，即超过总数的一半，这里是两票。最后再等 200 ms，仍没有更优的选票，服务器 3 就进入 LEADING 状态。其余服务器成为 Follower（跟随者），进入 FOLLOWING 状态。
+    show: votes
     until: [3 is LEADING, 1 and 2 are FOLLOWING]
-  - title: {en: Ready for clients, zh: 开始服务客户端}
+  - title: {en: The ensemble serves clients, zh: 集群开始提供服务}
     text:
       en: >-
-        The election is over, but nobody serves yet. First the leader opens a new epoch, and a majority must take it. Then it
-        brings the logs of the others level with its own. Only then do all three answer clients.
-      zh: 选举结束了，但还没有服务器提供服务。Leader 先开启新纪元，并等过半服务器接受；再让其他服务器的日志与自己一致。之后，三台服务器才开始响应客户端。
+        The new leader starts epoch 1 and makes sure that its followers have the same data as it has. Only
+        then do the servers accept clients.
+      zh: 新 Leader 开启纪元 1，并确保各个 Follower 的数据与自己一致。完成之后，服务器才开始接受客户端的连接。
+    show: votes
     until: [all serve, epoch is 1]
 end: [3 is LEADING, 1 and 2 are FOLLOWING, all serve, epoch is 1]

@@ -1,79 +1,89 @@
 # yaml-language-server: $schema=lesson.schema.json
-title: {en: "Five fresh servers, one after another", zh: 五台全新服务器依次启动}
+# Source: FastLeaderElection (lookForLeader, receivedLeadingNotification).
+title: {en: Five servers start one at a time, zh: 五台服务器依次启动}
+group: {en: Leader election, zh: Leader 选举}
 about:
-  en: Why 3 leads, although 5 has the largest id.
-  zh: 5 的 id 最大，为什么却是 3 当选。
+  en: How the order in which servers start affects the result of the election.
+  zh: 服务器的启动顺序如何影响选举结果。
 servers: 5
 steps:
-  - title: {en: Server 1 starts alone, zh: 服务器 1 独自启动}
+  - title: {en: Server 1 starts, zh: 服务器 1 启动}
     text:
       en: >-
-        Five servers belong to this ensemble, and only server 1 runs. It votes for itself, and its votes reach
-        nobody. One vote is not enough: three are needed. So it stays LOOKING, and asks again and again, less and less often.
-      zh: 这个集群有五台服务器，只有 1 在运行。它投给自己，但没有谁能收到它的选票。一票不够，需要三票。所以它一直处于 LOOKING 状态，反复重发选票，间隔越来越长。
+        This ensemble has five servers, but only server 1 is running. It votes for itself. One vote is not a
+        quorum, so it stays LOOKING and resends its vote at growing intervals.
+      zh: 这个集群有五台服务器，但只有服务器 1 在运行。它投给了自己。一票达不到法定人数，所以它保持 LOOKING 状态，不断重发选票，间隔越来越长。
+    show: votes
     do: start 1
     until: [1 is LOOKING, 1 votes for 1, 300 ms have passed]
-  - title: {en: "Server 2 joins: two votes, three needed", zh: 服务器 2 加入：两票，需要三票}
+  - title: {en: Server 2 starts, zh: 服务器 2 启动}
     text:
       en: >-
-        Both have empty logs, so the larger id wins, and 1 changes its vote to 2. Now 2 has the votes of all that run. That is not
-        enough: more than half of all five are needed, that is three.
-      zh: 两台服务器的日志都是空的，id 大者胜出，1 改投 2。现在 2 有两票。虽然运行中的两台都投了它，但这不算数：必须超过全部五台的一半，也就是三票。
+        Neither server has any data, so the larger server ID wins, and server 1 switches to server 2. Both
+        running servers agree, but two votes out of five are not a quorum.
+      zh: 两台服务器都没有数据，服务器 ID 大的胜出，于是服务器 1 改投服务器 2。运行中的两台意见一致，但五台中只有两票，仍达不到法定人数。
+    show: votes
     do: start 2
     until: [1 and 2 vote for 2, 1 and 2 are LOOKING, 300 ms have passed]
-    slower: 300
     question:
       ask: {en: "Server 3 starts next. What happens?", zh: 接下来启动服务器 3，会发生什么？}
       answers:
-        - {en: "3 leads", zh: 3 当选}
-        - {en: "2 leads, since it was there before", zh: 2 当选，因为它先来}
-        - {en: "They wait for 4 and 5", zh: 继续等待 4 和 5}
-      right: 1
+        - {en: Server 2 is elected, zh: 服务器 2 当选}
+        - {en: Server 3 is elected, zh: 服务器 3 当选}
+        - {en: They wait for servers 4 and 5, zh: 继续等待服务器 4 和 5}
+      right: B
       why:
-        en: 3 has the largest id of those that run. And with it there are three votes, a majority.
-        zh: 运行中的服务器里 3 的 id 最大；加上它正好三票，过半。
-  - title: {en: Server 3 joins, zh: 服务器 3 加入}
+        en: Server 3 has the largest ID of the running servers, and three votes out of five are a quorum.
+        zh: 在运行中的服务器里，服务器 3 的 ID 最大，而五台中的三票已经达到法定人数。
+  - title: {en: Server 3 starts, zh: 服务器 3 启动}
     text:
       en: >-
-        Nobody has any history: every zxid is 0. So the larger id wins a comparison, and 1 and 2 change their votes to 3.
-
-        3 of 5 is a majority, and nobody leads yet: with the third vote a last wait of 200 ms begins, in case a better candidate
-        is still on its way.
-      zh: |-
-        谁都没有历史数据：所有 zxid 都是 0。于是比较 id，大者胜出，1 和 2 都把选票改投给 3。
-
-        五台中有三台就过半了。请看选票表：3 得到第三票后，还会再等 200 ms，以防有更好的选票正在路上。
+        Server 3 is a better candidate, so servers 1 and 2 switch to it. Three votes are a quorum, and the
+        final wait of 200 ms begins.
+      zh: 服务器 3 是更优的候选者，所以服务器 1 和服务器 2 都改投它。三票达到了法定人数，最后 200 ms 的等待开始。
+    show: votes
     do: start 3
     until: ["1, 2 and 3 vote for 3", 3 has a majority]
-    slower: 1000
     question:
-      ask: {en: "Who will lead once 4 and 5 are up?", zh: 4 和 5 启动后，谁是 Leader？}
-      answers: ["1", "2", "3", "4", "5"]
-      right: 3
+      ask:
+        en: Servers 4 and 5 start a little later. Which server is the leader then?
+        zh: 稍后再启动服务器 4 和服务器 5，那时谁是 Leader？
+      answers:
+        - {en: Server 1, zh: 服务器 1}
+        - {en: Server 2, zh: 服务器 2}
+        - {en: Server 3, zh: 服务器 3}
+        - {en: Server 4, zh: 服务器 4}
+        - {en: Server 5, zh: 服务器 5}
+      right: C
       why:
-        en: A leader that a majority follows stays. Ids count only while servers look for a leader.
-        zh: 只要过半服务器跟随，Leader 就不会更换。只有在寻找 Leader 时才比较 id。
-  - title: {en: 3 leads, zh: 选出 Leader}
+        en: >-
+          A leader keeps its role for as long as a quorum follows it. Server IDs are compared only during an
+          election.
+        zh: 只要跟随者达到法定人数，Leader 就不会更换。只有在选举期间才比较服务器 ID。
+  - title: {en: The election ends, zh: 选举结束}
     text:
       en: >-
-        No better vote has come within 200 ms. 3 is LEADING, 1 and 2 are FOLLOWING. They take a new epoch, bring their logs
-        level, and serve clients. Three of five are enough for that.
-      zh: 200 ms 内没有更好的选票到来。3 进入 LEADING，1 和 2 进入 FOLLOWING。它们进入新纪元，同步日志，然后服务客户端。五台中有三台，就足以提供服务。
+        No better vote has arrived, so server 3 is LEADING, and servers 1 and 2 are FOLLOWING. Three of the
+        five servers are enough to serve clients.
+      zh: 没有出现更优的选票，于是服务器 3 进入 LEADING 状态，服务器 1 和服务器 2 进入 FOLLOWING 状态。五台中有三台，就足以提供服务。
+    show: votes
     until: [3 is LEADING, "1, 2 and 3 serve"]
-  - title: {en: Server 4 comes late, zh: 服务器 4 来晚了}
+  - title: {en: Server 4 joins, zh: 服务器 4 加入}
     text:
       en: >-
-        4 votes for itself, too, and sends that to the others. But they do not look for a leader: they answer that 3 leads. 4
-        counts these answers. Three servers say the same, and 4 follows.
-      zh: 4 也先投自己，并发给其他服务器。但它们已经不在选举，只是回答：3 是 Leader。4 统计这些回答，三台说法一致，于是跟随 3。
+        Server 4 starts and votes for itself, but the election is over. The other servers reply that server 3
+        is the leader. Once a quorum has said so, including the leader itself, server 4 becomes a follower.
+      zh: 服务器 4 启动后也先投自己，但选举已经结束。其他服务器回复说，服务器 3 是 Leader。当这样的回复达到法定人数，并且包括 Leader 自己的回复时，服务器 4 就成为 Follower。
+    show: timeline
     do: start 4
     until: [4 is FOLLOWING, 4 serves]
-  - title: {en: Server 5 comes last, zh: 服务器 5 最后到来}
+  - title: {en: Server 5 joins, zh: 服务器 5 加入}
     text:
       en: >-
-        The same happens to 5, although it has the largest id. Had all five started at the same moment, 5 would lead. The textbooks'
-        rule that the largest id wins is true only of those who are there when it is decided.
-      zh: 5 也一样，尽管它的 id 最大。如果五台同时启动，当选的会是 5。教程里说的“id 最大者当选”，只适用于选举时在场的服务器。
+        Server 5 also becomes a follower, although it has the largest ID. The rule that the largest ID wins
+        applies only to the servers that take part in the election.
+      zh: 服务器 5 的 ID 最大，但它同样成为 Follower。“ID 最大者当选”这条规则，只适用于参加了选举的服务器。
+    show: votes
     do: start 5
     until: [5 is FOLLOWING, 5 serves]
 end: [3 is LEADING, "1, 2, 4 and 5 are FOLLOWING", all serve, epoch is 1]

@@ -1,43 +1,59 @@
 # yaml-language-server: $schema=lesson.schema.json
-title: {en: The leader is killed, zh: Leader 崩溃}
+# Source: QuorumPeer (run); Follower (followLeader); Leader (getEpochToPropose).
+title: {en: The leader crashes, zh: Leader 崩溃}
+group: {en: Leader election, zh: Leader 选举}
 about:
-  en: How an ensemble goes on without its leader, and why the old one does not get its place back.
-  zh: 失去 Leader 之后集群如何继续，以及旧 Leader 为什么回不到原来的位置。
+  en: What the other servers do when the leader fails, and what happens when it restarts.
+  zh: Leader 发生故障时其他服务器会怎么做，它重启之后又会怎样。
 servers: 3
 steps:
-  - title: {en: Three servers at work, zh: 三台服务器正常工作}
+  - title: {en: A healthy ensemble, zh: 正常运行的集群}
     text:
-      en: 3 leads, 1 and 2 follow. This is epoch 1, and every transaction in it gets a number that begins with 1.
-      zh: 3 当选 Leader，1 和 2 跟随。这是纪元 1，其间每个事务的编号 (zxid) 都以 1 开头。
+      en: >-
+        Server 3 is the leader in epoch 1. Servers 1 and 2 are its followers, and each of them keeps a
+        connection to it.
+      zh: 服务器 3 是纪元 1 的 Leader。服务器 1 和服务器 2 是它的 Follower，各自与它保持着一条连接。
+    show: votes
     do: start all
-    until: [3 is LEADING, all serve]
-    slower: 30
+    until: [3 is LEADING, all serve, epoch is 1]
     question:
-      ask: {en: "3 is killed now. What do the others do?", zh: 现在让 3 崩溃，其余服务器会怎样？}
+      ask:
+        en: Server 3 crashes now. What do the other servers do?
+        zh: 现在服务器 3 崩溃，其余服务器会怎么做？
       answers:
-        - {en: They wait for 3, zh: 等待 3 回来}
-        - {en: They elect 2, zh: 选出 2}
-        - {en: They elect 1, zh: 选出 1}
-      right: 2
+        - {en: Wait for server 3, zh: 等待服务器 3 恢复}
+        - {en: Elect server 1, zh: 选举服务器 1}
+        - {en: Elect server 2, zh: 选举服务器 2}
+      right: C
       why:
-        en: Two of three are a majority. Both have the same log, so the larger id wins.
-        zh: 三台中还有两台，过半。这两台的日志相同，所以 id 大的胜出。
-  - title: {en: No leader any more, zh: 失去 Leader}
+        en: >-
+          Two of three servers are still a quorum. Their epochs and zxids are equal, so the larger server ID
+          wins.
+        zh: 三台中还剩两台，仍达到法定人数。它们的纪元和 zxid 都相同，所以服务器 ID 大的胜出。
+  - title: {en: The followers lose their leader, zh: Follower 失去 Leader}
     text:
-      en: The connections to 3 break. 1 and 2 stop serving at once and are LOOKING, in round 2 of their elections. Clients wait.
-      zh: 与 3 的连接断开。1 和 2 立刻停止服务，进入 LOOKING，开始第 2 轮选举。客户端只能等待。
+      en: >-
+        Server 3 has crashed, and its connections have closed. Servers 1 and 2 stop serving clients
+        immediately, return to the LOOKING state and start a new election.
+      zh: 服务器 3 崩溃，与它的连接随之断开。服务器 1 和服务器 2 立即停止为客户端提供服务，回到 LOOKING 状态，开始新的选举。
+    show: votes
     do: crash 3
     until: [1 and 2 are LOOKING, 1 and 2 are in round 2]
-    slower: 300
-  - title: {en: 2 leads, zh: 选出新 Leader}
+  - title: {en: A new leader, zh: 新的 Leader}
     text:
-      en: Within a quarter of a second there is a new leader, and with it a new epoch. Whatever was acknowledged before is still there.
-      zh: 不到四分之一秒就选出了新 Leader，并进入新纪元。此前确认过的写入一个也没丢。
+      en: >-
+        Server 2 wins the election and starts epoch 2. The ensemble was unavailable for little more than the
+        final wait of 200 ms.
+      zh: 服务器 2 当选，并开启纪元 2。集群不可用的时间，只比最后等待的 200 ms 略长。
+    show: votes
     until: [2 is LEADING, 1 and 2 serve, epoch is 2]
-  - title: {en: 3 comes back, zh: 3 回来了}
+  - title: {en: The old leader restarts, zh: 原来的 Leader 重启}
     text:
-      en: 3 starts again and finds a leader that a majority follows. So it follows, too. To lead is a task, not a rank.
-      zh: 3 重新启动，发现过半服务器已经在跟随一个 Leader，于是也跟随它。Leader 是职责，不是头衔。
+      en: >-
+        Server 3 restarts and finds that a quorum already follows server 2. It does not take its old role
+        back. It accepts epoch 2 and becomes a follower.
+      zh: 服务器 3 重启后，发现跟随服务器 2 的服务器已经达到法定人数。它不会夺回原来的角色，而是接受纪元 2，成为 Follower。
+    show: votes
     do: start 3
     until: [3 is FOLLOWING, all serve]
 end: [2 is LEADING, all serve, epoch is 2, all have the same log]

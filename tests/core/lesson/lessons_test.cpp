@@ -1,5 +1,7 @@
-// Checks that every built-in lesson passes, both on a simulated ensemble and on real servers.
+// Checks that every built-in lesson passes on a simulated ensemble and on real servers, that its texts fit a
+// slide, and that the course defines each term before it uses it.
 #include "election/election.h"
+#include "lesson/clients.h"
 #include "lesson/player.h"
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
@@ -9,7 +11,13 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <array>
 #include <atomic>
+#include <cctype>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <sstream>
 
 namespace zk::lesson {
 namespace {
@@ -33,37 +41,232 @@ std::string nameOf(const testing::TestParamInfo<Shipped>& test) {
 
 class Lessons : public testing::TestWithParam<Shipped> {};
 
-TEST_P(Lessons, AreTrueInVirtualTime) {
-    const Lesson lesson = lessonOf(GetParam());
-    const auto on = sim::openSimulation(lesson.simulation());
-    ASSERT_TRUE(on) << on.error().message();
-    EXPECT_EQ(play(lesson, *on).problem, "");
-}
-
-void expectBoth(const Text& text) {
-    EXPECT_EQ(text.en.empty(), text.zh.empty()) << text.en << text.zh;
-    const bool isWord = text.en.find(' ') == std::string::npos; // For example, a server ID.
-    EXPECT_TRUE(isWord || text.en != text.zh) << text.en;
-}
-
-TEST_P(Lessons, SpeakBothLanguages) {
-    const Lesson lesson = lessonOf(GetParam());
-    expectBoth(lesson.title);
-    expectBoth(lesson.about);
-    for (const Step& step : lesson.steps) {
-        expectBoth(step.title);
-        expectBoth(step.text);
-        EXPECT_FALSE(step.text.empty()) << step.title.en;
-        if (!step.question) continue;
-        expectBoth(step.question->ask);
-        expectBoth(step.question->why);
-        for (const Text& answer : step.question->answers)
-            expectBoth(answer);
-    }
+TEST_P(Lessons, PassWithSeveralSeeds) {
+    Lesson lesson = lessonOf(GetParam());
     EXPECT_FALSE(lesson.atEnd.empty());
+    for (int run = 0; run < 3; ++run, ++lesson.seed) {
+        const auto on = sim::openSimulation(lesson.simulation());
+        ASSERT_TRUE(on) << on.error().message();
+        const Story story = play(lesson, *on);
+        ASSERT_EQ(story.problem, "") << "seed " << lesson.seed;
+        for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
+            if (lesson.steps[step].view != View::Clients) continue;
+            const ClientScene scene = clientsAt(lesson, story.steps, step, story.steps[step].until);
+            EXPECT_LE(scene.clients.size(), 4U) << lesson.steps[step].title.en;
+            EXPECT_LE(scene.znodes.size() + scene.deleted.size(), 6U) << lesson.steps[step].title.en;
+        }
+    }
+}
+
+std::size_t countCharacters(const std::string& utf8) {
+    return std::size_t(std::ranges::count_if(utf8, [](unsigned char byte) { return (byte & 0xc0) != 0x80; }));
+}
+
+// Checks that a text exists in both languages. A Chinese character is about twice as wide as a Latin one.
+void expectTextFits(const Text& text, std::size_t mostCharacters) {
+    EXPECT_FALSE(text.en.empty() || text.zh.empty()) << text.en << text.zh;
+    const bool isName = text.en.find(' ') == std::string::npos; // For example, a zxid.
+    EXPECT_TRUE(isName || text.en != text.zh) << text.en;
+    EXPECT_LE(countCharacters(text.en), mostCharacters) << text.en;
+    EXPECT_LE(countCharacters(text.zh), (mostCharacters + 1) / 2) << text.zh;
+}
+
+TEST_P(Lessons, FitOnASlideInBothLanguages) {
+    const Lesson lesson = lessonOf(GetParam());
+    expectTextFits(lesson.title, 40);
+    expectTextFits(lesson.group, 40);
+    expectTextFits(lesson.about, 110);
+    for (const Step& step : lesson.steps) {
+        expectTextFits(step.title, 48);
+        expectTextFits(step.text, 250);
+        for (const auto& [client, label] : step.labels)
+            expectTextFits(label, 22);
+        if (!step.question) continue;
+        expectTextFits(step.question->ask, 95);
+        expectTextFits(step.question->why, 180);
+        EXPECT_LE(step.question->answers.size(), 5U);
+        Text together;
+        for (const Text& answer : step.question->answers) {
+            expectTextFits(answer, 110);
+            together = {together.en + answer.en, together.zh + answer.zh};
+        }
+        expectTextFits(together, 110);
+    }
+}
+
+TEST_P(Lessons, NameTheirSourceAndEachStepsView) {
+    const std::string_view text = GetParam().text;
+    EXPECT_NE(text.find("\n# Source: "), std::string_view::npos);
+    std::size_t views = 0;
+    for (std::size_t at = 0; (at = text.find("\n    show: ", at)) != std::string_view::npos; ++at)
+        ++views;
+    EXPECT_EQ(views, lessonOf(GetParam()).steps.size());
+}
+
+// Returns the texts of a lesson's steps in the order in which the audience reads them. A step's title and
+// caption appear together, so they are one text.
+std::vector<Text> textsInOrder(const Lesson& lesson) {
+    std::vector<Text> texts;
+    for (const Step& step : lesson.steps) {
+        texts.push_back({step.title.en + ". " + step.text.en, step.title.zh + "。" + step.text.zh});
+        if (!step.question) continue;
+        texts.push_back(step.question->ask);
+        texts.insert(texts.end(), step.question->answers.begin(), step.question->answers.end());
+        texts.push_back(step.question->why);
+    }
+    return texts;
+}
+
+std::string inLowerCase(std::string text) {
+    for (char& each : text)
+        if (each >= 'A' && each <= 'Z') each = char(each - 'A' + 'a');
+    return text;
+}
+
+// A bare digit, as in "3 leads", could be a server ID or a count.
+TEST_P(Lessons, SayWhatEachDigitMeans) {
+    const std::set<std::string> before = {"server", "servers", "and", "epoch", "round",   "version",
+                                          "of",     "is",      "at",  "here",  "becomes", "+"};
+    for (const Text& text : textsInOrder(lessonOf(GetParam()))) {
+        std::istringstream words(inLowerCase(text.en));
+        for (std::string previous, word; words >> word; previous = word) {
+            const bool isDigit = std::isdigit(static_cast<unsigned char>(word[0])) != 0 &&
+                                 word.find_first_not_of(".,:?", 1) == std::string::npos;
+            EXPECT_TRUE(!isDigit || before.contains(previous)) << previous << " " << word << ": " << text.en;
+        }
+    }
 }
 
 INSTANTIATE_TEST_SUITE_P(All, Lessons, testing::ValuesIn(all()), nameOf);
+
+struct CourseTerm {
+    Text word;       // In lower case.
+    Text definition; // A part of the caption that defines it.
+};
+
+std::vector<CourseTerm> courseTerms() {
+    return {
+        {{"ensemble", "集群"}, {"ensemble is a group of servers", "集群是一组"}},
+        {{"server id", "服务器 id"}, {"myid", "myid"}},
+        {{"leader", "leader"}, {"puts all writes in order", "写入的顺序"}},
+        {{"looking", "looking"}, {"has no leader", "还没有找到 Leader"}},
+        {{"epoch", "纪元"}, {"increases with each new leader", "纪元 (epoch)"}},
+        {{"zxid", "zxid"}, {"ID of the last write", "最后一次写入的编号"}},
+        {{"·", "·"}, {"epoch·counter", "纪元·计数"}},
+        {{"quorum", "法定人数"}, {"more than half", "法定人数 (quorum)"}},
+        {{"follow", "follow"}, {"are its followers", "Follower（跟随者）"}},
+        {{"round", "轮次"}, {"logical clock", "逻辑时钟"}},
+        {{"transaction", "事务"}, {"is called a transaction", "称为一个事务"}},
+        {{"session", "会话"}, {"session, which lasts until", "会话一直有效"}},
+        {{"znode", "节点"}, {"tree of znodes", "节点 (znode)"}},
+        {{"propos", "提议"}, {"in a PROPOSAL", "提议 (PROPOSAL)"}},
+        {{"commit", "提交"}, {"committed, which means", "提交，也就是"}},
+        {{"acknowledg", "确认"}, {"acknowledgement, or ACK", "确认 (ACK)"}},
+        {{"partition", "分区"}, {"partition: a network failure", "网络分区是指"}},
+        {{"observer", "观察者"}, {"does not vote", "观察者 (Observer)"}},
+        {{"a diff", "diff"}, {"DIFF: only the transactions", "DIFF，即"}},
+        {{"snap", "快照"}, {"snapshot: a copy", "快照，即"}},
+        {{"trunc", "trunc"}, {"to truncate its log", "截断日志"}},
+        {{"persistent", "持久"}, {"until a client deletes it", "直到有客户端删除它"}},
+        {{"sequential", "顺序节点"}, {"appends a ten-digit counter", "追加一个十位数的序号"}},
+        {{"ephemeral", "临时"}, {"belongs to the session", "属于创建它的会话"}},
+        {{"watch", "监听"}, {"A watch is a request", "监听 (watch)"}},
+        {{"version", "版本"}, {"has a version number", "都有版本号"}},
+        {{"herd", "羊群"}, {"is called the herd effect", "称为羊群效应"}},
+        {{"barrier", "屏障"}, {"A barrier makes programs wait", "屏障让多个程序互相等待"}},
+    };
+}
+
+TEST(BuiltInCourse, DefinesEachTermBeforeUsingIt) {
+    std::vector<Text> texts;
+    for (const Shipped& each : shipped())
+        for (Text& text : textsInOrder(lessonOf(each)))
+            texts.push_back(std::move(text));
+    for (const CourseTerm& term : courseTerms()) {
+        for (const bool chinese : {false, true}) {
+            const std::string& word = term.word.in(chinese);
+            const auto first = std::ranges::find_if(texts, [&](const Text& text) {
+                return inLowerCase(text.in(chinese)).find(word) != std::string::npos;
+            });
+            ASSERT_NE(first, texts.end()) << word;
+            EXPECT_NE(first->in(chinese).find(term.definition.in(chinese)), std::string::npos)
+                << word << " is used before its definition: " << first->in(chinese);
+        }
+    }
+}
+
+TEST(BuiltInCourse, KeepsTheLessonsOfAGroupTogether) {
+    std::vector<Text> groups;
+    for (const Shipped& each : shipped()) {
+        const Text group = lessonOf(each).group;
+        if (!groups.empty() && groups.back() == group) continue;
+        for (const Text& earlier : groups)
+            EXPECT_TRUE(earlier.en != group.en && earlier.zh != group.zh) << each.name;
+        groups.push_back(group);
+    }
+}
+
+TEST(BuiltInCourse, NumbersItsFilesWithoutGapsOrDuplicates) {
+    int number = 0;
+    for (const Shipped& each : shipped()) {
+        ++number;
+        const std::string file =
+            (number < 10 ? "0" : "") + std::to_string(number) + "-" + std::string(each.name) + ".yaml";
+        EXPECT_TRUE(std::filesystem::exists(std::string(VIV_TESTS_DIR) + "/../resources/lessons/" + file))
+            << file;
+    }
+}
+
+// Scripts pass these names to `viv lesson run`.
+TEST(BuiltInCourse, KeepsTheReleasedNames) {
+    const std::array released{"three-together",
+                              "five-one-after-another",
+                              "leader-killed",
+                              "larger-zxid",
+                              "larger-epoch",
+                              "old-leader-returns",
+                              "logical-clock",
+                              "how-many-may-fail",
+                              "four-servers",
+                              "two-servers",
+                              "observers",
+                              "from-vote-to-answer",
+                              "a-write",
+                              "zxid",
+                              "reads-behind",
+                              "one-shot-watches",
+                              "which-watch-fires",
+                              "watches-after-a-reconnection",
+                              "kinds-of-znodes",
+                              "names",
+                              "configuration",
+                              "members",
+                              "lock-with-a-herd",
+                              "lock-without-a-herd",
+                              "leader-among-programs",
+                              "queue",
+                              "barrier",
+                              "progress",
+                              "older-election"};
+    for (const std::string_view name : released)
+        EXPECT_EQ(std::ranges::count(shipped(), name, &Shipped::name), 1) << name;
+    EXPECT_EQ(shipped().front().name, "three-together");
+}
+
+TEST(BuiltInCourse, VariesThePositionOfTheCorrectAnswer) {
+    std::map<std::size_t, int> byPosition;
+    int questions = 0;
+    for (const Shipped& each : shipped()) {
+        const Lesson lesson = lessonOf(each);
+        for (const Step& step : lesson.steps) {
+            if (!step.question) continue;
+            ++byPosition[step.question->right];
+            ++questions;
+        }
+    }
+    for (const auto& [position, count] : byPosition)
+        EXPECT_LT(2 * count, questions) << "position " << position + 1;
+}
 
 class LiveLessons : public testing::TestWithParam<Shipped> {};
 

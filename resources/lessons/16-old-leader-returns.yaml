@@ -1,0 +1,80 @@
+# yaml-language-server: $schema=lesson.schema.json
+# Source: ZooKeeper Internals, "Leader Activation"; LearnerHandler (syncFollower, queueCommittedProposals).
+title: {en: An old leader returns, zh: 旧 Leader 归来}
+group: {en: Recovery, zh: 故障恢复}
+about:
+  en: What happens to a write that only the old leader logged, after the others have moved on.
+  zh: 一次写入只记在旧 Leader 的日志里，而其他服务器已选出新 Leader，它会怎样。
+servers: 3
+steps:
+  - title: {en: Three equal logs, zh: 三份相同的日志}
+    text:
+      en: >-
+        Server 3 is the leader in epoch 1. A client that is connected to it has created /a, and all three logs
+        end at 1·2.
+      zh: 服务器 3 是纪元 1 的 Leader。连接到它的客户端创建了 /a，三份日志都以 1·2 结尾。
+    show: logs
+    do: [start all, "A@3: create /a"]
+    until: [3 is LEADING, all serve, all have committed /a, A receives Created]
+  - title: {en: The leader is cut off, zh: Leader 被隔离}
+    text:
+      en: >-
+        A partition cuts off server 3, which has not noticed yet. Its client creates /half. Server 3 logs the
+        write as 1·3, but the PROPOSAL reaches no follower. The write is not committed, and the client gets no
+        response.
+      zh: 网络分区隔离了服务器 3，但它还没有察觉。客户端向它发起写入，创建 /half。服务器 3 将其记入日志，编号为 1·3，但 PROPOSAL 到不了任何 Follower。这次写入没有提交，客户端也收不到响应。
+    show: logs
+    messages: [PROPOSAL]
+    do: [split 3, "A: create /half"]
+    until: [3 has logged /half, 1 and 2 have not logged /half, A receives nothing]
+  - title: {en: The majority elects a new leader, zh: 多数派选出新 Leader}
+    text:
+      en: >-
+        After a timeout, servers 1 and 2 elect server 2, and server 3 steps down. Even if both briefly
+        consider themselves the leader, only the one with a quorum can commit anything.
+      zh: 超时之后，服务器 1 和服务器 2 选出服务器 2，服务器 3 则主动退位。即使两者在短时间内都自认为是 Leader，也只有达到法定人数的一方能够提交事务。
+    show: votes
+    until: [2 is LEADING, 1 and 2 serve, epoch is 2, 3 is LOOKING]
+    within: 60 s
+  - title: {en: The logs diverge, zh: 日志出现分歧}
+    text:
+      en: >-
+        Another client opens a session on server 2 and creates /new. The logs now disagree after 1·2: servers
+        1 and 2 have transactions of epoch 2, and server 3 has /half.
+      zh: 另一个客户端在服务器 2 上建立会话，并创建 /new。现在日志在 1·2 之后出现了分歧：服务器 1 和服务器 2 有纪元 2 的事务，而服务器 3 有 /half。
+    show: logs
+    do: "B@2: create /new"
+    until: [1 and 2 have committed /new, 3 has logged /half]
+    question:
+      ask: {en: "The network is repaired. What happens to /half?", zh: 网络恢复后，/half 会怎样？}
+      answers:
+        - {en: All servers get it, zh: 所有服务器都会得到它}
+        - {en: It is removed, zh: 被删除}
+        - {en: Only server 3 keeps it, zh: 只保留在服务器 3 上}
+      right: B
+      why:
+        en: >-
+          A follower must adopt the leader's log, and the new leader does not have /half. No client was ever
+          told that this write had succeeded.
+        zh: Follower 的日志必须以 Leader 为准，而新 Leader 没有 /half。这次写入也从未向客户端返回成功。
+  - title: {en: The leader sends TRUNC, zh: Leader 发送 TRUNC}
+    text:
+      en: >-
+        Server 3 logged /half, but no other server received it. The new leader does not have that entry, so it
+        sends TRUNC, which tells server 3 to truncate its log after 1·2.
+      zh: 服务器 3 记录了 /half，但其他服务器都没有收到。新 Leader 没有这条记录，所以发送 TRUNC，要求服务器 3 截断日志，删除 1·2 之后的内容。
+    show: logs
+    messages: [TRUNC]
+    do: heal all
+    until: [3 is FOLLOWING, 2 has sent TRUNC to 3]
+    within: 90 s
+  - title: {en: The logs agree again, zh: 日志恢复一致}
+    text:
+      en: >-
+        Server 3 has removed the entry and received the transactions of epoch 2. Apache ZooKeeper reaches the
+        same result, but if the new epoch already has transactions, as it does here, it sends a snapshot
+        instead of truncating.
+      zh: 服务器 3 删除了那条记录，并收到了纪元 2 的事务。Apache ZooKeeper 的最终结果相同；不过，如果像这里一样，新纪元中已经有了事务，它会改为发送快照，而不是截断日志。
+    show: logs
+    until: [all serve, 3 has not logged /half, all have committed /new]
+end: [2 is LEADING, 3 is FOLLOWING, all have the same log, all have not logged /half]
