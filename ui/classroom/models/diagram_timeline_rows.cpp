@@ -1,0 +1,228 @@
+#include "ui/classroom/models/diagram_timeline_rows.h"
+
+#include "ui/bridge/text.h"
+#include "ui/classroom/models/diagram_panels.h"
+#include "ui/classroom/models/words.h"
+#include "ui/common/models/state_look.h"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+namespace viv {
+
+namespace {
+
+// A sent message or a change of state.
+struct TimelineEvent {
+    Instant at{};
+    std::size_t index = 0; // Into Recording::events().
+    Sid from = 0, to = 0;
+    std::size_t message = Recording::kNone; // kNone for a change of state.
+    zk::trace::ServerState state = zk::trace::ServerState::Looking;
+    Matter matter = Matter::Votes;
+    QString name{}, label{}; // Events can share a row only if they have the same name.
+    bool named = false;      // The caption or the step names it.
+
+    bool isMessage() const { return message != Recording::kNone; }
+};
+
+enum class TimelineDetail { Broadcasts, EqualMessages, Repeats };
+
+// Groups events into rows without changing the order of the messages between any two servers, except that
+// TimelineDetail::Repeats combines repeated votes and writes.
+class TimelineGrouping {
+  public:
+    struct Group {
+        std::vector<const TimelineEvent*> events; // Empty for an idle period.
+        Instant at{};
+        Duration idle{};
+    };
+
+    TimelineGrouping(const std::vector<TimelineEvent>& events, TimelineDetail detail, Instant from,
+                     Instant until)
+        : detail_(detail), last_(from) {
+        for (const TimelineEvent& event : events)
+            add(event);
+        addIdle(until);
+    }
+    std::vector<Group> groups;
+
+  private:
+    static constexpr Duration kShortestIdle = std::chrono::milliseconds(100);
+
+    void addIdle(Instant until) {
+        if (until - last_ >= kShortestIdle) groups.push_back({{}, until, until - last_});
+    }
+
+    void add(const TimelineEvent& event) {
+        // Votes are resent after long pauses, which need no rows of their own.
+        const bool resent = detail_ == TimelineDetail::Repeats && event.isMessage() &&
+                            event.matter == Matter::Votes && !groups.empty() &&
+                            !groups.back().events.empty() && accepts(groups.back(), event);
+        if (!resent) addIdle(event.at);
+        last_ = event.at;
+        for (auto group = groups.rbegin(); group != groups.rend() && !group->events.empty(); ++group) {
+            if (accepts(*group, event)) return group->events.push_back(&event);
+            const auto blocks = [&](const TimelineEvent* earlier) { return mustPrecede(*earlier, event); };
+            if (detail_ == TimelineDetail::Broadcasts || std::ranges::any_of(group->events, blocks)) break;
+        }
+        groups.push_back({{&event}, event.at, {}});
+    }
+
+    bool accepts(const Group& group, const TimelineEvent& event) const {
+        const TimelineEvent& first = *group.events.front();
+        if (first.name != event.name || first.matter != event.matter) return false;
+        if (!event.isMessage()) return true;
+        if (detail_ == TimelineDetail::Repeats) return true;
+        const auto all = [&group](auto predicate) { return std::ranges::all_of(group.events, predicate); };
+        const bool sameSender = all([&](const TimelineEvent* other) { return other->from == event.from; });
+        if (first.label != event.label) return false;
+        if (detail_ == TimelineDetail::Broadcasts) return sameSender && first.at == event.at;
+        return sameSender || all([&](const TimelineEvent* other) { return other->to == event.to; });
+    }
+
+    bool mustPrecede(const TimelineEvent& earlier, const TimelineEvent& event) const {
+        const bool relaxed = detail_ == TimelineDetail::Repeats;
+        if (!earlier.isMessage()) return earlier.from == event.from || (!relaxed && earlier.from == event.to);
+        const bool isVote = earlier.matter == Matter::Votes;
+        if (!event.isMessage()) // A server can join the other servers' row although votes were sent since.
+            return (earlier.from == event.from || earlier.to == event.from) &&
+                   !(relaxed && isVote && earlier.from != event.from);
+        if (relaxed && (isVote || event.matter == Matter::Votes)) return false;
+        if (relaxed && earlier.matter == Matter::Transactions && event.matter == Matter::Transactions)
+            return false;
+        return std::minmax(earlier.from, earlier.to) == std::minmax(event.from, event.to);
+    }
+
+    const TimelineDetail detail_;
+    Instant last_;
+};
+
+TimelineEvent timelineEventOfMessage(const DiagramInput& input, std::size_t index) {
+    const Recording::Message& message = input.recording.messages()[index];
+    const zk::trace::Event& sending = input.recording.events()[message.sending];
+    const std::string name = messageName(sending);
+    TimelineEvent event{message.sent, message.sending, message.from, message.to, index};
+    event.matter = matterOf(sending);
+    event.name = fromUtf8(name);
+    event.label = messageLabel(sending);
+    event.named = std::ranges::count(input.messages, name) > 0 || captionHasWord(input.caption, event.name);
+    // A message whose zxid is in the caption keeps its own row, so that the zxid stays visible.
+    const auto* const packet = sending.as<zk::trace::PacketSent>();
+    if (packet != nullptr && event.matter == Matter::Transactions &&
+        captionHasWord(input.caption, zxidText(packet->zxid)))
+        event.name = event.label;
+    return event;
+}
+
+// Returns the messages and changes of state among the events with indexes from `begin` to before `end`.
+std::vector<TimelineEvent> timelineEventsOf(const DiagramInput& input, std::size_t begin, std::size_t end,
+                                            std::map<Sid, zk::trace::ServerState> states) {
+    const auto& messages = input.recording.messages();
+    auto message = std::ranges::lower_bound(messages, begin, {}, &Recording::Message::sending);
+    std::vector<TimelineEvent> all;
+    for (std::size_t index = begin; index < end; ++index) {
+        const zk::trace::Event& event = input.recording.events()[index];
+        if (message != messages.end() && message->sending == index) {
+            if (states.contains(message->from) && states.contains(message->to) &&
+                message->from != message->to)
+                all.push_back(timelineEventOfMessage(input, std::size_t(message - messages.begin())));
+            ++message;
+        }
+        const auto* const changed = event.as<zk::trace::StateChanged>();
+        const auto state = states.find(event.server);
+        if (changed == nullptr || state == states.end() || state->second == changed->state) continue;
+        state->second = changed->state;
+        const QString word = stateWord(changed->state);
+        all.push_back({event.at, index, event.server, event.server, Recording::kNone, changed->state,
+                       Matter::Votes, word, word, captionHasWord(input.caption, word)});
+    }
+    return all;
+}
+
+// Returns the state of each server before the event with this index.
+std::map<Sid, zk::trace::ServerState> statesBeforeEvent(const DiagramInput& input, std::size_t event) {
+    const Recording& recording = input.recording;
+    std::map<Sid, zk::trace::ServerState> states;
+    for (const auto& [sid, server] : recording.sceneAt(recording.start() - Duration(1)).servers)
+        states[sid] = server.state;
+    recording.sceneAt(input.moment); // Callers may hold a reference to this scene.
+    for (auto& [sid, state] : states) {
+        const auto changes = recording.changes().find(sid);
+        if (changes == recording.changes().end()) continue;
+        const auto next = std::ranges::lower_bound(changes->second, event);
+        if (next != changes->second.begin())
+            state = recording.events()[*(next - 1)].as<zk::trace::StateChanged>()->state;
+    }
+    return states;
+}
+
+TimelineRow timelineRowOf(const TimelineGrouping::Group& group) {
+    TimelineRow row{TimelineRow::Kind::Idle, group.at};
+    row.idle = group.idle;
+    if (!group.events.empty()) row.event = group.events.front()->index;
+    for (const TimelineEvent* const event : group.events) {
+        row.kind = event->isMessage() ? TimelineRow::Kind::Messages : TimelineRow::Kind::State;
+        row.state = event->state;
+        if (event->isMessage())
+            row.messages.push_back(event->message);
+        else
+            row.servers.insert(event->from);
+    }
+    return row;
+}
+
+// Returns the indexes of the groups, with the most important first: the latest one of each name that the step
+// names, the others that it names, and then the newest.
+std::vector<std::size_t> timelineGroupsByImportance(const std::vector<TimelineGrouping::Group>& groups) {
+    std::vector<std::size_t> order(groups.size());
+    std::iota(order.rbegin(), order.rend(), std::size_t(0));
+    std::vector<int> ranks(groups.size(), 0);
+    std::set<QString> seen;
+    for (const std::size_t index : order) {
+        const auto& events = groups[index].events;
+        if (!events.empty() && events.front()->named)
+            ranks[index] = seen.insert(events.front()->name).second ? 2 : 1;
+    }
+    std::ranges::stable_sort(order, std::greater(), [&ranks](std::size_t index) { return ranks[index]; });
+    return order;
+}
+
+} // namespace
+
+TimelineRows timelineRowsOf(const DiagramInput& input, std::size_t capacity) {
+    // This bounds the work for each frame. It is enough for an election of twelve servers.
+    constexpr std::size_t kMostEvents = 2000;
+    const Recording& recording = input.recording;
+    const std::size_t end = recording.countAt(input.moment);
+    const std::size_t first = std::min(end, recording.countAt(input.since - Duration(1)));
+    const std::size_t begin = std::max(first, end - std::min(end, kMostEvents));
+    const Instant from = begin == first ? input.since : recording.events()[begin].at;
+
+    TimelineRows result;
+    result.before = statesBeforeEvent(input, begin);
+    const std::vector<TimelineEvent> events = timelineEventsOf(input, begin, end, result.before);
+    std::vector<TimelineGrouping::Group> groups;
+    for (const auto detail :
+         {TimelineDetail::Broadcasts, TimelineDetail::EqualMessages, TimelineDetail::Repeats}) {
+        groups = TimelineGrouping(events, detail, from, input.moment).groups;
+        if (groups.size() <= capacity) break;
+    }
+    for (const TimelineGrouping::Group& group : groups)
+        result.rows.push_back(timelineRowOf(group));
+
+    const auto firstMessageFrom = [&recording](std::size_t event) {
+        return std::ranges::lower_bound(recording.messages(), event, {}, &Recording::Message::sending);
+    };
+    result.hiddenMessages = std::size_t(firstMessageFrom(begin) - firstMessageFrom(first));
+    const std::vector<std::size_t> order = timelineGroupsByImportance(groups);
+    for (std::size_t place = capacity; place < order.size(); ++place) {
+        TimelineRow& row = result.rows[order[place]];
+        row.hidden = true;
+        result.hiddenMessages += row.messages.size();
+    }
+    return result;
+}
+
+} // namespace viv
