@@ -66,7 +66,7 @@ struct Shape {
         Arc,     // The fraction `amount` of the ellipse inside `box`, clockwise from the top.
         Polygon, // `points`, closed.
         Line,    // `points`, open.
-        Text,    // One line of plain text. `box` is its measured extent, and `amount` is the font's ascent.
+        Text,    // One line of plain text. `box` is its extent, and the baseline is `amount` below the top.
     };
     Kind kind = Kind::Box;
     QRectF box{};
@@ -96,7 +96,7 @@ struct FrameItem {
     // Identifies the item across frames, such as "server:3", and is unique in its frame. An exported page
     // moves items with the same key smoothly. It may be empty.
     QString key{};
-    QRectF bounds{}; // Contains all shapes.
+    QRectF bounds{}; // Contains all shapes, without the width of their strokes.
     std::vector<Shape> shapes{};
     QString explanation{};              // The tooltip, as plain text. It may be empty.
     std::optional<zk::Sid> server{};    // The server that a click selects.
@@ -111,6 +111,7 @@ struct Frame {
     QString description{};          // The content in sentences, for screen readers.
 
     // Returns the topmost item at this point that has an explanation, a server or an index, or null.
+    // A link or a background is found by its shapes, and any other item by its bounds.
     const FrameItem* itemAt(QPointF point) const;
     bool operator==(const Frame&) const = default;
 };

@@ -7,7 +7,6 @@
 #include <QApplication>
 #include <QDialog>
 #include <QDialogButtonBox>
-#include <QFontDatabase>
 #include <QPainter>
 #include <QPixmapCache>
 #include <QProxyStyle>
@@ -186,13 +185,6 @@ bool moves(const QWidget& widget) {
 
 const Theme& themeOf(const QWidget& widget) {
     return themeOf(widget.palette());
-}
-
-QFont fixedFont() {
-    QFont font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
-    if (font.family() == QLatin1String("Courier New")) // Qt's choice on Windows, and thin on a screen
-        font.setFamilies({QStringLiteral("Consolas"), font.family()});
-    return font;
 }
 
 QFont scaled(QFont font, double factor) {

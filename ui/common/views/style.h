@@ -2,6 +2,7 @@
 // fixed-width font of paths, values and zxids.
 #pragma once
 
+#include "ui/common/models/fixed_font.h"
 #include "ui/common/models/theme.h"
 
 #include <QFont>
@@ -18,7 +19,6 @@ void applyTheme(QApplication& application, const Theme& theme, bool motion = tru
 bool moves(const QWidget& widget);
 // The theme that the widget stands in.
 const Theme& themeOf(const QWidget& widget);
-QFont fixedFont();
 // The same font, a share larger or smaller.
 QFont scaled(QFont font, double factor);
 // Small, quiet text above a region: marks a label with it.

@@ -1,0 +1,14 @@
+#include "ui/common/models/fixed_font.h"
+
+#include <QFontDatabase>
+
+namespace viv {
+
+QFont fixedFont() {
+    QFont font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
+    if (font.family() == QLatin1String("Courier New")) // Qt's choice on Windows, and thin on a screen
+        font.setFamilies({QStringLiteral("Consolas"), font.family()});
+    return font;
+}
+
+} // namespace viv

@@ -1,0 +1,11 @@
+// The fixed-width font for paths, values and zxids. Use it on the GUI thread only.
+#pragma once
+
+#include <QFont>
+
+namespace viv {
+
+// Returns the system's fixed-width font.
+QFont fixedFont();
+
+} // namespace viv
