@@ -39,6 +39,10 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size);
 QSizeF leastDiagramSize(const DiagramInput& input, QSizeF available);
 // Returns a one-line summary, such as "Synchronisation, epoch 2 · quorum: 2 of 3".
 QString statusOf(const DiagramInput& input);
+// Returns the phase of the whole ensemble. It is Down if there is neither a working leader nor an election.
+Phase phaseOf(const ElectionScene& scene);
+// Returns the tooltip of the summary.
+QString statusExplanation(const DiagramInput& input);
 
 // The parts of a diagram. Each stays inside its area, and includes its own heading and legend.
 void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area);
@@ -46,6 +50,9 @@ void drawVotes(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 void drawLogs(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 void drawTimeline(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 void drawClients(Canvas& canvas, const DiagramInput& input, const QRectF& area);
+// These return the heights below which drawServers() and drawVotes() cannot show this many servers.
+double leastServersHeight(std::size_t servers);
+double leastVotesHeight(std::size_t servers);
 
 // Returns the protocol's name of the message that an event sends, such as "FOLLOWERINFO", or "VOTE".
 std::string messageName(const zk::trace::Event& sending);

@@ -75,6 +75,9 @@ QString Meanings::of(Matter matter) {
 
 QString Meanings::of(OnStage thing) {
     switch (thing) {
+    case OnStage::Resend:
+        return tr("When the thin ring runs out, the server resends its vote. The interval starts at 200 ms "
+                  "and doubles each time.");
     case OnStage::LastWait:
         return tr("Final wait: a majority agrees with this server's vote. The server waits up to 200 ms for "
                   "a better vote and then ends the election.");
@@ -82,42 +85,24 @@ QString Meanings::of(OnStage thing) {
         return tr("This server has lost contact with its leader or, if it is the leader, with the majority. "
                   "When the countdown ring runs out (syncLimit), the server starts a new election.");
     case OnStage::Session:
-        return tr("A client has lost its connection to this server. Unless it reconnects before the "
-                  "countdown ring runs out, its session expires and its ephemeral znodes are deleted.");
-    case OnStage::Link:
-        return tr("This is the network link between two servers. Drag the mouse across the link to cut it.");
+        return tr("Unless the disconnected client reconnects before the small ring runs out, its session "
+                  "expires and its ephemeral znodes are deleted.");
+    case OnStage::Link: return tr("This is the network link between two servers.");
     case OnStage::CutLink:
-        return tr("This link is cut. A cross in the middle means that both directions are cut. A cross next "
-                  "to a server means that only messages to that server are lost. Drag the mouse across the "
-                  "link to restore it.");
+        return tr("This link is cut, so its messages are lost. If it has an arrowhead, messages in that "
+                  "direction still arrive.");
     case OnStage::LostMessage:
         return tr("This message was lost because the link is cut or the receiver is down. Votes are resent. "
                   "A server that is waiting for any other message eventually times out.");
     case OnStage::Majority:
-        return tr(
-            "This shows how many servers are running and how many votes the top candidate has. The mark on "
-            "the bar is the quorum. Any two quorums share a server, so an epoch never has two leaders.");
+        return tr("A quorum is a majority of the voting servers. Any two quorums share a server, so an epoch "
+                  "never has two leaders.");
     case OnStage::Time:
         return tr("This is the playback speed. At 1:100, 10 ms in the ensemble takes one second on screen.");
     case OnStage::Inferred:
         return tr("The console can only poll the status of servers drawn with a dashed outline, and numbers "
                   "them by their order in the connection string. A server that does not respond may be down "
                   "or unreachable.");
-    }
-    return {};
-}
-
-QString Meanings::of(OfZnodes thing) {
-    switch (thing) {
-    case OfZnodes::Znode:
-        return tr("This list shows the znodes that the lesson's clients have created, with their values. A "
-                  "znode appears once its creation is committed.");
-    case OfZnodes::Ephemeral:
-        return tr("This ephemeral znode belongs to the session of the client shown. It is deleted when the "
-                  "session ends.");
-    case OfZnodes::Watch:
-        return tr(
-            "The clients shown have set a watch on this znode. The watch fires once, on the next change.");
     }
     return {};
 }
@@ -129,19 +114,24 @@ QString Meanings::of(OfVotes thing) {
             "This column shows each server and its state. Every server has one vote, except observers.");
     case OfVotes::For:
         return tr(
-            "This column shows each server's current candidate and, after the arrow, its previous one. A "
-            "server first votes for itself and then switches to the best candidate that it learns of.");
+            "During an election, this is the candidate that the server votes for. An arrow leads from its "
+            "previous candidate to the current one. After the election, this is the server's role.");
     case OfVotes::Zxid:
-        return tr("This is the last zxid in the candidate's log. If two candidates have the same current "
-                  "epoch, the one with the larger zxid wins because its data is more recent.");
+        return tr("This is the last zxid in the server's own log. 1·2 is the second transaction of epoch 1. "
+                  "If two candidates have the same epoch, the one with the larger zxid wins.");
     case OfVotes::Epoch:
-        return tr("This is the candidate's epoch, which increases with each new leader. The candidate with "
-                  "the larger epoch wins, regardless of its zxid.");
+        return tr("This is the server's own current epoch, which increases with each new leader. It can be "
+                  "larger than the epoch in its last zxid. The candidate with the larger epoch wins, "
+                  "regardless of its zxid.");
+    case OfVotes::Reason:
+        return tr("This is why the server last changed its vote. It compares the candidates' epochs, then "
+                  "their zxids, then their IDs. The numbers are those at the time of the vote.");
     case OfVotes::Round:
         return tr("This is the election round (logical clock) in which the server cast its vote. Votes from "
                   "an earlier round are ignored.");
     case OfVotes::Weight:
-        return tr("This ensemble uses groups and weighted votes. A quorum needs more than half of the weight "
+        return tr("This ensemble uses groups and weighted votes, and ×2 is a weight of 2. A quorum needs "
+                  "more than half of the weight "
                   "in more than half of the groups.");
     case OfVotes::Tally:
         return tr("The bar shows the votes for the top candidate. When the votes reach the mark, the "

@@ -13,6 +13,7 @@ class Meanings {
 
   public:
     enum class OnStage {
+        Resend,
         LastWait,
         SyncTimeout,
         Session,
@@ -24,12 +25,10 @@ class Meanings {
         Inferred,
     };
     static QString of(OnStage thing);
-    enum class OfVotes { Voter, For, Zxid, Epoch, Round, Weight, Tally, Prediction };
+    enum class OfVotes { Voter, For, Zxid, Epoch, Round, Reason, Weight, Tally, Prediction };
     static QString of(OfVotes thing);
     enum class InHistory { Life, Silence, NewEpoch, Cut, Moment };
     static QString of(InHistory thing);
-    enum class OfZnodes { Znode, Ephemeral, Watch };
-    static QString of(OfZnodes thing);
     static QString of(zk::trace::ServerState state);
     static QString of(Phase phase);
     static QString of(Matter matter); // Explains a category of messages.

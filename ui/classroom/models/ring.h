@@ -1,5 +1,6 @@
-// Ring computes the positions of the servers and links in the ensemble view. Painting and hit testing share
-// this geometry.
+// Ring computes where the servers and their links are in a diagram. The result depends only on the area, the
+// order of the servers and the width of their numbers, so servers do not move when their state changes. It
+// is a value type. All lengths are in units (see frame.h).
 #pragma once
 
 #include "base/ids.h"
@@ -7,8 +8,7 @@
 #include <QLineF>
 #include <QRectF>
 
-#include <optional>
-#include <utility>
+#include <map>
 #include <vector>
 
 namespace viv {
@@ -17,27 +17,40 @@ using zk::Sid;
 
 class Ring {
   public:
-    // The first server is at the top, and the others follow clockwise.
-    Ring(const QRectF& area, std::vector<Sid> servers);
+    // The shape of a server. Ring chooses the first one that fits.
+    enum class Form {
+        Disc,      // A circle with the ID, the zxid and the epoch. The state is above or below it.
+        Card,      // A box with the ID and the zxid, the state, and the epoch.
+        SmallCard, // A card without the epoch.
+    };
+    static constexpr double kTimerMargin = 10; // The room around a disc for a timer's ring.
+    static constexpr double kStateHeight = 24; // The room above or below a disc for its state.
 
-    QPointF centre() const { return centre_; }
-    // Returns the position of the quorum summary: the centre or, with two servers, a point next to their
-    // link.
-    QPointF middle() const { return centre_ + QPointF(servers_.size() == 2 ? radius_ * 0.7 : 0, 0); }
-    double disc() const { return disc_; } // The radius of a server's disc.
-    double radius() const { return radius_; }
-    QPointF of(Sid sid) const;
-    bool isAtTop(Sid sid) const; // If true, the label is drawn above the server.
-    // Returns the line from the edge of one disc to the edge of the other.
+    // The first server is at the top, and the others follow clockwise. `numberWidth` is the width of the
+    // widest zxid or epoch. Servers do not overlap if the area is at least leastHeight() high and three
+    // cards wide.
+    Ring(const QRectF& area, const std::vector<Sid>& servers, double numberWidth);
+    static double leastHeight(std::size_t servers);
+
+    Form form() const { return form_; }
+    // These functions require one of the ring's servers. body() returns its disc or card, and bounds() also
+    // includes the timer and the state.
+    QRectF body(Sid sid) const;
+    QRectF bounds(Sid sid) const { return bounds_.at(sid); }
+    bool hasStateAbove(Sid sid) const { return bounds(sid).center().y() < centre_.y() - 1; }
+    // Returns the line from the edge of one server to the edge of the other.
     QLineF link(Sid from, Sid to) const;
-    std::optional<Sid> serverAt(QPointF point) const;
-    // Returns the links that the line crosses.
-    std::vector<std::pair<Sid, Sid>> crossed(const QLineF& line) const;
 
   private:
-    std::vector<Sid> servers_;
+    bool arrange(const QRectF& area, const std::vector<Sid>& servers, QSizeF size, double evenness,
+                 double gap);
+    QPointF anchor(Sid sid) const;
+    QPointF edge(Sid sid, QPointF towards) const;
+
+    Form form_ = Form::Disc;
+    double radius_ = 0; // The radius of a disc.
     QPointF centre_;
-    double radius_ = 0, disc_ = 0;
+    std::map<Sid, QRectF> bounds_;
 };
 
 } // namespace viv

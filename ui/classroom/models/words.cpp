@@ -3,6 +3,8 @@
 #include "ui/bridge/text.h"
 
 #include <algorithm>
+#include <iterator>
+#include <utility>
 
 namespace viv {
 
@@ -29,26 +31,49 @@ QString Words::list(const std::set<Sid>& servers) {
     return listed(all);
 }
 
-QString Words::whyChanged(const SceneServer& server) {
-    if (!server.vote || !server.before) return {};
-    const Sid now = server.vote->leader, before = server.before->leader;
-    if (now == before) return {};
-    if (server.joined) return tr("Server %1 is already the leader").arg(now);
-    if (server.vote->round != server.before->round)
-        return tr("Round %1 started, so all servers vote again").arg(server.vote->round);
-    const Edge edge = edgeOf(*server.vote, *server.before);
-    if (server.polls) // The older election ignores epochs.
-        return (edge == Edge::Id ? tr("Server %1 beats %2: same zxid, larger ID")
-                                 : tr("Server %1 beats %2: larger zxid"))
-            .arg(now)
-            .arg(before);
-    switch (edge) {
-    case Edge::Epoch: return tr("Server %1 beats %2: larger epoch").arg(now).arg(before);
-    case Edge::Zxid: return tr("Server %1 beats %2: same epoch, larger zxid").arg(now).arg(before);
-    case Edge::Id: return tr("Server %1 beats %2: same epoch/zxid, larger ID").arg(now).arg(before);
-    case Edge::None: break;
-    }
-    return {};
+QString Words::of(const zk::trace::Vote& vote) {
+    if (vote.round <= 0) // Votes in the older election have no epoch or round.
+        return tr("Candidate: server %1, with zxid %2.").arg(vote.leader).arg(zxidText(vote.zxid));
+    return tr("Candidate: server %1, with epoch %2 and zxid %3. Round: %4.")
+        .arg(QString::number(vote.leader), QString::number(vote.peerEpoch), zxidText(vote.zxid),
+             QString::number(vote.round));
+}
+
+Words::Reason Words::reasonOf(const SceneServer& server) {
+    if (!server.vote || !server.before || server.vote->leader == server.before->leader) return {};
+    const zk::trace::Vote &now = *server.vote, &before = *server.before;
+    const QString winner = QString::number(now.leader), loser = QString::number(before.leader);
+    const auto plain = [](const QString& brief, const QString& sentence) {
+        return Reason{brief, brief, {}, sentence};
+    };
+    const auto larger = [](const QString& brief, const QString& high, const QString& low,
+                           const QString& detail, const QString& sentence) {
+        return Reason{brief, tr("%1: %2 > %3").arg(brief, high, low), detail, sentence};
+    };
+    if (server.joined && server.polls)
+        return plain(tr("majority vote"), tr("A majority votes for server %1.").arg(winner));
+    if (server.joined)
+        return plain(tr("existing leader"), tr("Server %1 is already the leader.").arg(winner));
+    if (now.round != before.round)
+        return larger(tr("newer round"), QString::number(now.round), QString::number(before.round), {},
+                      tr("Round %1 started, so all servers vote again.").arg(now.round));
+    // The older election ignores epochs, and it abandons a better candidate that does not respond.
+    if (server.polls && std::pair(now.zxid, now.leader) < std::pair(before.zxid, before.leader))
+        return plain(tr("no response"), tr("Server %1 did not respond.").arg(loser));
+    if (!server.polls && now.peerEpoch != before.peerEpoch)
+        return larger(tr("larger epoch"), QString::number(now.peerEpoch), QString::number(before.peerEpoch),
+                      tr("zxids do not matter"),
+                      tr("Server %1 beats server %2: larger epoch.").arg(winner, loser));
+    if (now.zxid != before.zxid)
+        return larger(tr("larger zxid"), zxidText(now.zxid), zxidText(before.zxid),
+                      server.polls ? QString() : tr("same epoch"),
+                      (server.polls ? tr("Server %1 beats server %2: larger zxid.")
+                                    : tr("Server %1 beats server %2: same epoch, larger zxid."))
+                          .arg(winner, loser));
+    return larger(tr("larger ID"), winner, loser, server.polls ? tr("same zxid") : tr("same epoch and zxid"),
+                  (server.polls ? tr("Server %1 beats server %2: same zxid, larger ID.")
+                                : tr("Server %1 beats server %2: same epoch and zxid, larger ID."))
+                      .arg(winner, loser));
 }
 
 namespace {
@@ -63,17 +88,33 @@ QString absent(const Prediction& prediction, const ElectionScene& scene) {
     return oneAfterTheOther(all);
 }
 
-QString reasonOf(Edge edge) {
-    switch (edge) {
-    case Edge::Epoch: return Words::tr("It has the largest epoch among the connected servers.");
+QString whyPredicted(const Prediction& prediction) {
+    switch (prediction.edge) {
+    case Edge::Epoch: return Words::tr("Server %1 has the largest epoch.").arg(prediction.leader);
     case Edge::Zxid:
-        return Words::tr("The epochs are tied, and it has the largest zxid among the connected servers.");
+        return Words::tr("The epochs are tied, and server %1 has the largest zxid.").arg(prediction.leader);
     case Edge::Id:
-        return Words::tr(
-            "The epochs and zxids are tied, and it has the largest ID among the connected servers.");
+        return Words::tr("The epochs and zxids are tied, and server %1 has the largest ID.")
+            .arg(prediction.leader);
     case Edge::None: break;
     }
     return Words::tr("There is no other candidate.");
+}
+
+// Returns the running voters that support a candidate.
+std::set<Sid> votersFor(const ElectionScene& scene, Sid candidate) {
+    const auto found = scene.servers.find(candidate);
+    const bool running = found != scene.servers.end() && found->second.isUp();
+    std::set<Sid> voters;
+    for (const auto& [sid, server] : scene.servers) {
+        if (server.observer || !server.isUp()) continue;
+        const bool votes = server.vote ? server.vote->leader == candidate
+                                       : sid == candidate && server.state == ServerState::Leading;
+        const bool stillElecting =
+            server.state == ServerState::Looking && !(running && found->second.state == ServerState::Leading);
+        if (votes && (stillElecting || (running && scene.joined(sid, candidate)))) voters.insert(sid);
+    }
+    return voters;
 }
 
 // Explains how the current leader was elected, compared with the prediction.
@@ -98,9 +139,15 @@ QString historyOf(const ElectionScene& scene, Sid leader) {
 } // namespace
 
 Words::Told Words::of(const Prediction& prediction, const ElectionScene& scene) {
-    const QString nobody = tr("No leader possible");
-    const QString away = absent(prediction, scene);
-    const auto with = [&away](const QString& sentence) { return oneAfterTheOther({sentence, away}); };
+    QString oldLeader;
+    for (const auto& [sid, server] : scene.servers)
+        if (lacksQuorum(scene, sid) &&
+            (prediction.kind != Prediction::Kind::Will || prediction.leader != sid))
+            oldLeader =
+                tr("Server %1 is still LEADING, but without a quorum it cannot commit writes.").arg(sid);
+    const QString nobody = oldLeader.isEmpty() ? tr("No leader possible") : tr("No new leader possible");
+    const QString away = oldLeader.isEmpty() ? absent(prediction, scene) : QString();
+    const auto with = [&](const QString& sentence) { return oneAfterTheOther({oldLeader, sentence, away}); };
     switch (prediction.kind) {
     case Prediction::Kind::TooFew:
         if (scene.votesInGroups())
@@ -116,11 +163,14 @@ Words::Told Words::of(const Prediction& prediction, const ElectionScene& scene) 
         return {nobody, with(tr("Server %1 wins the vote, but too few servers can connect to it.")
                                  .arg(prediction.leader))};
     case Prediction::Kind::Leads:
-        return {tr("Leader: server %1").arg(prediction.leader), historyOf(scene, prediction.leader)};
+        return {tr("Leader: server %1").arg(prediction.leader),
+                oldLeader.isEmpty() ? historyOf(scene, prediction.leader) : oldLeader};
     case Prediction::Kind::Will:
         if (std::ranges::any_of(scene.servers, [](const auto& each) { return each.second.inferred; }))
             return {tr("No prediction"), tr("These servers do not report which transactions they have.")};
-        return {tr("Server %1 will lead").arg(prediction.leader), with(reasonOf(prediction.edge))};
+        return {(oldLeader.isEmpty() ? tr("Prediction: server %1 will lead") : tr("Next leader: server %1"))
+                    .arg(prediction.leader),
+                with(whyPredicted(prediction))};
     }
     return {};
 }
@@ -130,19 +180,43 @@ QString Words::time(Duration since) {
     return ms < 10'000 ? tr("%1 ms").arg(ms, 0, 'f', 1) : tr("%1 s").arg(ms / 1000, 0, 'f', 3);
 }
 
-bool Words::isEven(const ElectionScene& scene) {
-    const auto votes = [](const auto& each) {
-        return each.second.vote && !each.second.observer && each.second.isUp();
-    };
-    return scene.front().second.size() == 1 && std::ranges::count_if(scene.servers, votes) > 1;
+Words::Tally Words::tallyOf(const ElectionScene& scene) {
+    Tally most;
+    int candidates = 0;
+    for (const auto& [sid, server] : scene.servers) {
+        std::set<Sid> votes = votersFor(scene, sid);
+        if (votes.empty()) continue;
+        ++candidates;
+        if (votes.size() >= most.votes.size())
+            most = {sid, std::move(votes), server.state == ServerState::Leading};
+    }
+    most.even = candidates > 1 && most.votes.size() == 1;
+    return most;
 }
 
 QString Words::front(const ElectionScene& scene) {
-    const auto [leader, votes] = scene.front();
-    if (votes.empty()) return scene.votesInGroups() ? QString() : tr("quorum %1").arg(scene.needed());
-    if (isEven(scene)) return tr("1 vote each");
-    return votes.size() == 1 ? tr("1 vote for server %1").arg(leader)
-                             : tr("%1 votes for server %2").arg(votes.size()).arg(leader);
+    const Tally tally = tallyOf(scene);
+    if (tally.votes.empty()) return tr("No votes");
+    if (tally.even) return tr("1 vote each");
+    if (scene.votesInGroups()) {
+        const auto shares = scene.shares(tally.votes);
+        return tr("Groups for server %1: %2 of %3")
+            .arg(tally.candidate)
+            .arg(std::ranges::count_if(shares, &zk::ensemble::Share::isEnough))
+            .arg(shares.size());
+    }
+    if (tally.elected)
+        return tr("Leader %1 has %2 of %3 voters")
+            .arg(tally.candidate)
+            .arg(tally.votes.size())
+            .arg(scene.voters());
+    return tally.votes.size() == 1
+               ? tr("1 vote for server %1").arg(tally.candidate)
+               : tr("%1 votes for server %2").arg(tally.votes.size()).arg(tally.candidate);
+}
+
+bool Words::lacksQuorum(const ElectionScene& scene, Sid sid) {
+    return scene.servers.at(sid).state == ServerState::Leading && !scene.isMajority(votersFor(scene, sid));
 }
 
 QString Words::speed(double slowness) {
@@ -180,62 +254,56 @@ QColor colourOf(Matter matter, const Theme& theme) {
 namespace {
 
 Letter letterOf(const VoteSent& sent) {
-    const auto& [leader, zxid, round, epoch] = sent.vote;
-    if (leader < 0) return {QStringLiteral("?"), Words::tr("The sender asks for the receiver's vote.")};
-    return {QStringLiteral("\u2192%1").arg(leader), Words::tr("leader %1   zxid %2   epoch %3   round %4")
-                                                        .arg(QString::number(leader), zxidText(zxid),
-                                                             QString::number(epoch), QString::number(round))};
+    if (sent.vote.leader < 0)
+        return {Words::tr("Vote?"), Words::tr("The sender asks for the receiver's vote.")};
+    return {Words::tr("Vote: %1").arg(sent.vote.leader), Words::of(sent.vote)};
 }
 
-Letter letterOf(const PacketSent& sent) {
+// Returns the packet's name, with its zxid if that identifies a transaction.
+QString packetLabel(const PacketSent& sent) {
+    constexpr PacketType kWithZxid[] = {PacketType::Proposal, PacketType::Commit, PacketType::Inform,
+                                        PacketType::Diff,     PacketType::Trunc,  PacketType::Snap};
+    const bool hasZxid = sent.type == PacketType::Ack
+                             ? sent.zxid.counter() != 0
+                             : std::ranges::find(kWithZxid, sent.type) != std::end(kWithZxid);
+    const QString name = fromUtf8(zk::jute::name(sent.type));
+    return hasZxid && sent.zxid.value >= 0 ? name + QLatin1Char(' ') + zxidText(sent.zxid) : name;
+}
+
+QString packetMeaning(const PacketSent& sent) {
     const QString zxid = zxidText(sent.zxid), epoch = QString::number(sent.zxid.epoch());
     switch (sent.type) {
     case PacketType::FollowerInfo:
     case PacketType::ObserverInfo:
-        return {Words::tr("join"),
-                Words::tr("The sender joins the leader and reports its last accepted epoch, %1.").arg(epoch)};
-    case PacketType::LeaderInfo:
-        return {Words::tr("epoch %1").arg(epoch), Words::tr("The leader proposes epoch %1.").arg(epoch)};
+        return Words::tr("The sender joins the leader and reports its last accepted epoch, %1.").arg(epoch);
+    case PacketType::LeaderInfo: return Words::tr("The leader proposes epoch %1.").arg(epoch);
     case PacketType::AckEpoch:
-        return {Words::tr("ack epoch"),
-                Words::tr("The sender accepts the new epoch. Its last zxid is %1.").arg(zxid)};
+        return Words::tr("The sender accepts the new epoch. Its last zxid is %1.").arg(zxid);
     case PacketType::Diff:
-        return {Words::tr("diff"),
-                Words::tr("The leader sends the missing transactions, up to zxid %1.").arg(zxid)};
-    case PacketType::Trunc:
-        return {Words::tr("truncate"),
-                Words::tr("The receiver must truncate its log after zxid %1.").arg(zxid)};
-    case PacketType::Snap:
-        return {Words::tr("snapshot"),
-                Words::tr("The leader sends a full snapshot as of zxid %1.").arg(zxid)};
+        return Words::tr("The leader sends the missing transactions, up to zxid %1.").arg(zxid);
+    case PacketType::Trunc: return Words::tr("The receiver must truncate its log after zxid %1.").arg(zxid);
+    case PacketType::Snap: return Words::tr("The leader sends a full snapshot as of zxid %1.").arg(zxid);
     case PacketType::NewLeader:
-        return {Words::tr("new leader"),
-                Words::tr("The leader of epoch %1 has sent all synchronisation data.").arg(epoch)};
-    case PacketType::UpToDate:
-        return {Words::tr("up to date"), Words::tr("The receiver is up to date and can serve clients.")};
+        return Words::tr("The leader of epoch %1 has sent all synchronisation data.").arg(epoch);
+    case PacketType::UpToDate: return Words::tr("The receiver is up to date and can serve clients.");
     case PacketType::Ack:
-        return {Words::tr("ack"), Words::tr("The sender has written zxid %1 to disk.").arg(zxid)};
+        if (sent.zxid.counter() == 0)
+            return Words::tr("The sender confirms that it is synchronised with the leader of epoch %1.")
+                .arg(epoch);
+        return Words::tr("The sender has written zxid %1 to disk.").arg(zxid);
     case PacketType::Proposal:
-        return {
-            Words::tr("propose"),
-            Words::tr("The leader proposes zxid %1. The follower must log and acknowledge it.").arg(zxid)};
+        return Words::tr("The leader proposes zxid %1. The follower must log and acknowledge it.").arg(zxid);
     case PacketType::Commit:
     case PacketType::CommitAndActivate:
-        return {Words::tr("commit"),
-                Words::tr("A majority has logged zxid %1. The follower can apply it.").arg(zxid)};
+        return Words::tr("A majority has logged zxid %1. The follower can apply it.").arg(zxid);
     case PacketType::Inform:
     case PacketType::InformAndActivate:
-        return {Words::tr("inform"), Words::tr("Zxid %1 is committed. The observer can apply it.").arg(zxid)};
-    case PacketType::Request:
-        return {Words::tr("write"), Words::tr("The sender forwards a client's write to the leader.")};
+        return Words::tr("Zxid %1 is committed. The observer can apply it.").arg(zxid);
+    case PacketType::Request: return Words::tr("The sender forwards a client's write to the leader.");
     case PacketType::Revalidate:
-        return {Words::tr("session"),
-                Words::tr("The servers check whether a client session is still valid.")};
-    case PacketType::Sync:
-        return {Words::tr("sync"),
-                Words::tr("The leader has sent all writes that preceded the sync request.")};
-    case PacketType::Ping:
-        return {Words::tr("ping"), Words::tr("This heartbeat shows that the sender is alive.")};
+        return Words::tr("The servers check whether a client session is still valid.");
+    case PacketType::Sync: return Words::tr("The leader has sent all writes that preceded the sync request.");
+    case PacketType::Ping: return Words::tr("This heartbeat shows that the sender is alive.");
     }
     return {};
 }
@@ -244,7 +312,8 @@ Letter letterOf(const PacketSent& sent) {
 
 Letter letterOf(const zk::trace::Event& sending) {
     if (const auto* const vote = sending.as<VoteSent>()) return letterOf(*vote);
-    if (const auto* const packet = sending.as<PacketSent>()) return letterOf(*packet);
+    if (const auto* const packet = sending.as<PacketSent>())
+        return {packetLabel(*packet), packetMeaning(*packet)};
     return {};
 }
 

@@ -15,17 +15,34 @@ class Words {
   public:
     // Returns the name of a phase, such as "election".
     static QString of(Phase phase);
-    // Returns the reason why the server changed its vote, or an empty string if it has not changed it.
-    static QString whyChanged(const SceneServer& server);
-    // A prediction: a title such as "Server 3 will lead", and the reason.
+    // Describes a vote: its candidate, with the candidate's epoch and zxid, and its round.
+    static QString of(const zk::trace::Vote& vote);
+    // The reason why a server changed its vote. All texts are empty if it has not changed it.
+    struct Reason {
+        QString brief{};    // Such as "larger zxid".
+        QString compared{}; // Adds the numbers that decided, such as "larger zxid: 1·3 > 1·2".
+        QString detail{};   // A remark for a second line, such as "same epoch".
+        QString sentence{}; // The whole reason.
+    };
+    static Reason reasonOf(const SceneServer& server);
+    static QString whyChanged(const SceneServer& server) { return reasonOf(server).sentence; }
+    // A prediction: a title such as "Prediction: server 3 will lead", and the reason.
     struct Told {
         QString title, reason;
     };
     static Told of(const Prediction& prediction, const ElectionScene& scene);
-    // Describes the leading candidate ("2 votes for server 3"), or the quorum if there are no votes.
+    // The candidate with the most votes. A follower counts only while it can reach its leader.
+    struct Tally {
+        Sid candidate = 0;
+        std::set<Sid> votes{};
+        bool elected = false; // True if the candidate is LEADING.
+        bool even = false;    // True if there are several candidates, with one vote each.
+    };
+    static Tally tallyOf(const ElectionScene& scene);
+    // Describes that tally, such as "2 votes for server 3".
     static QString front(const ElectionScene& scene);
-    // Returns true if several servers have voted and no candidate has more than one vote.
-    static bool isEven(const ElectionScene& scene);
+    // Returns true if the server is LEADING but can no longer reach a quorum of followers.
+    static bool lacksQuorum(const ElectionScene& scene, Sid sid);
     // Formats server IDs as a list, such as "1, 2".
     static QString list(const std::set<Sid>& servers);
     // Formats a duration, such as "742.0 ms" or "12.345 s".
@@ -38,7 +55,7 @@ class Words {
 enum class Matter { Votes, Epoch, Synchronisation, Transactions };
 Matter matterOf(const zk::trace::Event& sending);
 
-// The description of a message: a short label for its envelope, and a full text for tooltips.
+// The description of a message: a label with its name in the protocol, and a full text for tooltips.
 struct Letter {
     QString brief, whole;
 };

@@ -1,0 +1,414 @@
+// Tests the servers, the messages and the votes of the classroom's diagram. If VIV_PICTURES names a
+// directory, the frames that the tests examine are saved there.
+#include "tests/ui/classroom/views/staging.h"
+
+#include "ui/bridge/text.h"
+#include "ui/classroom/models/diagram.h"
+#include "ui/classroom/models/frame_painter.h"
+#include "ui/classroom/models/words.h"
+
+#include <QFile>
+#include <QImage>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QPainter>
+#include <QTranslator>
+
+#include <algorithm>
+#include <set>
+
+namespace viv::test {
+namespace {
+
+// TEMPORARY
+struct DraftTranslator : QTranslator {
+    QJsonObject all;
+    bool isEmpty() const override { return false; }
+    QString translate(const char*, const char* source, const char*, int) const override {
+        return all[QString::fromUtf8(source)].toObject()[QStringLiteral("zh")].toString();
+    }
+};
+struct DraftEnvironment : testing::Environment {
+    void SetUp() override {
+        QFile file(qEnvironmentVariable("VIV_DRAFT"));
+        if (file.fileName().isEmpty() || !file.open(QIODevice::ReadOnly)) return;
+        auto* const draft = new DraftTranslator;
+        draft->all = QJsonDocument::fromJson(file.readAll()).object();
+        QCoreApplication::installTranslator(draft);
+    }
+};
+const auto* const kDraft = testing::AddGlobalTestEnvironment(new DraftEnvironment);
+// END
+
+constexpr QSizeF kVotesProjector(1280, 506), kVotesPhone(540, 760), kVotesWindow(900, 480);
+
+// A diagram of the Votes view, with queries about its content.
+struct VotesDiagram {
+    explicit VotesDiagram(const DiagramInput& input, QSizeF size = kVotesProjector)
+        : frame(layOutDiagram(input, size)), status(statusOf(input).toStdString()) {}
+
+    // Returns the texts of all items whose keys start with the prefix, as "|first|second|".
+    std::string texts(const char* prefix = "") const {
+        QString all = QStringLiteral("|");
+        for (const FrameItem& item : frame.items)
+            for (const Shape& shape : item.shapes)
+                if (shape.kind == Shape::Kind::Text && item.key.startsWith(QLatin1String(prefix)))
+                    all += shape.text + QLatin1Char('|');
+        return all.toStdString();
+    }
+    testing::AssertionResult shows(const std::string& part, const char* prefix = "") const {
+        return testing::AssertionResult(texts(prefix).find(part) != std::string::npos) << texts(prefix);
+    }
+    const FrameItem& item(const std::string& key) const {
+        return frame.items.at(std::size_t(std::ranges::find(frame.items, fromUtf8(key), &FrameItem::key) -
+                                          frame.items.begin()));
+    }
+    auto count(const char* prefix) const {
+        return std::ranges::count_if(
+            frame.items, [&](const FrameItem& each) { return each.key.startsWith(QLatin1String(prefix)); });
+    }
+    bool explains(QPointF point, const char* part) const {
+        const FrameItem* const found = frame.itemAt(point);
+        return found != nullptr && found->explanation.contains(QLatin1String(part));
+    }
+    QPointF positionOf(const char* text) const {
+        for (const FrameItem& each : frame.items)
+            for (const Shape& shape : each.shapes)
+                if (shape.text == QLatin1String(text)) return shape.box.center();
+        return {};
+    }
+
+    // Returns a description of the first overlap, clipped item or repeated key, or an empty string.
+    std::string fault() const {
+        std::vector<std::pair<QRectF, QString>> solid, words;
+        std::set<QString> keys;
+        for (const FrameItem& each : frame.items) {
+            if (!each.key.isEmpty() && !keys.insert(each.key).second)
+                return "repeated " + each.key.toStdString();
+            if (!QRectF({}, frame.size).contains(each.bounds.adjusted(0, 0, 0.01, 0.01)))
+                return "clipped " + each.key.toStdString();
+            if (each.role != FrameItem::Role::Background && each.role != FrameItem::Role::Link)
+                solid.emplace_back(each.bounds, each.key);
+            for (const Shape& shape : each.shapes)
+                if (shape.kind == Shape::Kind::Text) words.emplace_back(shape.box, shape.text);
+        }
+        for (const auto* const boxes : {&solid, &words})
+            for (std::size_t one = 0; one < boxes->size(); ++one)
+                for (std::size_t other = 0; other < one; ++other)
+                    if ((*boxes)[one].first.intersects((*boxes)[other].first))
+                        return (*boxes)[one].second.toStdString() + " overlaps " +
+                               (*boxes)[other].second.toStdString();
+        return {};
+    }
+    const VotesDiagram& save(const std::string& name) const {
+        const QString directory = qEnvironmentVariable("VIV_PICTURES");
+        if (directory.isEmpty()) return *this;
+        QImage image(frame.size.toSize(), QImage::Format_RGB32);
+        QPainter painter(&image);
+        paintFrame(painter, frame, qEnvironmentVariableIsSet("VIV_DRAFT") ? darkTheme() : lightTheme());
+        painter.end();
+        image.save(QStringLiteral("%1/servers-%2-%3.png").arg(directory, fromUtf8(name)).arg(image.width()));
+        return *this;
+    }
+
+    Frame frame;
+    std::string status;
+};
+
+DiagramInput votesInputAt(const Staging& staging, double ms) {
+    return {.recording = staging.staged.recording(),
+            .moment = Staging::at(ms),
+            .shortest = std::chrono::milliseconds(5),
+            .paused = true};
+}
+
+DiagramInput cleanVotesInput(const Staging& staging, double since, double ms,
+                             std::vector<std::string> messages) {
+    DiagramInput input = votesInputAt(staging, ms);
+    input.since = Staging::at(since);
+    input.clean = true;
+    input.messages = std::move(messages);
+    return input;
+}
+
+void startEveryServer(Staging& staging) {
+    staging.staged.actOnAll(StagedEnsemble::Verb::Start);
+    staging.settle();
+}
+
+TEST(ServersDiagram, NothingOverlapsAndEveryMessageIsLabelledAtAnySize) {
+    for (const auto& [voters, observers] :
+         {std::pair(1, 0), {2, 0}, {3, 0}, {4, 0}, {5, 0}, {3, 3}, {7, 0}, {9, 0}, {9, 3}}) {
+        Staging staging(voters, observers);
+        startEveryServer(staging);
+        staging.go(260);
+        for (const QSizeF size : {kVotesProjector, kVotesPhone, kVotesWindow})
+            for (const int ms : {1, 8, 100, 212, 220, 228, 260}) {
+                const DiagramInput input = votesInputAt(staging, ms);
+                const QSizeF least = leastDiagramSize(input, size);
+                EXPECT_EQ(least.expandedTo(size), size);
+                const VotesDiagram diagram(input, size);
+                const std::string name =
+                    std::to_string(voters) + "+" + std::to_string(observers) + "-" + std::to_string(ms);
+                EXPECT_EQ(diagram.save(name).fault(), "") << name << " " << size.width();
+                EXPECT_EQ(diagram.count("dot:") > 0, diagram.count("message:") > 0)
+                    << name << " " << size.width();
+                // The numbers and the reasons remain, however little room there is.
+                for (const auto& [sid, server] : input.recording.sceneAt(input.moment).servers) {
+                    const std::string row = "vote:" + std::to_string(sid);
+                    const std::string numbers =
+                        std::to_string(server.epoch) + "|" + zxidText(server.zxid).toStdString();
+                    EXPECT_TRUE(diagram.shows(numbers, row.c_str())) << name;
+                    EXPECT_TRUE(diagram.shows(Words::reasonOf(server).brief.toStdString(), row.c_str()))
+                        << name;
+                }
+            }
+    }
+}
+
+TEST(ServersDiagram, MessagesHaveTheProtocolsNamesAndAreCombinedUnderHeavyTraffic) {
+    Staging three(3);
+    startEveryServer(three);
+    three.go(400);
+    EXPECT_EQ(VotesDiagram(cleanVotesInput(three, 0, 400, {})).texts("message:"), "|");
+    for (const std::string name : {"FOLLOWERINFO", "NEWLEADER", "UPTODATE"}) {
+        const VotesDiagram diagram(cleanVotesInput(three, 0, 400, {name}));
+        EXPECT_EQ(diagram.save(name).texts("message:"), "|" + name + "|" + name + "|");
+    }
+    const VotesDiagram all(
+        cleanVotesInput(three, 0, 400, {"FOLLOWERINFO", "DIFF", "NEWLEADER", "ACK", "UPTODATE"}));
+    EXPECT_TRUE(all.save("synchronisation").shows("|NEWLEADER ×2|"));
+    EXPECT_EQ(all.fault(), "");
+    EXPECT_EQ(VotesDiagram(cleanVotesInput(three, 390, 400, {"UPTODATE"})).texts("message:"), "|");
+
+    Staging nine(9);
+    startEveryServer(nine);
+    nine.go(100);
+    EXPECT_EQ(VotesDiagram(cleanVotesInput(nine, 0, 0, {"VOTE"})).texts("message:"), "|VOTE ×72|");
+    EXPECT_EQ(VotesDiagram(cleanVotesInput(nine, 0, 100, {"VOTE"})).texts("message:"), "|Vote: 9 ×72|");
+}
+
+TEST(ServersDiagram, TheLegendListsOnlyTheMarksInUseAndDoesNotMoveTheServers) {
+    Staging three(3);
+    three.start({1});
+    three.go(100);
+    three.start({2});
+    three.go(1000);
+    const VotesDiagram alone(votesInputAt(three, 50)), waiting(votesInputAt(three, 200)),
+        done(votesInputAt(three, 1000));
+    EXPECT_TRUE(alone.save("alone").shows("|resend timer|"));
+    EXPECT_FALSE(alone.shows("final wait"));
+    EXPECT_TRUE(waiting.save("waiting").shows("|200 ms final wait|"));
+    EXPECT_FALSE(waiting.shows("resend timer"));
+    EXPECT_FALSE(done.shows("resend timer") || done.shows("final wait") || done.shows("lost message"));
+    EXPECT_EQ(alone.item("server:2").bounds, done.item("server:2").bounds);
+}
+
+TEST(ServersDiagram, ReducedMotionKeepsMessagesStill) {
+    Staging three(3);
+    startEveryServer(three);
+    three.go(30);
+    const auto dotAt = [&three](double ms, bool reduced) {
+        DiagramInput input = votesInputAt(three, ms);
+        input.reducedMotion = reduced;
+        return VotesDiagram(input).item("dot:0").bounds;
+    };
+    EXPECT_NE(dotAt(0.2, false), dotAt(0.6, false));
+    EXPECT_EQ(dotAt(0.2, true), dotAt(0.6, true));
+}
+
+TEST(ServersDiagram, APartitionHasSeparateRegionsEvenIfItsServersAlternate) {
+    Staging five(5);
+    startEveryServer(five);
+    five.go(1000);
+    five.staged.setLinks({{1, 2}, {1, 4}, {1, 5}, {3, 2}, {3, 4}, {3, 5}}, true);
+    five.settle();
+    five.go(1100);
+    for (const QSizeF size : {kVotesProjector, kVotesPhone}) {
+        const VotesDiagram diagram(votesInputAt(five, 1100), size);
+        EXPECT_EQ(diagram.save("partition").fault(), "");
+        ASSERT_EQ(diagram.count("region:"), 2);
+        const QPolygonF minority = diagram.item("region:1").shapes.at(0).points;
+        EXPECT_FALSE(minority.intersects(diagram.item("region:2").shapes.at(0).points));
+        for (const int sid : {1, 2, 3, 4, 5})
+            EXPECT_EQ(minority.containsPoint(diagram.item("server:" + std::to_string(sid)).bounds.center(),
+                                             Qt::OddEvenFill),
+                      sid == 1 || sid == 3);
+        EXPECT_TRUE(diagram.shows("|has a quorum|no quorum|sync timeout|"));
+        EXPECT_EQ(diagram.item("link:1:2").peer, 2); // A cut link can still be restored by dragging.
+    }
+}
+
+TEST(ServersDiagram, PartialAndOneWayCutsAreMarkedOnTheirLinks) {
+    Staging three(3);
+    Recording recording;
+    recording.begin(three.staged.kept());
+    const auto middleOf = [](const VotesDiagram& diagram) {
+        return diagram.item("link:1:2").bounds.center();
+    };
+    const VotesDiagram whole({.recording = recording});
+    EXPECT_TRUE(whole.explains(middleOf(whole), "network link between two servers"));
+    EXPECT_TRUE(whole.explains(whole.item("server:1").bounds.center(), "Server 1, STOPPED"));
+    EXPECT_TRUE(whole.explains(whole.item("server:1").bounds.center(), "shut down cleanly"));
+    recording.setLink({{}, 1, 2, true});
+    EXPECT_TRUE(VotesDiagram({.recording = recording}).save("one-way").shows("|one-way cut|"));
+    recording.setLink({{}, 2, 1, true});
+    const VotesDiagram cut({.recording = recording});
+    EXPECT_TRUE(cut.save("cut").shows("|cut link|"));
+    EXPECT_EQ(cut.count("region:"), 0);
+    EXPECT_TRUE(cut.explains(middleOf(cut), "This link is cut"));
+}
+
+TEST(ServersDiagram, AnIsolatedLeaderLosesItsProposalsAndTheFrameIsConsistent) {
+    Staging five(5);
+    startEveryServer(five);
+    five.go(1000);
+    five.staged.isolate(5, true);
+    five.settle();
+    five.go(2000);
+    Recording recording;
+    recording.begin(five.staged.kept());
+    for (const Sid follower : {1, 2, 3, 4})
+        recording.take({{Staging::at(1200),
+                         {},
+                         5,
+                         zk::trace::PacketSent{follower, zk::jute::PacketType::Proposal, zk::Zxid(1, 3)}}});
+    const DiagramInput input{
+        .recording = recording, .moment = Staging::at(1300), .clean = true, .messages = {"PROPOSAL"}};
+    for (const QSizeF size : {kVotesProjector, kVotesPhone, kVotesWindow}) {
+        const VotesDiagram diagram(input, size);
+        EXPECT_EQ(diagram.save("isolated").fault(), "");
+        EXPECT_EQ(diagram.status, "Leader 5 has no quorum · quorum: 3 of 5");
+        EXPECT_TRUE(diagram.shows("|PROPOSAL 1·3") && diagram.shows("|lost message|"));
+        EXPECT_TRUE(diagram.shows("|LEADING|", "server:5"));
+        EXPECT_TRUE(diagram.shows("|Leader 5 has 1 of 5 voters|quorum 3|", "tally"));
+        EXPECT_TRUE(diagram.shows("|Next leader: server 4|", "prediction"));
+    }
+}
+
+TEST(ServersDiagram, AClientThatLostItsServerHasACountdown) {
+    Staging three(3);
+    Recording recording;
+    recording.begin(three.staged.kept());
+    recording.take({{{}, {}, 2, zk::trace::SessionOpened{7, 4000}},
+                    {{}, {}, 2, zk::trace::ClientConnected{7, {}}},
+                    {{}, {}, 2, zk::trace::ClientDisconnected{7, {}}}});
+    const VotesDiagram diagram({.recording = recording, .moment = Staging::at(1000)});
+    EXPECT_TRUE(diagram.save("client").shows("|session timeout|"));
+    EXPECT_DOUBLE_EQ(diagram.item("session:2").shapes.back().amount, 0.75);
+    EXPECT_EQ(VotesDiagram({.recording = recording, .moment = Staging::at(4000)}).count("session:"), 0);
+}
+
+TEST(VoteTable, RowsShowEachServersOwnNumbersAndTheReasonKeepsThoseOfTheVote) {
+    Staging three(3);
+    startEveryServer(three);
+    three.go(1000);
+    three.staged.actOnAll(StagedEnsemble::Verb::Stop);
+    three.settle();
+    three.go(1100);
+    three.staged.act(StagedEnsemble::Verb::Advance, 1);
+    three.settle();
+    startEveryServer(three);
+    three.go(2000);
+    const std::string ahead =
+        zxidText(three.staged.recording().sceneAt(Staging::at(1150)).servers.at(1).zxid).toStdString();
+    const std::string behind =
+        zxidText(three.staged.recording().sceneAt(Staging::at(1150)).servers.at(3).zxid).toStdString();
+    ASSERT_NE(ahead, behind);
+    const VotesDiagram voting(votesInputAt(three, 1150)), after(votesInputAt(three, 2000));
+    const std::string reason = "|larger zxid: " + ahead + " > " + behind + "|same epoch|";
+    EXPECT_EQ(voting.save("zxid").texts("vote:3"), "|3|1|" + behind + "|1|3 → 1" + reason);
+    EXPECT_TRUE(voting.shows("|Prediction: server 1 will lead|"));
+    EXPECT_TRUE(after.save("zxid-after").shows("|3|2|", "vote:3"));
+    EXPECT_TRUE(after.shows("|follows 1" + reason, "vote:3"));
+    EXPECT_TRUE(after.shows("|1|2|", "vote:1") && after.shows("|AFTER THE ELECTION|"));
+    EXPECT_EQ(after.status, "Broadcast, epoch 2 · quorum: 2 of 3");
+}
+
+TEST(VoteTable, ExplainsItsColumnsAndHidesThePredictionOnRequest) {
+    Staging three(3);
+    three.start({1, 2, 3});
+    three.go(50);
+    EXPECT_TRUE(VotesDiagram(votesInputAt(three, 0)).shows("|1 vote each|"));
+    DiagramInput input = votesInputAt(three, 50);
+    const VotesDiagram diagram(input);
+    EXPECT_TRUE(diagram.shows("|3 votes for server 3|quorum 2|"));
+    EXPECT_TRUE(diagram.explains(diagram.positionOf("Round"), "logical clock"));
+    EXPECT_TRUE(diagram.explains(diagram.positionOf("Epoch"), "own current epoch"));
+    EXPECT_TRUE(diagram.explains(diagram.item("prediction").bounds.center(), "predicts the leader"));
+    EXPECT_TRUE(diagram.frame.description.contains(QLatin1String("Server 1 votes for server 3.")));
+    input.predicts = false;
+    const VotesDiagram quiet(input);
+    EXPECT_FALSE(quiet.shows("will lead") || quiet.frame.description.contains(QLatin1String("will lead")));
+    EXPECT_EQ(quiet.item("tally").bounds, diagram.item("tally").bounds);
+}
+
+TEST(VoteTable, AServerThatRejoinsALeaderHasComparedNoVotes) {
+    Staging three(3);
+    three.start({1, 2, 3});
+    three.go(1500);
+    three.staged.act(StagedEnsemble::Verb::Crash, 3);
+    three.settle();
+    three.go(4000);
+    EXPECT_EQ(Words::whyChanged(three.staged.scene().servers.at(1)).toStdString(),
+              "Server 2 beats server 1: same epoch and zxid, larger ID.");
+    EXPECT_EQ(VotesDiagram(votesInputAt(three, 4000)).save("crashed").status,
+              "Broadcast, epoch 2 · 2 of 3 running, quorum 2");
+    three.start({3});
+    three.go(7000);
+    EXPECT_TRUE(VotesDiagram(votesInputAt(three, 7000)).shows("|follows 2|existing leader|", "vote:3"));
+}
+
+// Starts a recording of servers that have just begun an election.
+void beginWithLookingServers(Recording& recording, const std::vector<zk::ensemble::Seat>& seats) {
+    std::vector<zk::ensemble::ServerView> servers;
+    for (const zk::ensemble::Seat& seat : seats) {
+        zk::ensemble::ServerView view;
+        static_cast<zk::ensemble::Seat&>(view) = seat;
+        view.sid = Sid(servers.size() + 1);
+        view.state = zk::trace::ServerState::Looking;
+        servers.push_back(view);
+    }
+    recording.begin(servers, {});
+}
+
+TEST(VoteTable, TheOlderElectionHasNoRounds) {
+    Recording recording;
+    beginWithLookingServers(recording, std::vector<zk::ensemble::Seat>(3));
+    recording.take({{{}, {}, 1, zk::trace::VoteSent{2, zk::trace::ServerState::Looking, {-1, {}, 1, 0}}}});
+    const VotesDiagram diagram({.recording = recording, .clean = true, .messages = {"VOTE"}});
+    EXPECT_EQ(diagram.save("older").status, "Election · quorum: 2 of 3");
+    EXPECT_FALSE(diagram.shows("Round"));
+    EXPECT_EQ(diagram.texts("message:"), "|Vote?|");
+}
+
+TEST(VoteTable, GroupsHaveABarEachAndRowsShowTheWeights) {
+    std::vector<zk::ensemble::Seat> seats(9);
+    for (std::size_t each = 0; each < seats.size(); ++each)
+        seats[each].group = std::int64_t(each / 3 + 1);
+    seats[0].weight = 3;
+    Recording recording;
+    beginWithLookingServers(recording, seats);
+    for (const Sid sid : {1, 4, 9})
+        recording.take(
+            {{{}, {}, sid, zk::trace::VoteSent{2, zk::trace::ServerState::Looking, {9, {}, 1, 0}}}});
+    for (const QSizeF size : {kVotesProjector, kVotesPhone, kVotesWindow}) {
+        const VotesDiagram diagram({.recording = recording}, size);
+        EXPECT_EQ(diagram.save("groups").fault(), "");
+        EXPECT_TRUE(diagram.shows("|1 ×3|", "vote:1"));
+        EXPECT_TRUE(diagram.shows("|Groups for server 9: 1 of 3|quorum 2|"));
+    }
+}
+
+TEST(VoteTable, PolledServersHaveNoPrediction) {
+    std::vector<zk::ensemble::Seat> seats(3);
+    for (zk::ensemble::Seat& seat : seats)
+        seat.inferred = true;
+    Recording recording;
+    beginWithLookingServers(recording, seats);
+    const VotesDiagram diagram({.recording = recording, .selected = 2});
+    EXPECT_TRUE(diagram.save("polled").shows("|polled server|") && diagram.shows("|No prediction|"));
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,147 @@
+#include "ui/classroom/models/diagram.h"
+
+#include "ui/classroom/models/diagram_panels.h"
+#include "ui/classroom/models/meanings.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace viv {
+
+using zk::trace::ServerState;
+
+namespace {
+
+class DiagramStatusText {
+    Q_DECLARE_TR_FUNCTIONS(DiagramStatusText)
+};
+
+constexpr double kDiagramMargin = 8; // Above and below the diagram, and between stacked parts.
+constexpr double kNarrowSideMargin = 16, kWideSideMargin = 32, kLeastServersWidth = 370;
+
+bool isStackedDiagram(QSizeF size) {
+    return size.height() > size.width();
+}
+
+// Returns the least area of the panel next to the servers.
+QSizeF leastPanelSize(const DiagramInput& input, std::size_t servers) {
+    if (input.view == View::Logs) return leastLogsSize(input);
+    if (input.view == View::Timeline) return leastTimelineSize(input);
+    return {440, leastVotesHeight(servers)};
+}
+
+QString ensemblePhaseText(const ElectionScene& scene) {
+    std::int64_t round = 0;
+    std::optional<Sid> isolatedLeader;
+    for (const auto& [sid, server] : scene.servers) {
+        if (server.state == ServerState::Standalone) return DiagramStatusText::tr("Standalone");
+        if (server.state == ServerState::Leading) isolatedLeader = sid;
+        if (server.state == ServerState::Looking && server.vote && !server.polls && !server.observer)
+            round = std::max(round, server.vote->round);
+    }
+    const auto epoch = [&scene] { return scene.servers.at(scene.predict().leader).epoch; };
+    switch (phaseOf(scene)) {
+    case Phase::Election:
+        return round > 0 ? DiagramStatusText::tr("Election, round %1").arg(round)
+                         : DiagramStatusText::tr("Election");
+    case Phase::Discovery: return DiagramStatusText::tr("Discovery, new epoch");
+    case Phase::Synchronisation: return DiagramStatusText::tr("Synchronisation, epoch %1").arg(epoch());
+    case Phase::Broadcast: return DiagramStatusText::tr("Broadcast, epoch %1").arg(epoch());
+    case Phase::Down: break;
+    }
+    if (isolatedLeader) return DiagramStatusText::tr("Leader %1 has no quorum").arg(*isolatedLeader);
+    return scene.running().empty() ? DiagramStatusText::tr("Stopped") : DiagramStatusText::tr("No leader");
+}
+
+} // namespace
+
+Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
+    Canvas canvas(size);
+    const double side = size.width() >= 1200 ? kWideSideMargin : kNarrowSideMargin;
+    const QRectF area = QRectF({}, size).adjusted(side, kDiagramMargin, -side, -kDiagramMargin);
+    if (input.view == View::Clients) {
+        drawClients(canvas, input, area);
+        return canvas.take();
+    }
+    const std::size_t count = input.recording.sceneAt(input.moment).servers.size();
+    const QSizeF least = leastPanelSize(input, count);
+    QRectF servers = area, panel = area;
+    if (isStackedDiagram(size)) {
+        const double wanted = area.height() * (count <= 3 ? 0.55 : 0.48);
+        const double available = area.height() - kDiagramMargin - least.height();
+        servers.setHeight(std::max(std::min(wanted, available), leastServersHeight(count)));
+        panel.setTop(servers.bottom() + kDiagramMargin);
+    } else {
+        // Many servers need more room for the messages between them.
+        const double wanted = area.width() * (count <= 5 ? 0.46 : 0.48);
+        servers.setWidth(std::max(std::min(wanted, area.width() - side - least.width()), kLeastServersWidth));
+        panel.setLeft(servers.right() + side);
+    }
+    drawServers(canvas, input, servers);
+    if (input.view == View::Votes)
+        drawVotes(canvas, input, panel);
+    else if (input.view == View::Logs)
+        drawLogs(canvas, input, panel);
+    else
+        drawTimeline(canvas, input, panel);
+    return canvas.take();
+}
+
+QSizeF leastDiagramSize(const DiagramInput& input, QSizeF available) {
+    const bool stacked = isStackedDiagram(available);
+    const QSizeF margins(2 * kNarrowSideMargin, 2 * kDiagramMargin);
+    const QSizeF usual = stacked ? QSizeF(540, 760) : QSizeF(900, 480);
+    if (input.view == View::Clients) return usual.expandedTo(leastClientsSize(stacked) + margins);
+    const std::size_t count = input.recording.sceneAt(input.moment).servers.size();
+    const QSizeF panel = leastPanelSize(input, count);
+    const double servers = leastServersHeight(count);
+    const QSizeF needed = stacked ? QSizeF(panel.width(), servers + kDiagramMargin + panel.height())
+                                  : QSizeF(kLeastServersWidth + kNarrowSideMargin + panel.width(),
+                                           std::max(servers, panel.height()));
+    return usual.expandedTo(needed + margins);
+}
+
+Phase phaseOf(const ElectionScene& scene) {
+    const Prediction prediction = scene.predict();
+    const auto anyServer = [&scene](const auto& matches) {
+        return std::ranges::any_of(
+            scene.servers, [&](const auto& each) { return each.second.isUp() && matches(each.second); });
+    };
+    if (prediction.kind != Prediction::Kind::Leads) {
+        const bool electing = anyServer(
+            [](const SceneServer& server) { return !server.observer && server.phase == Phase::Election; });
+        return electing ? Phase::Election : Phase::Down;
+    }
+    const Phase phase = scene.servers.at(prediction.leader).phase;
+    const bool catchingUp =
+        anyServer([](const SceneServer& server) { return server.phase == Phase::Synchronisation; });
+    return phase == Phase::Broadcast && catchingUp ? Phase::Synchronisation : phase;
+}
+
+QString statusOf(const DiagramInput& input) {
+    const ElectionScene& scene = input.recording.sceneAt(input.moment);
+    const int running = int(scene.running().size()), voters = scene.voters();
+    if (input.view == View::Clients)
+        return DiagramStatusText::tr("Ensemble: %1 of %2 running").arg(running).arg(voters);
+    const QString phase = ensemblePhaseText(scene);
+    if (voters < 2) return phase;
+    if (scene.votesInGroups())
+        return DiagramStatusText::tr("%1 · %2 of %3 running").arg(phase).arg(running).arg(voters);
+    if (running == voters)
+        return DiagramStatusText::tr("%1 · quorum: %2 of %3").arg(phase).arg(scene.needed()).arg(voters);
+    return DiagramStatusText::tr("%1 · %2 of %3 running, quorum %4")
+        .arg(phase)
+        .arg(running)
+        .arg(voters)
+        .arg(scene.needed());
+}
+
+QString statusExplanation(const DiagramInput& input) {
+    QStringList parts = {Meanings::of(phaseOf(input.recording.sceneAt(input.moment))),
+                         Meanings::of(Meanings::OnStage::Majority)};
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral("\n\n"));
+}
+
+} // namespace viv

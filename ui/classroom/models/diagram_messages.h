@@ -1,0 +1,30 @@
+// Selects and draws the messages between the servers of a diagram. Each message is an arrow with a label. The
+// label stays in place so that it can be read, and a dot travels along the arrow. Use these functions on the
+// GUI thread only.
+#pragma once
+
+#include "ui/classroom/models/diagram.h"
+#include "ui/classroom/models/label_space.h"
+#include "ui/classroom/models/ring.h"
+
+#include <optional>
+#include <vector>
+
+namespace viv {
+
+struct ShownMessage {
+    std::size_t index = 0;            // The index into Recording::messages().
+    std::optional<double> progress{}; // From 0 at the sender to 1 at the receiver. Empty on a clean frame.
+    bool lost = false;
+};
+
+// Returns the messages that the diagram shows, in the order in which they were sent.
+std::vector<ShownMessage> shownMessages(const DiagramInput& input, const ElectionScene& scene);
+// Returns the legend's entry for a lost message.
+LegendEntry lostMessageLegend();
+// Draws the messages, with their labels in the free parts of `space`. If there are too many for a label each,
+// similar messages share one, such as "VOTE ×12".
+void drawMessages(Canvas& canvas, const Recording& recording, const std::vector<ShownMessage>& messages,
+                  const Ring& ring, LabelSpace space);
+
+} // namespace viv

@@ -1,0 +1,208 @@
+#include "ui/classroom/models/diagram_network.h"
+
+#include "ui/bridge/text.h"
+#include "ui/classroom/models/meanings.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <numbers>
+
+namespace viv {
+
+namespace {
+
+class NetworkText {
+    Q_DECLARE_TR_FUNCTIONS(NetworkText)
+};
+
+constexpr Stroke kCutLinkStroke{{Hue::Crashed, 70}, 2, Stroke::Dash::Dotted};
+
+bool inSamePartition(const Partitions& partitions, Sid one, Sid other) {
+    return std::ranges::any_of(
+        partitions, [=](const std::set<Sid>& group) { return group.contains(one) && group.contains(other); });
+}
+
+bool partitionHasQuorum(const ElectionScene& scene, std::set<Sid> group) {
+    const std::set<Sid> running = scene.running();
+    std::erase_if(group, [&](Sid sid) { return !running.contains(sid); });
+    return scene.isMajority(group);
+}
+
+// Returns true if the servers of two groups alternate around the ring.
+bool partitionsAlternate(const std::set<Sid>& one, const std::set<Sid>& other) {
+    std::set<Sid> both = one;
+    both.insert(other.begin(), other.end());
+    int changes = 0;
+    Sid previous = *both.rbegin();
+    for (const Sid sid : both) {
+        if (one.contains(sid) != one.contains(previous)) ++changes;
+        previous = sid;
+    }
+    return changes > 2;
+}
+
+// Returns the convex hull of the points, by Andrew's monotone chain algorithm.
+QPolygonF convexHullOf(std::vector<QPointF> points) {
+    std::ranges::sort(points, {}, [](QPointF point) { return std::pair(point.x(), point.y()); });
+    QPolygonF hull;
+    for (int half = 0; half < 2; ++half) {
+        const qsizetype first = hull.size();
+        for (const QPointF& point : points) {
+            while (hull.size() >= first + 2) {
+                const QPointF last = hull.back() - hull[hull.size() - 2], next = point - hull.back();
+                if (last.x() * next.y() - last.y() * next.x() > 0) break;
+                hull.removeLast();
+            }
+            hull << point;
+        }
+        hull.removeLast();
+        std::ranges::reverse(points);
+    }
+    return hull;
+}
+
+// Returns the outline of a group's servers, with rounded corners.
+QPolygonF regionOutline(const std::set<Sid>& group, const Ring& ring) {
+    constexpr double kCorner = 16, kInset = kCorner - kRegionMargin + 1;
+    constexpr int kSteps = 4;
+    std::vector<QPointF> points;
+    for (const Sid sid : group) {
+        const QRectF inner = ring.bounds(sid).adjusted(kInset, kInset, -kInset, -kInset);
+        const QPointF corners[] = {inner.bottomRight(), inner.bottomLeft(), inner.topLeft(),
+                                   inner.topRight()};
+        for (int corner = 0; corner < 4; ++corner)
+            for (int step = 0; step <= kSteps; ++step) {
+                const double angle = (corner + double(step) / kSteps) * std::numbers::pi / 2;
+                points.push_back(corners[corner] + QPointF(std::cos(angle), std::sin(angle)) * kCorner);
+            }
+    }
+    return convexHullOf(std::move(points));
+}
+
+// The two kinds of region also differ in their outline, for readers who cannot distinguish the colours.
+LegendEntry regionLegend(bool hasQuorum) {
+    const Hue hue = hasQuorum ? Hue::Leading : Hue::Crashed;
+    return {.fill = {hue, 9},
+            .stroke = {{hue, 55}, 2, hasQuorum ? Stroke::Dash::Solid : Stroke::Dash::Dashed},
+            .text = hasQuorum ? NetworkText::tr("has a quorum") : NetworkText::tr("no quorum"),
+            .explanation = hasQuorum
+                               ? NetworkText::tr("This side of the network partition has a quorum of running "
+                                                 "servers, so it can elect a leader and commit writes.")
+                               : NetworkText::tr("This side of the network partition has no quorum, so it "
+                                                 "cannot elect a leader or commit writes.")};
+}
+
+// Smaller regions are drawn last, because a large one can reach the servers between its members.
+void drawRegions(Canvas& canvas, const ElectionScene& scene, Partitions partitions, const Ring& ring) {
+    std::ranges::stable_sort(partitions, std::greater(),
+                             [](const std::set<Sid>& group) { return group.size(); });
+    for (const std::set<Sid>& group : partitions) {
+        const LegendEntry look = regionLegend(partitionHasQuorum(scene, group));
+        const QString members = NetworkText::tr("Servers in this partition: %1.").arg(Words::list(group));
+        canvas.begin(FrameItem::Role::Background, QStringLiteral("region:%1").arg(*group.begin()),
+                     oneAfterTheOther({members, look.explanation}));
+        canvas.polygon(regionOutline(group, ring), look.fill, look.stroke);
+        canvas.describe(members);
+    }
+}
+
+// A cross marks a cut link. If only one direction is cut, the cross is next to the server that receives
+// nothing, and an arrowhead shows the direction that works.
+void drawCutLink(Canvas& canvas, const QLineF& line, bool forwardCut, bool backwardCut, LabelSpace& space) {
+    canvas.line(QPolygonF() << line.p1() << line.p2(), kCutLinkStroke);
+    const bool both = forwardCut && backwardCut;
+    const QLineF cut = forwardCut ? line : QLineF(line.p2(), line.p1());
+    if (!both) canvas.arrow({cut.pointAt(0.6), cut.p1()}, {{Hue::Quiet}});
+    // The cross is off centre, because several links can have the same midpoint.
+    const QPointF mark = cut.pointAt(both ? 0.44 : 0.8);
+    canvas.cross(mark, 7, {{Hue::Crashed}, 3.5});
+    space.occupy(centredAt(mark, {14, 14}));
+}
+
+} // namespace
+
+Partitions partitionsOf(const ElectionScene& scene) {
+    Partitions partitions;
+    std::set<Sid> rest;
+    for (const auto& [sid, server] : scene.servers)
+        rest.insert(sid);
+    while (!rest.empty()) {
+        std::vector<Sid> group = {rest.extract(rest.begin()).value()};
+        for (std::size_t next = 0; next < group.size(); ++next)
+            std::erase_if(rest, [&, from = group[next]](Sid other) {
+                if (scene.cuts.contains({from, other}) && scene.cuts.contains({other, from})) return false;
+                group.push_back(other);
+                return true;
+            });
+        partitions.emplace_back(group.begin(), group.end());
+    }
+    return partitions;
+}
+
+std::vector<Sid> ringOrder(const Partitions& partitions) {
+    std::vector<Sid> order;
+    bool crossing = false;
+    for (std::size_t one = 0; one < partitions.size(); ++one) {
+        order.insert(order.end(), partitions[one].begin(), partitions[one].end());
+        for (std::size_t other = 0; other < one; ++other)
+            crossing = crossing || partitionsAlternate(partitions[one], partitions[other]);
+    }
+    if (!crossing) std::ranges::sort(order);
+    return order;
+}
+
+std::vector<LegendEntry> networkLegend(const ElectionScene& scene, const Partitions& partitions) {
+    std::vector<LegendEntry> entries;
+    for (const bool hasQuorum : {true, false})
+        if (partitions.size() > 1 && std::ranges::any_of(partitions, [&](const std::set<Sid>& group) {
+                return partitionHasQuorum(scene, group) == hasQuorum;
+            }))
+            entries.push_back(regionLegend(hasQuorum));
+    bool twoWay = false, oneWay = false;
+    for (const auto& [from, to] : scene.cuts)
+        if (inSamePartition(partitions, from, to)) (scene.cuts.contains({to, from}) ? twoWay : oneWay) = true;
+    if (twoWay || oneWay)
+        entries.push_back({.kind = Shape::Kind::Line,
+                           .stroke = kCutLinkStroke,
+                           .text = twoWay ? NetworkText::tr("cut link") : NetworkText::tr("one-way cut"),
+                           .crossed = true,
+                           .explanation = Meanings::of(Meanings::OnStage::CutLink)});
+    return entries;
+}
+
+void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, const Ring& ring,
+                 LabelSpace& space) {
+    if (partitions.size() > 1) drawRegions(canvas, scene, partitions, ring);
+    const QString working = Meanings::of(Meanings::OnStage::Link),
+                  cut = Meanings::of(Meanings::OnStage::CutLink);
+    const int strength = scene.servers.size() > 6 ? 22 : 34; // Many links must not dominate the diagram.
+    for (const auto& [one, first] : scene.servers)
+        for (const auto& [other, second] : scene.servers) {
+            if (other <= one) continue;
+            const bool joined = scene.joined(one, other);
+            FrameItem& item =
+                canvas.begin(FrameItem::Role::Link, QStringLiteral("link:%1:%2").arg(one).arg(other),
+                             joined ? working : cut);
+            item.server = one;
+            item.peer = other;
+            const QLineF line = ring.link(one, other);
+            if (!joined && inSamePartition(partitions, one, other)) {
+                drawCutLink(canvas, line, scene.cuts.contains({one, other}),
+                            scene.cuts.contains({other, one}), space);
+                canvas.describe(
+                    NetworkText::tr("The link between servers %1 and %2 is cut.").arg(one).arg(other));
+                continue;
+            }
+            // The regions already show that the links between them are cut.
+            const bool inUse = joined && first.isUp() && second.isUp();
+            canvas.line(QPolygonF() << line.p1() << line.p2(),
+                        {{joined ? Hue::Quiet : Hue::Crashed, strength},
+                         2,
+                         inUse ? Stroke::Dash::Solid : Stroke::Dash::Dotted});
+        }
+}
+
+} // namespace viv

@@ -1,0 +1,30 @@
+// Draws the network of a diagram: the links between the servers, the cuts, and the regions of a partition.
+// Use these functions on the GUI thread only.
+#pragma once
+
+#include "ui/classroom/models/diagram.h"
+#include "ui/classroom/models/label_space.h"
+#include "ui/classroom/models/ring.h"
+
+#include <set>
+#include <vector>
+
+namespace viv {
+
+// The room that a region needs around its servers.
+inline constexpr double kRegionMargin = 7;
+
+// The groups of servers between which no message can pass. There is one group if the network is not split.
+using Partitions = std::vector<std::set<Sid>>;
+// Returns the groups in the order of their smallest IDs.
+Partitions partitionsOf(const ElectionScene& scene);
+// Returns the order of the servers on the ring. This is the order of their IDs, unless the regions of two
+// groups would then cross. In that case, the servers of each group are next to each other.
+std::vector<Sid> ringOrder(const Partitions& partitions);
+// Returns the legend's entries for the marks that drawNetwork() uses in this scene.
+std::vector<LegendEntry> networkLegend(const ElectionScene& scene, const Partitions& partitions);
+// Draws the regions and the links, and reserves the marks of cut links in `space`.
+void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, const Ring& ring,
+                 LabelSpace& space);
+
+} // namespace viv

@@ -1,0 +1,385 @@
+// Draws the table of votes, the tally and the prediction.
+#include "ui/classroom/models/diagram.h"
+
+#include "ui/bridge/text.h"
+#include "ui/classroom/models/diagram_panels.h"
+#include "ui/classroom/models/meanings.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+
+namespace viv {
+
+using zk::trace::ServerState;
+
+namespace {
+
+class VoteText {
+    Q_DECLARE_TR_FUNCTIONS(VoteText)
+};
+
+constexpr double kVoteHeaderHeight = 26, kVoteLineHeight = 22;
+constexpr double kLargestVoteRow = 58, kTwoLineVoteRow = 47, kVoteIndent = 6;
+constexpr double kPredictionTitleHeight = 40, kPredictionPadding = 14;
+
+// The heights of the panel's parts, which depend only on the area and the number of servers. A part that does
+// not fit has a height of 0.
+struct VoteHeights {
+    double heading = 0, row = kVoteLineHeight, tally = 0;
+};
+
+VoteHeights voteHeights(const ElectionScene& scene, double height) {
+    const double rows = std::max(double(scene.servers.size()), 1.0);
+    VoteHeights heights;
+    double rest = height - kVoteHeaderHeight - rows * heights.row;
+    const auto take = [&rest](double needed) {
+        if (needed > rest) return 0.0;
+        rest -= needed;
+        return needed;
+    };
+    const auto growRows = [&](double limit) {
+        const double more = std::clamp(rest / rows, 0.0, limit - heights.row);
+        heights.row += more;
+        rest -= more * rows;
+    };
+    // The parts get their room in the order of their importance.
+    if (scene.voters() > 1) heights.tally = take(scene.votesInGroups() ? 70 : 44);
+    take(kPredictionTitleHeight);
+    growRows(25);
+    heights.heading = take(kPanelHeadingHeight);
+    take(3 * kVoteLineHeight + kPredictionPadding); // The reason for the prediction.
+    growRows(kLargestVoteRow);
+    return heights;
+}
+
+bool isElecting(const SceneServer& server) {
+    return !server.observer && server.state == ServerState::Looking;
+}
+
+// Returns the server's vote during an election, and its role afterwards.
+QString voteCell(const SceneServer& server) {
+    if (server.observer) return VoteText::tr("observer");
+    if (server.state == ServerState::Leading) return VoteText::tr("leads");
+    if (!server.vote || !server.isUp() || server.state == ServerState::Standalone)
+        return QStringLiteral("\u2013");
+    const Sid leader = server.vote->leader;
+    if (!isElecting(server)) return VoteText::tr("follows %1").arg(leader);
+    if (!server.before || server.before->leader == leader) return QString::number(leader);
+    return QStringLiteral("%1 \u2192 %2").arg(server.before->leader).arg(leader);
+}
+
+// Returns the reason why a server's role no longer matches the network, or an empty string.
+QString voteWarning(const ElectionScene& scene, Sid sid, const SceneServer& server) {
+    if (Words::lacksQuorum(scene, sid)) return VoteText::tr("has no quorum");
+    if (server.state != ServerState::Following || !server.vote) return {};
+    const auto leader = scene.servers.find(server.vote->leader);
+    const bool reachable =
+        leader != scene.servers.end() && leader->second.isUp() && scene.joined(sid, leader->first);
+    return reachable ? QString() : VoteText::tr("leader is lost");
+}
+
+QString describeVote(Sid sid, const SceneServer& server) {
+    if (server.observer) return VoteText::tr("Server %1 is an observer and does not vote.").arg(sid);
+    if (!server.vote || !server.isUp() || server.state == ServerState::Standalone) return {};
+    if (server.state == ServerState::Leading) return VoteText::tr("Server %1 won the election.").arg(sid);
+    return (isElecting(server) ? VoteText::tr("Server %1 votes for server %2.")
+                               : VoteText::tr("Server %1 follows server %2."))
+        .arg(sid)
+        .arg(server.vote->leader);
+}
+
+// Returns the tooltip of a row. Only this shows the numbers in the vote, which belong to the candidate.
+QString explainVote(Sid sid, const SceneServer& server) {
+    QStringList lines = {describeVote(sid, server), Words::whyChanged(server)};
+    if (isElecting(server) && server.vote) lines += Words::of(*server.vote);
+    if (!server.isUp())
+        lines += server.inferred ? Meanings::of(Meanings::OnStage::Inferred) : Meanings::of(server.state);
+    lines.removeAll(QString());
+    return lines.join(QLatin1Char('\n'));
+}
+
+class VoteTable {
+  public:
+    VoteTable(Canvas& canvas, const ElectionScene& scene, const QRectF& area, double rowHeight);
+    void drawHeader() const;
+    void drawRow(Sid sid, double top, bool selected) const;
+
+  private:
+    enum Column : std::size_t { Server, Epoch, Zxid, Round, Vote, Reason, Columns };
+    QString title(Column column) const;
+    QString cell(Column column, Sid sid) const;
+    TextStyle style(Column column) const;
+    void placeColumns();
+    bool fitsReason(const QString& text, const TextStyle& textStyle) const;
+    void drawReason(Sid sid, double middle) const;
+
+    Canvas& canvas_;
+    const ElectionScene& scene_;
+    const QRectF area_;
+    const double rowHeight_;
+    int textSize_ = kSmallestText;
+    double gap_ = 24;
+    bool showsRound_ = false;
+    std::array<double, Columns> left_{};
+};
+
+VoteTable::VoteTable(Canvas& canvas, const ElectionScene& scene, const QRectF& area, double rowHeight)
+    : canvas_(canvas), scene_(scene), area_(area), rowHeight_(rowHeight) {
+    // The older election has no rounds, and polled servers do not report theirs.
+    showsRound_ = std::ranges::none_of(
+        scene.servers, [](const auto& each) { return each.second.polls || each.second.inferred; });
+    if (area.width() < 600) gap_ = 12;
+    if (area.width() >= 600 && rowHeight >= 32) textSize_ = 20;
+    placeColumns();
+    if (area_.right() - left_[Reason] >= 140) return;
+    // The reasons are more important than the round.
+    showsRound_ = false;
+    textSize_ = kSmallestText;
+    gap_ = 10;
+    placeColumns();
+}
+
+void VoteTable::placeColumns() {
+    left_[Server] = area_.left() + kVoteIndent;
+    for (const Column column : {Server, Epoch, Zxid, Round, Vote}) {
+        // The samples keep the columns in place when the usual values change.
+        const QString sample = column == Vote   ? VoteText::tr("follows %1").arg(9)
+                               : column == Zxid ? QStringLiteral("1\u00b710")
+                                                : QString();
+        double width = std::max(measureText(title(column), kQuietText).width(),
+                                measureText(sample, style(column)).width());
+        for (const auto& [sid, server] : scene_.servers)
+            width = std::max(width, measureText(cell(column, sid), style(column)).width() +
+                                        (column == Server ? 26 : 0));
+        left_[column + 1] = left_[column] + (column == Round && !showsRound_ ? 0 : width + gap_);
+    }
+}
+
+QString VoteTable::title(Column column) const {
+    switch (column) {
+    case Server: return VoteText::tr("Server");
+    case Epoch: return VoteText::tr("Epoch");
+    case Zxid: return QStringLiteral("zxid");
+    case Round: return showsRound_ ? VoteText::tr("Round") : QString();
+    case Vote: return VoteText::tr("Vote");
+    default: break;
+    }
+    const bool electing =
+        std::ranges::any_of(scene_.servers, [](const auto& each) { return isElecting(each.second); });
+    const QString whole = electing || scene_.running().empty() ? VoteText::tr("Reason for change")
+                                                               : VoteText::tr("Reason at the time");
+    return left_[Reason] + measureText(whole, kQuietText).width() <= area_.right() ? whole
+                                                                                   : VoteText::tr("Reason");
+}
+
+QString VoteTable::cell(Column column, Sid sid) const {
+    const SceneServer& server = scene_.servers.at(sid);
+    const bool known = !server.inferred || server.isUp();
+    const QString none = QStringLiteral("\u2013");
+    switch (column) {
+    case Server:
+        if (!scene_.votesInGroups() || server.observer) return QString::number(sid);
+        return QStringLiteral("%1 \u00d7%2").arg(sid).arg(server.weight);
+    case Epoch: return known ? QString::number(server.epoch) : none;
+    case Zxid: return known ? zxidText(server.zxid) : none;
+    case Round:
+        if (!showsRound_) return {};
+        return server.vote && server.vote->round > 0 && !server.observer ? QString::number(server.vote->round)
+                                                                         : none;
+    default: return voteCell(server);
+    }
+}
+
+TextStyle VoteTable::style(Column column) const {
+    return {.size = textSize_, .bold = column == Server, .fixed = column != Server && column != Vote};
+}
+
+void VoteTable::drawHeader() const {
+    using Thing = Meanings::OfVotes;
+    constexpr Thing kMeanings[] = {Thing::Voter, Thing::Epoch, Thing::Zxid,
+                                   Thing::Round, Thing::For,   Thing::Reason};
+    for (const Column column : {Server, Epoch, Zxid, Round, Vote, Reason}) {
+        if (title(column).isEmpty()) continue;
+        const bool weighted = column == Server && scene_.votesInGroups();
+        canvas_.begin(FrameItem::Role::Label, {}, Meanings::of(weighted ? Thing::Weight : kMeanings[column]));
+        canvas_.text(title(column), kQuietText, {left_[column], area_.top()}, Qt::AlignLeft | Qt::AlignTop);
+    }
+    const double y = area_.top() + kVoteHeaderHeight - 2;
+    canvas_.begin(FrameItem::Role::Background);
+    canvas_.line(QPolygonF() << QPointF(area_.left(), y) << QPointF(area_.right(), y), {{Hue::Line}});
+}
+
+bool VoteTable::fitsReason(const QString& text, const TextStyle& textStyle) const {
+    return left_[Reason] + measureText(text, textStyle).width() <= area_.right() - 2;
+}
+
+// Draws the reason for a changed vote, with the compared numbers and a second line if there is room.
+void VoteTable::drawReason(Sid sid, double middle) const {
+    const SceneServer& server = scene_.servers.at(sid);
+    const Words::Reason reason = Words::reasonOf(server);
+    const QString warning = voteWarning(scene_, sid, server);
+    const TextStyle mainStyle{.tint = {isElecting(server) ? Hue::Looking : Hue::Text}};
+    std::vector<std::pair<QString, TextStyle>> lines;
+    if (!reason.brief.isEmpty())
+        lines.emplace_back(fitsReason(reason.compared, mainStyle) ? reason.compared : reason.brief,
+                           mainStyle);
+    if (!warning.isEmpty()) lines.emplace_back(warning, TextStyle{.tint = {Hue::Crashed}});
+    lines.emplace_back(server.observer ? VoteText::tr("does not vote") : reason.detail, kQuietText);
+    std::erase_if(lines, [this](const auto& line) {
+        return line.first.isEmpty() || !fitsReason(line.first, line.second);
+    });
+    lines.resize(std::min<std::size_t>(lines.size(), rowHeight_ >= kTwoLineVoteRow ? 2 : 1));
+    double y = middle - kVoteLineHeight * (double(lines.size()) - 1) / 2;
+    for (const auto& [text, lineStyle] : lines) {
+        canvas_.text(text, lineStyle, {left_[Reason], y});
+        y += kVoteLineHeight;
+    }
+}
+
+void VoteTable::drawRow(Sid sid, double top, bool selected) const {
+    const SceneServer& server = scene_.servers.at(sid);
+    const double margin = rowHeight_ >= 25 ? 1.5 : 0.1, middle = top + rowHeight_ / 2;
+    const QRectF row(area_.left(), top + margin, area_.width(), rowHeight_ - 2 * margin);
+    FrameItem& item =
+        canvas_.begin(FrameItem::Role::Label, QStringLiteral("vote:%1").arg(sid), explainVote(sid, server));
+    item.server = sid;
+    item.bounds = row;
+    const bool changed = isElecting(server) && !Words::reasonOf(server).brief.isEmpty();
+    if (changed || selected) canvas_.box(row, {selected ? Hue::Accent : Hue::Looking, 8}, {}, 6);
+    canvas_.stateIcon(server.state, {left_[Server], middle - 9, 18, 18}, server.inferred);
+    for (const Column column : {Server, Epoch, Zxid, Round, Vote}) {
+        TextStyle cellStyle = style(column);
+        if (!server.isUp() || (column == Vote && server.observer)) cellStyle.tint = {Hue::Quiet};
+        if (column == Vote && isElecting(server)) cellStyle.bold = true;
+        if (column == Vote && !voteWarning(scene_, sid, server).isEmpty()) cellStyle.tint = {Hue::Crashed};
+        canvas_.text(cell(column, sid), cellStyle, {left_[column] + (column == Server ? 26 : 0), middle});
+    }
+    drawReason(sid, middle);
+    canvas_.describe(describeVote(sid, server));
+    canvas_.describe(Words::whyChanged(server));
+}
+
+// Draws the votes of all voters, or of one group, as a bar. Each voter is a segment whose width is its
+// weight, and the candidate's voters come first. A mark shows the quorum.
+void drawShareBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::Share& share,
+                  const Words::Tally& tally, const QRectF& bar) {
+    const double step = bar.width() / double(share.all), gap = std::min(4.0, step / 3);
+    const Tint voted{tally.elected && scene.isMajority(tally.votes) ? Hue::Leading : Hue::Looking};
+    double left = bar.left();
+    for (const bool counted : {true, false})
+        for (const auto& [sid, server] : scene.servers) {
+            if (server.observer || server.group != share.group || tally.votes.contains(sid) != counted)
+                continue;
+            const double width = step * double(scene.votesInGroups() ? server.weight : 1);
+            if (width <= 0) continue;
+            canvas.box({left, bar.top(), width - gap, bar.height()}, counted ? voted : Tint{Hue::Quiet, 25},
+                       {}, 3);
+            left += width;
+        }
+    const double mark = bar.left() + step * double(share.needed()) - gap / 2;
+    canvas.line(QPolygonF() << QPointF(mark, bar.top() - 5) << QPointF(mark, bar.bottom() + 5),
+                {{Hue::Text}, 3});
+}
+
+// Draws one bar for each voting group, side by side.
+void drawGroupBars(Canvas& canvas, const ElectionScene& scene, const Words::Tally& tally,
+                   const QRectF& area) {
+    const auto shares = scene.shares(tally.votes);
+    const double width = area.width() / double(std::max<std::size_t>(shares.size(), 1));
+    double left = area.left();
+    for (const zk::ensemble::Share& share : shares) {
+        const QString id = QString::number(share.group.value_or(0));
+        canvas.begin(FrameItem::Role::Label, {},
+                     VoteText::tr("Group %1: the votes have a weight of %2, and a majority needs %3.")
+                         .arg(id, QString::number(share.votes), QString::number(share.needed())));
+        const QRectF name = canvas.text(width >= 150 ? VoteText::tr("Group %1").arg(id) : id, kQuietText,
+                                        {left, area.center().y()});
+        const double room = std::clamp(width - name.width() - 16, 4.0, 160.0);
+        drawShareBar(canvas, scene, share, tally, {name.right() + 6, area.center().y() - 6, room, 12});
+        left += width;
+    }
+}
+
+void drawTally(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
+    const Words::Tally tally = Words::tallyOf(scene);
+    const auto shares = scene.shares(tally.votes);
+    if (shares.empty()) return;
+    const bool grouped = scene.votesInGroups();
+    const QString count = Words::front(scene);
+    const QString quorum =
+        VoteText::tr("quorum %1").arg(grouped ? qint64(shares.size() / 2 + 1) : qint64(scene.needed()));
+    canvas.begin(FrameItem::Role::Background);
+    canvas.line(QPolygonF() << area.topLeft() + QPointF(0, 3) << area.topRight() + QPointF(0, 3),
+                {{Hue::Line}});
+    canvas.begin(FrameItem::Role::Label, QStringLiteral("tally"),
+                 Meanings::of(grouped ? Meanings::OfVotes::Weight : Meanings::OfVotes::Tally));
+    const double middle = area.top() + 23;
+    const QRectF left = canvas.text(count, {}, {area.left() + kVoteIndent, middle});
+    const QRectF right = canvas.text(quorum, kQuietText, {area.right() - kVoteIndent, middle},
+                                     Qt::AlignRight | Qt::AlignVCenter);
+    canvas.describe(VoteText::tr("%1, %2.").arg(count, quorum));
+    if (grouped) return drawGroupBars(canvas, scene, tally, area.adjusted(kVoteIndent, 38, 0, -6));
+    // The bar keeps its width while the count changes, unless the count needs the room.
+    const double width =
+        std::min({44.0 * scene.voters(), area.width() * 0.34, right.left() - left.right() - 20});
+    if (width > 0)
+        drawShareBar(canvas, scene, shares.front(), tally, {right.left() - 8 - width, middle - 7, width, 14});
+}
+
+// Draws the predicted or the elected leader, and the reason if there is room for it.
+void drawPrediction(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
+    const Prediction prediction = scene.predict();
+    const Words::Told told = Words::of(prediction, scene);
+    canvas.describe(VoteText::tr("%1. %2").arg(told.title, told.reason));
+    if (area.height() < kPredictionTitleHeight - 0.5) return;
+    QStringList lines = wrapText(told.reason, kQuietText, area.width() - 2 * kPredictionPadding);
+    const double whole =
+        kPredictionTitleHeight + double(lines.size()) * kVoteLineHeight + kPredictionPadding - 2;
+    if (whole > area.height()) lines.clear();
+    const QRectF card(area.topLeft(),
+                      QSizeF(area.width(), lines.isEmpty() ? kPredictionTitleHeight - 1 : whole));
+    canvas.begin(FrameItem::Role::Label, QStringLiteral("prediction"),
+                 told.reason + QStringLiteral("\n\n") + Meanings::of(Meanings::OfVotes::Prediction));
+    canvas.box(card, {Hue::Raised}, {{Hue::Line}}, 10);
+    const bool predicted = prediction.kind == Prediction::Kind::Will;
+    const bool leads = predicted || prediction.kind == Prediction::Kind::Leads;
+    const QPointF start(card.left() + kPredictionPadding, card.top() + (lines.isEmpty() ? 19.5 : 23));
+    canvas.stateIcon(leads ? ServerState::Leading : ServerState::Looking, {start.x(), start.y() - 11, 22, 22},
+                     predicted);
+    canvas.text(told.title, {.size = 20, .bold = true}, start + QPointF(30, 0));
+    for (qsizetype line = 0; line < lines.size(); ++line)
+        canvas.text(lines[line], kQuietText, start + QPointF(0, 28 + double(line) * kVoteLineHeight));
+}
+
+} // namespace
+
+double leastVotesHeight(std::size_t servers) {
+    return kVoteHeaderHeight + kVoteLineHeight * double(servers);
+}
+
+void drawVotes(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
+    const ElectionScene& scene = input.recording.sceneAt(input.moment);
+    const VoteHeights heights = voteHeights(scene, area.height());
+    if (heights.heading > 0) {
+        const bool over =
+            !scene.running().empty() &&
+            std::ranges::none_of(scene.servers, [](const auto& each) { return isElecting(each.second); });
+        drawPanelHeading(canvas, over ? VoteText::tr("AFTER THE ELECTION") : VoteText::tr("VOTES"),
+                         area.adjusted(kVoteIndent, 0, 0, 0));
+    }
+    const VoteTable table(canvas, scene, area.adjusted(0, heights.heading, 0, 0), heights.row);
+    table.drawHeader();
+    double top = area.top() + heights.heading + kVoteHeaderHeight;
+    for (const auto& [sid, server] : scene.servers) {
+        table.drawRow(sid, top, input.selected == sid);
+        top += heights.row;
+    }
+    if (heights.tally > 0) drawTally(canvas, scene, {area.left(), top, area.width(), heights.tally});
+    top += heights.tally;
+    if (input.predicts && !scene.servers.empty())
+        drawPrediction(canvas, scene, {area.left(), top, area.width(), area.bottom() - top});
+}
+
+} // namespace viv
