@@ -145,6 +145,9 @@ struct ServerConfig : Members {
     bool tcpKeepAlive = false, clientTcpKeepAlive = false;
     std::chrono::milliseconds minNotificationInterval{200}, maxNotificationInterval{60000};
     ElectionWay electionWay = ElectionWay::Prompt;
+    // If false, leaders treat this server like an Apache server, and send it SNAP instead of TRUNC. Only the
+    // simulator changes this; it is not a key of zoo.cfg.
+    bool offersTruncation = true;
     int connectToLearnerMasterLimit = 0;                 // ticks; 0: initLimit
     std::chrono::milliseconds cnxTimeout{5000};          // to connect to a peer's election port
     std::chrono::milliseconds sessionlessTimeout{10000}; // for a connection without a session

@@ -3,8 +3,8 @@
 // record nor an existing table entry may change.
 //
 // For compatibility, event kinds that the first version of Vivarium does not know are encoded as kinds that
-// it knows. Started is sent as a log line. A packet event is sent as Acknowledged, which that version does
-// not display, with its real kind in `state`.
+// it knows. Started is sent as a log line. Packet events and Logged are sent as Acknowledged, which that
+// version does not display, with the real kind in `state`. Later versions skip a kind that they do not know.
 #include "control/control_records.h"
 
 namespace zk::control {
@@ -49,6 +49,9 @@ std::string textOf(const trace::LinkUp& event) {
 std::string textOf(const trace::LinkDown& event) {
     return std::string(name(event.port)) + std::string(kAndWhy) + event.why.english();
 }
+std::string textOf(const trace::Logged& event) {
+    return event.operation + ' ' + event.path;
+}
 
 trace::Port portOf(std::string_view text) {
     return text.starts_with(name(trace::Port::Quorum)) ? trace::Port::Quorum : trace::Port::Election;
@@ -66,6 +69,11 @@ void takeText(const std::string& text, trace::LinkUp& event) {
 void takeText(const std::string& text, trace::LinkDown& event) {
     event.port = portOf(text);
     event.why = Sentence::data(text.substr(std::min(text.size(), name(event.port).size() + kAndWhy.size())));
+}
+void takeText(const std::string& text, trace::Logged& event) {
+    const std::size_t space = text.find(' ');
+    event.operation = text.substr(0, space);
+    if (space != std::string::npos) event.path = text.substr(space + 1);
 }
 
 // Copies fields from an event to the record, or back, so that each kind lists them once.
@@ -150,6 +158,10 @@ class Table {
     void operator()(trace::PacketReceived& event) {
         copy_(record_.peer, event.from), copy_(record_.round, event.type), copy_(record_.zxid, event.zxid);
     }
+    void operator()(trace::Logged& event) {
+        copy_(record_.zxid, event.zxid), copy_(record_.session, event.session);
+        copy_.text(record_.text, event);
+    }
 
   private:
     void vote(trace::Vote& vote) {
@@ -177,7 +189,7 @@ std::string encodeEvent(const trace::Event& event) {
     if (event.is<trace::Started>()) what = trace::Log{trace::Severity::Info, trace::sentence(event)};
     EventRecord record;
     record.kind = static_cast<std::int32_t>(what.index());
-    if (event.is<trace::PacketSent, trace::PacketReceived>())
+    if (event.is<trace::PacketSent, trace::PacketReceived, trace::Logged>())
         record.state = std::exchange(record.kind, kAcknowledged);
     record.atNs = event.at.time_since_epoch().count();
     record.wallMs = event.wall.ms;

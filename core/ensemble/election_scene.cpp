@@ -6,21 +6,17 @@
 
 namespace zk::ensemble {
 
-using trace::Acknowledged;
 using trace::ClientConnected;
 using trace::ClientDisconnected;
-using trace::Committed;
 using trace::ElectionDecided;
 using trace::EpochAgreed;
 using trace::Event;
-using trace::LogTruncated;
 using trace::ServerState;
 using trace::Serving;
 using trace::SessionClosed;
 using trace::SessionOpened;
 using trace::Started;
 using trace::StateChanged;
-using trace::SyncFinished;
 using trace::SyncStarted;
 using trace::Vote;
 using trace::VoteReceived;
@@ -95,10 +91,14 @@ void ElectionScene::take(const Event& event) {
     const auto found = servers.find(event.server);
     if (found == servers.end()) return;
     SceneServer& server = found->second;
-    if (event.is<Started>()) {
-        const Seat seat(static_cast<const Seat&>(server));
-        server = {};
-        static_cast<Seat&>(server) = seat;
+    trackLog(server, event);
+    if (event.is<Started>()) { // Only what is on the server's disk remains.
+        SceneServer restarted;
+        static_cast<Seat&>(restarted) = static_cast<const Seat&>(server);
+        restarted.epoch = server.epoch;
+        restarted.zxid = server.zxid;
+        restarted.log = std::move(server.log);
+        server = std::move(restarted);
     } else if (const auto* const changed = event.as<StateChanged>()) {
         changeState(server, *changed);
         if (!isRunning(changed->state)) abandon(event.server, event.at);
@@ -125,13 +125,16 @@ void ElectionScene::take(const Event& event) {
     if (event.is<StateChanged, Serving>()) updateTimeouts(event.at);
 }
 
+bool ElectionScene::isPauseOrResume(const SceneServer& server, const StateChanged& changed) {
+    return changed.state == ServerState::Paused ||
+           (server.state == ServerState::Paused && isRunning(changed.state));
+}
+
 void ElectionScene::changeState(SceneServer& server, const StateChanged& changed) {
-    const bool wakes = server.state == ServerState::Paused; // A resumed server keeps its state.
+    const bool keepsEverything = isPauseOrResume(server, changed);
     server.state = changed.state;
-    if (wakes || changed.state == ServerState::Paused) return;
+    if (keepsEverything) return;
     server.epoch = changed.epoch;
-    // A crash event carries the last applied zxid, but the log also holds what the server acknowledged.
-    server.zxid = changed.state == ServerState::Crashed ? std::max(server.zxid, changed.zxid) : changed.zxid;
     server.lastWait = server.notice = {};
     switch (changed.state) {
     case ServerState::Looking: server.phase = Phase::Election; break;
@@ -212,7 +215,6 @@ void ElectionScene::decide(Sid sid, const ElectionDecided& decided) {
 
 // Handles the events after an election: the new epoch, synchronisation, then client writes.
 void ElectionScene::settle(SceneServer& server, const Event& event) {
-    const auto reach = [&](Zxid zxid) { server.zxid = std::max(server.zxid, zxid); };
     if (const auto* const agreed = event.as<EpochAgreed>()) {
         server.epoch = agreed->epoch;
         server.phase = Phase::Synchronisation;
@@ -221,14 +223,6 @@ void ElectionScene::settle(SceneServer& server, const Event& event) {
     } else if (const auto* const serving = event.as<Serving>()) {
         server.epoch = serving->epoch;
         server.phase = Phase::Broadcast;
-    } else if (const auto* const finished = event.as<SyncFinished>()) {
-        if (finished->learner == event.server) reach(finished->zxid);
-    } else if (const auto* const truncated = event.as<LogTruncated>()) {
-        server.zxid = truncated->zxid;
-    } else if (const auto* const logged = event.as<Acknowledged>()) {
-        if (logged->by == event.server) reach(logged->zxid);
-    } else if (const auto* const committed = event.as<Committed>()) {
-        reach(committed->zxid);
     }
 }
 

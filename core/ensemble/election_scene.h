@@ -114,6 +114,9 @@ class ElectionScene {
     void seat(Sid sid, const Seat& seat);
     void leave(Sid sid);
     void take(const trace::Event& event);
+    // Initialises the log of a server that was already there when the scene started. Set the server's `zxid`
+    // and `phase` first. The log then lists its last entry, of which only the zxid is known.
+    void startLog(Sid sid);
     // Cuts or restores the link from `from` to `to`.
     void setLink(Sid from, Sid to, bool cut, Instant at);
 
@@ -138,12 +141,14 @@ class ElectionScene {
     bool operator==(const ElectionScene&) const = default;
 
   private:
+    static bool isPauseOrResume(const SceneServer& server, const trace::StateChanged& changed);
     void changeState(SceneServer& server, const trace::StateChanged& changed);
     void startPolling(Sid sid);
     void recordVote(SceneServer& server, Instant at, const Vote& vote);
     void updateLastWait(Sid sid, Instant at);
     void decide(Sid sid, const trace::ElectionDecided& decided);
     void settle(SceneServer& server, const trace::Event& event);
+    void trackLog(SceneServer& server, const trace::Event& event); // Defined in scene_log.cpp.
     void trackSessions(const trace::Event& event);
     void abandon(Sid server, Instant at);
     void updateTimeouts(Instant at);

@@ -30,6 +30,7 @@ struct LogSync {
     Instant applied = kNever; // When the server truncated its log, or installed the snapshot or the DIFF.
     std::vector<LogEntry> removed; // The entries that the server discards. They leave the log at `applied`.
     std::vector<Zxid> added;       // The entries that it has received from the leader so far.
+    Zxid committed{}; // The leader's latest commit during the synchronisation. It takes effect at UPTODATE.
     bool operator==(const LogSync&) const = default;
 };
 
@@ -39,7 +40,7 @@ struct SceneLog {
 
     std::vector<LogEntry> entries; // In zxid order.
     bool hasEarlier = false;       // True if the log has older entries that are not listed.
-    std::optional<LogSync> sync;   // The latest synchronisation since the server last started an election.
+    std::optional<LogSync> sync;   // The latest synchronisation. Cleared by an election, a stop or a crash.
     bool operator==(const SceneLog&) const = default;
 };
 

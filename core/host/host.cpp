@@ -200,6 +200,8 @@ struct Host::Impl {
             down = ServerState::Stopped;
             problem = {};
             publish();
+            tracer.setTime(net::now(), net::wallNow());
+            if (end->logged) tracer.tell(*end->logged);
             say(down, end->told);
         }
         done({});

@@ -107,6 +107,7 @@ void ProcessServer::workAtRest(server::AtRest what, Done done) {
             if (end->told) rest_.state = ServerState::Stopped, rest_.problem = {};
         }
         changed_();
+        if (end->logged) makeTracer().tell(*end->logged);
         if (end->told)
             makeTracer().tell(trace::StateChanged{rest_.state, rest_.zxid, rest_.epoch, end->told});
         done({});

@@ -48,6 +48,7 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
     // --- Callbacks from the child process, called on the control connection's threads ---
     void event(const trace::Event& event) override { observers_.event(event); }
     void changed() override;
+    bool wantsTransactions() const override { return observers_.wantTransactions(); }
 
     // --- These run on thread_, which performs one request at a time ---
     Sentence launch();

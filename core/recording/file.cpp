@@ -95,7 +95,9 @@ json::object head(const Recorded& recorded) {
     json::array servers;
     for (const ServerView& each : recorded.servers)
         servers.push_back(lineOf(each));
-    return {{kSign, kRecording}, {"version", kVersion}, {"servers", std::move(servers)}};
+    const bool hasLogged = std::ranges::any_of(
+        recorded.events, [](const trace::Event& event) { return event.is<trace::Logged>(); });
+    return {{kSign, kRecording}, {"version", hasLogged ? kVersion : 1}, {"servers", std::move(servers)}};
 }
 
 // --- Reading ---
@@ -177,9 +179,9 @@ class Parser {
         if (sign == nullptr || *sign != json::value(kRecording) || version == nullptr ||
             !fromJson(*version, number))
             return isNone();
-        if (number != kVersion)
+        if (number < 1 || number > kVersion)
             return refuse(Core::tr("The recording %1 has format version %2, but this program supports only "
-                                   "version %3. Open it with a newer version of Vivarium.",
+                                   "versions 1 to %3. Open it with a newer version of Vivarium.",
                                    file_, number, kVersion));
         const json::value* const servers = line.if_contains("servers");
         if (servers == nullptr || !servers->is_array()) return lacks("servers");

@@ -11,7 +11,9 @@
 
 namespace zk::recording {
 
-inline constexpr int kVersion = 1;
+// The newest format version. Version 2 added the Logged event. A recording without that event is written as
+// version 1, so that older programs can open it.
+inline constexpr int kVersion = 2;
 inline constexpr std::size_t kMostBytes = std::size_t(512) << 20; // The limit for the uncompressed text.
 
 std::string write(const Recorded& recorded);

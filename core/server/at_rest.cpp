@@ -1,5 +1,6 @@
 #include "server/at_rest.h"
 
+#include "server/logged_event.h"
 #include "server/prepare.h"
 #include "server/recovery.h"
 
@@ -43,9 +44,11 @@ Result<DataEnd> advance(storage::Store& store, config::ServerConfig config, Wall
     // Use the zxid that the leader of the server's current epoch would assign next.
     const Zxid zxid = std::max(recovered->tree->lastZxid().next(), Zxid(recovered->currentEpoch, 1));
     Preparer preparer(*recovered->tree, sessions, config);
-    if (auto done = store.append(zxid, preparer.prepare(request, zxid, wall, {})); !done) return done.error();
+    const std::string txn(preparer.prepare(request, zxid, wall, {}));
+    if (auto done = store.append(zxid, txn); !done) return done.error();
     if (auto done = store.sync(); !done) return done.error();
-    return DataEnd{recovered->currentEpoch, zxid, Core::tr("logged a transaction that no other server has")};
+    return DataEnd{recovered->currentEpoch, zxid, Core::tr("logged a transaction that no other server has"),
+                   loggedEvent(zxid, txn)};
 }
 
 } // namespace

@@ -5,6 +5,9 @@
 #include "base/time.h"
 #include "config/config.h"
 #include "storage/store.h"
+#include "trace/trace.h"
+
+#include <optional>
 
 namespace zk::server {
 
@@ -19,6 +22,7 @@ struct DataEnd {
     std::int64_t epoch = 0;
     Zxid zxid;
     Sentence told; // Describes the change. Empty if nothing was changed.
+    std::optional<trace::Logged> logged{}; // The transaction that Advance appended.
 };
 
 // Returns the store's errors, including Locked. Advance creates or updates the znode /only-on-N. The caller

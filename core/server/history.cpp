@@ -1,6 +1,9 @@
 #include "server/history.h"
 
 #include "base/assert.h"
+#include "server/logged_event.h"
+
+#include <optional>
 
 namespace zk::server {
 
@@ -120,13 +123,17 @@ bool History::keep(const zab::LogEntry& entry) {
 void History::log(Zxid zxid, zab::TxnBytes bytes, bool onDisk) {
     lastLogged_ = zxid;
     if (lastProposed_ < lastLogged_) lastProposed_ = lastLogged_;
-    if (!onDisk) {
+    std::optional<trace::Logged> event;
+    if (common_.tracer.tells(trace::Logged{})) event = loggedEvent(zxid, *bytes);
+    if (onDisk) {
+        common_.measures.appendQueued(*bytes);
+        common_.store.push(AppendTxn{zxid, std::move(bytes)});
+    } else {
         logBegins_ = zxid;
         lacksLog_ = true;
-        return;
     }
-    common_.measures.appendQueued(*bytes);
-    common_.store.push(AppendTxn{zxid, std::move(bytes)});
+    // The event waits for the disk, so that a crash cannot undo what it reports.
+    if (event) common_.store.after([this, logged = std::move(*event)] { common_.tracer.tell(logged); });
 }
 
 History::Waiting History::takeFirst() {

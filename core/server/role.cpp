@@ -217,7 +217,7 @@ void Role::serve() {
                                                        : Summary::FollowerSyncTime,
                      common_.now - following->since);
     failedFollows_ = 0;
-    needsTree_ = false;
+    failedTruncations_ = 0;
     servingSince_ = common_.now;
     // With leaderServes=no, a leader accepts no clients.
     if (!is<Leading>() || common_.config.leaderServes) clients_.serve(Service::Everybody);
@@ -298,7 +298,7 @@ void Role::stored(std::uint64_t batch, Performed performed) {
     const bool wasToBeCut = truncated || performed.notTruncated;
     if (wasToBeCut) {
         truncating_ = false;
-        needsTree_ = !truncated;
+        failedTruncations_ = truncated ? 0 : failedTruncations_ + 1;
     }
     if (truncated) {
         snapshots_.abandon();

@@ -155,8 +155,8 @@ class Role final : public Requests {
     std::unique_ptr<election::Election> election_; // Null if the server is standalone or has stopped.
     std::uint64_t term_ = 0;  // Counts state changes. Results from an earlier state are dropped.
     bool truncating_ = false; // The log is being truncated, so its last zxid is unknown.
-    bool needsTree_ = false;  // Truncation failed, so the leader has to send a snapshot.
-    int failedFollows_ = 0;   // Counted since this server last served clients.
+    // Both are counted since this server last served clients.
+    int failedFollows_ = 0, failedTruncations_ = 0;
     std::unordered_map<LinkId, QuorumLink> links_; // The open links.
     LinkId lastLink_ = 0;
     Instant earlyUntil_ = kNever; // When learners that connected during the election are disconnected.

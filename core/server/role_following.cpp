@@ -44,9 +44,12 @@ void Role::follow(const election::Decision& decision) {
     options.initLimit = config.initLimit;
     options.syncLimit = config.syncLimit;
     options.packetDataLimit = packetDataLimit();
-    // A learner that reports an empty log gets a snapshot.
-    Following& following =
-        state_.emplace<Following>(options, needsTree_ ? Zxid() : history_.lastLogged(), history_, common_);
+    // After a failed truncation, this server needs a snapshot. A Vivarium leader sends one if the offer is
+    // withdrawn, and labels it so that it safely replaces the log. An Apache leader repeats the TRUNC, and
+    // sends a snapshot only if this server then reports an empty log.
+    options.offersTruncation = config.offersTruncation && failedTruncations_ == 0;
+    const Zxid reported = failedTruncations_ > 1 ? Zxid() : history_.lastLogged();
+    Following& following = state_.emplace<Following>(options, reported, history_, common_);
     const int limit = config.connectToLearnerMasterLimit;
     following.dialAt = common_.now;
     if (failedFollows_ > 1) following.dialAt += std::min(kRetryDelay * (failedFollows_ - 1), kRetryLimit);

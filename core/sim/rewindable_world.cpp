@@ -135,6 +135,7 @@ void RewindableWorld::workAtRest(server::AtRest what, Sid sid) {
     if (!end) return;
     view.epoch = end->epoch;
     view.zxid = end->zxid;
+    if (end->logged) handleEvent({now(), world_->scheduler().wall(), sid, *end->logged});
     reportState(sid, ServerState::Stopped, end->told);
 }
 

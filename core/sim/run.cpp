@@ -28,6 +28,10 @@ WorldOptions worldOf(const RunOptions& options) {
     if (options.seed % 5 == 2) world.syncMax = std::chrono::milliseconds(100);
     if (options.seed % 7 == 4) world.network.delayMax = std::chrono::milliseconds(30);
     if (options.seed % 5 == 3) world.electionWay = config::ElectionWay::Patient;
+    // In some runs, all servers or half of them are synchronised as if they were Apache servers.
+    world.configure = [kind = options.seed % 11](config::ServerConfig& config) {
+        config.offersTruncation = kind >= 6 || (kind >= 3 && config.self.value_or(1) % 2 == 0);
+    };
     if (options.shape) options.shape(world);
     return world;
 }
@@ -127,6 +131,10 @@ Outcome run(const RunOptions& options) {
         checkers.event(event);
         hash.add(event);
         if (event.is<trace::ElectionDecided>()) ++outcome.elections;
+        if (event.is<trace::LogTruncated>()) ++outcome.truncations;
+        if (const auto* const snapshot = event.as<trace::SnapshotTaken>();
+            snapshot != nullptr && snapshot->zxid.counter() == 0 && snapshot->zxid.epoch() > 0)
+            ++outcome.replacingSnapshots;
         if (const auto* const committed = event.as<trace::Committed>();
             committed && committed->zxid > newest) {
             newest = committed->zxid;

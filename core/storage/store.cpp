@@ -428,7 +428,6 @@ Result<void> DiskStore::truncate(Zxid last) {
     auto logs = filesNamed(disk_, logDir_, "log");
     if (!logs) return logs.error();
 
-    // What is newer goes, the newest first: a crash between leaves no hole.
     std::vector<NamedFile> newerSnapshots, newerLogs;
     for (; !snapshots->empty() && snapshots->back().zxid > last; snapshots->pop_back())
         newerSnapshots.push_back(snapshots->back());
@@ -449,10 +448,16 @@ Result<void> DiskStore::truncate(Zxid last) {
                 hex(last), logDir_, remedy())};
     log_.close();
     snapshotsRead_ = false;
-    if (auto done = fatal(removeAll(newerSnapshots, snapDir_)); !done) return done;
-    if (auto done = fatal(removeAll(newerLogs, logDir_)); !done) return done;
+    // A crash between any two steps must leave a prefix of the current history. The logs are shortened from
+    // their end. The newest snapshot is deleted last, because it may be a leader's snapshot that hides
+    // discarded transactions in older files, or bridges a gap in the logs.
+    for (const NamedFile& file : newerLogs)
+        if (auto done = fatal(removeAll({file}, logDir_)); !done) return done;
     if (cut.more)
         if (auto done = fatal(cutLog(logs->back().path, cut.end)); !done) return done;
+    std::ranges::reverse(newerSnapshots);
+    for (const NamedFile& file : newerSnapshots)
+        if (auto done = fatal(removeAll({file}, snapDir_)); !done) return done;
     return fatal(mendLastLog());
 }
 

@@ -107,6 +107,11 @@ Sentence words(const DigestMismatch& mismatch) {
     return Core::tr("the data tree's digest differs from the leader's at zxid %1", hex(mismatch.zxid));
 }
 
+Sentence words(const Logged& logged) {
+    const std::string operation = logged.operation + (logged.path.empty() ? "" : " " + logged.path);
+    return Core::tr("logged %1: %2", hex(logged.zxid), operation);
+}
+
 // "PROPOSAL 0x100000001"; only its name where it speaks of no zxid.
 std::string packet(jute::PacketType type, Zxid zxid) {
     return std::string(name(type)) + (zxid.value == -1 ? "" : " " + hex(zxid));

@@ -68,6 +68,7 @@ Fault Leader::Impl::epochTaken(Link& link, const jute::QuorumPacket& packet) {
         return Core::tr("the peer's ACKEPOCH packet contains no epoch");
     const std::int64_t theirs = loadBigEndian<std::int32_t>(packet.data->data());
     link.last = packet.zxid;
+    link.offersTruncation = std::string_view(*packet.data).substr(4).starts_with(kTruncationOffer);
     link.step = Step::EpochTaken;
     if (phase != Phase::AgreeEpoch) {
         synchroniseWhoMay();

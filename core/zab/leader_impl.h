@@ -47,6 +47,7 @@ struct Link {
     bool bySnapshot = false; // its history was brought so
     Sid sid = 0;
     bool observer = false;
+    bool offersTruncation = false; // Its ACKEPOCH contained kTruncationOffer.
     bool upToDate = false; // UPTODATE was sent
     Zxid last;             // what its log ends with: by its ACKEPOCH, then by what it was sent
     Zxid acknowledged;

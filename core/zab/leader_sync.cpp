@@ -3,13 +3,15 @@
 // A DIFF comes from the last transactions, which are in memory. A learner that lacks more is first sent what
 // the log on the disk has, piece by piece as it takes them, until memory leads on.
 //
-// A learner that has logged what we never saw gets a snapshot, numbered beyond its log: Apache's servers keep
-// their log beside a snapshot, and play what is newer at their next start. A TRUNC would be cheaper, but
-// where their log begins right behind its target they keep the first transaction. So it takes back only what
-// we propose again ourselves.
+// A learner that has logged transactions which this leader lacks receives a TRUNC, if it has offered to
+// truncate its log (kTruncationOffer). Any other learner may be an Apache server, which keeps one transaction
+// too many if a log file starts right after the target. It receives a snapshot instead, labelled with a zxid
+// beyond its log, because Apache keeps the log and replays anything newer than the snapshot at its next
+// start. Such a learner receives a TRUNC only for transactions that this leader proposes again.
 #include "zab/leader_impl.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace zk::zab {
@@ -23,6 +25,21 @@ constexpr std::size_t kSnapshotPiece = 256 * 1024;
 // Has the learner, behind this transaction, only what this epoch's leader proposed?
 bool isOfEpoch(std::int64_t epoch, Zxid committed, Zxid learnersLast) {
     return committed.epoch() == epoch && committed.counter() != 0 && learnersLast.epoch() == epoch;
+}
+
+// Returns the zxid to truncate a learner's log to, or nothing if a TRUNC is unnecessary or impossible. `log`
+// is the leader's committed log, and `most` is its last zxid. As in Apache's LearnerHandler.syncFollower,
+// there is no TRUNC for the initial zxid of an epoch, which is in no log, or for a zxid older than `log`.
+std::optional<Zxid> truncationTarget(const std::deque<LogEntry>& log, Zxid most, Zxid learnersLast) {
+    if (learnersLast.counter() == 0) return std::nullopt;
+    if (learnersLast > most)
+        return most.counter() != 0 || most == Zxid() ? std::optional(most) : std::nullopt;
+    const auto after = std::ranges::upper_bound(log, learnersLast, {}, &LogEntry::zxid);
+    if (after == log.begin()) return std::nullopt;
+    // Both zxids must be from one epoch. Their leader logged them in order, so the learner has both.
+    const Zxid common = std::prev(after)->zxid;
+    if (common == learnersLast || common.epoch() != learnersLast.epoch()) return std::nullopt;
+    return common;
 }
 
 } // namespace
@@ -52,8 +69,12 @@ void Leader::Impl::synchronise(Link& link) {
                                         [](Zxid zxid, const LogEntry& entry) { return zxid < entry.zxid; });
     const bool known = after != log.begin() && std::prev(after)->zxid == theirs;
     const bool hasOurSnapshot = theirs == newLeaderZxid() && last.epoch() < epoch;
+    const auto target = link.offersTruncation ? truncationTarget(log, most, theirs) : std::nullopt;
     if (theirs == last || (known && theirs == most) || hasOurSnapshot) {
         begin(link, PacketType::Diff, last);
+    } else if (target) {
+        begin(link, PacketType::Trunc, *target);
+        sendDifference(link, *target);
     } else if (theirs > most && isOfEpoch(epoch, most, theirs)) {
         begin(link, PacketType::Trunc, most);
     } else if (theirs >= least &&

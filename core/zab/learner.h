@@ -17,6 +17,7 @@ struct LearnerOptions {
     Sid self = 0;
     Sid leader = 0;
     bool observer = false;
+    bool offersTruncation = false; // Appends kTruncationOffer to ACKEPOCH.
     std::int64_t configVersion = 0;
     Duration tick{};
     int initLimit = 10, syncLimit = 5;

@@ -20,6 +20,7 @@ void Learner::Impl::leaderInfo(const jute::QuorumPacket& packet) {
     std::string data;
     const bool fresh = epoch > acceptedEpoch;
     jute::Writer(data).i32(fresh ? static_cast<std::int32_t>(currentEpoch) : -1);
+    if (options.offersTruncation) data += kTruncationOffer;
     if (fresh) {
         acceptedEpoch = epoch;
         ready.persist.push_back(SetAcceptedEpoch{epoch});

@@ -9,6 +9,10 @@ namespace zk::zab {
 // What follows a SNAP stream's body, so that the learner knows that it read the whole of it: a ustring.
 inline constexpr std::string_view kSnapshotTrailer = "BenWasHere";
 
+// A Vivarium learner appends these bytes to the epoch in ACKEPOCH. They state that it can truncate its log
+// safely to any zxid, or else refuses. Apache leaders and older Vivarium leaders ignore them.
+inline constexpr std::string_view kTruncationOffer = "VIVT";
+
 // The zxid of a packet that speaks of no transaction.
 inline constexpr Zxid kNoZxid{-1};
 
