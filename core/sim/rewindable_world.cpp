@@ -55,7 +55,17 @@ bool RewindableWorld::step(Instant limit) {
 }
 
 void RewindableWorld::returnTo(Instant moment) {
-    if (moment >= now()) return;
+    if (moment < now()) replayTo(moment);
+}
+
+std::function<void()> RewindableWorld::saveHistory(Instant moment) {
+    return [this, moment, operations = operations_] {
+        operations_ = operations;
+        replayTo(moment);
+    };
+}
+
+void RewindableWorld::replayTo(Instant moment) {
     std::erase_if(operations_, [&](const Operation& operation) { return operation.at > moment; });
     begin();
     replaying_ = true;

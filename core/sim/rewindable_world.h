@@ -21,6 +21,9 @@ class RewindableWorld : public ClientSide {
     bool step(Instant limit);
     // Rewinds to `moment` and discards everything after it. No client session may be open.
     void returnTo(Instant moment);
+    // Returns a function that restores the history up to `moment`, even after a rewind has discarded it. No
+    // client session may be open when that function is called.
+    std::function<void()> saveHistory(Instant moment);
 
     // Performs an operation on a server. Returns an error message, which is empty on success.
     Sentence act(ensemble::Verb verb, Sid sid);
@@ -50,6 +53,7 @@ class RewindableWorld : public ClientSide {
     };
 
     void begin();
+    void replayTo(Instant moment);
     void perform(std::function<void()> what);
     bool stepWorld(Instant limit);
     void carryOut(ensemble::Verb verb, Sid sid);

@@ -1,5 +1,6 @@
 #include "sim/sim_ensemble.h"
 
+#include "ensemble/forkable.h"
 #include "ensemble/group.h"
 #include "sim/rewindable_world.h"
 #include "sim/sim_dialer.h"
@@ -13,7 +14,7 @@ namespace {
 
 using ensemble::Verb;
 
-class SimEnsemble : public ensemble::Group, private ensemble::Timeline {
+class SimEnsemble : public ensemble::Group, public ensemble::Forkable, private ensemble::Timeline {
   public:
     explicit SimEnsemble(const WorldOptions& options)
         : Group("simulation", {}),
@@ -107,6 +108,18 @@ class SimEnsemble : public ensemble::Group, private ensemble::Timeline {
             publish();
             done();
         });
+    }
+    Restore saveHistory(Instant moment) override {
+        const auto restoreWorld = std::make_shared<std::function<void()>>();
+        post([this, moment, restoreWorld] { *restoreWorld = world_.saveHistory(moment); });
+        return [this, restoreWorld] {
+            post([this, restoreWorld] {
+                clients_.expireAll();
+                (*restoreWorld)();
+                showCuts(world_.cuts());
+                publish();
+            });
+        };
     }
     void znodes(std::function<void(Znodes)> done) override {
         post([this, done = std::move(done)] { done(world_.znodes()); });
