@@ -115,12 +115,13 @@ class LogTracker {
             extendTo(changed.zxid);
         else
             endAt(changed.zxid);
+        // A polled server reports the last zxid that it has applied, and a standalone server needs no quorum.
+        if (server_.inferred || changed.state == ServerState::Standalone) commitUpTo(changed.zxid);
     }
 
     // Once an epoch is established, all transactions of earlier epochs are committed.
     void serving(std::int64_t epoch) {
         Zxid committed(epoch, 0);
-        if (server_.inferred || server_.state == ServerState::Standalone) committed = server_.zxid;
         if (log_.sync) {
             extendTo(log_.sync->committed);
             committed = std::max({committed, log_.sync->zxid, log_.sync->committed});
@@ -131,7 +132,8 @@ class LogTracker {
     // Both the leader and the learner report the packet. The first report counts.
     void startSync(jute::PacketType method, Sid leader, Zxid zxid, Instant at) {
         // The leader may not have noticed yet that the learner is gone.
-        if (log_.sync || server_.phase == Phase::Down || server_.phase == Phase::Election) return;
+        if (log_.sync || (server_.phase != Phase::Discovery && server_.phase != Phase::Synchronisation))
+            return;
         LogSync sync;
         sync.method = method;
         sync.leader = leader;

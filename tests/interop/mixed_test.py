@@ -37,7 +37,7 @@ APACHES_OWN = "nothing is written while an Apache server returns to another: und
 
 # What a server's log says when it brings a learner up to date, and when it is the learner.
 SENT = {
-    "vivarium": {"SNAP": r"using SNAP, up to", "DIFF": r"using DIFF, up to", "TRUNC": r"by TRUNC to"},
+    "vivarium": {"SNAP": r"using SNAP, up to", "DIFF": r"using DIFF, up to", "TRUNC": r"using TRUNC, up to"},
     "apache": {"SNAP": r"Sending snapshot last zxid of peer is", "DIFF": r"Sending DIFF|Sending diff", "TRUNC": r"Sending TRUNC"},
 }
 RECEIVED = {

@@ -117,6 +117,7 @@ class WithAWriteThatNobodyElseHas(unittest.TestCase):
             ensemble.wait_serving(seconds=60)
             self.assertEqual(sum(server.log_since(marks[server]).count("LEADING at") for server in others), 1)
             self.assertGoneForGood(ensemble, weightless)
+            self.assertIn("using TRUNC", weightless.log_text())
 
 
 class BesideApache(unittest.TestCase):

@@ -54,6 +54,27 @@ void lieAboutSyncs(RunOptions& options) {
     };
 }
 
+struct NeverShrinkingFile : FrontFile {
+    using FrontFile::FrontFile;
+    Result<void> truncate(std::uint64_t bytes) override {
+        const auto current = size();
+        return current && bytes < *current ? Result<void>() : FrontFile::truncate(bytes);
+    }
+};
+struct NeverShrinkingDisk : FrontDisk {
+    using FrontDisk::FrontDisk;
+    std::unique_ptr<storage::File> inFront(const std::string&, std::unique_ptr<storage::File> file) override {
+        return std::make_unique<NeverShrinkingFile>(std::move(file));
+    }
+};
+
+// A TRUNC leaves the discarded transactions in the log.
+void keepTruncatedEntries(RunOptions& options) {
+    options.shape = [](WorldOptions& world) {
+        world.disk = [](Sid, storage::Disk& disk) { return std::make_unique<NeverShrinkingDisk>(disk); };
+    };
+}
+
 struct BrokenFile : FrontFile {
     using FrontFile::FrontFile;
     Result<void> write(std::uint64_t, std::string_view) override { throw BrokenPromise("the log is broken"); }
@@ -226,6 +247,7 @@ constexpr Bug kBugs[] = {
     {"BreakAPromise", "servers never fail on their own", breakAPromise},
     {"ChangeProposals", "all servers commit the same transactions", changeProposals},
     {"ChangeData", "servers at the same zxid have the same tree", changeProposals},
+    {"KeepTruncatedEntries", "servers at the same zxid have the same tree", keepTruncatedEntries},
     {"CountOneVoter", "one leader per epoch", countOneVoter},
     {"CountEveryVote", "every leader has a quorum", countEveryVote},
     {"SpoilVotes", "the ensemble recovers after faults", spoilVotes},

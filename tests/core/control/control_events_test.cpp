@@ -61,6 +61,17 @@ TEST(ControlEvents, OfPacketsAreNothingToOlderPrograms) {
     }
 }
 
+TEST(ControlEvents, LoggedHasAKindThatOlderProgramsIgnore) {
+    for (const trace::Logged& logged : {trace::Logged{Zxid(1, 3), "create", "/two words", 7},
+                                        trace::Logged{Zxid(1, 4), "closeSession", {}, 7}}) {
+        const std::string bytes = encodeEvent({{}, {}, 2, logged});
+        EXPECT_EQ(bytes.substr(0, 4), std::string("\0\0\0\x0B", 4)) << "the kind of Acknowledged";
+        const auto back = decodeEvent(bytes);
+        ASSERT_TRUE(back.has_value());
+        EXPECT_EQ(back->what, trace::What(logged));
+    }
+}
+
 TEST(ControlEvents, OfNewerProgramsAreNoEvents) {
     std::string bytes = encodeEvent({{}, {}, 1, trace::Committed{}});
     bytes[3] = 120; // the kind

@@ -101,6 +101,21 @@ TEST_F(ProcessLab, TellsOfTransactionsWheneverSomebodyBeginsToListen) {
     }
 }
 
+TEST_F(ProcessLab, ReportsLoggedTransactions) {
+    start(1);
+    const auto listening = lab->listenToTransactions(watching);
+    net::BlockingSession session(local::clientOf(*lab));
+    EXPECT_TRUE(eventually([&] {
+        return host::create(session, "/a", "", jute::CreateMode::PersistentSequential) &&
+               watching.record.has([](const trace::Event& event) {
+                   return event.is<trace::Logged>() && event.as<trace::Logged>()->path.starts_with("/a0");
+               });
+    }));
+    ASSERT_EQ(one(*lab, Verb::Stop, 1), "");
+    ASSERT_EQ(one(*lab, Verb::Advance, 1), "");
+    EXPECT_TRUE(watching.record.says<trace::Logged>("create /only-on-1"));
+}
+
 TEST_F(ProcessLab, SaysWhyAServerCannotStart) {
     start(1);
     ASSERT_EQ(one(*lab, Verb::Stop, 1), "");

@@ -338,6 +338,41 @@ TEST(Lab, AnotherOpenerAttachesAndSeesTheSame) {
     EXPECT_NE(all(remote, Verb::Start), "");
 }
 
+TEST(Lab, ASavedLabTruncatesADivergedLogAndReportsItsEntries) {
+    Directory directory;
+    {
+        const auto first = openLab(options(directory));
+        ASSERT_EQ(all(*first->ensemble, Verb::Start), "");
+        ASSERT_TRUE(isUp(*first->ensemble, 2));
+        BlockingSession session(clientOf(*first->ensemble));
+        ASSERT_TRUE(createSoon(session, "/kept", ""));
+    }
+    const auto lab = openLab(options(directory));
+    ASSERT_TRUE(lab.has_value()) << lab.error().message();
+    ensemble::Ensemble& ensemble = *lab->ensemble;
+    Watching watching;
+    const auto events = ensemble.subscribe(watching), transactions = ensemble.listenToTransactions(watching);
+    ASSERT_EQ(all(ensemble, Verb::Start), ""); // All three must end with the same log.
+    ASSERT_TRUE(isUp(ensemble, 2));
+    ASSERT_EQ(all(ensemble, Verb::Stop), "");
+    ASSERT_EQ(one(ensemble, Verb::Advance, 3), "");
+    EXPECT_TRUE(watching.record.says<trace::Logged>("create /only-on-3"));
+    ASSERT_EQ(one(ensemble, Verb::Start, 1), "");
+    ASSERT_EQ(one(ensemble, Verb::Start, 2), "");
+    ASSERT_TRUE(isUp(ensemble, 1));
+    ASSERT_EQ(one(ensemble, Verb::Start, 3), "");
+    ASSERT_TRUE(isUp(ensemble, 2));
+    EXPECT_TRUE(watching.record.says<trace::LogTruncated>("")) << watching.record.text();
+
+    ASSERT_EQ(one(ensemble, Verb::Crash, 3), "");
+    ASSERT_EQ(one(ensemble, Verb::Start, 3), "");
+    ASSERT_TRUE(isUp(ensemble, 2));
+    BlockingSession session(clientOf(ensemble, 3));
+    EXPECT_TRUE(get(session, "/kept").has_value());
+    EXPECT_FALSE(get(session, "/only-on-3").has_value());
+    EXPECT_TRUE(watching.record.says<trace::Logged>("createSession"));
+}
+
 TEST(Lab, AFileThatADeadProcessLeftIsReplaced) {
     Directory directory;
     std::filesystem::create_directories(directory / "lab");

@@ -41,6 +41,14 @@ TEST(RecordingFile, HoldsEverythingThatIsRecorded) {
     expectSame(*made, sample());
 }
 
+TEST(RecordingFile, HasVersionTwoOnlyIfItContainsLoggedEvents) {
+    Recorded recorded = sample();
+    EXPECT_TRUE(write(recorded).starts_with(R"({"vivarium":"recording","version":2,)"));
+    std::erase_if(recorded.events, [](const trace::Event& event) { return event.is<trace::Logged>(); });
+    EXPECT_TRUE(write(recorded).starts_with(R"({"vivarium":"recording","version":1,)"));
+    EXPECT_EQ(sentenceFor(write(recorded)), "it was read");
+}
+
 TEST(RecordingFile, IsCompressedIfItsNameEndsInGz) {
     const std::string plain = testing::TempDir() + "recording_test.jsonl";
     for (const std::string& file : {plain, plain + ".gz", plain + ".snappy"}) {
@@ -80,9 +88,10 @@ TEST(RecordingFile, SaysWhatIsWrongWithOneThatCannotBeRead) {
     EXPECT_EQ(sentenceFor(""), none);
     EXPECT_EQ(sentenceFor("GIF89a"), none);
     EXPECT_EQ(sentenceFor("{\"znodes\": []}\n"), none);
-    EXPECT_EQ(sentenceFor("{\"vivarium\":\"recording\",\"version\":2}\n"),
-              "The recording class.jsonl has format version 2, but this program supports only version 1. "
-              "Open it with a newer version of Vivarium.");
+    EXPECT_EQ(
+        sentenceFor("{\"vivarium\":\"recording\",\"version\":3}\n"),
+        "The recording class.jsonl has format version 3, but this program supports only versions 1 to 2. "
+        "Open it with a newer version of Vivarium.");
     const std::size_t last = whole.rfind("{\"ns\"");
     EXPECT_EQ(sentenceFor(whole.substr(0, last)),
               "The recording class.jsonl is truncated: it stops at line " +

@@ -47,6 +47,7 @@ inline Recorded sample() {
     const std::int64_t least = std::numeric_limits<std::int64_t>::min();
     add(VoteReceived{4, ServerState::Observing, {least, Zxid(least), least, -1}});
     add(SessionOpened{0x1000a3f4c2b0001, 4000});
+    add(Logged{Zxid(3, 8), "create", "/两 words", 0x1000a3f4c2b0001});
     add(PacketReceived{4, jute::PacketType(77), Zxid(-1)});
     made.links = {{ms(5010), 1, 4, true}, {ms(5500), 1, 4, false}};
     made.notes = {{ms(5002), "Who will lead?\n„谁会成为 Leader?“"}, {ms(6000), ""}};

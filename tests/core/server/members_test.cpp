@@ -225,7 +225,9 @@ TEST_F(Members, WhoseLogCannotBeCutAreGivenTheLeadersTree) {
     zab::appendPacket(back, jute::PacketType::Trunc, Zxid(1, 3));
     hear(back);
     EXPECT_EQ(state(), trace::ServerState::Looking);
-    EXPECT_EQ(endOfLog(3), Zxid()) << "who has nothing is given everything";
+    EXPECT_EQ(endOfLog(3), Zxid(1, 5)) << "a Vivarium leader would send a snapshot now";
+    hear(back);
+    EXPECT_EQ(endOfLog(4), Zxid()) << "who has nothing is given everything";
 }
 
 // Transactions 1 to 20 are queued for the disk, followed by a snapshot that includes them.

@@ -216,6 +216,34 @@ TEST(Fault, FailedSyncIsFinal) {
     EXPECT_EQ(replayed(**Store::open(*disk.survivors(), kSmallestLogs)), zxids(1, 3));
 }
 
+// The leader's snapshot 2·0 hides 1·3, which is still in the log and in an older snapshot.
+TEST(Fault, ACrashDuringTruncationNeverExposesADiscardedTransaction) {
+    for (std::uint64_t step = 1;; ++step) {
+        MemoryDisk disk;
+        const auto store = *Store::open(disk, kSmallestLogs);
+        writeSnapshot(*store, Zxid(0));
+        appendAll(*store, Zxid(1, 1).value, Zxid(1, 3).value);
+        writeSnapshot(*store, Zxid(1, 3));
+        writeSnapshot(*store, Zxid(2, 0));
+        for (const Zxid zxid : {Zxid(2, 1), Zxid(2, 2), Zxid(2, 3)}) {
+            store->rollLog();
+            appendAll(*store, zxid.value, zxid.value);
+        }
+        disk.failAt(disk.operations() + step, Fault::Crash);
+        const bool finished = store->truncate(Zxid(1, 2)).has_value();
+        for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+            const auto survivors = disk.survivors(seed);
+            const auto reopened = *Store::open(*survivors, kSmallestLogs);
+            const Zxid base = readNewest(*reopened)->value().zxid;
+            const std::vector<Zxid> log = replayed(*reopened, base);
+            if (base == Zxid(2, 0) && !finished) continue;
+            EXPECT_EQ(base, Zxid(0)) << "step " << step;
+            EXPECT_EQ(log, (std::vector{Zxid(1, 1), Zxid(1, 2)})) << "step " << step;
+        }
+        if (finished) break;
+    }
+}
+
 TEST(Fault, AppendsNeverTouchTheDisk) {
     MemoryDisk disk;
     const auto store = *Store::open(disk, kSmallestLogs);

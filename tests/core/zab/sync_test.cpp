@@ -13,7 +13,7 @@ std::vector<Zxid> run(std::int64_t epoch, std::uint32_t count) {
 
 // What a leader with this log answers a learner that claims `theirs`: "DIFF 0x100000005 PROPOSAL 0x.. ...
 // NEWLEADER".
-std::string answer(std::vector<Zxid> log, Zxid theirs) {
+std::string answer(std::vector<Zxid> log, Zxid theirs, std::string_view afterEpoch = {}) {
     World world({1, 2, 3});
     world[3].log = std::move(log);
     world[3].currentEpoch = world[3].acceptedEpoch = world[3].log.back().epoch();
@@ -23,7 +23,7 @@ std::string answer(std::vector<Zxid> log, Zxid theirs) {
     appendPacket(in, jute::PacketType::FollowerInfo, Zxid(world[3].currentEpoch, 0),
                  jute::encode(jute::LearnerInfo{1, jute::kLearnerProtocol, 0}));
     appendPacket(in, jute::PacketType::AckEpoch, theirs,
-                 std::string(4, '\0')); // epoch 0: never ahead of the leader
+                 std::string(4, '\0').append(afterEpoch)); // epoch 0: never ahead of the leader
     leader.accepted(world.now, 1);
     leader.received(world.now, 1, in);
     std::string out, said;
@@ -166,6 +166,19 @@ TEST(Decision, WhoHasLoggedWhatWeNeverSawGetsASnapshotThatGoesBeforeIt) {
         "DIFF 0x300000002 PROPOSAL 0x300000001 COMMIT 0x300000001 PROPOSAL 0x300000002 COMMIT 0x300000002 "
         "NEWLEADER")
         << "the start of an epoch is never truncated";
+}
+
+TEST(Decision, ALearnerThatOffersTruncationReceivesTrunc) {
+    const std::vector<Zxid> log{Zxid(1, 1), Zxid(1, 2), Zxid(3, 1)};
+    const auto offering = [&](Zxid theirs) { return answer(log, theirs, kTruncationOffer); };
+    EXPECT_EQ(offering(Zxid(3, 7)), "TRUNC 0x300000001 NEWLEADER");
+    EXPECT_EQ(answer(run(1, 2), Zxid(2, 1), kTruncationOffer), "TRUNC 0x100000002 NEWLEADER");
+    EXPECT_EQ(offering(Zxid(1, 4)), "TRUNC 0x100000002 PROPOSAL 0x300000001 COMMIT 0x300000001 NEWLEADER");
+    EXPECT_EQ(offering(Zxid(1, 2)), "DIFF 0x300000001 PROPOSAL 0x300000001 COMMIT 0x300000001 NEWLEADER");
+    EXPECT_EQ(offering(Zxid(2, 1)), "SNAP 0x300000001 NEWLEADER") << "the leader has nothing of that epoch";
+    EXPECT_EQ(offering(Zxid(0, 5)), "SNAP 0x300000001 NEWLEADER") << "older than the committed log";
+    EXPECT_EQ(offering(Zxid(2, 0)), "SNAP 0x300000001 NEWLEADER") << "an initial zxid is in no log";
+    EXPECT_EQ(answer(log, Zxid(3, 7), "other"), "SNAP 0x400000000 NEWLEADER") << "an unknown extension";
 }
 
 struct Joining : testing::Test {
