@@ -31,7 +31,7 @@ class Lint(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.root = pathlib.Path(folder.name)
         (self.root / ".ci").mkdir()
-        for name in (".ci/lint", ".clang-format", ".clang-tidy", ".flake8"):
+        for name in (".ci/lint", ".clang-format", ".clang-tidy", ".flake8", ".eslintrc.json"):
             shutil.copy(ROOT / name, self.root / name)
         self.write(".gitignore", "/build/\n")
         self.write(".ci/lint-exempt", ".ci/lint\n")
@@ -45,7 +45,7 @@ class Lint(unittest.TestCase):
         self.git("init", "-q")
 
     def write(self, name, text):
-        (self.root / name).parent.mkdir(exist_ok=True)
+        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
         (self.root / name).write_text(text)
 
     def git(self, *command):
@@ -109,6 +109,15 @@ class Lint(unittest.TestCase):
     def test_javascript(self):
         self.write("page.js", "let = = 1;\n")
         self.assertFinds("page.js:1", "SyntaxError")
+
+    def test_eslint_and_tsc_each_find_a_mistake_in_the_script_of_a_page(self):
+        script = "'use strict';\n/** @param {string} text */\nconst isEmpty = (text) => text.length === 0;\nisEmpty(document.title);\n"
+        for old, new, found, silent in (("===", "==", "[Error/eqeqeq]", "error TS"), ("document.title", "1", "error TS2345", "[Error/")):
+            self.write("resources/player/page.js", script.replace(old, new))
+            status, told = self.lint("resources/player/page.js")
+            self.assertEqual(status, 1, told)
+            self.assertIn(found, told)
+            self.assertNotIn(silent, told)
 
     def test_an_exempt_file_stays_exempt_after_a_change_and_a_move(self):
         self.write("core/b.cpp", "int two( ){ return 2; }\n")
