@@ -24,7 +24,7 @@ add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_hist
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)
 target_link_libraries(vivarium_console PUBLIC zk_options zk::views)
 
-zk_program(vivarium SOURCES main.cpp DEPENDS examine launch monitor sim views EXTERNAL vivarium_console)
+zk_program(vivarium SOURCES export_command.cpp main.cpp DEPENDS examine launch monitor sim views EXTERNAL vivarium_console)
 zk_quick_build(vivarium_console)
 foreach(target vivarium_console vivarium)
   target_precompile_headers(${target} REUSE_FROM zk_widgets_pch)

@@ -1,6 +1,7 @@
 // The console's program: reads the command line, makes the Stage and the Dialer of real servers and sockets,
 // hands them to the window and runs it. The only file of the window's that names core/net.
 #include "vivarium/console.h"
+#include "vivarium/export_command.h"
 #include "vivarium/home.h"
 
 #include "config/client_settings.h"
@@ -81,6 +82,7 @@ void addOptions(QCommandLineParser& parser) {
         {QStringLiteral("settings"), QStringLiteral("Store settings, connections and labs in DIR."),
          QStringLiteral("DIR")},
     });
+    viv::addExportOptions(parser);
 }
 
 void nameApplication() {
@@ -185,6 +187,7 @@ int main(int argc, char** argv) {
     if (const auto status = zk::launch::answerAsAskpass(argc, argv))
         return *status; // ssh has started this to ask
     zk::net::raiseOpenFileLimit();
+    viv::avoidDisplayForExport(argc, argv);
     if (displayMissing()) return runWithoutDisplay(argc, argv);
     QApplication application(argc, argv);
     nameApplication();
@@ -196,6 +199,7 @@ int main(int argc, char** argv) {
     QCommandLineParser parser;
     describe(parser);
     parser.process(application);
+    if (viv::isExportRequested(parser)) return viv::runExport(parser);
     viv::Console::Choices choices;
     if (const QString wrong = read(parser, choices); !wrong.isEmpty()) {
         // On Windows a program with a window has nowhere to print to, unless it is given a file.

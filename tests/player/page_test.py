@@ -1,144 +1,339 @@
 #!/usr/bin/env python3
-"""Tests the HTML export of a recording in headless Chromium, without a network.
+"""Exports the course, a teacher's lesson and a recording, and plays the pages in headless Chromium.
 
-If VIV_PICTURES names a directory, screenshots are saved there for review.
+VIVARIUM names the program. If VIV_PICTURES names a directory, screenshots are saved there for review.
 """
-import html
+import itertools
 import json
 import os
 import pathlib
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-CHROMIUM = shutil.which("chromium")
-FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-         "--disable-component-update", "--disable-sync", "--hide-scrollbars", "--enable-logging=stderr"]
+from browser import CHROMIUM, Browser
+
+HERE = pathlib.Path(__file__).resolve().parent
 PICTURES = os.environ.get("VIV_PICTURES")
-
-# Simulates user input, and collects what the page shows after each action.
-ACTS = """
-<script>
-// Timers follow the browser's virtual time but animation frames follow real time, so frames are replaced by timers.
-window.requestAnimationFrame = (frame) => setTimeout(() => frame(performance.now()), 16);
-window.cancelAnimationFrame = (frame) => clearTimeout(frame);
-const told = [];
-const tell = (...what) => told.push(what);
-const seen = () => [find('clock').textContent, find('leader').textContent, find('note').textContent];
-const press = (key, on = document.body) => on.dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true}));
-tell('first', ...seen());
-find('forward').click();
-tell('step', ...seen());
-press('PageDown');
-tell('key', ...seen());
-press('PageUp');
-tell('back', ...seen());
-find('forward').focus(); // as after a click
-press('PageDown', find('forward'));
-tell('key on a button', ...seen());
-press('ArrowLeft', find('time'));
-tell('arrow', ...seen());
-press('End');
-tell('end', ...seen());
-find('language').click();
-tell('other language', ...seen());
-find('theme').click();
-tell('theme', document.documentElement.dataset.theme);
-press('Home');
-find('speed').value = 10;
-find('speed').onchange();
-find('play').click();
-setTimeout(() => {
-  find('play').click();
-  tell('played', ...seen(), find('play').textContent);
-  document.body.append(Object.assign(document.createElement('pre'), {id: 'told', textContent: JSON.stringify(told)}));
-}, 600);
-</script>
+SCREENS = {"projector": (1280, 720, False), "phone": (360, 740, True), "sideways": (780, 360, True)}
+LANGUAGES = ("en", "zh_CN")
+TEXT_SHAPE = 5
+MARKUP = '</script><img src="missing.png"> & {{script}}'
+LESSON = f"""
+title: {{en: '{MARKUP}', zh: 我的课}}
+steps:
+  - title: Start
+    text: {{en: '{MARKUP}', zh: 三台服务器启动。}}
+    do: start all
+    until: [3 is LEADING, all serve]
+    question:
+      ask: {{en: "Who leads after server 3 crashes?", zh: 服务器 3 崩溃后谁当选？}}
+      answers: ["2", "1", "3"]
+      right: A
+      why: {{en: The larger ID wins., zh: ID 较大者当选。}}
+  - title: Secret title
+    text: {"A long caption is never lost. " * 30}
+    do: crash 3
+    until: [2 is LEADING]
+    slower: 10
 """
+# Returns what a reader sees.
+SEEN = """(() => {
+  const text = (id) => document.getElementById(id).textContent, all = (selector) => [...document.querySelectorAll(selector)];
+  const root = document.documentElement, svg = document.getElementById('diagram');
+  const isOutside = (element) => {
+    const {left, right, width} = element.getBoundingClientRect();
+    return width > 0 && (left < -1 || right > root.clientWidth + 1);
+  };
+  return {
+    caption: text('caption'), ask: text('ask'), why: text('why'), clock: text('clock'), subtitle: text('subtitle'),
+    answers: all('#answers span').map((each) => each.textContent), marks: all('#answers button').map((each) => each.className),
+    drawn: all('#diagram text').map((each) => each.textContent), description: svg.getAttribute('aria-label'),
+    plays: document.getElementById('play').getAttribute('aria-pressed') === 'true',
+    misfits: all('#diagram text').filter((each) => each.getBBox().width > each.textLength.baseVal.value + 6)
+      .map((each) => each.textContent),
+    outside: all('header > *, #band p, #answers button, footer > *').filter(isOutside).map((each) => each.id),
+    width: root.scrollWidth, height: root.scrollHeight, scale: svg.getScreenCTM().a,
+  };
+})()"""
+
+scratch = tempfile.TemporaryDirectory()
+FOLDER = pathlib.Path(scratch.name)
+HOME = FOLDER / "home"
 
 
-def browse(address, *flags):
-    """Returns Chromium's output. Any script error in the page fails the test."""
-    with tempfile.TemporaryDirectory() as profile:
-        command = [CHROMIUM, *FLAGS, f"--user-data-dir={profile}", *flags, address]
-        if os.geteuid() == 0:
-            command.insert(1, "--no-sandbox")
-        done = subprocess.run(command, capture_output=True, text=True, timeout=120)
-    errors = [line for line in done.stderr.splitlines() if "CONSOLE" in line]
-    if done.returncode != 0 or errors:
-        raise AssertionError("\n".join(errors) or done.stderr[-2000:])
-    return done.stdout
+def tearDownModule():
+    if BrowserTest.browser:
+        BrowserTest.browser.close()
+    scratch.cleanup()
 
 
-class Page(unittest.TestCase):
+def vivarium(*arguments, **environment):
+    """Runs the console without a display, and with an empty home directory."""
+    HOME.mkdir(exist_ok=True)
+    kept = {name: value for name, value in os.environ.items() if not re.match("DISPLAY|WAYLAND|QT_QPA|XDG_", name)}
+    return subprocess.run([os.environ["VIVARIUM"], *arguments], capture_output=True, text=True, timeout=240,
+                          env={**kept, "HOME": str(HOME), "LC_ALL": "C.UTF-8", **environment})
+
+
+def export(*arguments, **environment):
+    done = vivarium(*arguments, **environment)
+    if done.returncode != 0:
+        raise AssertionError(done.stderr)
+
+
+def data_of(page):
+    return json.loads(re.search(r'type="application/json">(.*?)</script>', page.read_text(encoding="utf-8"))[1])
+
+
+def texts_of(pool, frame):
+    """Returns the texts of an encoded frame, in painting order."""
+    items = []
+    for number in frame[2:]:
+        items += [number] if number >= 0 else range(items[-1] + 1, items[-1] + 1 - number)
+    shapes = [pool["shapes"][shape] for item in items for shape in pool["figures"][pool["items"][item][2]]]
+    return [pool["texts"][shape[2]] for shape in shapes if shape[0] == TEXT_SHAPE]
+
+
+class BrowserTest(unittest.TestCase):
+    browser = None
+
     @classmethod
     def setUpClass(cls):
-        cls.folder = tempfile.TemporaryDirectory()
-        cls.page = pathlib.Path(cls.folder.name, "election.html")
-        recording = ROOT / "resources/screenshots/election.jsonl"
-        subprocess.run([os.environ["VIVARIUM"], "--settings", cls.folder.name + "/settings", recording, "--screenshot", cls.page],
-                       check=True, timeout=60, env={**os.environ, "QT_QPA_PLATFORM": "offscreen", "LC_ALL": "C.UTF-8"})
+        if BrowserTest.browser is None:
+            BrowserTest.browser = Browser(FOLDER / "profile")
 
-    @classmethod
-    def tearDownClass(cls):
-        cls.folder.cleanup()
+    def tearDown(self):
+        errors, requests = self.browser.errors, self.browser.requests
+        self.browser.errors, self.browser.requests = [], []
+        self.assertEqual(errors, [])
+        self.assertEqual([url for url in requests if not re.fullmatch(r"file:.*\.html", url)], [])
 
-    def dom(self, where):
-        return html.unescape(re.sub(r"<script.*?</script>", "", browse(f"file://{self.page}#{where}", "--dump-dom"), flags=re.S))
+    def open(self, page, fragment="", screen="projector", **preferences):
+        self.screen = screen
+        self.browser.set_screen(*SCREENS[screen])
+        self.browser.set_preferences(**preferences)
+        self.browser.open(page, fragment)
 
-    def test_it_shows_any_moment_in_both_languages(self):
-        english = self.dom("at=400&language=en")
-        for text in ("LEADING", 'data-says="for">for<', "Leader: server 3", "Timeline", "Servers 4 and 5 have higher IDs"):
-            self.assertIn(text, english)
-        chinese = self.dom("at=130&language=zh_CN&theme=dark")
-        for text in ("LOOKING", "服务器 3 将当选", "时间线", 'data-theme="dark"'):
-            self.assertIn(text, chinese)
+    def seen(self, *keys):
+        """Presses the keys, checks that the page fits the screen, and returns what it shows."""
+        for key in keys:
+            self.browser.press(key)
+        seen = self.browser.evaluate(SEEN)
+        self.assertEqual((seen["width"], seen["outside"], seen["misfits"]), (SCREENS[self.screen][0], [], []))
+        return seen
 
-    def test_it_plays_and_steps(self):
-        acted = self.page.with_name("acted.html")
-        acted.write_text(self.page.read_text(encoding="utf-8").replace("</body>", ACTS + "</body>"), encoding="utf-8")
-        dom = browse(f"file://{acted}#language=en&theme=light", "--dump-dom", "--virtual-time-budget=3000")
-        said = {name: rest for name, *rest in json.loads(html.unescape(re.search(r'<pre id="told">(.*?)</pre>', dom, re.S).group(1)))}
-        self.assertEqual(said["first"][:2], ["0.0 ms", "No leader possible"])
-        self.assertIn("Five new servers", said["first"][2])
-        self.assertLess(self.ms(said["first"]), self.ms(said["step"]))
-        self.assertLess(self.ms(said["step"]), self.ms(said["key"]))
-        self.assertEqual(said["back"], said["step"])
-        self.assertEqual(said["key on a button"], said["key"])
-        self.assertEqual(said["arrow"], said["step"])
-        self.assertEqual(said["end"][:2], ["420.0 ms", "Leader: server 3"])
-        self.assertEqual(said["other language"][0], said["end"][0])
-        self.assertNotEqual(said["other language"][1], said["end"][1])
-        self.assertEqual(said["theme"], ["dark"])
-        self.assertGreater(self.ms(said["played"]), 0)
-        self.assertEqual(said["played"][-1], "▶", "it rests again")
-
-    @staticmethod
-    def ms(said):
-        return float(said[0].removesuffix(" ms"))
-
-    # Chromium's windows cannot be as narrow as a phone, so the page is loaded in an iframe.
-    def test_it_fits_a_phone(self):
-        measured = self.page.with_name("measured.html")
-        measure = "<script>parent.postMessage(document.documentElement.scrollWidth - innerWidth, '*');</script>"
-        measured.write_text(self.page.read_text(encoding="utf-8").replace("</body>", measure + "</body>"), encoding="utf-8")
-        phone = self.page.with_name("phone.html")
-        phone.write_text('<body style="margin:0"><script>onmessage = (event) => { document.body.dataset.over = event.data; };</script>'
-                         '<iframe src="measured.html#at=120.6&language=en&theme=light" style="border:0;width:360px;height:1300px">'
-                         '</iframe>', encoding="utf-8")
-        self.assertIn('data-over="0"', browse(f"file://{phone}", "--dump-dom", "--virtual-time-budget=1000"))
+    def picture(self, name):
         if PICTURES:
-            browse(f"file://{phone}", f"--screenshot={PICTURES}/page-phone.png", "--window-size=500,1300")
-            for name, where in (("light", "at=120.6&language=en&theme=light"), ("dark", "at=200&language=zh_CN&theme=dark")):
-                browse(f"file://{self.page}#{where}", f"--screenshot={PICTURES}/page-{name}.png", "--window-size=1280,900")
+            self.browser.screenshot(f"{PICTURES}/page-{name}.png")
+
+
+class Course(BrowserTest):
+    @classmethod
+    def setUpClass(cls):
+        cls.course = FOLDER / "new/course"
+        export("--export-course", cls.course)
+        cls.settings = [path for path in HOME.rglob("*") if "vivarium" in path.name.lower()]
+        cls.index = data_of(cls.course / "index.html")["languages"]
+        cls.files = [lesson["file"] for group in cls.index[0]["groups"] for lesson in group["lessons"]]
+        super().setUpClass()
+
+    def play(self, file, language, screen):
+        """Presses Page Down through a whole lesson, and compares every stop with the page's data."""
+        data, spoken = data_of(self.course / file), LANGUAGES.index(language)
+        self.open(self.course / file, f"language={language}", screen)
+
+        def check(sample, caption="", ask="", why=""):
+            seen = self.seen("PageDown")
+            self.assertEqual((seen["caption"], seen["ask"], seen["why"], seen["plays"]), (caption, ask, why, False))
+            self.assertEqual(seen["drawn"], texts_of(data["pool"], sample["frames"][2 * spoken + (screen == "phone")]))
+            self.assertTrue(seen["drawn"] and seen["description"])
+            if screen == "projector":
+                self.assertEqual(seen["height"], 720, "A built-in lesson must not scroll on a projector.")
+                self.assertGreater(seen["scale"], 0.995, "No text may be smaller than 18 pixels.")
+            return seen
+
+        for number, step in enumerate(data["steps"]):
+            texts, last = step["texts"][spoken], step["samples"][-1]
+            self.assertEqual(bool(re.search("[一-鿿]", texts["title"] + texts["caption"])), language == "zh_CN")
+            self.seen(*(["PageDown"] if number > 0 else []), "Home")  # Home pauses, so the next key cannot race with playback.
+            if last["ms"] > 0:
+                check(last, caption=texts["caption"])
+            self.picture(f"{file[:-5]}-{number + 1}-{language}-{screen}")
+            if question := texts.get("question"):
+                seen = check(last, ask=question["ask"])
+                self.assertEqual((seen["answers"], set(seen["marks"])), (question["answers"], {""}))
+                seen = check(step["revealed"], ask=question["ask"], why=question["why"])
+                self.assertEqual(seen["marks"].index("right"), question["right"])
+                self.picture(f"{file[:-5]}-{number + 1}-{language}-{screen}-answer")
+
+    def test_the_export_has_every_lesson_and_leaves_the_settings_alone(self):
+        lessons = list((HERE.parents[1] / "resources/lessons").glob("*.yaml"))
+        self.assertEqual(len(self.files), len(lessons))
+        self.assertEqual(sorted(path.name for path in self.course.iterdir()), sorted(["index.html", *self.files]))
+        self.assertEqual(self.settings, [])
+        self.assertLess(sum(path.stat().st_size for path in self.course.iterdir()), 15e6)
+
+    def test_every_lesson_plays_to_its_end_and_leads_to_the_next(self):
+        setups = list(itertools.product(("projector", "phone"), LANGUAGES))
+        for number, file in enumerate(self.files):
+            for screen, language in setups if number == 0 else [setups[number % len(setups)]]:
+                with self.subTest(file=file, language=language, screen=screen):
+                    self.play(file, language, screen)
+            self.assertEqual(data_of(self.course / file)["next"], [*self.files, ""][number + 1])
+
+    def test_links_keep_the_language_and_the_theme(self):
+        browser, place = self.browser, "[location.pathname.split('/').pop(), document.documentElement.lang, document.title]"
+        for screen in ("phone", "projector"):
+            self.open(self.course / "index.html", screen=screen)
+            self.assertEqual(browser.evaluate("document.documentElement.scrollWidth"), SCREENS[screen][0])
+            self.picture(f"index-{screen}")
+        shown = browser.evaluate("document.getElementById('groups').textContent")
+        self.assertGreater(len(self.index[0]["groups"]), 1)
+        for group in self.index[0]["groups"]:
+            for text in (group["title"], *(lesson["about"] for lesson in group["lessons"])):
+                self.assertTrue(text and text in shown, text)
+        browser.click("#language")
+        browser.click("#theme")
+        first, second = self.index[1]["groups"][0]["lessons"][:2]
+        browser.load(lambda: browser.click("#groups a"))
+        self.assertEqual(browser.evaluate(place), [first["file"], "zh-CN", first["title"]])
+        self.assertEqual(browser.evaluate("document.documentElement.dataset.theme"), "dark")
+        while not browser.evaluate("isFinished()"):
+            browser.press("PageDown")
+        self.picture("dark")
+        browser.load(lambda: browser.press("PageDown"))
+        self.assertEqual(browser.evaluate(place), [second["file"], "zh-CN", second["title"]])
+        browser.load(lambda: browser.click("#index"))
+        self.assertEqual(browser.evaluate(place)[:2], ["index.html", "zh-CN"])
+
+
+class TeachersLesson(BrowserTest):
+    @classmethod
+    def setUpClass(cls):
+        cls.page = FOLDER / "mine.html"
+        (FOLDER / "mine.yaml").write_text(LESSON, encoding="utf-8")
+        export("--export-lesson", FOLDER / "mine.yaml", "--output", cls.page)
+        super().setUpClass()
+
+    def test_back_visits_the_same_stops_and_no_answer_appears_early(self):
+        self.open(self.page, motion="reduce")
+        caption = self.seen()
+        self.assertEqual((caption["caption"], caption["plays"], self.browser.evaluate("document.title")), (MARKUP, False, MARKUP))
+        self.assertIn("LEADING", caption["drawn"])
+        self.assertEqual(self.seen("1"), caption, "An answer key does nothing before the question.")
+        question = self.seen("ArrowRight")
+        visible = self.browser.evaluate("[...document.querySelectorAll('header, main, footer')].map((each) => each.outerHTML).join()")
+        self.assertNotRegex(visible, 'Secret title|The larger ID wins|class="right"')
+        wrong = self.seen("1")
+        self.assertEqual((wrong["marks"], wrong["why"]), (["right", "wrong", ""], "The larger ID wins."))
+        second = self.seen("PageDown")
+        self.assertEqual((second["subtitle"], second["caption"].count("never lost")), ("Step 2 of 2 · Secret title", 30))
+        self.assertEqual([self.seen(key) for key in ("PageUp", "ArrowLeft", "PageUp", "PageUp")], [wrong, question, caption, caption])
+
+    def test_the_clicker_works_whichever_control_has_the_focus(self):
+        self.open(self.page, motion="reduce")
+        for control in ("#time", "#speed", "#language", "#diagram"):
+            self.browser.evaluate(f"document.querySelector('{control}').focus()")
+            self.assertTrue(self.seen("PageDown")["ask"], control)
+            self.assertTrue(self.seen("PageUp")["caption"], control)
+        self.seen("PageDown")
+        self.browser.evaluate("document.querySelector('#answers button').focus()")
+        self.assertEqual(self.seen("Enter")["marks"], ["right", "", ""])
+        self.assertIn("Secret title", self.seen("Enter")["subtitle"], "The focus moves on to the main button.")
+
+    def test_a_step_plays_smoothly_and_stops_at_its_end(self):
+        self.open(self.page)
+        self.assertEqual(self.seen("Home")["clock"], "0.0 ms")
+        self.browser.evaluate("""void new MutationObserver(() => { window.hasMoved = true; })
+                                 .observe(document.getElementById('diagram'), {subtree: true, attributeFilter: ['transform']})""")
+        self.browser.evaluate("document.getElementById('speed').value = '4'")
+        self.browser.press(" ")
+        self.browser.wait_for("document.getElementById('play').getAttribute('aria-pressed') === 'false'")
+        seen = self.seen()
+        self.assertEqual((seen["caption"], "LEADING" in seen["drawn"], self.browser.evaluate("window.hasMoved")), (MARKUP, True, True))
+
+    def test_a_phone_works_by_touch_in_both_orientations(self):
+        browser, tooltip = self.browser, "document.getElementById('tooltip').textContent"
+        for screen in ("phone", "sideways"):
+            self.open(self.page, "language=zh_CN", screen, motion="reduce", colours="dark")
+            self.assertEqual(browser.evaluate("document.documentElement.dataset.theme"), "dark")
+            self.assertEqual(self.seen()["caption"], "三台服务器启动。")
+            browser.tap("#diagram [data-explanation] ellipse")
+            browser.wait_for(tooltip)
+            self.picture(f"tooltip-{screen}")
+            browser.tap("#forward")
+            browser.wait_for("document.querySelector('#answers button')")
+            browser.tap("#answers button")
+            browser.wait_for("document.querySelector('#answers .right')")
+            self.assertEqual((self.seen()["why"], browser.evaluate(tooltip)), ("ID 较大者当选。", ""))
+            self.picture(f"answer-{screen}")
+
+    def test_the_keyboard_reaches_the_explanations(self):
+        self.open(self.page, motion="reduce")
+        self.browser.evaluate("document.getElementById('diagram').focus()")
+        self.browser.press("ArrowDown")
+        self.assertTrue(self.browser.evaluate("document.getElementById('tooltip').textContent"))
+
+    def test_the_policy_blocks_a_request(self):
+        self.open(self.page, motion="reduce")
+        blocked = self.browser.evaluate("""new Promise((done) => {
+            addEventListener('securitypolicyviolation', (event) => done(event.effectiveDirective));
+            new Image().src = 'missing.png';
+        })""")
+        self.assertEqual(blocked, "img-src")
+        self.browser.open(self.page)
+        self.browser.errors, self.browser.requests = [], []
+
+
+class Recording(BrowserTest):
+    def test_a_recording_of_the_first_version_plays_with_its_notes(self):
+        page = FOLDER / "election.html"
+        export("--settings", FOLDER / "settings", HERE / "election.jsonl", "--screenshot", page, QT_QPA_PLATFORM="offscreen")
+        self.open(page, "at=400&language=en")
+        votes = self.seen()
+        self.assertIn("Servers 4 and 5 have higher IDs", votes["caption"])
+        self.assertTrue("LEADING" in votes["drawn"] and not votes["plays"])
+        self.picture("recording")
+        self.assertEqual(self.seen("End")["clock"], "420.0 ms")
+        self.assertIn("Server 3 becomes the leader", self.seen("PageUp")["caption"])
+        self.browser.evaluate("document.getElementById('view').focus()")
+        self.assertNotEqual(self.seen()["drawn"], self.seen("ArrowDown")["drawn"])
+        self.open(page, "at=130&language=zh_CN&theme=dark", "phone")
+        self.assertIn("LOOKING", self.seen()["drawn"])
+        self.picture("recording-phone")
+
+
+class CommandLine(unittest.TestCase):
+    def assertFails(self, status, message, *arguments):
+        done = vivarium(*arguments)
+        self.assertEqual(done.returncode, status, done.stderr)
+        self.assertIn(message, done.stderr)
+
+    def test_the_course_replaces_no_other_file(self):
+        site = FOLDER / "site"
+        site.mkdir()
+        for content, message in (("mine", "not a page of an exported course"),
+                                 ('<meta name="generator" content="Vivarium page 2">', "newer version")):
+            (site / "index.html").write_text(content)
+            self.assertFails(1, message, "--export-course", site)
+            self.assertEqual({path.name: path.read_text() for path in site.iterdir()}, {"index.html": content})
+        self.assertFails(1, "Cannot create the directory", "--export-course", site / "index.html")
+
+    def test_errors_name_the_option_or_the_line(self):
+        (FOLDER / "broken.yaml").write_text("title: Broken\nsteps:\n  - title: One\n    untill: all serve\n")
+        output = ("--output", FOLDER / "broken.html")
+        self.assertFails(1, "broken.yaml:4:", "--export-lesson", FOLDER / "broken.yaml", *output)
+        self.assertFails(1, "“nothing” is neither a file nor a built-in lesson", "--export-lesson", "nothing", *output)
+        self.assertFails(2, "requires --output", "--export-lesson", "three-together")
+        self.assertFails(2, "requires a directory", "--export-course", "")
+        self.assertFails(2, "--ensemble cannot be used", "--export-course", FOLDER / "unused", "--ensemble", "3")
 
 
 if __name__ == "__main__":
     if not CHROMIUM or CHROMIUM.startswith("/snap"):
-        print("skipped: there is no chromium here that may open files")
+        print("Skipped: Chromium is not installed, or it is a snap, which cannot open the test's files.")
         sys.exit(77)
     unittest.main()

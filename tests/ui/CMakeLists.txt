@@ -47,8 +47,7 @@ add_custom_target(screenshots
   COMMAND ${CMAKE_COMMAND} -E copy ${captured}/browse-light.png ${published}/lab.png
   COMMAND ${CMAKE_COMMAND} -E copy ${captured}/operate-light.png ${published}/operate.png
   COMMAND ${CMAKE_COMMAND} -E copy ${captured}/lesson-light.png ${published}/classroom.png
-  COMMAND ${CMAKE_COMMAND} -E env QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 $<TARGET_FILE:vivarium> --settings ${captured}/settings
-          --theme light ${published}/election.jsonl --screenshot ${published}/election.gif
+  COMMAND vivarium --export-lesson three-together --output ${published}/election.gif
   VERBATIM USES_TERMINAL)
 
 # `cmake --build --preset release --target benchmarks` builds these.

@@ -1,84 +1,160 @@
 #include "ui/classroom/views/exhibit.h"
 
-#include "ui/bridge/text.h"
-#include "ui/bridge/written_file.h"
-#include "ui/classroom/views/stage_view.h"
-#include "ui/classroom/views/vote_panel.h"
-#include "ui/common/views/style.h"
+#include "ui/classroom/models/canvas.h"
+#include "ui/classroom/models/frame_painter.h"
 
 #include <QBuffer>
-#include <QGridLayout>
-#include <QLabel>
+#include <QFontInfo>
 #include <QPainter>
-#include <QSvgGenerator>
+#include <QRegularExpression>
+#include <QStringList>
+#include <QXmlStreamWriter>
 
 #include <algorithm>
-#include <iterator>
+#include <cmath>
+#include <numbers>
 
 namespace viv {
 
 namespace {
-constexpr QSize kSize(1000, 560);
-constexpr int kSharp = 2; // The device pixel ratio of exported PNG images.
+
+QString svgNumber(double value) {
+    return QString::number(std::round(value * 100) / 100);
+}
+
+QString svgColour(Tint tint, const Theme& theme) {
+    return tint.hue == Hue::None ? QStringLiteral("none") : colourOf(tint, theme).name();
+}
+
+// Names the font that was measured, and then the generic family that every viewer has.
+QString svgFontFamily(const TextStyle& style) {
+    static const QRegularExpression kUnsafe(QStringLiteral("[^A-Za-z0-9 -]"));
+    const QString generic = style.fixed ? QStringLiteral("monospace") : QStringLiteral("sans-serif");
+    const QString measured = QFontInfo(fontOf(style)).family();
+    return measured.isEmpty() || measured.contains(kUnsafe)
+               ? generic
+               : QStringLiteral("'%1', %2").arg(measured, generic);
+}
+
+// XML cannot contain most control characters.
+QString svgText(QString text) {
+    static const QRegularExpression kInvalid(QStringLiteral("[\\x00-\\x1f\\x{fffe}\\x{ffff}]"));
+    return text.replace(kInvalid, QStringLiteral(" "));
+}
+
+QString svgArcPath(const QRectF& box, double fraction) {
+    const double angle = 2 * std::numbers::pi * std::min(fraction, 0.9999);
+    const double rx = box.width() / 2, ry = box.height() / 2;
+    const QPointF end = box.center() + QPointF(rx * std::sin(angle), -ry * std::cos(angle));
+    return QStringLiteral("M%1,%2A%3,%4 0 %5 1 %6,%7")
+        .arg(svgNumber(box.center().x()), svgNumber(box.top()), svgNumber(rx), svgNumber(ry),
+             svgNumber(fraction > 0.5 ? 1 : 0), svgNumber(end.x()), svgNumber(end.y()));
+}
+
+void writeSvgShape(QXmlStreamWriter& svg, const Shape& shape, const Theme& theme) {
+    const auto element = [&svg](const char* tag, const std::vector<std::pair<const char*, double>>& numbers) {
+        svg.writeStartElement(QString::fromLatin1(tag));
+        for (const auto& [name, value] : numbers)
+            svg.writeAttribute(QString::fromLatin1(name), svgNumber(value));
+    };
+    const QRectF& box = shape.box;
+    const double width = box.width(), height = box.height();
+    QStringList points;
+    for (const QPointF& point : shape.points)
+        points << svgNumber(point.x()) << svgNumber(point.y());
+    switch (shape.kind) {
+    case Shape::Kind::Box: {
+        const double corner = std::min({shape.amount, width / 2, height / 2});
+        element("rect",
+                {{"x", box.x()}, {"y", box.y()}, {"width", width}, {"height", height}, {"rx", corner}});
+        break;
+    }
+    case Shape::Kind::Ellipse:
+        element("ellipse",
+                {{"cx", box.center().x()}, {"cy", box.center().y()}, {"rx", width / 2}, {"ry", height / 2}});
+        break;
+    case Shape::Kind::Arc:
+        element("path", {});
+        svg.writeAttribute(QStringLiteral("d"), svgArcPath(box, shape.amount));
+        break;
+    case Shape::Kind::Polygon:
+    case Shape::Kind::Line:
+        element(shape.kind == Shape::Kind::Line ? "polyline" : "polygon", {});
+        svg.writeAttribute(QStringLiteral("points"), points.join(QLatin1Char(' ')));
+        break;
+    case Shape::Kind::Text:
+        element("text", {{"x", box.x()}, {"y", box.y() + shape.amount}, {"textLength", width}});
+        svg.writeAttribute(QStringLiteral("lengthAdjust"), QStringLiteral("spacingAndGlyphs"));
+        svg.writeAttribute(QStringLiteral("xml:space"), QStringLiteral("preserve"));
+        break;
+    }
+    for (const auto& [name, value] : svgStyleOf(shape, theme))
+        svg.writeAttribute(name, value);
+    if (shape.kind == Shape::Kind::Text) svg.writeCharacters(svgText(shape.text));
+    svg.writeEndElement();
+}
+
 } // namespace
 
-Exhibit::Exhibit(StagedEnsemble& staged)
-    : staged_(staged), stage_(new StageView(this)), note_(new QLabel(this)) {
-    setObjectName(QStringLiteral("page"));
-    setAttribute(Qt::WA_StyledBackground);
-    auto* votes = new VotePanel(this);
-    note_->setTextFormat(Qt::PlainText); // Notes are user input.
-    note_->setWordWrap(true);
-    note_->setAlignment(Qt::AlignCenter);
-    note_->setFont(scaled(note_->font(), 1.15));
-    note_->setContentsMargins(16, 4, 16, 12);
-    note_->setVisible(!staged.recording().notes().empty());
-    auto* grid = new QGridLayout(this);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setSpacing(0);
-    grid->addWidget(stage_, 0, 0);
-    grid->addWidget(votes, 0, 1);
-    grid->addWidget(note_, 1, 0, 1, 2);
-    grid->setColumnStretch(0, 1);
-    grid->setRowStretch(0, 1);
-    stage_->show(&staged);
-    stage_->choose({});
-    votes->show(&staged);
-    setFixedSize(kSize);
-    connect(&staged.playback(), &Playback::moved, this, &Exhibit::refresh);
-    refresh();
-    ensurePolished();
+Frame layOutExportedSlide(const Slide& slide, const DiagramInput& input) {
+    return layOutSlide(slide, input, slideSizeFor(slide, input, kExportedSlideSize));
 }
 
-void Exhibit::refresh() {
-    const auto& notes = staged_.recording().notes();
-    const auto next = std::ranges::upper_bound(notes, staged_.playback().moment(), {}, &Recording::Note::at);
-    note_->setText(next == notes.begin() ? QString() : fromUtf8(std::prev(next)->text));
+QImage imageOfFrame(const Frame& frame, const Theme& theme, QSize pixels) {
+    QImage image(pixels, QImage::Format_RGB32);
+    image.fill(theme.ground);
+    const double scale = std::min(pixels.width() / frame.size.width(), pixels.height() / frame.size.height());
+    QPainter painter(&image);
+    painter.scale(scale, scale);
+    paintFrame(painter, frame, theme);
+    painter.end();
+    return image;
 }
 
-QImage Exhibit::picture() {
-    return grab().toImage().convertToFormat(QImage::Format_RGB32);
-}
-
-QString Exhibit::save(const QString& file) {
+QByteArray pngOfFrame(const Frame& frame, const Theme& theme) {
     QBuffer bytes;
     bytes.open(QIODevice::WriteOnly);
-    if (file.endsWith(QLatin1String(".svg"), Qt::CaseInsensitive)) {
-        QSvgGenerator drawing;
-        drawing.setOutputDevice(&bytes);
-        drawing.setResolution(logicalDpiX()); // The resolution at which the fonts were measured.
-        drawing.setSize(size());
-        drawing.setViewBox(rect());
-        drawing.setTitle(tr("ZooKeeper leader election"));
-        QPainter painter(&drawing);
-        render(&painter);
-    } else {
-        QImage sharp(size() * kSharp, QImage::Format_RGB32);
-        sharp.setDevicePixelRatio(kSharp);
-        render(&sharp);
-        sharp.save(&bytes, "PNG");
-    }
-    return writeFile(file, bytes.data());
+    imageOfFrame(frame, theme, kExportedSlideSize * 2).save(&bytes, "PNG");
+    return bytes.data();
+}
+
+SvgStyle svgStyleOf(const Shape& shape, const Theme& theme) {
+    if (shape.kind == Shape::Kind::Text)
+        return {{QStringLiteral("fill"), svgColour(shape.style.tint, theme)},
+                {QStringLiteral("font-family"), svgFontFamily(shape.style)},
+                {QStringLiteral("font-size"), QStringLiteral("%1px").arg(shape.style.size)},
+                {QStringLiteral("font-weight"), svgNumber(shape.style.bold ? 700 : 400)}};
+    SvgStyle style{{QStringLiteral("fill"), svgColour(shape.fill, theme)}};
+    if (shape.stroke.tint.hue == Hue::None) return style;
+    style.emplace_back(QStringLiteral("stroke"), svgColour(shape.stroke.tint, theme));
+    style.emplace_back(QStringLiteral("stroke-width"), svgNumber(shape.stroke.width));
+    if (const auto [dash, gap] = dashesOf(shape.stroke); gap > 0)
+        style.emplace_back(QStringLiteral("stroke-dasharray"),
+                           svgNumber(dash) + QLatin1Char(' ') + svgNumber(gap));
+    return style;
+}
+
+QByteArray svgOfFrame(const Frame& frame, const Theme& theme, const QString& title) {
+    QByteArray bytes;
+    QXmlStreamWriter svg(&bytes);
+    svg.setAutoFormatting(true);
+    svg.writeStartDocument();
+    svg.writeStartElement(QStringLiteral("svg"));
+    svg.writeDefaultNamespace(QStringLiteral("http://www.w3.org/2000/svg"));
+    const QString width = svgNumber(frame.size.width()), height = svgNumber(frame.size.height());
+    svg.writeAttribute(QStringLiteral("width"), width);
+    svg.writeAttribute(QStringLiteral("height"), height);
+    svg.writeAttribute(QStringLiteral("viewBox"), QStringLiteral("0 0 %1 %2").arg(width, height));
+    svg.writeAttribute(QStringLiteral("stroke-linecap"), QStringLiteral("round"));
+    svg.writeAttribute(QStringLiteral("stroke-linejoin"), QStringLiteral("round"));
+    svg.writeTextElement(QStringLiteral("title"), svgText(title));
+    svg.writeTextElement(QStringLiteral("desc"), svgText(frame.description));
+    writeSvgShape(svg, {.box = QRectF({}, frame.size), .fill = {Hue::Ground}}, theme);
+    for (const FrameItem& item : frame.items)
+        for (const Shape& shape : item.shapes)
+            writeSvgShape(svg, shape, theme);
+    svg.writeEndDocument();
+    return bytes;
 }
 
 } // namespace viv

@@ -1,37 +1,31 @@
-// Exhibit renders the ensemble view, the votes and the current note off screen at a fixed size, for export as
-// an image or an animated GIF. The selected server is not highlighted.
+// Turns a slide into a PNG or SVG image. Use these functions on the GUI thread only.
 #pragma once
 
-#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/models/slide.h"
+#include "ui/common/models/theme.h"
 
+#include <QByteArray>
 #include <QImage>
-#include <QWidget>
 
-class QLabel;
+#include <utility>
+#include <vector>
 
 namespace viv {
 
-class StageView;
+// The size of an exported slide, in pixels.
+inline constexpr QSize kExportedSlideSize(1280, 720);
 
-class Exhibit : public QWidget {
-    Q_OBJECT
+// Lays out a slide as presentation mode does on a screen of that size.
+Frame layOutExportedSlide(const Slide& slide, const DiagramInput& input);
+// Returns an image in Format_RGB32. The frame is scaled to fit.
+QImage imageOfFrame(const Frame& frame, const Theme& theme, QSize pixels);
+// Returns a PNG file of twice the size of an exported slide.
+QByteArray pngOfFrame(const Frame& frame, const Theme& theme);
+// Returns an SVG file. Its texts remain text, and are fitted to their measured widths in any font.
+QByteArray svgOfFrame(const Frame& frame, const Theme& theme, const QString& title);
 
-  public:
-    // Uses the application's theme. `staged` must outlive this widget.
-    explicit Exhibit(StagedEnsemble& staged);
-
-    StageView& stage() { return *stage_; }
-    // Renders the playback position.
-    QImage picture();
-    // Writes a .png or .svg file. Returns an error message, or an empty string on success.
-    QString save(const QString& file);
-
-  private:
-    void refresh();
-
-    StagedEnsemble& staged_;
-    StageView* stage_;
-    QLabel* note_;
-};
+// Returns the SVG presentation attributes of a shape, which are also valid as CSS properties.
+using SvgStyle = std::vector<std::pair<QString, QString>>;
+SvgStyle svgStyleOf(const Shape& shape, const Theme& theme);
 
 } // namespace viv

@@ -1,50 +1,71 @@
 #include "ui/classroom/views/film.h"
 
-#include "ui/bridge/written_file.h"
-#include "ui/classroom/views/stage_view.h"
-#include "ui/common/views/style.h"
+#include "ui/classroom/views/exhibit.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace viv {
 
 namespace {
-constexpr int kHundredths = 8; // The duration of a frame, in hundredths of a second.
-constexpr int kLastHundredths = 300;
+
+constexpr SlideWalk::ScreenTime kFilmInterval{80}, kShortestFilmPause{2000}, kFilmThinkingTime{2000};
+constexpr SlideWalk::Sampling kFilmSampling{kFilmInterval, 120, int(Film::kLongest / kFilmInterval)};
+
+SlideWalk::ScreenTime filmDuration(const SlideWalk::Stop& stop, const Slide& slide) {
+    using enum SlideWalk::Stop::Kind;
+    if (stop.kind == Playing) return stop.duration;
+    if (!slide.question) return std::max(kShortestFilmPause, Film::readingTime(slide.caption) - stop.start);
+    const Slide::Question& question = *slide.question;
+    return kFilmThinkingTime +
+           Film::readingTime(question.revealed ? question.why
+                                               : question.ask + question.answers.join(QLatin1Char(' ')));
+}
+
 } // namespace
 
-Film::Film(const zk::recording::Recorded& recorded, double slowness, const QString& file, QObject* parent)
-    : QObject(parent), staged_(recorded), exhibit_(staged_), writer_(exhibit_.size(), themeOf(exhibit_)),
-      file_(file) {
-    staged_.playback().setSlowness(slowness);
-    exhibit_.stage().setAnimated();
-    connect(&pace_, &QTimer::timeout, this, &Film::takeNext);
+Film::Film(std::unique_ptr<SlideWalk> walk, const Theme& theme, QString file)
+    : walk_(std::move(walk)), theme_(theme), file_(std::move(file)), writer_(kExportedSlideSize, theme) {}
+
+// The rates are about 200 English words or 350 Chinese characters per minute.
+SlideWalk::ScreenTime Film::readingTime(const QString& text) {
+    SlideWalk::ScreenTime time{1000};
+    for (const QChar character : text)
+        time += SlideWalk::ScreenTime(character.script() == QChar::Script_Han ? 170 : 50);
+    return time;
 }
 
-void Film::takeNext() {
-    Playback& playback = staged_.playback();
-    const Instant end = staged_.recording().end();
-    const bool isLast = playback.moment() == end;
-    writer_.add(exhibit_.picture(), isLast ? kLastHundredths : kHundredths);
-    if (isLast) return this->end();
-    constexpr std::chrono::milliseconds step(kHundredths * 10);
-    taken_ += step;
-    if (taken_ > kLongest) {
-        pace_.stop();
-        return Q_EMIT over(tr("The animated GIF would be longer than %1 minutes. Choose a higher playback "
-                              "speed or make a shorter recording.")
-                               .arg(std::chrono::duration_cast<std::chrono::minutes>(kLongest).count()));
+void Film::render() {
+    if (!GifWriter::isBuilt())
+        return Q_EMIT finished(tr("GIF export is not supported because Vivarium was built without giflib."));
+    connect(walk_.get(), &SlideWalk::reached, this, &Film::add);
+    connect(walk_.get(), &SlideWalk::progressed, this, &Film::progressed);
+    connect(walk_.get(), &SlideWalk::finished, this, &Film::finish);
+    walk_->start(kFilmSampling);
+}
+
+void Film::add(const SlideWalk::Stop& stop) {
+    played_ += std::max(stop.duration, kFilmInterval);
+    if (played_ > kLongest) {
+        walk_->cancel();
+        const QString problem =
+            walk_->isLesson() ? tr("The animated GIF would be longer than %1 minutes. Export the lesson as "
+                                   "an HTML page instead.")
+                              : tr("The animated GIF would be longer than %1 minutes. Choose a higher "
+                                   "playback speed or make a shorter recording.");
+        return Q_EMIT finished(problem.arg(kLongest.count()));
     }
-    playback.advance(step);
-    const EventAxis& axis = staged_.recording().axis();
-    Q_EMIT progressed(int(100 * axis.at(playback.moment()) / std::max(axis.at(end), 1e-9)));
+    const Slide slide = walk_->slide();
+    const Frame frame = layOutExportedSlide(slide, walk_->diagramInput());
+    writer_.add(imageOfFrame(frame, theme_, kExportedSlideSize), int(filmDuration(stop, slide).count() / 10));
 }
 
-void Film::end() {
-    pace_.stop();
+void Film::finish(const QString& problem) {
+    if (!problem.isEmpty()) return Q_EMIT finished(problem);
     const QByteArray bytes = writer_.finish();
-    Q_EMIT over(bytes.isEmpty() ? tr("Cannot create the animated GIF because encoding failed.")
-                                : writeFile(file_, bytes));
+    if (bytes.isEmpty())
+        return Q_EMIT finished(tr("Cannot create the animated GIF because encoding failed."));
+    Q_EMIT rendered({{file_, bytes}});
 }
 
 } // namespace viv

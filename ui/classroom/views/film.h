@@ -1,41 +1,38 @@
-// Film exports a whole recording as an animated GIF, as the classroom would play it at the given speed. It
-// renders one frame per event loop iteration, so the window stays responsive. Use it on the GUI thread only.
+// Film exports a whole lesson or recording as an animated GIF of its slides. It pauses at the end of each
+// step until there has been time to read the caption, the question and the answer.
 #pragma once
 
-#include "ui/classroom/views/exhibit.h"
+#include "ui/classroom/models/slide_walk.h"
+#include "ui/classroom/views/export_job.h"
 #include "ui/classroom/views/gif_writer.h"
 
-#include <QTimer>
+#include <chrono>
+#include <memory>
 
 namespace viv {
 
-class Film : public QObject {
+class Film : public ExportJob {
     Q_OBJECT
 
   public:
-    // The maximum duration of the animation.
-    static constexpr std::chrono::seconds kLongest{180};
+    // The maximum duration of the animation, without the pauses for reading.
+    static constexpr std::chrono::minutes kLongest{3};
 
-    Film(const zk::recording::Recorded& recorded, double slowness, const QString& file,
-         QObject* parent = nullptr);
-    // Starts the export. If this object is destroyed before the export finishes, no file is written.
-    void begin() { pace_.start(); }
+    Film(std::unique_ptr<SlideWalk> walk, const Theme& theme, QString file);
+    void render() override;
 
-  Q_SIGNALS:
-    void progressed(int percent);
-    // `problem` is an error message, or empty on success.
-    void over(const QString& problem);
+    // Returns how long a reader needs for a text in English or Chinese.
+    static SlideWalk::ScreenTime readingTime(const QString& text);
 
   private:
-    void takeNext();
-    void end();
+    void add(const SlideWalk::Stop& stop);
+    void finish(const QString& problem);
 
-    StagedEnsemble staged_;
-    Exhibit exhibit_;
-    GifWriter writer_;
+    const std::unique_ptr<SlideWalk> walk_;
+    const Theme& theme_;
     const QString file_;
-    QTimer pace_;
-    std::chrono::milliseconds taken_{0};
+    GifWriter writer_;
+    SlideWalk::ScreenTime played_{};
 };
 
 } // namespace viv

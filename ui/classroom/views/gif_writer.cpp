@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstring>
 #include <limits>
 #include <utility>
 
@@ -87,16 +88,21 @@ unsigned char GifWriter::nearest(QRgb colour) {
     return known_[colour] = static_cast<unsigned char>(found - colours_.begin());
 }
 
+// Converts only the rows that differ from the latest image.
 GifWriter::Indexes GifWriter::indexesOf(const QImage& picture) {
-    Indexes made;
-    made.reserve(std::size_t(size_.width()) * std::size_t(size_.height()));
+    const auto width = std::size_t(size_.width());
+    Indexes made = pending_;
+    made.resize(width * std::size_t(size_.height()));
     QRgb last = 0;
     unsigned char index = nearest(last);
     for (int y = 0; y < size_.height(); ++y) {
         const auto* const line = reinterpret_cast<const QRgb*>(picture.constScanLine(y));
-        for (int x = 0; x < size_.width(); ++x) {
+        if (!latest_.isNull() && std::memcmp(line, latest_.constScanLine(y), width * sizeof(QRgb)) == 0)
+            continue;
+        unsigned char* const row = &made[std::size_t(y) * width];
+        for (std::size_t x = 0; x < width; ++x) {
             if (line[x] != last) index = nearest(last = line[x]);
-            made.push_back(index);
+            row[x] = index;
         }
     }
     return made;
@@ -105,6 +111,7 @@ GifWriter::Indexes GifWriter::indexesOf(const QImage& picture) {
 void GifWriter::add(const QImage& picture, int hundredths) {
     if (file_ == nullptr || picture.size() != size_) return;
     Indexes next = indexesOf(picture);
+    latest_ = picture;
     if (next != pending_) {
         writePending();
         pending_ = std::move(next);
@@ -119,12 +126,13 @@ void GifWriter::writePending() {
     const bool isFirst = shown_.empty();
     int left = isFirst ? 0 : width, top = isFirst ? 0 : height, right = isFirst ? width - 1 : -1,
         bottom = isFirst ? height - 1 : -1;
-    for (int y = 0; !isFirst && y < height; ++y)
+    for (int y = 0; !isFirst && y < height; ++y) {
+        const unsigned char *const now = &pending_[at(0, y)], *const before = &shown_[at(0, y)];
+        if (std::memcmp(now, before, std::size_t(width)) == 0) continue;
+        top = std::min(top, y), bottom = y;
         for (int x = 0; x < width; ++x)
-            if (pending_[at(x, y)] != shown_[at(x, y)]) {
-                left = std::min(left, x), right = std::max(right, x);
-                top = std::min(top, y), bottom = y;
-            }
+            if (now[x] != before[x]) left = std::min(left, x), right = std::max(right, x);
+    }
     GraphicsControlBlock control{};
     control.DisposalMode = DISPOSE_DO_NOT;
     control.DelayTime = std::min(hundredths_, int(std::numeric_limits<std::uint16_t>::max()));
@@ -136,10 +144,11 @@ void GifWriter::writePending() {
         EGifPutImageDesc(file_, left, top, right - left + 1, bottom - top + 1, false, nullptr) == GIF_OK;
     Indexes line(std::size_t(right - left + 1));
     for (int y = top; sound_ && y <= bottom; ++y) {
-        for (int x = left; x <= right; ++x) {
-            const bool same = !isFirst && pending_[at(x, y)] == shown_[at(x, y)];
-            line[std::size_t(x - left)] = same ? kSame : pending_[at(x, y)];
-        }
+        const unsigned char *const now = &pending_[at(left, y)], *const before =
+                                                                     isFirst ? nullptr : &shown_[at(left, y)];
+        unsigned char* const out = line.data();
+        for (int x = 0; x <= right - left; ++x)
+            out[x] = before != nullptr && now[x] == before[x] ? kSame : now[x];
         sound_ = EGifPutLine(file_, line.data(), int(line.size())) == GIF_OK;
     }
     shown_ = std::exchange(pending_, {});

@@ -40,6 +40,7 @@ class GifWriter {
     std::vector<QRgb> colours_;
     QHash<QRgb, unsigned char> known_;
     Indexes shown_, pending_; // The pending frame is written once its duration is known.
+    QImage latest_;           // The image of the pending frame.
     int hundredths_ = 0;
     bool sound_ = true;
     QByteArray bytes_;

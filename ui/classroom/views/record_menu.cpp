@@ -6,15 +6,14 @@
 #include "ui/bridge/written_file.h"
 #include "ui/classroom/views/exhibit.h"
 #include "ui/classroom/views/film.h"
-#include "ui/classroom/views/web_page.h"
+#include "ui/classroom/views/web_player.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
 
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QMenu>
 #include <QMessageBox>
-#include <QProgressBar>
-#include <QProgressDialog>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QThreadPool>
@@ -51,7 +50,13 @@ RecordMenu::RecordMenu(QWidget* parent) : QToolButton(parent) {
         askForRecording(tr("Compare with another recording"), &RecordMenu::openToCompare);
     });
     menu->addSeparator();
-    ofStage_ += menu->addAction(tr("&Export as image, GIF or HTML…"), this, &RecordMenu::askWhereToExport);
+    QAction* const exports =
+        menu->addAction(tr("&Export as image, GIF or HTML…"), this, &RecordMenu::askWhereToExport);
+    ofStage_ += exports;
+    connect(menu, &QMenu::aboutToShow, this, [this, exports] {
+        exports->setText(lesson() != nullptr ? tr("&Export the lesson as HTML, GIF or image…")
+                                             : tr("&Export as image, GIF or HTML…"));
+    });
     show(nullptr);
 }
 
@@ -70,8 +75,8 @@ QString RecordMenu::nameOr(const QString& usual) const {
 }
 
 void RecordMenu::letGo(std::function<void()> next) {
-    const bool loses = std::ranges::any_of(
-        known_, [](const auto& each) { return !each.isNull() && each->recording().hasNewNotes(); });
+    const bool loses =
+        std::ranges::any_of(known_, [](const auto& each) { return !each.isNull() && each->hasNewNotes(); });
     if (!loses) return next();
     auto* question = new QMessageBox(QMessageBox::NoIcon, tr("Unsaved notes"),
                                      tr("The classroom has unsaved notes, which will be lost if you "
@@ -173,53 +178,52 @@ void RecordMenu::askWhereToExport() {
         dialog->setDefaultSuffix(end);
         dialog->selectFile(plainName(dialog->selectedFiles().value(0)) + QLatin1Char('.') + end);
     };
-    dialog->selectFile(nameOr(tr("election")));
+    static const QRegularExpression kNotInNames(QStringLiteral("[^\\p{L}\\p{N}]+"));
+    const QString title = lesson() != nullptr ? plainTextOf(lesson()->lesson().title).left(60) : QString();
+    const QString name = title.toLower().split(kNotInNames, Qt::SkipEmptyParts).join(QLatin1Char('-'));
+    dialog->selectFile(name.isEmpty() ? nameOr(tr("election")) : name);
     choose(kinds.front());
     connect(dialog, &QFileDialog::filterSelected, dialog, choose);
     connect(dialog, &QFileDialog::fileSelected, this, &RecordMenu::exportTo);
     dialog->open();
 }
 
+const LessonPlay* RecordMenu::lesson() const {
+    const LessonPlay* const play = model_ != nullptr ? model_->lesson() : nullptr;
+    return play != nullptr && !play->isLeft() ? play : nullptr;
+}
+
+std::unique_ptr<SlideWalk> RecordMenu::makeWalk() const {
+    if (lesson() != nullptr) return std::make_unique<SlideWalk>(model_->stage(), lesson()->lesson());
+    return std::make_unique<SlideWalk>(staged_->kept(), nameOr({}), staged_->playback().slowness(), view_);
+}
+
 void RecordMenu::exportTo(const QString& file) {
     if (!staged_) return;
     const QString end = QFileInfo(file).suffix().toLower();
-    if (end == QLatin1String("gif")) return exportGif(file);
-    if (end == QLatin1String("html")) return tell(file, makePage(file));
-    if (end == QLatin1String("png") || end == QLatin1String("svg"))
-        return tell(file, Exhibit(*staged_).save(file));
-    Q_EMIT failed(
-        tr("Cannot export to %1: unknown file extension. Use .html, .gif, .png or .svg.").arg(file));
+    const auto done = [this, file](const QString& problem) { tell(file, problem); };
+    if (end == QLatin1String("gif"))
+        runWithProgress(std::make_unique<Film>(makeWalk(), themeOf(*this), file),
+                        tr("Creating the animated GIF…"), *this, done);
+    else if (end == QLatin1String("html"))
+        runWithProgress(std::make_unique<WebPlayer>(makeWalk(), file), tr("Creating the HTML page…"), *this,
+                        done);
+    else if (end == QLatin1String("png") || end == QLatin1String("svg"))
+        exportImage(file, end == QLatin1String("svg"));
+    else
+        Q_EMIT failed(
+            tr("Cannot export to %1: unknown file extension. Use .html, .gif, .png or .svg.").arg(file));
 }
 
-QString RecordMenu::makePage(const QString& file) const {
-    const Recorded recorded = staged_->kept();
-    if (recorded.events.size() > WebPage::kMostEvents)
-        return tr("An HTML export can contain at most %1 events, but this recording has %2. Make a shorter "
-                  "recording.")
-            .arg(countText(WebPage::kMostEvents), countText(recorded.events.size()));
-    return writeFile(file,
-                     WebPage::of(recorded, nameOr(tr("Leader election")), staged_->playback().slowness()));
-}
-
-void RecordMenu::exportGif(const QString& file) {
-    if (!GifWriter::isBuilt())
-        return Q_EMIT failed(tr("GIF export is not supported because Vivarium was built without giflib."));
-    staged_->playback().pause();
-    auto* progress = new QProgressDialog(tr("Creating the animated GIF…"), tr("Cancel"), 0, 100, this);
-    progress->setAttribute(Qt::WA_DeleteOnClose);
-    progress->setAutoReset(false);
-    auto* bar = new QProgressBar(progress);
-    bar->setTextVisible(false); // The bar is thinner than the text.
-    progress->setBar(bar);
-    auto* film = new Film(staged_->kept(), staged_->playback().slowness(), file, progress);
-    connect(film, &Film::progressed, progress, &QProgressDialog::setValue);
-    connect(film, &Film::over, this, [this, file, progress](const QString& problem) {
-        progress->close();
-        tell(file, problem);
-    });
-    connect(progress, &QProgressDialog::canceled, progress, &QWidget::close);
-    progress->show();
-    film->begin();
+void RecordMenu::exportImage(const QString& file, bool asSvg) {
+    Slide slide = slideOf(*staged_, lesson());
+    DiagramInput input = diagramInputOf(*staged_, lesson());
+    input.view = view_;
+    slide.status = statusOf(input);
+    if (lesson() == nullptr) slide.title = nameOr(slide.title);
+    const Frame frame = layOutExportedSlide(slide, input);
+    const Theme& theme = themeOf(*this);
+    tell(file, writeFile(file, asSvg ? svgOfFrame(frame, theme, slide.title) : pngOfFrame(frame, theme)));
 }
 
 } // namespace viv

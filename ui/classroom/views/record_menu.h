@@ -1,8 +1,8 @@
-// RecordMenu is the classroom's Recording menu. It saves, opens and compares recordings, and exports them as
-// an image, an animated GIF or an HTML page.
+// RecordMenu is the classroom's Recording menu. It saves, opens and compares recordings. It also exports a
+// recording or a lesson as an image, an animated GIF or an HTML page.
 #pragma once
 
-#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/models/slide_walk.h"
 
 #include <QPointer>
 #include <QToolButton>
@@ -21,13 +21,18 @@ class RecordMenu : public QToolButton {
 
     explicit RecordMenu(QWidget* parent = nullptr);
     void show(StagedEnsemble* staged);
+    // Sets the model whose lesson is exported, while it has one. The model must outlive the menu.
+    void setModel(const ClassroomModel* model) { model_ = model; }
+    // Sets the view that images and exported recordings show.
+    void setView(View view) { view_ = view; }
 
     void askToOpen();
     // These three read or write the file in the background.
     void open(const QString& file);
     void openToCompare(const QString& file);
     void save(const QString& file);
-    // The extension selects the format: .png, .svg, .gif or .html.
+    // The extension selects the format: .png, .svg, .gif or .html. During a lesson, the last two contain the
+    // whole lesson. The export continues in the background, and ends with written() or failed().
     void exportTo(const QString& file);
     // Calls `next`, which is about to discard the recordings. If there are unsaved notes, asks the user for
     // confirmation first.
@@ -45,12 +50,16 @@ class RecordMenu : public QToolButton {
     void askWhereToExport();
     template <class Use>
     void read(const QString& file, Use use);
-    void exportGif(const QString& file);
-    QString makePage(const QString& file) const;
+    void exportImage(const QString& file, bool asSvg);
+    // Returns the lesson that is being followed, or null if there is none or the user has left it.
+    const LessonPlay* lesson() const;
+    std::unique_ptr<SlideWalk> makeWalk() const;
     void tell(const QString& file, const QString& problem);
     // Returns the base name of the file that the recording was last loaded from or saved to, or else `usual`.
     QString nameOr(const QString& usual) const;
 
+    const ClassroomModel* model_ = nullptr;
+    View view_ = View::Votes;
     QPointer<StagedEnsemble> staged_;
     std::vector<QPointer<StagedEnsemble>> known_; // The ensembles shown so far, which may be shown again.
     QString coming_;                              // The name for the next ensemble that is shown.

@@ -1,15 +1,18 @@
-// WebPage exports a recording as a self-contained HTML page that plays in any browser and makes no network
-// requests. This class computes the state at each point in time, in every supported language, and the script
-// in resources/player draws it. Use it on the GUI thread only.
+// WebPage assembles a self-contained HTML page from the files in resources/player and the page's data. The
+// page has its texts in every language of the console, and its Content-Security-Policy forbids all requests.
+// Use this class on the GUI thread only.
 #pragma once
-
-#include "ui/classroom/models/staged_ensemble.h"
 
 #include <QByteArray>
 #include <QCoreApplication>
+#include <QJsonArray>
 #include <QJsonObject>
+#include <QStringList>
+#include <QTranslator>
 
 #include <functional>
+#include <memory>
+#include <vector>
 
 namespace viv {
 
@@ -17,13 +20,33 @@ class WebPage {
     Q_DECLARE_TR_FUNCTIONS(WebPage)
 
   public:
-    // A page with more events is slow on a phone.
-    static constexpr std::size_t kMostEvents = 20'000;
+    // The version of the format, which the page's `generator` meta element states.
+    static constexpr int kVersion = 1;
+    enum class Kind { Index, Player };
 
-    static QByteArray of(const zk::recording::Recorded& recorded, const QString& title, double slowness);
+    WebPage();
+    ~WebPage();
+    WebPage(const WebPage&) = delete;
+    WebPage& operator=(const WebPage&) = delete;
+
+    // Calls `use` once for each language, English first. During each call, tr() returns that language on this
+    // thread. The language of the window does not change.
+    void inEachLanguage(const std::function<void()>& use) const;
+    // Returns the file. `texts` is called in each language. It returns an object that has at least a `title`,
+    // and `words` if the page needs more than the common labels.
+    QByteArray assemble(Kind kind, const std::function<QJsonObject()>& texts, QJsonObject data = {},
+                        const QByteArray& styleSheet = {}) const;
+
+    // Returns an error message if the file is a page of a newer version. If `protectsOthers` is true, any
+    // existing file that is not an exported page is an error too.
+    static QString refusalToReplace(const QString& file, bool protectsOthers);
 
   private:
-    static QJsonObject words(const std::function<int(const QString&)>& say);
+    class Override;
+
+    QStringList codes_;
+    std::vector<std::unique_ptr<QTranslator>> catalogues_; // One for each code.
+    const std::unique_ptr<Override> override_;
 };
 
 } // namespace viv

@@ -6,7 +6,6 @@
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/stage_view.h"
 #include "ui/classroom/views/time_bar.h"
-#include "ui/classroom/views/vote_panel.h"
 #include "ui/common/views/style.h"
 
 #include <QApplication>
@@ -19,31 +18,27 @@
 namespace viv::test {
 namespace {
 
-// The four main widgets, arranged as in the classroom.
+// The three main widgets, arranged as in the classroom.
 class Page : public QWidget {
   public:
-    Page() : stage(this), votes(this), happened(this), time(this) {
+    Page() : stage(this), happened(this), time(this) {
         auto* grid = new QGridLayout(this);
         grid->setContentsMargins(0, 0, 0, 0);
         grid->setSpacing(1);
         grid->addWidget(&stage, 0, 0);
-        grid->addWidget(&votes, 0, 1);
-        grid->addWidget(&happened, 1, 0, 1, 2);
-        grid->addWidget(&time, 2, 0, 1, 2);
-        grid->setColumnStretch(0, 1);
+        grid->addWidget(&happened, 1, 0);
+        grid->addWidget(&time, 2, 0);
         grid->setRowStretch(0, 3);
         grid->setRowStretch(1, 1);
         resize(1200, 850);
     }
     void show(StagedEnsemble* staged) {
         stage.show(staged);
-        votes.show(staged);
         happened.show(staged);
         time.show(staged);
     }
 
     StageView stage;
-    VotePanel votes;
     HappenedView happened;
     TimeBar time;
 };

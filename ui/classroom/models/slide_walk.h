@@ -1,0 +1,88 @@
+// SlideWalk plays a whole lesson or recording off screen, and stops at sampled moments so that an export can
+// lay out the slide there. It visits one moment per event loop iteration, so the window stays responsive.
+// Use it on the GUI thread only.
+#pragma once
+
+#include "ui/classroom/models/classroom_model.h"
+#include "ui/classroom/models/slide.h"
+
+#include <QTimer>
+
+#include <chrono>
+#include <deque>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace viv {
+
+class SlideWalk : public QObject {
+    Q_OBJECT
+
+  public:
+    using ScreenTime = std::chrono::milliseconds;
+
+    // Idle periods are sampled at a third of the rate. If there would be too many samples, the rate is lower.
+    struct Sampling {
+        ScreenTime interval{};
+        int mostPerStep = 0;      // The limit for each step of a lesson.
+        int mostPerRecording = 0; // The limit for a whole recording, apart from two samples for each note.
+    };
+    // Each step has any number of Playing stops and one End. Question and Answer follow if it has a question.
+    struct Stop {
+        enum class Kind { Playing, End, Question, Answer };
+        Kind kind = Kind::Playing;
+        std::size_t step = 0;
+        ScreenTime start{};    // The playing time since the start of the step.
+        ScreenTime duration{}; // The playing time until the next stop.
+        Instant moment{};
+    };
+
+    // Plays a lesson on a simulation of its own. The stage must outlive this object.
+    SlideWalk(zk::ensemble::Stage& stage, zk::lesson::Lesson lesson);
+    // Plays a recording, in which each note starts a step. An empty title stands for a general one.
+    SlideWalk(const zk::recording::Recorded& recorded, QString title, double slowness, View view);
+    ~SlideWalk() override;
+
+    void start(const Sampling& sampling);
+    // Ends the walk early, without emitting finished(). It may be called while reached() is being emitted.
+    void cancel();
+    bool isLesson() const { return lesson_.has_value(); }
+
+    // These describe the latest stop, in the current language.
+    DiagramInput diagramInput() const;
+    Slide slide() const;
+
+  Q_SIGNALS:
+    void reached(const viv::SlideWalk::Stop& stop);
+    void progressed(int percent);
+    // `problem` is an error message, or empty if the walk reached the end.
+    void finished(const QString& problem);
+
+  private:
+    StagedEnsemble& staged() const { return recorded_ ? *recorded_ : *model_->staged(); }
+    LessonPlay* play() const { return model_ ? model_->lesson() : nullptr; }
+    void awaitStep();
+    void proceed();
+    void planLessonStep();
+    void planRecordingStep();
+    void plan(Instant from, Instant until, int most);
+    void continueLesson();
+    void finish(const QString& problem);
+
+    const std::optional<zk::lesson::Lesson> lesson_;
+    const std::unique_ptr<ClassroomModel> model_;    // Set for a lesson.
+    const std::unique_ptr<StagedEnsemble> recorded_; // Set for a recording.
+    const QString title_;
+    const View view_ = View::Votes;
+    std::vector<Instant> starts_; // The start of each step of a recording.
+    Sampling sampling_;
+    QTimer pace_;
+    std::deque<Stop> stops_; // The remaining stops of the step.
+    Stop latest_;
+    std::size_t step_ = 0;
+    std::size_t planned_ = 0; // The number of stops that were planned for the step, or 0 before that.
+    bool awaitsStep_ = false; // True while the lesson's step runs in the background.
+};
+
+} // namespace viv

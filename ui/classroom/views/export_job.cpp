@@ -1,0 +1,49 @@
+#include "ui/classroom/views/export_job.h"
+
+#include "ui/bridge/guarded.h"
+#include "ui/bridge/written_file.h"
+
+#include <QProgressBar>
+#include <QProgressDialog>
+#include <QThreadPool>
+
+#include <utility>
+
+namespace viv {
+
+void ExportJob::start() {
+    connect(this, &ExportJob::rendered, this, [this](const std::vector<ExportedFile>& files) {
+        const auto back = guarded(this, [this](const QString& problem) { Q_EMIT finished(problem); });
+        QThreadPool::globalInstance()->start([files, back] {
+            QString problem;
+            for (const ExportedFile& file : files)
+                if (problem.isEmpty()) problem = writeFile(file.path, file.bytes);
+            back(problem);
+        });
+    });
+    render();
+}
+
+void runWithProgress(std::unique_ptr<ExportJob> job, const QString& label, QWidget& parent,
+                     std::function<void(const QString& problem)> done) {
+    auto* progress = new QProgressDialog(label, ExportJob::tr("Cancel"), 0, 100, &parent);
+    progress->setWindowTitle(ExportJob::tr("Export"));
+    progress->setAttribute(Qt::WA_DeleteOnClose);
+    progress->setAutoReset(false);
+    auto* bar = new QProgressBar(progress);
+    bar->setTextVisible(false); // The bar is thinner than the text.
+    progress->setBar(bar);
+    ExportJob* const running = job.release();
+    running->setParent(progress);
+    QObject::connect(running, &ExportJob::progressed, progress, &QProgressDialog::setValue);
+    QObject::connect(running, &ExportJob::finished, &parent,
+                     [progress, done = std::move(done)](const QString& problem) {
+                         progress->close();
+                         done(problem);
+                     });
+    QObject::connect(progress, &QProgressDialog::canceled, progress, &QWidget::close);
+    progress->show();
+    running->start();
+}
+
+} // namespace viv

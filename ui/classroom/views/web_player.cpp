@@ -1,0 +1,147 @@
+#include "ui/classroom/views/web_player.h"
+
+#include <QJsonValue>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <utility>
+
+namespace viv {
+
+namespace {
+
+constexpr SlideWalk::Sampling kPageSampling{SlideWalk::ScreenTime(100), 40, 300};
+constexpr std::array kPageDiagramSizes{QSize(1280, 506), QSize(540, 760)};
+// The reader of a recording chooses among these views. A lesson's step has its own.
+constexpr std::array kPageViews{View::Votes, View::Logs, View::Timeline};
+constexpr std::array kPageViewNames{"votes", "logs", "timeline"};
+
+// Returns the size at which to lay out a diagram. The page scales a larger diagram down.
+QSizeF pageDiagramSize(const DiagramInput& input, QSizeF usual) {
+    const QSizeF least = leastDiagramSize(input, usual);
+    return usual * std::max({1.0, least.width() / usual.width(), least.height() / usual.height()});
+}
+
+QJsonObject questionAsJson(const Slide::Question& question) {
+    return {{QStringLiteral("ask"), question.ask},
+            {QStringLiteral("why"), question.why},
+            {QStringLiteral("answers"), QJsonArray::fromStringList(question.answers)},
+            {QStringLiteral("keys"), QJsonArray::fromStringList(question.keys)},
+            {QStringLiteral("right"), int(question.right)}};
+}
+
+} // namespace
+
+WebPlayer::WebPlayer(std::unique_ptr<SlideWalk> walk, QString file, CourseLinks links)
+    : walk_(std::move(walk)), file_(std::move(file)), links_(std::move(links)) {}
+
+void WebPlayer::render() {
+    if (const QString refusal = WebPage::refusalToReplace(file_, false); !refusal.isEmpty())
+        return Q_EMIT finished(refusal);
+    connect(walk_.get(), &SlideWalk::reached, this, &WebPlayer::add);
+    connect(walk_.get(), &SlideWalk::progressed, this, &WebPlayer::progressed);
+    connect(walk_.get(), &SlideWalk::finished, this, &WebPlayer::finish);
+    walk_->start(kPageSampling);
+}
+
+void WebPlayer::add(const SlideWalk::Stop& stop) {
+    using enum SlideWalk::Stop::Kind;
+    steps_.resize(stop.step + 1);
+    Step& step = steps_.back();
+    if (stop.kind == Playing || stop.kind == End) step.samples.append(sample(stop));
+    if (stop.kind == Answer) step.revealed = sample(stop);
+    if (stop.kind == End || stop.kind == Answer) step.texts = stepTexts();
+    if (frames_.size() <= kMostMegabytes * 1000 * 1000) return;
+    walk_->cancel();
+    Q_EMIT finished(
+        tr("The HTML page would be larger than %1 MB. Use fewer steps or notes.").arg(kMostMegabytes));
+}
+
+QJsonObject WebPlayer::sample(const SlideWalk::Stop& stop) {
+    QJsonArray frames, status, descriptions;
+    Duration elapsed{};
+    page_.inEachLanguage([&] {
+        DiagramInput input = walk_->diagramInput();
+        elapsed = input.moment - input.recording.start();
+        for (std::size_t view = 0; view < (walk_->isLesson() ? 1 : kPageViews.size()); ++view) {
+            if (!walk_->isLesson()) input.view = kPageViews[view];
+            status.append(frames_.addText(statusOf(input)));
+            QString description;
+            for (const QSize size : kPageDiagramSizes) {
+                const Frame frame = layOutDiagram(input, pageDiagramSize(input, size));
+                frames.append(frames_.add(frame));
+                // A screen reader cannot keep up with playback, so only the end of a step is described.
+                if (stop.kind != SlideWalk::Stop::Kind::Playing) description = frame.description;
+            }
+            descriptions.append(frames_.addText(description));
+        }
+    });
+    const double milliseconds = std::chrono::duration<double, std::milli>(elapsed).count();
+    return {{QStringLiteral("ms"), qint64(stop.start.count())},
+            {QStringLiteral("at"), std::round(milliseconds * 100) / 100},
+            {QStringLiteral("frames"), frames},
+            {QStringLiteral("status"), status},
+            {QStringLiteral("description"), descriptions}};
+}
+
+QJsonArray WebPlayer::stepTexts() const {
+    QJsonArray all;
+    page_.inEachLanguage([&] {
+        const Slide slide = walk_->slide();
+        QJsonObject texts{{QStringLiteral("title"), slide.subtitle},
+                          {QStringLiteral("caption"), slide.caption}};
+        if (slide.question) texts[QStringLiteral("question")] = questionAsJson(*slide.question);
+        all.append(texts);
+    });
+    return all;
+}
+
+QJsonObject WebPlayer::pageTexts() const {
+    const std::pair<const char*, QString> labels[] = {
+        {"back", tr("Back (Page up)")},
+        {"play", tr("Play or pause (Space)")},
+        {"forward", tr("Continue")},
+        {"reveal", tr("Show the answer")},
+        {"next", tr("Next lesson")},
+        {"again", tr("Start again")},
+        {"time", tr("Playback position")},
+        {"speed", tr("Playback speed")},
+        {"view", tr("View")},
+        {"votes", tr("Votes")},
+        {"logs", tr("Logs")},
+        {"timeline", tr("Timeline")},
+        {"steps", tr("Steps")},
+        {"step", tr("Step %1 of %2")},
+        {"right", tr("Correct answer:")},
+        {"wrong", tr("Your answer, which is wrong:")},
+        {"hint", tr("Press the Down and Up arrow keys for an explanation of each part of the diagram.")},
+    };
+    QJsonObject words;
+    for (const auto& [name, text] : labels)
+        words[QLatin1String(name)] = text;
+    return {{QStringLiteral("title"), walk_->slide().title}, {QStringLiteral("words"), words}};
+}
+
+void WebPlayer::finish(const QString& problem) {
+    if (!problem.isEmpty()) return Q_EMIT finished(problem);
+    QJsonArray steps, views;
+    for (const Step& step : steps_) {
+        QJsonObject encoded{{QStringLiteral("texts"), step.texts}, {QStringLiteral("samples"), step.samples}};
+        if (!step.revealed.isEmpty()) encoded[QStringLiteral("revealed")] = step.revealed;
+        steps.append(encoded);
+    }
+    for (std::size_t view = 0; view < (walk_->isLesson() ? 1 : kPageViews.size()); ++view)
+        views.append(QLatin1String(kPageViewNames[view]));
+    const auto first = std::ranges::find(kPageViews, walk_->diagramInput().view) - kPageViews.begin();
+    const QJsonObject data{{QStringLiteral("steps"), steps},
+                           {QStringLiteral("pool"), frames_.pool()},
+                           {QStringLiteral("views"), views},
+                           {QStringLiteral("view"), first < views.size() ? int(first) : 0},
+                           {QStringLiteral("index"), links_.index},
+                           {QStringLiteral("next"), links_.next}};
+    const auto texts = [this] { return pageTexts(); };
+    Q_EMIT rendered({{file_, page_.assemble(WebPage::Kind::Player, texts, data, frames_.styleSheet())}});
+}
+
+} // namespace viv
