@@ -16,6 +16,10 @@ using zk::lesson::Played;
 using zk::lesson::Player;
 using zk::lesson::Said;
 
+namespace {
+constexpr std::size_t kMostDeferredMoves = 32;
+}
+
 LessonPlay::LessonPlay(Lesson lesson, StagedEnsemble& staged, zk::ensemble::Stage::Opened on,
                        std::size_t from)
     : lesson_(std::move(lesson)), staged_(staged),
@@ -38,6 +42,7 @@ LessonPlay::~LessonPlay() {
 
 void LessonPlay::enter(std::size_t step) {
     step_ = step;
+    questionShown_ = false;
     if (step < played_.size()) return play();
     if (stepRunning_) return;
     stepRunning_ = true;
@@ -61,7 +66,11 @@ void LessonPlay::take(Played played) {
     staged_.catchUp(until, links, [this, alive = QPointer(this)] {
         if (!alive) return;
         stepRunning_ = false;
-        if (step_ >= from_) return play();
+        if (step_ >= from_) {
+            play();
+            return runDeferred();
+        }
+        answered_[step_].revealed = true;
         staged_.playback().seek(played_[step_].until);
         done_ = step_ + 1;
         enter(step_ + 1);
@@ -90,7 +99,9 @@ void LessonPlay::follow() {
         const auto other = std::ranges::find_if(
             played_, [&](const Played& each) { return playback.moment() <= each.until; });
         step_ = std::size_t(std::min(other, played_.end() - 1) - played_.begin());
+        questionShown_ = false;
     }
+    if (!isOver()) questionShown_ = false;
     if (isOver()) done_ = std::max(done_, step_ + 1);
     const Shown shown{step_, said().size(), isOver(), znodeChangesShown()};
     if (shown != std::exchange(shownLast_, shown)) Q_EMIT changed();
@@ -98,6 +109,10 @@ void LessonPlay::follow() {
 
 bool LessonPlay::isOver() const {
     return step_ < played_.size() && !stepRunning_ && staged_.playback().moment() >= played_[step_].until;
+}
+
+bool LessonPlay::isFinished() const {
+    return isLast() && isOver() && !isLeft() && (!asks() || (questionShown_ && answered().revealed));
 }
 
 bool LessonPlay::isSecret(std::size_t step) const {
@@ -146,13 +161,54 @@ zk::lesson::Znodes LessonPlay::znodes() const {
 }
 
 void LessonPlay::goOn() {
-    if (stepRunning_ || isLeft()) return;
+    if (isLeft() || defer(true)) return;
     if (!isOver()) {
-        staged_.playback().pause();
-        return staged_.playback().seek(played_[step_].until);
+        showEnd(step_);
+    } else if (asks() && !questionShown_) {
+        questionShown_ = true;
+        Q_EMIT changed();
+    } else if (asks() && !answered().revealed) {
+        reveal();
+    } else if (!isLast()) {
+        enter(step_ + 1);
     }
-    if (asks() && !answered().revealed) return reveal();
-    if (!isLast()) enter(step_ + 1);
+}
+
+void LessonPlay::goBack() {
+    if (isLeft() || defer(false)) return;
+    if (showsQuestion()) {
+        Answered& current = answered_[step_];
+        questionShown_ = std::exchange(current.revealed, false);
+        current.chosen.reset();
+    } else if (step_ > 0) {
+        showEnd(step_ - 1);
+        questionShown_ = asks();
+    }
+    Q_EMIT changed();
+}
+
+// Pauses on the last frame of a step that has run.
+void LessonPlay::showEnd(std::size_t step) {
+    Playback& playback = staged_.playback();
+    playback.pause();
+    step_ = step;
+    playback.seek(played_[step].until);
+    playback.setSlowness(shown().slower);
+    follow();
+}
+
+// Queues a move and returns true if a step is running in the background.
+bool LessonPlay::defer(bool forwards) {
+    if (stepRunning_ && deferred_.size() < kMostDeferredMoves) deferred_.push_back(forwards);
+    return stepRunning_;
+}
+
+void LessonPlay::runDeferred() {
+    while (!stepRunning_ && !deferred_.empty()) {
+        const bool forwards = deferred_.front();
+        deferred_.pop_front();
+        forwards ? goOn() : goBack();
+    }
 }
 
 void LessonPlay::show(std::size_t step) {
@@ -169,11 +225,16 @@ void LessonPlay::answer(std::size_t choice) {
 
 void LessonPlay::reveal() {
     answered_[step_].revealed = true;
+    questionShown_ = asks();
     Q_EMIT changed();
 }
 
+void LessonPlay::setCountsHands(bool counts) {
+    if (std::exchange(countsHands_, counts) != counts) Q_EMIT changed();
+}
+
 void LessonPlay::countHands(std::size_t choice, int hands) {
-    answered_[step_].hands[choice] = hands;
+    answered_[step_].hands[choice] = std::clamp(hands, 0, kMostHands);
     Q_EMIT changed();
 }
 

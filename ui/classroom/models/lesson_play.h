@@ -9,6 +9,7 @@
 #include "lesson/player.h"
 #include "ui/classroom/models/staged_ensemble.h"
 
+#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -29,6 +30,10 @@ class LessonPlay : public QObject {
     const zk::lesson::Lesson& lesson() const { return lesson_; }
     std::size_t step() const { return step_; }
     const zk::lesson::Step& shown() const { return lesson_.steps[step_]; }
+    // Returns the results of the steps that have run so far.
+    const std::vector<zk::lesson::Played>& played() const { return played_; }
+    // Returns true while the current step runs in the background. It cannot be shown until then.
+    bool isBusy() const { return stepRunning_ && !isLeft(); }
     // Returns true if the step has been played to its end at least once.
     bool isDone(std::size_t step) const { return step < done_; }
     // Returns true if the step's title must be hidden, because it could give away the answer to an open
@@ -37,6 +42,8 @@ class LessonPlay : public QObject {
     // Returns true if playback has reached the end of the current step.
     bool isOver() const;
     bool isLast() const { return step_ + 1 == lesson_.steps.size(); }
+    // Returns true at the last stop of the last step, where goOn() does nothing.
+    bool isFinished() const;
     // Returns true if the user has left the lesson by acting on the ensemble.
     bool isLeft() const { return !staged_.isLed(); }
     // Returns the error of the current step, or an empty message if it succeeded.
@@ -46,11 +53,11 @@ class LessonPlay : public QObject {
     // Returns the znodes at the playback position, or none if the user has left the lesson.
     zk::lesson::Znodes znodes() const;
 
-    // Skips to the end of the step. If playback is already there, reveals the answer to an unanswered
-    // question, or else starts the next step.
+    // Moves to the next stop: the end of the step, its question, the answer, and then the next step, which
+    // starts to play. While isBusy() is true, this call and goBack() are queued.
     void goOn();
-    // Goes to the start of the previous step.
-    void goBack() { show(step_ > 0 ? step_ - 1 : 0); }
+    // Moves to the previous stop, which is always a finished frame. Leaving an answer hides it again.
+    void goBack();
     // Replays a step that has already run.
     void show(std::size_t step);
 
@@ -63,10 +70,18 @@ class LessonPlay : public QObject {
     // Returns true if the step has a question and playback has reached the end of the step.
     bool asks() const { return shown().question && isOver(); }
     const Answered& answered() const { return answered_[step_]; }
+    // Returns true if goOn() has moved past the step's caption to its question or its answer.
+    bool showsQuestion() const { return questionShown_ && asks() && !isLeft(); }
     // Returns true if the predicted leader must be hidden, because the step's question is still unanswered.
     bool keepsQuiet() const { return shown().question && !answered().revealed && !isLeft(); }
+    // These two show the question with its correct answer.
     void answer(std::size_t choice);
     void reveal();
+    static constexpr int kMostHands = 999;
+    // Returns true if the teacher enters the number of raised hands for each answer.
+    bool countsHands() const { return countsHands_; }
+    void setCountsHands(bool counts);
+    // Sets the number of raised hands for an answer. It is limited to kMostHands.
     void countHands(std::size_t choice, int hands);
 
   Q_SIGNALS:
@@ -79,6 +94,9 @@ class LessonPlay : public QObject {
     void enter(std::size_t step);
     void take(zk::lesson::Played played);
     void play();
+    void showEnd(std::size_t step);
+    bool defer(bool forwards);
+    void runDeferred();
     void follow();
 
     const zk::lesson::Lesson lesson_;
@@ -89,7 +107,9 @@ class LessonPlay : public QObject {
     const std::size_t from_;
     std::size_t step_ = 0, done_ = 0;
     bool stepRunning_ = false; // True while a step runs in the background.
-    struct Shown {             // The state at the last changed() signal.
+    std::deque<bool> deferred_; // The calls of goOn() (true) and goBack() that wait for that step.
+    bool questionShown_ = false, countsHands_ = false;
+    struct Shown { // The state at the last changed() signal.
         std::size_t step = 0, said = 0;
         bool over = false;
         std::size_t znodeChanges = 0;

@@ -33,7 +33,13 @@ struct Slide {
     QString caption{};                  // The text of the step, or the latest note of a recording.
     std::size_t step = 0, steps = 0;    // `steps` is 0 without a lesson.
     std::optional<Question> question{}; // Set while the question replaces the caption.
+    QString notice{};                   // A line below the caption, such as the error of a failed step.
+    bool isWarning = false;             // True if the notice reports a problem.
+    QString playback{}; // A line below the status, such as "Skipping idle time". slideOf() leaves it empty.
 };
+
+// Returns a lesson's text in the language of the user interface. A line feed separates its paragraphs.
+QString plainTextOf(const zk::lesson::Text& text);
 
 // Returns the keys that choose these answers. If every answer is a different single digit, each key is that
 // digit. Otherwise the keys are the letters A, B, C and so on.
@@ -44,7 +50,11 @@ QStringList answerKeys(const QStringList& answers);
 DiagramInput diagramInputOf(const StagedEnsemble& staged, const LessonPlay* lesson);
 Slide slideOf(const StagedEnsemble& staged, const LessonPlay* lesson);
 
-// Returns the whole slide with its diagram. The size is at least 1024×720 units.
+// Returns the size in units at which to lay out the slide for a screen of this size in pixels. The result has
+// the proportions of the screen. It is larger than usual if the text or the diagram needs more space.
+QSizeF slideSizeFor(const Slide& slide, const DiagramInput& input, QSizeF screen);
+// Returns the whole slide with its diagram. The size is at least 1024×720 units. If the text leaves no room
+// for the diagram, the frame is taller than `size`.
 Frame layOutSlide(const Slide& slide, const DiagramInput& input, QSizeF size);
 
 } // namespace viv

@@ -1,0 +1,130 @@
+// Derives the slide and the diagram's input from the playback position. slide_layout.cpp lays them out.
+#include "ui/classroom/models/slide.h"
+
+#include "ui/bridge/text.h"
+#include "ui/classroom/models/lesson_play.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <iterator>
+
+namespace viv {
+namespace {
+
+struct LessonText {
+    Q_DECLARE_TR_FUNCTIONS(LessonText)
+
+  public:
+    static bool isChinese() {
+        //: Which of a lesson's texts are shown: those in English (en) or in Chinese (zh).
+        return tr("en") == QLatin1String("zh");
+    }
+    static QString suspended() { return tr("The lesson is suspended because you changed the ensemble."); }
+    static QString failed(const QString& problem) { return tr("This step failed. %1").arg(problem); }
+    static QString titleWithoutLesson(const StagedEnsemble& staged) {
+        return staged.isSimulated() ? tr("Simulated ensemble")
+               : staged.isLive()    ? tr("Live ensemble")
+                                    : tr("Replay");
+    }
+};
+
+constexpr Duration kLeastMessageScreenTime = std::chrono::milliseconds(250);
+
+QString latestNoteOf(const StagedEnsemble& staged) {
+    const auto& notes = staged.recording().notes();
+    const auto next = std::ranges::upper_bound(notes, staged.playback().moment(), {}, &Recording::Note::at);
+    return next == notes.begin() ? QString() : fromUtf8(std::prev(next)->text);
+}
+
+Slide::Question slideQuestionOf(const LessonPlay& lesson) {
+    const zk::lesson::Question& asked = *lesson.shown().question;
+    const LessonPlay::Answered& answered = lesson.answered();
+    Slide::Question question;
+    question.ask = plainTextOf(asked.ask);
+    question.why = plainTextOf(asked.why);
+    for (const zk::lesson::Text& answer : asked.answers)
+        question.answers += plainTextOf(answer);
+    question.keys = answerKeys(question.answers);
+    question.right = asked.right;
+    question.revealed = answered.revealed;
+    question.chosen = answered.chosen;
+    const bool anyHands =
+        std::ranges::any_of(answered.hands, [](const auto& each) { return each.second > 0; });
+    if (lesson.countsHands() && (anyHands || !answered.revealed))
+        for (std::size_t each = 0; each < asked.answers.size(); ++each)
+            question.hands.push_back(answered.hands.contains(each) ? answered.hands.at(each) : 0);
+    return question;
+}
+
+} // namespace
+
+QString plainTextOf(const zk::lesson::Text& text) {
+    const QString whole = fromUtf8(text.in(LessonText::isChinese())).trimmed();
+    return whole.split(QLatin1Char('\n'), Qt::SkipEmptyParts).join(QLatin1Char('\n'));
+}
+
+QStringList answerKeys(const QStringList& answers) {
+    const bool areDigits = std::ranges::all_of(answers, [&answers](const QString& answer) {
+        return answer.size() == 1 && answer[0] >= QLatin1Char('0') && answer[0] <= QLatin1Char('9') &&
+               answers.count(answer) == 1;
+    });
+    if (areDigits) return answers;
+    QStringList keys;
+    for (qsizetype each = 0; each < answers.size(); ++each)
+        keys += QString(QLatin1Char(char('A' + each)));
+    return keys;
+}
+
+DiagramInput diagramInputOf(const StagedEnsemble& staged, const LessonPlay* lesson) {
+    const Playback& playback = staged.playback();
+    DiagramInput input{.recording = staged.recording(),
+                       .moment = playback.moment(),
+                       .since = staged.recording().start(),
+                       .shortest = playback.span(kLeastMessageScreenTime),
+                       .paused = !playback.plays()};
+    if (lesson == nullptr) {
+        input.caption = latestNoteOf(staged);
+        return input;
+    }
+    // The last frame of the previous step remains until the current step has run.
+    const std::size_t index = lesson->step() - (lesson->isBusy() && lesson->step() > 0 ? 1 : 0);
+    const zk::lesson::Step& step = lesson->lesson().steps[index];
+    const bool hasRun = index < lesson->played().size();
+    if (hasRun) input.since = std::min(lesson->played()[index].from, input.moment);
+    if (lesson->isLeft()) { // Only a lesson reports its clients.
+        input.view = step.view == View::Clients ? View::Votes : step.view;
+        return input;
+    }
+    input.view = step.view;
+    input.clean = lesson->isOver() || lesson->isBusy();
+    input.messages = step.messages;
+    input.predicts = !lesson->keepsQuiet();
+    input.caption = plainTextOf(step.text);
+    if (hasRun)
+        input.clients = zk::lesson::clientsAt(lesson->lesson(), lesson->played(), index, input.moment);
+    return input;
+}
+
+Slide slideOf(const StagedEnsemble& staged, const LessonPlay* lesson) {
+    Slide slide;
+    slide.status = statusOf(diagramInputOf(staged, lesson));
+    if (lesson == nullptr) {
+        slide.title = LessonText::titleWithoutLesson(staged);
+        slide.caption = latestNoteOf(staged);
+        return slide;
+    }
+    slide.title = plainTextOf(lesson->lesson().title);
+    slide.subtitle = plainTextOf(lesson->shown().title);
+    slide.caption = lesson->isLeft() ? LessonText::suspended() : plainTextOf(lesson->shown().text);
+    slide.step = lesson->step();
+    slide.steps = lesson->lesson().steps.size();
+    if (lesson->showsQuestion()) slide.question = slideQuestionOf(*lesson);
+    if (!lesson->isLeft() && lesson->isOver() && lesson->problem()) {
+        slide.notice = LessonText::failed(fromCore(lesson->problem()));
+        slide.isWarning = true;
+    }
+    return slide;
+}
+
+} // namespace viv
