@@ -37,26 +37,6 @@ QString latestNoteOf(const StagedEnsemble& staged) {
     return next == notes.begin() ? QString() : fromUtf8(std::prev(next)->text);
 }
 
-Slide::Question slideQuestionOf(const LessonPlay& lesson) {
-    const zk::lesson::Question& asked = *lesson.shown().question;
-    const LessonPlay::Answered& answered = lesson.answered();
-    Slide::Question question;
-    question.ask = plainTextOf(asked.ask);
-    question.why = plainTextOf(asked.why);
-    for (const zk::lesson::Text& answer : asked.answers)
-        question.answers += plainTextOf(answer);
-    question.keys = answerKeys(question.answers);
-    question.right = asked.right;
-    question.revealed = answered.revealed;
-    question.chosen = answered.chosen;
-    const bool anyHands =
-        std::ranges::any_of(answered.hands, [](const auto& each) { return each.second > 0; });
-    if (lesson.countsHands() && (anyHands || !answered.revealed))
-        for (std::size_t each = 0; each < asked.answers.size(); ++each)
-            question.hands.push_back(answered.hands.contains(each) ? answered.hands.at(each) : 0);
-    return question;
-}
-
 } // namespace
 
 QString plainTextOf(const zk::lesson::Text& text) {
@@ -74,6 +54,26 @@ QStringList answerKeys(const QStringList& answers) {
     for (qsizetype each = 0; each < answers.size(); ++each)
         keys += QString(QLatin1Char(char('A' + each)));
     return keys;
+}
+
+Slide::Question questionOf(const LessonPlay& lesson) {
+    const zk::lesson::Question& asked = *lesson.shown().question;
+    const LessonPlay::Answered& answered = lesson.answered();
+    Slide::Question question;
+    question.ask = plainTextOf(asked.ask);
+    question.why = plainTextOf(asked.why);
+    for (const zk::lesson::Text& answer : asked.answers)
+        question.answers += plainTextOf(answer);
+    question.keys = answerKeys(question.answers);
+    question.right = asked.right;
+    question.revealed = answered.revealed;
+    question.chosen = answered.chosen;
+    const bool anyHands =
+        std::ranges::any_of(answered.hands, [](const auto& each) { return each.second > 0; });
+    if (lesson.countsHands() && (anyHands || !answered.revealed))
+        for (std::size_t each = 0; each < asked.answers.size(); ++each)
+            question.hands.push_back(answered.hands.contains(each) ? answered.hands.at(each) : 0);
+    return question;
 }
 
 DiagramInput diagramInputOf(const StagedEnsemble& staged, const LessonPlay* lesson) {
@@ -119,7 +119,7 @@ Slide slideOf(const StagedEnsemble& staged, const LessonPlay* lesson) {
     slide.caption = lesson->isLeft() ? LessonText::suspended() : plainTextOf(lesson->shown().text);
     slide.step = lesson->step();
     slide.steps = lesson->lesson().steps.size();
-    if (lesson->showsQuestion()) slide.question = slideQuestionOf(*lesson);
+    if (lesson->showsQuestion()) slide.question = questionOf(*lesson);
     if (!lesson->isLeft() && lesson->isOver() && lesson->problem()) {
         slide.notice = LessonText::failed(fromCore(lesson->problem()));
         slide.isWarning = true;

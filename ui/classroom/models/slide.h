@@ -44,6 +44,8 @@ QString plainTextOf(const zk::lesson::Text& text);
 // Returns the keys that choose these answers. If every answer is a different single digit, each key is that
 // digit. Otherwise the keys are the letters A, B, C and so on.
 QStringList answerKeys(const QStringList& answers);
+// Returns the question of the lesson's current step, which must have one.
+Slide::Question questionOf(const LessonPlay& lesson);
 
 // These two describe the playback position. `lesson` may be null. The input has the view of the lesson's
 // step, or View::Votes without a lesson, and refers to the recording of `staged`.

@@ -10,7 +10,7 @@ namespace {
 
 constexpr double kSlideHeader = 64, kSlideBand = 150, kSlideMargin = 32, kSlideLeastDiagram = 240;
 constexpr QSizeF kSmallestSlide(1024, 720);
-constexpr double kBandBottom = 8, kProgressPitch = 24;
+constexpr double kBandBottom = 8, kFooterLine = 22, kProgressPitch = 24;
 constexpr std::size_t kMostProgressDots = 12; // A longer lesson shows its progress as numbers.
 constexpr double kAnswerGap = 10, kAnswerPadding = 10, kAnswerKey = 28, kHandsBar = 8;
 
@@ -203,13 +203,13 @@ Frame layOutBandIn(const Slide& slide, const BandStyle& style, double width) {
         const Hue hue = slide.isWarning ? Hue::Crashed : notifies ? Hue::Accent : Hue::Quiet;
         const SlideText footer(notifies ? slide.notice : slide.subtitle, {.tint = {hue}, .bold = notifies},
                                narrow);
-        y = std::max(y, kSlideBand - kBandBottom - std::max(footer.height(), 21.0));
-        if (footer.height() == 0) y += 21 + style.gap;
+        y = std::max(y, kSlideBand - kBandBottom - std::max(footer.height(), kFooterLine));
+        if (footer.height() == 0) y += kFooterLine + style.gap;
         add(notifies ? "notice" : "subtitle", footer);
     }
     const double needed = y - style.gap + kBandBottom;
     const double height = needed < kSlideBand + 0.5 ? kSlideBand : needed;
-    drawSlideProgress(canvas, slide, {width - kSlideMargin, height - kBandBottom - 10});
+    drawSlideProgress(canvas, slide, {width - kSlideMargin, height - kBandBottom - kFooterLine / 2});
     Frame band = canvas.take();
     band.size.setHeight(height);
     return band;

@@ -1,14 +1,15 @@
 #include "ui/classroom/views/lesson_panel.h"
 
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/slide.h"
 #include "ui/classroom/views/lesson_question.h"
 #include "ui/classroom/views/lesson_text.h"
 #include "ui/common/views/style.h"
 
 #include <QAction>
 #include <QActionGroup>
-#include <QApplication>
 #include <QEvent>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QListWidget>
 #include <QPainter>
@@ -16,6 +17,7 @@
 #include <QPixmap>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QSignalBlocker>
 #include <QStringList>
 #include <QVBoxLayout>
@@ -28,8 +30,7 @@ namespace viv {
 
 namespace {
 
-constexpr int kPanelWidth = 300, kStepDot = 14, kPanelIndent = 16;
-constexpr int kStepLines = 20; // The list of steps scrolls beyond this many lines of text.
+constexpr int kPanelWidth = 320, kStepDot = 14, kPanelIndent = 14, kPanelSpacing = 8;
 constexpr double kTitleSize = 1.15;
 
 // Returns a step's icon: a disc for a finished or current step, and a ring for a later one.
@@ -51,8 +52,9 @@ QIcon dot(const QColor& colour, bool filled, qreal ratio) {
 
 LessonPanel::LessonPanel(QWidget& page)
     : QFrame(&page), place_(new QLabel(this)), title_(new QLabel(this)), text_(new QLabel),
-      clients_(new QLabel), notice_(new QLabel), steps_(new QListWidget(this)),
-      question_(new LessonQuestion(nullptr)), words_(new QScrollArea(this)), on_(new QPushButton(this)),
+      clients_(new QLabel), notice_(new QLabel), steps_(new QListWidget(this)), words_(new QScrollArea(this)),
+      question_(new LessonQuestion(*words_)), counts_(new QPushButton(this)), on_(new QPushButton(this)),
+      continue_(new QAction(tr("Continue"), this)), countHands_(new QAction(tr("Count hands"), this)),
       answers_(new QActionGroup(this)) {
     setObjectName(QStringLiteral("sidebar"));
     setFixedWidth(kPanelWidth);
@@ -60,17 +62,40 @@ LessonPanel::LessonPanel(QWidget& page)
     QFont large = scaled(font(), kTitleSize);
     large.setBold(true);
     title_->setFont(large);
-    for (QLabel* each : {title_, text_, clients_, notice_})
+    for (QLabel* each : {place_, title_, text_, clients_, notice_})
         each->setWordWrap(true);
     for (QWidget* each : std::initializer_list<QWidget*>{title_, text_, clients_, steps_})
         each->setObjectName(QStringLiteral("lesson")); // Marks the widget's text as lesson content.
-    clients_->setFont(scaled(fixedFont(), 0.94));
-    notice_->setProperty("problem", true);
+    makeSteps();
+    makeWords();
+    addShortcuts(page);
+    counts_->setObjectName(QStringLiteral("countHands"));
+    counts_->setToolTip(countHands_->toolTip());
+    connect(counts_, &QPushButton::clicked, countHands_, &QAction::trigger);
+    makePrimary(*on_);
+    on_->setObjectName(QStringLiteral("continue"));
+    on_->setToolTip(tr("Continue (Page down or Alt+C)"));
+    connect(on_, &QPushButton::clicked, this, &LessonPanel::goOn);
+    connect(question_, &LessonQuestion::counted, on_, [this] { on_->setFocus(); });
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(counts_);
+    buttons->addWidget(on_, 1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(kPanelIndent, 10, kPanelIndent, 10);
+    column->setSpacing(kPanelSpacing);
+    column->addWidget(place_);
+    column->addWidget(title_);
+    column->addWidget(steps_, 1000); // The list gets the height that fitSteps() allows.
+    column->addWidget(words_, 1);
+    column->addLayout(buttons);
+}
+
+void LessonPanel::makeSteps() {
     steps_->setAccessibleName(tr("Steps"));
     steps_->setFrameShape(QFrame::NoFrame);
     steps_->setWordWrap(true);
     steps_->setSpacing(2);
-    steps_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    steps_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     steps_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     QPalette clear = steps_->palette();
     clear.setColor(QPalette::Base, Qt::transparent);
@@ -79,14 +104,22 @@ LessonPanel::LessonPanel(QWidget& page)
         connect(steps_, chosen, this, [this](QListWidgetItem* item) {
             if (play_) play_->show(std::size_t(steps_->row(item)));
         });
+}
+
+void LessonPanel::makeWords() {
+    clients_->setFont(scaled(fixedFont(), 0.94));
+    notice_->setProperty("problem", true);
+    auto* line = new QFrame;
+    line->setObjectName(QStringLiteral("hairline"));
+    line->setFixedHeight(1);
     auto* words = new QWidget;
     words->setObjectName(QStringLiteral("cards"));
-    auto* wordsColumn = new QVBoxLayout(words);
-    wordsColumn->setContentsMargins(0, 0, 0, 0);
-    wordsColumn->setSpacing(12);
-    for (QWidget* each : std::initializer_list<QWidget*>{text_, notice_, question_, clients_})
-        wordsColumn->addWidget(each);
-    wordsColumn->addStretch(1);
+    auto* column = new QVBoxLayout(words);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(kPanelSpacing);
+    for (QWidget* each : std::initializer_list<QWidget*>{line, text_, notice_, question_, clients_})
+        column->addWidget(each);
+    column->addStretch(1);
     // Qt runs the newest event filter first, so this one runs after the scroll area has seen the new size.
     words->installEventFilter(this);
     words_->setWidgetResizable(true);
@@ -94,48 +127,49 @@ LessonPanel::LessonPanel(QWidget& page)
     words_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     words_->setWidget(words);
     words_->setAccessibleName(tr("Lesson text"));
-    auto* line = new QFrame(this);
-    line->setObjectName(QStringLiteral("hairline"));
-    line->setFixedHeight(1);
-    makePrimary(*on_);
-    on_->setObjectName(QStringLiteral("continue"));
-    setFocusProxy(on_);
-    connect(on_, &QPushButton::clicked, this, &LessonPanel::goOn);
-    connect(question_, &LessonQuestion::countingChanged, this, &LessonPanel::refresh);
-    connect(question_, &LessonQuestion::counted, on_, [this] { on_->setFocus(); });
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(kPanelIndent, kPanelIndent, kPanelIndent, kPanelIndent);
-    column->setSpacing(8);
-    for (QWidget* each : std::initializer_list<QWidget*>{place_, title_, steps_, line})
-        column->addWidget(each);
-    column->addWidget(words_, 1);
-    column->addWidget(on_);
-    for (int key = 1; key <= int(zk::lesson::Question::kMostAnswers); ++key) {
-        auto* action = new QAction(tr("Answer %1").arg(key), answers_);
-        action->setShortcut(QKeySequence(Qt::Key_0 + key));
-        action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-        connect(action, &QAction::triggered, this, [this, key] {
-            if (play_) play_->answer(std::size_t(key) - 1);
+}
+
+void LessonPanel::addShortcuts(QWidget& page) {
+    continue_->setShortcut(QKeySequence(tr("Alt+C")));
+    connect(continue_, &QAction::triggered, this, &LessonPanel::goOn);
+    countHands_->setCheckable(true);
+    countHands_->setShortcut(QKeySequence(tr("Alt+H")));
+    countHands_->setToolTip(tr("Enter how many students raised their hands for each answer (Alt+H)"));
+    connect(countHands_, &QAction::toggled, this, [this](bool on) {
+        if (play_) play_->setCountsHands(on);
+        if (waits_) takeFocus();
+    });
+    for (std::size_t each = 0; each < zk::lesson::Question::kMostAnswers; ++each) {
+        auto* action = new QAction(tr("Answer %1").arg(each + 1), answers_);
+        action->setShortcut(QKeySequence(Qt::Key_A + int(each)));
+        connect(action, &QAction::triggered, this, [this, each] {
+            if (play_) play_->answer(each);
         });
-        page.addAction(action);
     }
-    answers_->setEnabled(false);
-    hide();
+    page.addActions(answers_->actions() << continue_ << countHands_);
 }
 
 void LessonPanel::follow(LessonPlay* play, const QString& place) {
     if (play_) play_->disconnect(this);
     play_ = play;
-    place_->setText(place);
-    setVisible(play != nullptr);
+    lessonPlace_ = place;
+    waits_ = false;
     answers_->setEnabled(false);
-    question_->follow(play);
+    continue_->setEnabled(play != nullptr);
+    countHands_->setEnabled(play != nullptr);
+    question_->follow(nullptr);
     if (play == nullptr) return;
-    connect(play, &LessonPlay::changed, this, &LessonPanel::refresh);
     title_->setText(textOf(play->lesson().title));
     listSteps();
+    // A lesson that outlived the previous window has its own setting.
+    countHands_->setChecked(countHands_->isChecked() || play->countsHands());
+    play->setCountsHands(countHands_->isChecked());
+    connect(play, &LessonPlay::changed, this, &LessonPanel::refresh);
     refresh();
-    on_->setFocus();
+}
+
+void LessonPanel::takeFocus() {
+    if (isVisible() && !question_->beginToCount()) on_->setFocus();
 }
 
 void LessonPanel::listSteps() {
@@ -163,41 +197,75 @@ void LessonPanel::markSteps() {
     }
     const QSignalBlocker quiet(steps_);
     steps_->setCurrentRow(int(play_->step()));
-    fitSteps();
 }
 
-// Sizes the list to show all steps, including wrapped ones, up to kStepLines lines.
+// The text and the question get the space that they need. The list of steps gets the rest, and is hidden if
+// that is too little.
 void LessonPanel::fitSteps() {
+    if (!play_ || !isVisible()) return;
+    layout()->activate();
+    const int textWidth = kPanelWidth - 2 * kPanelIndent - words_->verticalScrollBar()->sizeHint().width();
+    int room = words_->height() + (steps_->isHidden() ? -kPanelSpacing : steps_->height()) - 1;
+    for (const QWidget* each : std::initializer_list<QWidget*>{text_, notice_, question_})
+        if (!each->isHidden()) room -= each->heightForWidth(textWidth) + kPanelSpacing;
+    steps_->setVisible(room >= 4 * fontMetrics().height());
+    if (steps_->isHidden()) return;
     layout()->activate();
     const QRect first = steps_->visualItemRect(steps_->item(0));
     const QRect last = steps_->visualItemRect(steps_->item(steps_->count() - 1));
-    steps_->setFixedHeight(std::min(last.bottom() - first.top() + 1 + 2 * steps_->spacing(),
-                                    kStepLines * fontMetrics().height()));
+    steps_->setMaximumHeight(std::min(last.bottom() - first.top() + 2 + 2 * steps_->spacing(), room));
+    layout()->activate();
+    steps_->scrollToItem(steps_->currentItem());
 }
 
 void LessonPanel::refresh() {
     if (!play_) return;
+    const bool left = play_->isLeft();
+    const bool waited = std::exchange(waits_, play_->showsQuestion() && !play_->answered().revealed);
+    // The focus must leave the question before its widgets change, or it would jump to the toolbar.
     const QWidget* const inUse = window()->focusWidget();
+    if (!waits_ && (inUse == counts_ || question_->isAncestorOf(inUse))) on_->setFocus();
     markSteps();
-    text_->setText(textOf(play_->shown().text));
+    place_->setText(tr("%1 · step %2 of %3")
+                        .arg(lessonPlace_, QString::number(play_->step() + 1),
+                             QString::number(play_->lesson().steps.size())));
+    if (const QString text = textOf(play_->shown().text); text != text_->text()) {
+        text_->setText(text);
+        words_->verticalScrollBar()->setValue(0);
+    }
     clients_->setText(saidByClients());
     clients_->setVisible(!clients_->text().isEmpty());
-    const bool left = play_->isLeft(), over = play_->isOver();
-    notice_->setText(left   ? tr("You changed the ensemble, so it no longer follows the lesson. You can keep "
-                                   "experimenting or return to the lesson.")
-                     : over ? fromCore(play_->problem())
-                            : QString());
+    notice_->setText(left ? tr("You changed the ensemble, so it no longer follows the lesson. You can keep "
+                               "experimenting or return to the lesson.")
+                     : play_->isOver() ? fromCore(play_->problem())
+                                       : QString());
     notice_->setVisible(!notice_->text().isEmpty());
-    question_->follow(left ? nullptr : play_.data());
-    const bool waited = std::exchange(waits_, !left && play_->asks() && !play_->answered().revealed);
-    answers_->setEnabled(waits_ && !question_->countsHands());
-    on_->setText(left                      ? tr("&Back to the lesson")
-                 : waits_                  ? tr("S&how the answer")
-                 : over && play_->isLast() ? tr("Next &lesson")
-                                           : tr("&Continue →"));
-    // Moves the focus to the Continue button, however the answer was given.
-    if (waited && !waits_ && (inUse == nullptr || question_->isAncestorOf(inUse))) on_->setFocus();
-    if (waits_ && !waited && inUse == on_) question_->beginToCount();
+    question_->follow(play_);
+    refreshAnswerKeys();
+    counts_->setText(play_->countsHands() ? tr("Stop counting") : tr("Count hands"));
+    counts_->setVisible(waits_);
+    on_->setText(left                  ? tr("&Back to the lesson")
+                 : waits_              ? tr("Show the answer")
+                 : play_->isFinished() ? tr("Next lesson")
+                                       : tr("Continue →"));
+    fitSteps();
+    if (waits_ && !waited && play_->countsHands()) takeFocus();
+}
+
+// While hands are counted, digits are counts and do not choose an answer.
+void LessonPanel::refreshAnswerKeys() {
+    answers_->setEnabled(waits_ && !play_->countsHands());
+    if (!answers_->isEnabled()) return;
+    QStringList answers;
+    for (const zk::lesson::Text& answer : play_->shown().question->answers)
+        answers += plainTextOf(answer);
+    const QStringList keys = answerKeys(answers);
+    const QList<QAction*> actions = answers_->actions();
+    for (qsizetype each = 0; each < actions.size(); ++each) {
+        actions[each]->setShortcut(each < keys.size() ? QKeySequence(keys[each])
+                                                      : QKeySequence(Qt::Key_A + int(each)));
+        actions[each]->setEnabled(each < keys.size());
+    }
 }
 
 // Returns the clients' commands and output as a transcript.
@@ -213,7 +281,7 @@ QString LessonPanel::saidByClients() const {
 void LessonPanel::goOn() {
     if (!play_) return;
     if (play_->isLeft()) return Q_EMIT returnRequested();
-    if (play_->isOver() && play_->isLast() && !waits_) return Q_EMIT nextRequested();
+    if (play_->isFinished()) return Q_EMIT nextRequested();
     play_->goOn();
 }
 
@@ -226,11 +294,17 @@ bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
 
 void LessonPanel::changeEvent(QEvent* event) {
     QFrame::changeEvent(event);
-    if (event->type() == QEvent::FontChange) { // The width grows at a third of the font's rate.
-        const double zoom = font().pointSizeF() / QApplication::font().pointSizeF();
-        setFixedWidth(qRound(kPanelWidth * (2 + zoom) / 3));
-    }
     if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) refresh();
+}
+
+void LessonPanel::resizeEvent(QResizeEvent* event) {
+    QFrame::resizeEvent(event);
+    fitSteps();
+}
+
+void LessonPanel::showEvent(QShowEvent* event) {
+    QFrame::showEvent(event);
+    fitSteps();
 }
 
 } // namespace viv

@@ -7,6 +7,7 @@
 #include <QFrame>
 #include <QPointer>
 
+class QAction;
 class QActionGroup;
 class QLabel;
 class QListWidget;
@@ -21,10 +22,17 @@ class LessonPanel : public QFrame {
     Q_OBJECT
 
   public:
-    // The shortcuts for answers are active anywhere in `page`.
+    // The shortcuts for continuing, answering and counting hands are active in the window of `page`, even
+    // while the panel is hidden.
     explicit LessonPanel(QWidget& page);
-    // Shows a lesson, with a label such as "Lesson 2 of 18". If `play` is null, the panel is hidden.
+    // Shows a lesson, with a label such as "Lesson 2 of 18". `play` may be null.
     void follow(LessonPlay* play, const QString& place);
+    // Moves to the lesson's next stop. At its end, or if it is suspended, emits one of the signals instead.
+    void goOn();
+    // Returns the checkable action that turns hand counting on or off. It keeps its state across lessons.
+    QAction& countHands() { return *countHands_; }
+    // Moves the keyboard focus to the first count of hands if it can be typed, or else to the main button.
+    void takeFocus();
 
   Q_SIGNALS:
     // The user has left the lesson and wants to return to the current step.
@@ -33,22 +41,29 @@ class LessonPanel : public QFrame {
 
   protected:
     void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void showEvent(QShowEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
+    void makeSteps();
+    void makeWords();
+    void addShortcuts(QWidget& page);
     void refresh();
+    void refreshAnswerKeys();
     void listSteps();
     void markSteps();
     void fitSteps();
     QString saidByClients() const;
-    void goOn();
 
     QPointer<LessonPlay> play_;
+    QString lessonPlace_;
     QLabel *place_, *title_, *text_, *clients_, *notice_;
     QListWidget* steps_;
-    LessonQuestion* question_;
     QScrollArea* words_; // Contains the step's text and the question.
-    QPushButton* on_;
+    LessonQuestion* question_;
+    QPushButton *counts_, *on_;
+    QAction *continue_, *countHands_;
     QActionGroup* answers_; // Enabled while a question is open.
     bool waits_ = false;    // True while a question is open.
 };

@@ -1,183 +1,195 @@
 #include "ui/classroom/views/lesson_question.h"
 
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/frame_painter.h"
 #include "ui/classroom/views/lesson_text.h"
-#include "ui/common/views/icons.h"
-#include "ui/common/views/plain_text.h"
 #include "ui/common/views/style.h"
 
-#include <QEvent>
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QPainter>
 #include <QPushButton>
+#include <QSignalBlocker>
 #include <QSpinBox>
-#include <QStyleOptionButton>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
-#include <initializer_list>
 #include <utility>
 
 namespace viv {
 
-namespace {
-
-constexpr int kMostHands = 999;
-constexpr std::size_t kShort = 3; // Answers of at most this many characters share one row.
-
-// A button that wraps its text to the available width.
+// A button with an answer's key and its wrapped text. A bar behind them shows the raised hands.
 class AnswerButton : public QPushButton {
   public:
-    AnswerButton(QString words, QWidget* parent) : QPushButton(parent), words_(std::move(words)) {
-        setText(withoutKeys(words_));
-        setAccessibleName(words_);
+    enum class Verdict { None, Right, Wrong };
+
+    AnswerButton(QString key, QString answer, QWidget* parent)
+        : QPushButton(withoutKeys(answer), parent), key_(std::move(key)), answer_(std::move(answer)) {
+        QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        policy.setHeightForWidth(true);
+        setSizePolicy(policy);
+    }
+    // `share` is the length of the bar, from 0 to 1.
+    void setResult(Verdict verdict, double share) {
+        verdict_ = verdict;
+        share_ = share;
+        update();
+    }
+    QSize sizeHint() const override { return {2 * kTextLeft, fontMetrics().height() + 2 * kPadding}; }
+    QSize minimumSizeHint() const override { return sizeHint(); }
+    int heightForWidth(int width) const override {
+        const QRect room(0, 0, std::max(1, width - kTextLeft - kPadding), 0);
+        return fontMetrics().boundingRect(room, Qt::TextWordWrap, answer_).height() + 2 * kPadding;
     }
 
   protected:
-    void resizeEvent(QResizeEvent* event) override {
-        QPushButton::resizeEvent(event);
-        wrap();
-    }
-    void changeEvent(QEvent* event) override {
-        QPushButton::changeEvent(event);
-        if (event->type() == QEvent::FontChange) wrap();
+    void paintEvent(QPaintEvent*) override {
+        const Theme& theme = themeOf(*this);
+        const bool isJudged = verdict_ != Verdict::None;
+        const Hue hue = !isJudged ? Hue::Accent : verdict_ == Verdict::Right ? Hue::Leading : Hue::Crashed;
+        const QColor colour = colourOf(Tint{hue}, theme);
+        const QRectF box = QRectF(rect()).adjusted(1, 1, -1, -1);
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(underMouse() ? theme.hover : theme.ground);
+        painter.drawRoundedRect(box, 6, 6);
+        painter.setBrush(colourOf(Tint{hue, 25}, theme));
+        painter.drawRoundedRect(QRectF(box.topLeft(), QSizeF(box.width() * share_, box.height())), 6, 6);
+        painter.setBrush(Qt::NoBrush);
+        painter.setPen(isJudged || hasFocus() ? QPen(colour, 2) : QPen(theme.line, 1));
+        painter.drawRoundedRect(box, 6, 6);
+        painter.setPen(theme.text);
+        painter.drawText(rect().adjusted(kTextLeft, 0, -kPadding, 0),
+                         int(Qt::AlignVCenter) | Qt::TextWordWrap, answer_);
+        QFont bold = font();
+        bold.setBold(true);
+        painter.setFont(bold);
+        painter.setPen(colour);
+        const QString mark = verdict_ == Verdict::Right ? QStringLiteral("✓") : QStringLiteral("✗");
+        painter.drawText(QRect(0, 0, kTextLeft, height()), Qt::AlignCenter,
+                         isJudged          ? mark
+                         : key_ == answer_ ? QString()
+                                           : key_);
     }
 
   private:
-    void wrap() {
-        QStyleOptionButton option;
-        initStyleOption(&option);
-        const int room = style()->subElementRect(QStyle::SE_PushButtonContents, &option, this).width() -
-                         (icon().isNull() ? 0 : iconSize().width() + 4);
-        setText(withoutKeys(inLines(words_, font(), room)));
-    }
+    static constexpr int kTextLeft = 28, kPadding = 7;
 
-    const QString words_;
+    const QString key_, answer_;
+    Verdict verdict_ = Verdict::None;
+    double share_ = 0;
 };
 
-QLabel* wrapped(QWidget* parent) {
-    auto* label = new QLabel(parent);
-    label->setWordWrap(true);
-    label->setObjectName(QStringLiteral("lesson")); // Marks the label's text as lesson content.
-    return label;
-}
-
-} // namespace
-
-LessonQuestion::LessonQuestion(QWidget* parent)
-    : QFrame(parent), question_(wrapped(this)), hands_(wrapped(this)), why_(wrapped(this)),
-      counts_(new QToolButton(this)), grid_(new QGridLayout) {
+LessonQuestion::LessonQuestion(QWidget& parent)
+    : QFrame(&parent), tabsAfter_(parent), question_(new QLabel(this)), why_(new QLabel(this)),
+      grid_(new QGridLayout) {
     setObjectName(QStringLiteral("card"));
-    auto* caption = new QLabel(tr("Before you continue"), this);
-    makeCaption(*caption);
-    makeQuiet(*hands_);
-    counts_->setText(tr("Count hands"));
-    counts_->setToolTip(tr(
-        "Before you reveal the correct answer, enter how many students raised their hands for each option"));
-    counts_->setCheckable(true);
-    counts_->setFocusPolicy(Qt::TabFocus);
-    connect(counts_, &QToolButton::toggled, this, [this] {
-        arrange();
-        beginToCount();
-        Q_EMIT countingChanged();
-    });
-    grid_->setSpacing(8);
+    QFont bold = font();
+    bold.setBold(true);
+    question_->setFont(bold);
+    for (QLabel* each : {question_, why_}) {
+        each->setWordWrap(true);
+        each->setObjectName(QStringLiteral("lesson")); // Marks the label's text as lesson content.
+    }
+    grid_->setSpacing(4);
+    grid_->setColumnStretch(0, 1);
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(12, 10, 12, 10);
-    column->setSpacing(8);
-    column->addWidget(caption);
+    column->setContentsMargins(10, 8, 10, 8);
+    column->setSpacing(6);
     column->addWidget(question_);
     column->addLayout(grid_);
-    column->addWidget(counts_, 0, Qt::AlignLeft);
-    column->addWidget(hands_);
     column->addWidget(why_);
     hide();
 }
 
 void LessonQuestion::follow(LessonPlay* play) {
-    const bool asks = play != nullptr && play->asks();
-    if (play != play_ || (asks && play->step() != step_)) {
-        play_ = play;
-        step_ = asks ? play->step() : SIZE_MAX;
-        if (asks) ask();
+    play_ = play;
+    if (play == nullptr || !play->showsQuestion()) {
+        step_ = SIZE_MAX;
+        return hide();
     }
-    setVisible(asks);
-    if (asks) refresh();
+    const Slide::Question question = questionOf(*play);
+    if (std::exchange(step_, play->step()) != play->step()) ask(question);
+    refresh(question);
+    show();
 }
 
-void LessonQuestion::ask() {
+void LessonQuestion::ask(const Slide::Question& question) {
     for (const Answer& each : answers_) {
         delete each.button;
         delete each.hands;
     }
     answers_.clear();
-    const auto& asked = *play_->shown().question;
-    question_->setText(textOf(asked.ask));
-    for (std::size_t each = 0; each < asked.answers.size(); ++each)
-        add(each);
-    arrange();
-}
-
-void LessonQuestion::add(std::size_t choice) {
-    const QString text = textOf(play_->shown().question->answers[choice]);
-    auto* button = new AnswerButton(text, this);
-    button->setToolTip(tr("Choose this answer (%1)").arg(choice + 1)); // The number is its shortcut.
-    button->setMinimumWidth(36);
-    button->setObjectName(QStringLiteral("lesson"));
-    connect(button, &QPushButton::clicked, this, [this, choice] {
-        if (play_) play_->answer(choice);
-    });
-    auto* hands = new QSpinBox(this);
-    hands->setRange(0, kMostHands);
-    hands->setButtonSymbols(QAbstractSpinBox::NoButtons);
-    hands->setObjectName(QStringLiteral("lesson"));
-    hands->setAccessibleName(tr("Hands raised for “%1”").arg(text));
-    hands->setToolTip(hands->accessibleName());
-    connect(hands, &QSpinBox::valueChanged, this, [this, choice](int count) {
-        if (play_) play_->countHands(choice, count);
-    });
-    answers_.push_back({button, hands});
-}
-
-// Puts short answers in one row, unless each needs a field for counting hands.
-void LessonQuestion::arrange() {
-    const bool inARow = !countsHands() && std::ranges::all_of(answers_, [](const Answer& each) {
-        return std::size_t(each.button->accessibleName().size()) <= kShort;
-    });
-    for (int column = 0; column < grid_->columnCount(); ++column)
-        grid_->setColumnStretch(column, column == 0 && !inARow ? 1 : 0);
-    for (int each = 0; each < int(answers_.size()); ++each) {
-        const auto& [button, hands] = answers_[std::size_t(each)];
-        grid_->removeWidget(button);
-        grid_->removeWidget(hands);
-        grid_->addWidget(button, inARow ? 0 : each, inARow ? each : 0);
-        button->setSizePolicy(inARow ? QSizePolicy::Preferred : QSizePolicy::Ignored, QSizePolicy::Fixed);
-        if (countsHands()) grid_->addWidget(hands, each, 1);
-        hands->setVisible(countsHands());
+    question_->setText(textOf(play_->shown().question->ask));
+    QFont large = scaled(font(), 1.3);
+    large.setBold(true);
+    QWidget* previous = &tabsAfter_;
+    for (int row = 0; row < question.answers.size(); ++row) {
+        auto* button = new AnswerButton(question.keys[row], question.answers[row], this);
+        button->setToolTip(tr("Choose this answer (%1)").arg(question.keys[row]));
+        button->setObjectName(QStringLiteral("lesson"));
+        connect(button, &QPushButton::clicked, this, [this, row] {
+            if (play_) play_->answer(std::size_t(row));
+        });
+        auto* hands = new QSpinBox(this);
+        hands->setFont(large);
+        hands->setStyleSheet(QStringLiteral("QSpinBox { padding: 0 4px; }"));
+        hands->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+        hands->setRange(0, LessonPlay::kMostHands);
+        hands->setAlignment(Qt::AlignRight);
+        hands->setButtonSymbols(QAbstractSpinBox::NoButtons);
+        hands->setObjectName(QStringLiteral("lesson"));
+        hands->setAccessibleName(tr("Hands raised for “%1”").arg(question.answers[row]));
+        hands->setToolTip(hands->accessibleName());
+        connect(hands, &QSpinBox::valueChanged, this, [this, row](int count) {
+            if (play_) play_->countHands(std::size_t(row), count);
+        });
+        grid_->addWidget(button, row, 0);
+        grid_->addWidget(hands, row, 1);
+        button->show();
+        setTabOrder(previous, button);
+        setTabOrder(button, hands);
+        previous = hands;
+        answers_.push_back({button, hands});
     }
 }
 
-// Applies the card's font to the answers, which may have been created in presentation mode.
-void LessonQuestion::applyFont() {
-    for (const Answer& each : answers_)
-        for (QWidget* one : std::initializer_list<QWidget*>{each.button, each.hands})
-            one->setFont(font());
+void LessonQuestion::refresh(const Slide::Question& question) {
+    using Verdict = AnswerButton::Verdict;
+    const bool isCounted = !question.hands.empty();
+    const int most = isCounted ? std::max(1, std::ranges::max(question.hands)) : 1;
+    for (std::size_t each = 0; each < answers_.size(); ++each) {
+        const auto& [button, hands] = answers_[each];
+        const int count = isCounted ? question.hands[each] : 0;
+        button->setResult(!question.revealed        ? Verdict::None
+                          : each == question.right  ? Verdict::Right
+                          : question.chosen == each ? Verdict::Wrong
+                                                    : Verdict::None,
+                          double(count) / most);
+        // While hands are counted, Tab moves directly from one count to the next.
+        button->setFocusPolicy(isCounted ? Qt::ClickFocus : Qt::StrongFocus);
+        const QSignalBlocker blocker(hands);
+        if (hands->value() != count) hands->setValue(count);
+        hands->setVisible(isCounted);
+        hands->setReadOnly(question.revealed);
+    }
+    const QString why = textOf(play_->shown().question->why);
+    why_->setText(
+        question.chosen == question.right
+            ? tr("Correct. %1").arg(why)
+            : tr("The correct answer is “%1”. %2").arg(question.answers[qsizetype(question.right)], why));
+    why_->setVisible(question.revealed);
 }
 
-void LessonQuestion::changeEvent(QEvent* event) {
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::FontChange) applyFont();
-}
-
-bool LessonQuestion::countsHands() const {
-    return counts_->isChecked();
-}
-
-void LessonQuestion::beginToCount() {
-    if (!countsHands() || answers_.empty()) return;
-    answers_.front().hands->setFocus(Qt::TabFocusReason); // Selects the old value for overwriting.
+bool LessonQuestion::beginToCount() {
+    if (isHidden() || answers_.empty()) return false;
+    QSpinBox& first = *answers_.front().hands;
+    if (first.isHidden() || first.isReadOnly()) return false;
+    first.setFocus();
+    first.selectAll();
+    return true;
 }
 
 // Enter moves to the next field for the number of raised hands. In the last field, it emits counted().
@@ -187,45 +199,6 @@ void LessonQuestion::keyPressEvent(QKeyEvent* event) {
         return QFrame::keyPressEvent(event);
     if (at + 1 == answers_.end()) return Q_EMIT counted();
     (at + 1)->hands->setFocus(Qt::TabFocusReason);
-}
-
-void LessonQuestion::refresh() {
-    const LessonPlay::Answered& answered = play_->answered();
-    const std::size_t right = play_->shown().question->right;
-    for (std::size_t each = 0; each < answers_.size(); ++each) {
-        const bool wrong = answered.revealed && answered.chosen == each && each != right;
-        answers_[each].button->setIcon(wrong ? icon(QStringLiteral("close")) : QIcon());
-        if (answered.revealed && each == right) makePrimary(*answers_[each].button);
-    }
-    applyFont(); // makePrimary() resets the button's font.
-    counts_->setVisible(!answered.revealed);
-    hands_->setText(handsTold());
-    hands_->setVisible(!hands_->text().isEmpty());
-    why_->setText(told());
-    why_->setVisible(answered.revealed);
-}
-
-// Returns the verdict followed by the explanation.
-QString LessonQuestion::told() const {
-    const auto& asked = *play_->shown().question;
-    const QString right = textOf(asked.answers[asked.right]), why = textOf(asked.why);
-    const auto chosen = play_->answered().chosen;
-    return chosen == asked.right ? tr("Correct. %1").arg(why)
-                                 : tr("The correct answer is “%1”. %2").arg(right, why);
-}
-
-// Returns a summary such as "Hands raised: 24 (17 for “3”, 7 for “5”)".
-QString LessonQuestion::handsTold() const {
-    int all = 0;
-    QString each;
-    for (const auto& [choice, hands] : play_->answered().hands) {
-        if (hands == 0) continue;
-        all += hands;
-        const QString one =
-            tr("%1 for “%2”").arg(hands).arg(textOf(play_->shown().question->answers[choice]));
-        each = each.isEmpty() ? one : tr("%1, %2").arg(each, one);
-    }
-    return all == 0 ? QString() : tr("Hands raised: %1 (%2)").arg(all).arg(each);
 }
 
 } // namespace viv

@@ -32,6 +32,7 @@ double Picture::hairline() const {
 }
 
 void Picture::explainSelection() {
+    QToolTip::hideText();
     if (const QString text = explain(selectionPoint()); !text.isEmpty())
         QWhatsThis::showText(mapToGlobal(outside(selectionPoint())), text, this);
 }

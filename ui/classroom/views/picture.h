@@ -1,6 +1,6 @@
 // Picture is the base class of the classroom's custom-painted widgets. It explains their elements in tooltips
-// and through "What's this?" (Shift+F1). If its font is enlarged, as in presentation mode, the whole picture
-// is scaled by the same factor. Subclasses work in unscaled coordinates.
+// and through "What's this?" (Shift+F1). If its font is enlarged, the whole picture is scaled by the same
+// factor. Subclasses work in unscaled coordinates.
 #pragma once
 
 #include <QWidget>

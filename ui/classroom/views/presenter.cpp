@@ -1,17 +1,18 @@
 #include "ui/classroom/views/presenter.h"
 
+#include "ui/bridge/text.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
-#include <QAbstractButton>
+#include <QAction>
+#include <QFrame>
+#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QPolygonF>
-#include <QScreen>
-#include <QSplitter>
-
-#include <algorithm>
-#include <vector>
+#include <QToolButton>
 
 namespace viv {
 
@@ -20,6 +21,7 @@ class Ink : public QWidget {
   public:
     explicit Ink(QWidget& page) : QWidget(&page) {
         setObjectName(QStringLiteral("ink"));
+        setMouseTracking(true);
         hide();
     }
     void take(bool pen) {
@@ -30,6 +32,7 @@ class Ink : public QWidget {
         raise();
     }
     bool isTaken() const { return pen_; }
+    bool isEmpty() const { return strokes_.empty(); }
     void wipe() {
         strokes_.clear();
         setVisible(pen_);
@@ -39,7 +42,7 @@ class Ink : public QWidget {
   protected:
     void mousePressEvent(QMouseEvent* event) override { strokes_.push_back({event->position()}); }
     void mouseMoveEvent(QMouseEvent* event) override {
-        if (strokes_.empty()) return;
+        if (strokes_.empty() || event->buttons() == Qt::NoButton) return;
         strokes_.back() << event->position();
         update();
     }
@@ -58,104 +61,220 @@ class Ink : public QWidget {
 };
 
 namespace {
-
-constexpr double kLarger = 1.6;
-constexpr double kLeastPageWidth = 720, kLeastHeight = 500; // The size that the page needs without scaling.
-
-void enlargeParts(QWidget& one, double factor) {
-    if (auto* button = qobject_cast<QAbstractButton*>(&one)) button->setIconSize(button->iconSize() * factor);
-    if (auto* splitter = qobject_cast<QSplitter*>(&one))
-        splitter->setHandleWidth(qRound(splitter->handleWidth() * factor));
-}
-
+constexpr double kPresentedTextFactor = 1.6;
+constexpr int kPresenterControlsMs = 2500;
 } // namespace
 
-Presenter::Presenter(QWidget& page, QWidget& aside)
-    : QObject(&page), page_(page), aside_(aside), ink_(new Ink(page)) {
+Presenter::Presenter(QWidget& page, StageView& view, QAction& countHands)
+    : QObject(&page), page_(page), view_(view), ink_(new Ink(page)), controls_(new QFrame(&page)) {
+    makeControls(countHands);
     page.installEventFilter(this);
+    view.installEventFilter(this);
+    ink_->installEventFilter(this);
+    hideControls_.setInterval(kPresenterControlsMs);
+    connect(&hideControls_, &QTimer::timeout, this, [this] { showControls(controls_->underMouse()); });
+    connect(&view, &StageView::answerClicked, this, [this](std::size_t answer) {
+        isCounting() ? countNext(answer) : view_.lesson()->answer(answer);
+    });
 }
 
-// Sets the font of each widget separately, because widgets with a style sheet do not inherit fonts.
-void Presenter::enlarge() {
-    usual_.emplace_back(&page_, page_.testAttribute(Qt::WA_SetFont) ? page_.font() : QFont());
-    std::vector<QFont> larger = {scaled(page_.font(), factor_)};
-    for (QWidget* each : page_.findChildren<QWidget*>()) {
-        usual_.emplace_back(each, each->testAttribute(Qt::WA_SetFont) ? each->font() : QFont());
-        larger.push_back(scaled(each->font(), factor_));
-    }
-    for (std::size_t each = 0; each < larger.size(); ++each) {
-        usual_[each].first->setFont(larger[each]);
-        enlargeParts(*usual_[each].first, factor_);
-    }
+void Presenter::makeControls(QAction& countHands) {
+    controls_->setObjectName(QStringLiteral("card"));
+    controls_->setAccessibleName(tr("Presentation controls"));
+    controls_->setCursor(Qt::ArrowCursor);
+    auto* row = new QHBoxLayout(controls_);
+    row->setContentsMargins(8, 6, 8, 6);
+    row->setSpacing(8);
+    const auto button = [&] {
+        auto* made = new QToolButton(controls_);
+        made->setIconSize({24, 24});
+        made->setMinimumHeight(32);
+        made->setFocusPolicy(Qt::TabFocus);
+        row->addWidget(made);
+        return made;
+    };
+    const auto add = [&](const QIcon& image, const QString& text, const QString& tip, auto act) {
+        QToolButton* made = button();
+        made->setIcon(image);
+        made->setText(text);
+        made->setToolTip(tip);
+        made->setAccessibleName(tip);
+        connect(made, &QToolButton::clicked, this, act);
+        return made;
+    };
+    add(icon(QStringLiteral("back")), {}, tr("Go back (Page up)"), [this] { Q_EMIT stepRequested(false); });
+    add(icon(QStringLiteral("play")), {}, tr("Play or pause (.)"), &Presenter::playRequested);
+    add(icon(QStringLiteral("forward")), {}, tr("Continue (Page down)"),
+        [this] { Q_EMIT stepRequested(true); });
+    add({}, tr("Switch view"), tr("Show the next view (V)"), [this] { view_.showNextView(); });
+    button()->setDefaultAction(&countHands);
+    pen_ = add({}, tr("Pen"), tr("Draw with the mouse (P)"), &Presenter::setPen);
+    pen_->setCheckable(true);
+    add({}, tr("Erase"), tr("Erase the drawing (E)"), [this] { ink_->wipe(); });
+    add(icon(QStringLiteral("close")), {}, tr("Leave presentation mode (Esc)"), &Presenter::end);
+    controls_->hide();
 }
 
-// Restores the innermost widgets first, so that their parents are laid out with the restored sizes.
-void Presenter::reduce() {
-    for (; !usual_.empty(); usual_.pop_back())
-        if (const auto& [widget, font] = usual_.back(); widget != nullptr) {
-            widget->setFont(font);
-            enlargeParts(*widget, 1 / factor_);
-        }
+// The mouse pointer disappears with the controls.
+void Presenter::showControls(bool shown) {
+    controls_->adjustSize();
+    controls_->move((page_.width() - controls_->width()) / 2, 8);
+    controls_->setVisible(shown);
+    controls_->raise();
+    shown ? hideControls_.start() : hideControls_.stop();
+    view_.setCursor(shown || !isOn_ ? Qt::ArrowCursor : Qt::BlankCursor);
+}
+
+void Presenter::setPen(bool on) {
+    ink_->take(on);
+    pen_->setChecked(on);
+    controls_->raise();
+}
+
+// Each widget gets its own font, because widgets with a style sheet do not inherit fonts.
+void Presenter::enlargeWhilePresenting(QWidget& widget) {
+    enlarged_.emplace_back(&widget, widget.font());
+    for (QWidget* each : widget.findChildren<QWidget*>())
+        enlarged_.emplace_back(each, each->font());
 }
 
 void Presenter::begin() {
-    if (isOn()) return;
-    const QSizeF screen = page_.screen()->size();
-    factor_ =
-        std::clamp(std::min(screen.width() / kLeastPageWidth, screen.height() / kLeastHeight), 1.01, kLarger);
-    aside_.hide();
-    enlarge();
+    if (std::exchange(isOn_, true)) return;
+    Q_EMIT aboutToMove(true);
+    for (const auto& [widget, font] : enlarged_)
+        widget->setFont(scaled(font, kPresentedTextFactor));
+    view_.setSlideEditor([this](Slide& slide) { editSlide(slide); });
     page_.setWindowFlag(Qt::Window, true);
     page_.showFullScreen();
     page_.activateWindow();
+    showControls(false);
     Q_EMIT moved();
 }
 
 void Presenter::end() {
-    if (!isOn()) return;
-    ink_->take(false);
+    if (!isOn_) return;
+    setPen(false);
     ink_->wipe();
-    reduce();
-    aside_.show();
+    for (const auto& [widget, font] : enlarged_)
+        widget->setFont(font);
+    view_.setSlideEditor(nullptr);
     page_.setWindowState(page_.windowState() & ~Qt::WindowFullScreen);
     page_.setWindowFlag(Qt::Window, false);
+    Q_EMIT aboutToMove(false);
     page_.show();
-    factor_ = 1;
+    isOn_ = false;
+    showControls(false);
     Q_EMIT moved();
 }
+
+// Adds what only the presenter needs: the count that is being typed, and how to continue.
+void Presenter::editSlide(Slide& slide) {
+    if (isCounting()) {
+        slide.question->counting = counted_;
+        if (slide.notice.isEmpty())
+            slide.notice = tr("Type each count, and press Tab to move to the next answer.");
+        return;
+    }
+    counted_ = 0;
+    replacesCount_ = true;
+    const LessonPlay* const lesson = view_.lesson();
+    if (lesson == nullptr) return;
+    if (lesson->isLeft()) slide.notice = tr("Press Page down to return to the lesson.");
+    if (lesson->isFinished())
+        slide.notice =
+            oneAfterTheOther({slide.notice, tr("End of the lesson. Press Page down for the next one.")});
+}
+
+// --- Counting hands ---
+
+bool Presenter::isCounting() const {
+    const LessonPlay* const lesson = view_.lesson();
+    return lesson != nullptr && lesson->countsHands() && lesson->showsQuestion() &&
+           !lesson->answered().revealed;
+}
+
+void Presenter::countNext(std::size_t answer) {
+    counted_ = answer % view_.lesson()->shown().question->answers.size();
+    replacesCount_ = true;
+    view_.refresh();
+}
+
+bool Presenter::typeCount(int key) {
+    LessonPlay& lesson = *view_.lesson();
+    const auto& hands = lesson.answered().hands;
+    const int count = hands.contains(counted_) ? hands.at(counted_) : 0;
+    if (key >= Qt::Key_0 && key <= Qt::Key_9) {
+        const int typed = (std::exchange(replacesCount_, false) ? 0 : count * 10) + key - Qt::Key_0;
+        if (typed <= LessonPlay::kMostHands) lesson.countHands(counted_, typed);
+    } else if (key == Qt::Key_Backspace) {
+        replacesCount_ = false;
+        lesson.countHands(counted_, count / 10);
+    } else if (key == Qt::Key_Tab || key == Qt::Key_Return || key == Qt::Key_Enter) {
+        countNext(counted_ + 1);
+    } else if (key == Qt::Key_Backtab) {
+        countNext(counted_ + lesson.shown().question->answers.size() - 1);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+// --- Keys ---
 
 // Handles a key. Combinations with Alt, Ctrl or Meta are left to other shortcuts.
 bool Presenter::press(const QKeyEvent& event) {
     if (event.modifiers() & (Qt::AltModifier | Qt::ControlModifier | Qt::MetaModifier)) return false;
-    if (event.key() == Qt::Key_F5) return begin(), true;
-    if (!isOn()) return false;
-    switch (event.key()) {
-    case Qt::Key_Escape: return ink_->isTaken() ? ink_->take(false) : end(), true;
-    case Qt::Key_PageDown: Q_EMIT stepRequested(true); return true;
-    case Qt::Key_PageUp: Q_EMIT stepRequested(false); return true;
-    case Qt::Key_Period: Q_EMIT playRequested(); return true;
-    case Qt::Key_P: ink_->take(!ink_->isTaken()); return true;
-    case Qt::Key_E: ink_->wipe(); return true;
+    const int key = event.key();
+    if (key == Qt::Key_F5) return begin(), true;
+    if (!isOn_) return false;
+    if (isCounting() && typeCount(key)) return true;
+    switch (key) {
+    case Qt::Key_Escape: ink_->isTaken() ? setPen(false) : end(); break;
+    case Qt::Key_Period: Q_EMIT playRequested(); break;
+    case Qt::Key_P: setPen(!ink_->isTaken()); break;
+    case Qt::Key_E: ink_->wipe(); break;
+    case Qt::Key_Tab: view_.chooseNext(1); break;
+    case Qt::Key_Backtab: view_.chooseNext(-1); break;
+    case Qt::Key_Space:
+    case Qt::Key_Right:
+    case Qt::Key_Down:
+    case Qt::Key_Left:
+    case Qt::Key_Up:
+        if (!view_.followsLesson()) return false;
+        Q_EMIT stepRequested(key != Qt::Key_Left && key != Qt::Key_Up);
+        break;
     default: return false;
     }
+    return true;
 }
 
-// The page receives the keys that its children do not handle. While the page has the focus, F5 overrides the
-// main window's F5 shortcut.
+// This sees the keys of the view, and those that the page's other children do not handle.
 bool Presenter::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize) ink_->resize(page_.size());
-    if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_F5) {
-        event->accept();
-        return true;
+    switch (event->type()) {
+    case QEvent::ShortcutOverride: {
+        // These keys are also shortcuts: F5 reloads the tree, Space plays, and E may choose an answer.
+        const int key = static_cast<QKeyEvent*>(event)->key();
+        const bool isPlain = static_cast<QKeyEvent*>(event)->modifiers() == Qt::NoModifier;
+        const bool overrides = key == Qt::Key_F5 ||
+                               (isOn_ && key == Qt::Key_Space && view_.followsLesson()) ||
+                               (isOn_ && key == Qt::Key_E && isPlain && !ink_->isEmpty());
+        if (overrides) event->accept();
+        return overrides;
     }
-    if (event->type() == QEvent::KeyPress && press(*static_cast<QKeyEvent*>(event))) return true;
-    // Closing the full-screen window only ends the presentation.
-    if (isOn() && event->type() == QEvent::Close) {
+    case QEvent::KeyPress: return press(*static_cast<QKeyEvent*>(event));
+    case QEvent::MouseMove:
+        if (isOn_ && static_cast<QMouseEvent*>(event)->buttons() == Qt::NoButton) showControls(true);
+        return false;
+    case QEvent::Resize:
+        if (watched == &page_) ink_->resize(page_.size());
+        return false;
+    case QEvent::Close: // Closing the full-screen window only ends the presentation.
+        if (!isOn_) return false;
         event->ignore();
         end();
         return true;
+    default: return false;
     }
-    return QObject::eventFilter(watched, event);
 }
 
 } // namespace viv

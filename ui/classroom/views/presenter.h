@@ -1,38 +1,46 @@
-// Presenter shows a page in presentation mode: full screen, up to 1.6 times as large, with support for a
-// presentation remote and a pen. When the presentation ends, the page returns to its place in the window.
+// Presenter runs presentation mode. The classroom page becomes a full-screen window, and its view shows the
+// whole slide. Controls appear while the mouse moves. Afterwards, the page returns to its place.
 //
-// F5 starts presentation mode and Escape ends it. Page Down and Page Up step forwards and backwards, the full
-// stop key plays or pauses, P toggles the pen, and E erases the drawing.
+// F5 starts presentation mode and Escape ends it. Presenter handles the keys that exist only in this mode.
+// The page's own shortcuts, such as Page Down and the actions on servers, keep working.
 #pragma once
 
 #include <QFont>
 #include <QObject>
-#include <QPointer>
+#include <QTimer>
 #include <QWidget>
 
 #include <utility>
 #include <vector>
 
+class QAction;
 class QKeyEvent;
+class QToolButton;
 
 namespace viv {
 
 class Ink;
+class StageView;
+struct Slide;
 
 class Presenter : public QObject {
     Q_OBJECT
 
   public:
-    // `page` must be in a box or grid layout, because those ignore a widget that has become a window. `aside`
-    // is a part of the page that is hidden during the presentation.
-    Presenter(QWidget& page, QWidget& aside);
+    // `page` must be in a box or grid layout, because those ignore a widget that has become a window. `view`
+    // is a part of the page, and `countHands` is the action that turns hand counting on or off.
+    Presenter(QWidget& page, StageView& view, QAction& countHands);
+    // Enlarges the text of a widget during presentations. The widget must be a part of the page.
+    void enlargeWhilePresenting(QWidget& widget);
     // Returns true in presentation mode, including while the page is briefly hidden as it enters or leaves
     // full screen.
-    bool isOn() const { return factor_ != 1; }
+    bool isOn() const { return isOn_; }
     void begin();
     void end();
 
   Q_SIGNALS:
+    // The page is about to enter or leave full screen. It must hide or show its other parts.
+    void aboutToMove(bool presenting);
     void moved(); // The page entered or left full screen, and has lost the focus.
     void stepRequested(bool forwards);
     void playRequested();
@@ -41,14 +49,25 @@ class Presenter : public QObject {
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
-    void enlarge();
-    void reduce();
+    void makeControls(QAction& countHands);
+    void showControls(bool shown);
+    void setPen(bool on);
+    void editSlide(Slide& slide);
+    bool isCounting() const;
+    void countNext(std::size_t answer);
+    bool typeCount(int key);
     bool press(const QKeyEvent& event);
 
-    QWidget &page_, &aside_;
+    QWidget& page_;
+    StageView& view_;
     Ink* ink_;
-    double factor_ = 1;                                      // The current scale factor.
-    std::vector<std::pair<QPointer<QWidget>, QFont>> usual_; // The original fonts. QFont() if none was set.
+    QWidget* controls_;
+    QToolButton* pen_ = nullptr;
+    QTimer hideControls_;
+    std::vector<std::pair<QWidget*, QFont>> enlarged_; // With their usual fonts.
+    bool isOn_ = false;
+    std::size_t counted_ = 0;   // The answer whose count of hands is being typed.
+    bool replacesCount_ = true; // True until the first digit of that count has been typed.
 };
 
 } // namespace viv

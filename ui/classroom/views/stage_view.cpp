@@ -1,31 +1,41 @@
 #include "ui/classroom/views/stage_view.h"
 
-#include "ui/bridge/text.h"
-#include "ui/classroom/models/meanings.h"
-#include "ui/common/models/state_look.h"
+#include "ui/classroom/models/frame_painter.h"
+#include "ui/classroom/models/words.h"
 #include "ui/common/views/style.h"
 
 #include <QContextMenuEvent>
+#include <QFontInfo>
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QToolTip>
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 namespace viv {
 
 namespace {
-constexpr Duration kSeenFor = std::chrono::milliseconds(250); // The minimum screen time of a message.
-constexpr int kAround = 16;
-constexpr double kBeside = 6; // The tolerance for hit tests on links and messages.
+
+constexpr Duration kMessageSeenFor = std::chrono::milliseconds(250); // The minimum screen time of a message.
+// In a view with more room than this many units, the diagram grows up to kLargestDiagramText times the font.
+constexpr QSizeF kSpaciousDiagram(1280, 540);
+constexpr double kLargestDiagramText = 1.6;
+
+// The first shape of a link is the line between its servers.
+bool strokeCrosses(const QLineF& stroke, const FrameItem& link) {
+    const QPolygonF& ends = link.shapes.front().points;
+    return stroke.intersects({ends.front(), ends.back()}) == QLineF::BoundedIntersection;
+}
+
 } // namespace
 
 StageView::StageView(QWidget* parent) : Picture(parent) {
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Ensemble view"));
     setMouseTracking(true);
+    setAttribute(Qt::WA_OpaquePaintEvent);
 }
 
 void StageView::show(StagedEnsemble* staged) {
@@ -33,262 +43,264 @@ void StageView::show(StagedEnsemble* staged) {
     staged_ = staged;
     chosen_.reset();
     if (staged != nullptr) {
-        connect(&staged->playback(), &Playback::moved, this, &StageView::follow);
-        connect(&staged->playback(), &Playback::changed, this, [this] { update(); });
+        connect(&staged->playback(), &Playback::moved, this, &StageView::followPlayback);
+        connect(&staged->playback(), &Playback::skippingChanged, this, &StageView::refresh);
+        connect(&staged->playback(), &Playback::changed, this, &StageView::refresh);
         const auto& servers = staged->scene().servers;
-        if (!servers.empty()) chosen_ = servers.begin()->first;
+        if (!servers.empty() && !lesson_) chosen_ = servers.begin()->first;
     }
-    moving_ = true; // Forces a repaint on the first move.
-    describe();
-    update();
+    refresh();
     Q_EMIT choiceChanged();
 }
 
-// Repaints only if something visible has changed, which is often not the case.
-void StageView::follow() {
-    const bool changed = staged_->scene() != shown_;
-    if (changed) {
-        shown_ = staged_->scene();
-        describe();
+void StageView::follow(LessonPlay* lesson) {
+    if (lesson == lesson_) return;
+    if (lesson_) lesson_->disconnect(this);
+    lesson_ = lesson;
+    chosenView_.reset();
+    chosen_.reset();
+    if (lesson != nullptr) connect(lesson, &LessonPlay::changed, this, &StageView::followStep);
+    refresh();
+    Q_EMIT choiceChanged();
+}
+
+void StageView::followStep() {
+    if (!lesson_->isBusy() && std::exchange(step_, lesson_->step()) != lesson_->step()) {
+        chosenView_.reset();
+        QToolTip::hideText();
     }
-    const bool moved = std::exchange(moving_, isMoving()); // One more repaint is needed after motion ends.
-    const QString before = std::exchange(time_, time());
-    if (changed || moved || moving_ || time_ != before) update();
+    refresh();
+}
+
+// Playback moves 60 times a second even if the ensemble is idle, so this avoids needless layouts.
+void StageView::followPlayback() {
+    const bool moved = std::exchange(moving_, isMoving()); // One more layout is needed after motion ends.
+    if (moved || moving_ || staged_->recording().countAt(staged_->playback().moment()) != events_ ||
+        staged_->scene() != scene_ || playbackText() != status_.playback)
+        refresh();
 }
 
 bool StageView::isMoving() const {
+    if (view_ == View::Timeline || followsLesson()) return true;
     const Playback& playback = staged_->playback();
     const Instant moment = playback.moment();
     const ElectionScene& scene = staged_->scene();
     return scene.waitsAt(moment) ||
            std::ranges::any_of(scene.servers,
                                [moment](const auto& each) { return each.second.notice.runsAt(moment); }) ||
-           !staged_->recording().inFlight(moment, playback.span(kSeenFor)).empty();
+           !staged_->recording().inFlight(moment, playback.span(kMessageSeenFor)).empty();
 }
 
-Ring StageView::ring() const {
-    const double head = 2.0 * QFontMetricsF(baseFont()).height();
-    return ringOf(staged_->scene(), area().adjusted(kAround, head, -kAround, -kAround / 2.0));
-}
-
-// Updates the description for screen readers.
-void StageView::describe() {
-    QStringList all;
-    if (staged_)
-        for (const auto& [sid, server] : staged_->scene().servers)
-            all += tr("%1 %2").arg(sid).arg(stateWord(server.state));
-    const QString told = all.join(QStringLiteral(", "));
-    if (told != accessibleDescription()) setAccessibleDescription(told);
-}
+// --- Selection and view ---
 
 void StageView::choose(std::optional<Sid> sid) {
     if (sid == chosen_) return;
     chosen_ = sid;
-    update();
+    refresh();
     Q_EMIT choiceChanged();
 }
 
 void StageView::chooseNext(int step) {
     std::vector<Sid> all;
-    for (const auto& [sid, server] : staged_->scene().servers)
-        all.push_back(sid);
+    if (staged_)
+        for (const auto& [sid, server] : staged_->scene().servers)
+            all.push_back(sid);
     if (all.empty()) return;
-    const auto at = std::ranges::find(all, chosen_.value_or(all.back())) - all.begin();
+    const auto at =
+        std::ranges::find(all, chosen_.value_or(step > 0 ? all.back() : all.front())) - all.begin();
     const auto count = std::ptrdiff_t(all.size());
     choose(all[std::size_t((at + step + count) % count)]);
 }
 
-// --- Painting ---
-
-Phase StageView::phaseOf(const ElectionScene& scene) {
-    const Prediction standing = scene.predict();
-    if (standing.kind == Prediction::Kind::Leads) return scene.servers.at(standing.leader).phase;
-    const bool elects = std::ranges::any_of(scene.servers, [](const auto& each) {
-        return !each.second.observer && each.second.isUp() && each.second.phase == Phase::Election;
-    });
-    return elects ? Phase::Election : Phase::Down;
+void StageView::setView(View view) {
+    if (!offers(view)) return;
+    chosenView_ = view;
+    refresh();
 }
 
-QString StageView::headline(const ElectionScene& scene) {
-    std::int64_t round = 0, epoch = 0;
-    for (const auto& [sid, server] : scene.servers) {
-        epoch = std::max(epoch, server.epoch);
-        if (server.isUp() && server.phase == Phase::Election && server.vote)
-            round = std::max(round, server.vote->round);
-    }
-    switch (phaseOf(scene)) {
-    case Phase::Down: return scene.running().empty() ? tr("Stopped") : tr("No leader");
-    case Phase::Election: return tr("Election, round %1").arg(round);
-    case Phase::Discovery: return tr("Discovery, new epoch");
-    case Phase::Synchronisation: return tr("Synchronisation, epoch %1").arg(epoch);
-    case Phase::Broadcast: break;
-    }
-    return tr("Broadcast, epoch %1").arg(epoch);
+void StageView::showNextView() {
+    const View next = view_ == View::Clients ? View::Votes : View(int(view_) + 1);
+    setView(offers(next) ? next : View::Votes);
 }
 
-// Returns the caption that describes the time source and the speed.
-QString StageView::time() const {
+// --- Layout and painting ---
+
+void StageView::setSlideEditor(std::function<void(Slide&)> edit) {
+    editSlide_ = std::move(edit);
+    refresh();
+}
+
+void StageView::refresh() {
+    const View viewBefore = view_;
+    const double scaleBefore = scale_;
+    const Status statusBefore = std::exchange(status_, {});
+    Frame frame;
+    if (staged_) {
+        DiagramInput input = diagramInputOf(*staged_, lesson_);
+        if (chosenView_ && offers(*chosenView_)) input.view = *chosenView_;
+        input.selected = chosen_;
+        input.reducedMotion = !moves(*this);
+        view_ = input.view;
+        status_ = {statusOf(input), statusExplanation(input), playbackText()};
+        frame = layOut(input);
+        scene_ = staged_->scene();
+        events_ = staged_->recording().countAt(input.moment);
+        moving_ = isMoving();
+    }
+    if (frame != frame_ || scale_ != scaleBefore) {
+        frame_ = std::move(frame);
+        if (frame_.description != accessibleDescription()) setAccessibleDescription(frame_.description);
+        update();
+    }
+    if (view_ != viewBefore) Q_EMIT viewChanged();
+    if (status_ != statusBefore) Q_EMIT statusChanged();
+}
+
+QString StageView::playbackText() const {
     const Playback& playback = staged_->playback();
     if (staged_->isOnlyWatched()) return tr("Polled every second; votes and messages not visible");
+    if (playback.isSkipping()) return tr("Skipping idle time");
+    if (followsLesson()) return {};
+    if (!playback.plays())
+        return staged_->isSimulated() || staged_->isLive() ? tr("Paused") : tr("Replay, paused");
     return staged_->isSimulated() ? tr("Simulated, speed %1").arg(Words::speed(playback.slowness()))
-           : !staged_->isLive()   ? tr("Recorded, speed %1").arg(Words::speed(playback.slowness()))
+           : !staged_->isLive()   ? tr("Replay, speed %1").arg(Words::speed(playback.slowness()))
            : playback.behind() > Duration(0) ? tr("Live, delayed by %1").arg(Words::time(playback.behind()))
                                              : tr("Live, speed %1").arg(Words::speed(playback.slowness()));
 }
 
-StagePicture StageView::picture() const {
-    const Playback& playback = staged_->playback();
-    return {.recording = staged_->recording(),
-            .moment = playback.moment(),
-            .shortest = playback.span(kSeenFor),
-            .theme = themeOf(*this),
-            .font = baseFont(),
-            .fixed = fixedFont(),
-            .chosen = chosen_,
-            .hasFocus = hasFocus(),
-            .still = !moves(*this),
-            .rests = !playback.plays() && !animated_};
+// The smallest text of the diagram has the size of the view's font, unless the view is very large or small.
+double StageView::diagramScale(const DiagramInput& input) const {
+    const auto fitting = [this](QSizeF units) {
+        return std::min(width() / units.width(), height() / units.height());
+    };
+    const double usual = double(std::max(1, QFontInfo(font()).pixelSize())) / kSmallestText;
+    const double scale = std::clamp(fitting(kSpaciousDiagram), usual, usual * kLargestDiagramText);
+    return std::min(scale, fitting(leastDiagramSize(input, QSizeF(size()) / scale)));
+}
+
+Frame StageView::layOut(const DiagramInput& input) {
+    if (size().isEmpty()) return {};
+    if (!editSlide_) {
+        scale_ = diagramScale(input);
+        return layOutDiagram(input, QSizeF(size()) / scale_);
+    }
+    Slide slide = slideOf(*staged_, lesson_);
+    slide.status = status_.ensemble;
+    slide.playback = status_.playback;
+    editSlide_(slide);
+    Frame frame = layOutSlide(slide, input, slideSizeFor(slide, input, size()));
+    scale_ = std::min(width() / frame.size.width(), height() / frame.size.height());
+    return frame;
 }
 
 void StageView::paintEvent(QPaintEvent*) {
     const Theme& theme = themeOf(*this);
     QPainter painter(this);
     painter.fillRect(rect(), theme.ground);
-    if (!staged_) return;
-    painter.scale(zoom(), zoom());
-    paintStage(painter, ring(), picture());
-    const QRectF head = area().adjusted(kAround, 10, -kAround, 0);
-    QFont bold = scaled(baseFont(), 0.92);
-    painter.setPen(theme.quiet);
-    painter.setFont(bold);
-    painter.drawText(head, Qt::AlignRight | Qt::AlignTop, time());
-    bold.setBold(true);
-    painter.setFont(bold);
-    painter.drawText(head, Qt::AlignLeft | Qt::AlignTop, headline(staged_->scene()));
+    painter.save();
+    painter.scale(scale_, scale_);
+    paintFrame(painter, frame_, theme);
+    painter.restore();
+    if (!editSlide_ && hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
+        painter.setPen(theme.accent);
+        painter.drawRect(rect().adjusted(0, 0, -1, -1));
+    }
     if (stroke_) {
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(QPen(theme.crashed, 2, Qt::DashLine));
+        painter.setPen(QPen(theme.crashed, 3 * scale_, Qt::DashLine));
         painter.drawLine(*stroke_);
     }
+}
+
+void StageView::resizeEvent(QResizeEvent*) {
+    refresh();
+}
+
+void StageView::changeEvent(QEvent* event) {
+    Picture::changeEvent(event);
+    if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) refresh();
 }
 
 // --- Input ---
 
 void StageView::mousePressEvent(QMouseEvent* event) {
     if (!staged_) return;
-    const QPointF place = inside(event->position());
-    if (const auto sid = ring().serverAt(place)) return choose(sid);
-    if (event->button() == Qt::LeftButton && staged_->takesActs()) stroke_ = QLineF(place, place);
+    const FrameItem* const item = itemAt(event->position());
+    if (item != nullptr && item->server && !item->peer) return choose(item->server);
+    if (event->button() != Qt::LeftButton) return;
+    if (item != nullptr && item->role == FrameItem::Role::Answer) return Q_EMIT answerClicked(*item->index);
+    if (staged_->takesActs()) stroke_ = QLineF(event->position(), event->position());
 }
 
 void StageView::mouseMoveEvent(QMouseEvent* event) {
     if (!stroke_) return;
-    stroke_->setP2(inside(event->position()));
+    stroke_->setP2(event->position());
     update();
 }
 
 void StageView::mouseReleaseEvent(QMouseEvent*) {
     if (!stroke_) return;
-    const QLineF line = *stroke_;
+    const QLineF line(stroke_->p1() / scale_, stroke_->p2() / scale_);
     stroke_.reset();
     update();
     if (staged_) cutAcross(line);
 }
 
+void StageView::mouseDoubleClickEvent(QMouseEvent* event) {
+    const FrameItem* const item = itemAt(event->position());
+    if (item == nullptr || !item->index || item->role == FrameItem::Role::Answer)
+        return mousePressEvent(event);
+    Q_EMIT messageRequested(*item->index);
+}
+
 // Cuts the links that the line crosses. If all of them are already cut, restores them.
 void StageView::cutAcross(const QLineF& line) {
-    const auto links = ring().crossed(line);
+    StagedEnsemble::Links links;
+    for (const FrameItem& item : frame_.items)
+        if (item.server && item.peer && strokeCrosses(line, item))
+            links.emplace_back(*item.server, *item.peer);
     const ElectionScene& scene = staged_->scene();
     const bool cut =
         std::ranges::any_of(links, [&](const auto& link) { return scene.joined(link.first, link.second); });
-    if (!links.empty()) staged_->setLinks({links.begin(), links.end()}, cut);
+    if (!links.empty()) staged_->setLinks(links, cut);
 }
 
 void StageView::keyPressEvent(QKeyEvent* event) {
-    if (!staged_) return QWidget::keyPressEvent(event);
+    if (!staged_ || event->modifiers() & (Qt::AltModifier | Qt::ControlModifier | Qt::MetaModifier))
+        return Picture::keyPressEvent(event);
     switch (event->key()) {
     case Qt::Key_Right:
     case Qt::Key_Down: return chooseNext(1);
     case Qt::Key_Left:
     case Qt::Key_Up: return chooseNext(-1);
+    case Qt::Key_V: return showNextView();
     case Qt::Key_Return:
     case Qt::Key_Enter: return Q_EMIT menuRequested(mapToGlobal(outside(selectionPoint())));
-    default: QWidget::keyPressEvent(event);
+    default: Picture::keyPressEvent(event);
     }
 }
 
 void StageView::contextMenuEvent(QContextMenuEvent* event) {
-    if (staged_) Q_EMIT menuRequested(event->globalPos());
+    if (!staged_) return;
+    const bool byMouse = event->reason() == QContextMenuEvent::Mouse;
+    Q_EMIT menuRequested(byMouse ? event->globalPos() : mapToGlobal(outside(selectionPoint())));
 }
 
 // --- Explanations ---
 
+// Without a selection, this is the first server or client.
 QPointF StageView::selectionPoint() const {
-    return staged_ && chosen_ ? ring().of(*chosen_) : area().center();
+    const auto found = std::ranges::find_if(frame_.items, [this](const FrameItem& item) {
+        return item.role == FrameItem::Role::Client ||
+               (item.role == FrameItem::Role::Server && (!chosen_ || item.server == chosen_));
+    });
+    return found == frame_.items.end() ? area().center() : inside(found->bounds.center() * scale_);
 }
 
 QString StageView::explain(QPointF place) const {
-    if (!staged_) return {};
-    const Ring at = ring();
-    const Instant moment = staged_->playback().moment();
-    for (const auto& [id, session] : staged_->scene().sessions)
-        if (session.left.runsAt(moment) && QLineF(clientOf(at, session.server), place).length() <= kClient)
-            return Meanings::of(Meanings::OnStage::Session);
-    if (const auto sid = at.serverAt(place)) return explainServer(*sid);
-    if (const QString message = explainMessage(place); !message.isEmpty()) return message;
-    if (QLineF(at.middle(), place).length() < at.radius() / 3)
-        return Meanings::of(Meanings::OnStage::Majority);
-    if (const QString link = explainLink(place); !link.isEmpty()) return link;
-    if (place.y() > 2 * QFontMetricsF(baseFont()).height()) return {};
-    return place.x() <= area().width() / 2 ? Meanings::of(phaseOf(staged_->scene()))
-           : staged_->isOnlyWatched()      ? Meanings::of(Meanings::OnStage::Inferred)
-                                           : Meanings::of(Meanings::OnStage::Time);
-}
-
-// Returns the server's status, followed by an explanation of it.
-QString StageView::explainServer(Sid sid) const {
-    const SceneServer& server = staged_->scene().servers.at(sid);
-    const Instant moment = staged_->playback().moment();
-    QStringList lines = {tr("Server %1, %2").arg(sid).arg(stateWord(server.state)),
-                         tr("epoch %1   zxid %2").arg(server.epoch).arg(zxidText(server.zxid))};
-    if (server.notice.runsAt(moment) && !server.lastWait.runsAt(moment))
-        lines += tr("This server resends its vote in %1. The interval doubles each time.")
-                     .arg(Words::time(server.notice.until - moment));
-    if (const QString why = Words::whyChanged(server); !why.isEmpty()) lines += why;
-    if (server.inferred) lines += Meanings::of(Meanings::OnStage::Inferred);
-    // A remote server that does not respond may still be running, so its state is not explained.
-    if (server.inferred && !zk::ensemble::isRunning(server.state)) return lines.join(QLatin1Char('\n'));
-    lines += QString();
-    lines += server.lastWait.runsAt(moment)   ? Meanings::of(Meanings::OnStage::LastWait)
-             : server.patience.runsAt(moment) ? Meanings::of(Meanings::OnStage::SyncTimeout)
-                                              : Meanings::of(server.state);
-    return lines.join(QLatin1Char('\n'));
-}
-
-QString StageView::explainMessage(QPointF place) const {
-    const auto all = envelopesOf(ring(), picture());
-    for (auto each = all.rbegin(); each != all.rend(); ++each) {
-        if (!each->paper.adjusted(-kBeside, -2, kBeside, 2).contains(place)) continue;
-        const Recording::Flight& flight = each->flight;
-        const Recording::Message& message = *flight.message;
-        const auto& sending = staged_->recording().events()[message.sending];
-        return QStringLiteral("%1\n%2\n\n%3")
-            .arg(tr("From server %1 to server %2").arg(message.from).arg(message.to), letterOf(sending).whole,
-                 flight.lost ? Meanings::of(Meanings::OnStage::LostMessage)
-                             : Meanings::of(matterOf(sending)));
-    }
-    return {};
-}
-
-QString StageView::explainLink(QPointF place) const {
-    const QPointF reach(kBeside, kBeside);
-    const auto near = ring().crossed({place - reach, place + reach});
-    const auto nearAcross =
-        ring().crossed({place + QPointF(-kBeside, kBeside), place + QPointF(kBeside, -kBeside)});
-    if (near.empty() && nearAcross.empty()) return {};
-    const auto [one, other] = near.empty() ? nearAcross.front() : near.front();
-    return Meanings::of(staged_->scene().joined(one, other) ? Meanings::OnStage::Link
-                                                            : Meanings::OnStage::CutLink);
+    const FrameItem* const item = itemAt(outside(place));
+    return item == nullptr ? QString() : item->explanation;
 }
 
 } // namespace viv

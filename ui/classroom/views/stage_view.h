@@ -1,12 +1,16 @@
-// StageView is the interactive ensemble view. A click or the arrow keys select a server, and the context menu
-// lists the actions on it. Dragging across links cuts or restores them.
+// StageView is the interactive view of the classroom's diagram. A click or the arrow keys select a server,
+// and the context menu lists the actions on it. Dragging across links cuts or restores them. In presentation
+// mode, the view shows the whole slide.
 #pragma once
 
-#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/models/lesson_play.h"
+#include "ui/classroom/models/slide.h"
 #include "ui/classroom/views/picture.h"
-#include "ui/classroom/views/stage_painter.h"
 
+#include <QLineF>
 #include <QPointer>
+
+#include <functional>
 
 namespace viv {
 
@@ -17,51 +21,90 @@ class StageView : public Picture {
     explicit StageView(QWidget* parent = nullptr);
     // Shows an ensemble. Null clears the view.
     void show(StagedEnsemble* staged);
+    // Sets the lesson that runs on the ensemble, or null. A lesson starts without a selected server.
+    void follow(LessonPlay* lesson);
+    StagedEnsemble* staged() const { return staged_; }
+    LessonPlay* lesson() const { return lesson_; }
+    // Returns true if there is a lesson and it is not suspended.
+    bool followsLesson() const { return lesson_ && !lesson_->isLeft(); }
+
     std::optional<Sid> chosen() const { return chosen_; }
     void choose(std::optional<Sid> sid);
-    // Draws messages as if playback were running, for export as an animated GIF.
-    void setAnimated() { animated_ = true; }
-    // Returns a caption for the phase of the whole ensemble.
-    static QString headline(const ElectionScene& scene);
-    QSize sizeHint() const override { return QSize(640, 460) * zoom(); }
-    QSize minimumSizeHint() const override { return QSize(320, 260) * zoom(); }
+    // Selects the next server if `step` is 1, or the previous one if it is -1.
+    void chooseNext(int step);
+
+    View view() const { return view_; }
+    // Returns false for View::Clients outside a lesson, because only lessons have named clients.
+    bool offers(View view) const { return view != View::Clients || followsLesson(); }
+    // Switches the view. In a lesson, the next step selects its own view again.
+    void setView(View view);
+    void showNextView();
+
+    // If `edit` is not null, the view shows the whole slide, and calls `edit` before each layout of it.
+    void setSlideEditor(std::function<void(Slide&)> edit);
+    // Lays out the frame again, and repaints if it has changed.
+    void refresh();
+    const Frame& frame() const { return frame_; }
+    // Converts a point of the frame to widget coordinates.
+    QPoint toWidget(QPointF point) const { return (point * scale_).toPoint(); }
+
+    struct Status {
+        QString ensemble{};    // See statusOf().
+        QString explanation{}; // See statusExplanation().
+        QString playback{};    // The time source and the speed. A lesson reports only skipped time.
+        bool operator==(const Status&) const = default;
+    };
+    const Status& status() const { return status_; }
+
+    QSize sizeHint() const override { return {640, 460}; }
+    QSize minimumSizeHint() const override { return {320, 120}; }
 
   Q_SIGNALS:
     void choiceChanged();
+    void viewChanged();
+    void statusChanged();
     void menuRequested(const QPoint& at);
+    void answerClicked(std::size_t answer);
+    void messageRequested(std::size_t message); // An index into Recording::messages().
 
   protected:
     void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
     QString explain(QPointF place) const override;
     QPointF selectionPoint() const override; // The position of the selected server.
 
   private:
-    void follow();
+    void followPlayback();
+    void followStep();
     bool isMoving() const;
-    Ring ring() const;
-    StagePicture picture() const;
-    void chooseNext(int step);
+    QString playbackText() const;
+    double diagramScale(const DiagramInput& input) const;
+    Frame layOut(const DiagramInput& input);
+    const FrameItem* itemAt(QPointF position) const { return frame_.itemAt(position / scale_); }
     void cutAcross(const QLineF& line);
-    void describe();
-    static Phase phaseOf(const ElectionScene& scene); // The phase of the whole ensemble.
-    QString explainServer(Sid sid) const;
-    QString explainMessage(QPointF place) const;
-    QString explainLink(QPointF place) const;
-    QString time() const;
 
     QPointer<StagedEnsemble> staged_;
+    QPointer<LessonPlay> lesson_;
+    std::function<void(Slide&)> editSlide_;
     std::optional<Sid> chosen_;
-    std::optional<QLineF> stroke_; // The line that the user is dragging.
-    // The state at the last call of follow().
-    ElectionScene shown_;
-    QString time_;
+    View view_ = View::Votes;
+    std::optional<View> chosenView_; // Overrides the view of the lesson's step.
+    std::size_t step_ = 0;           // The step to which chosenView_ applies.
+    std::optional<QLineF> stroke_;   // The line that the user is dragging, in widget coordinates.
+    Frame frame_;
+    double scale_ = 1; // The number of pixels in a unit of the frame.
+    Status status_;
+    // The state for which the frame was laid out.
+    ElectionScene scene_;
+    std::size_t events_ = 0;
     bool moving_ = false;
-    bool animated_ = false;
 };
 
 } // namespace viv

@@ -5,20 +5,29 @@
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/lesson_panel.h"
+#include "ui/classroom/views/note_line.h"
 #include "ui/classroom/views/presenter.h"
 #include "ui/classroom/views/record_menu.h"
 #include "ui/classroom/views/stage_acts.h"
 #include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/theatre_view_bar.h"
 #include "ui/classroom/views/time_bar.h"
-#include "ui/classroom/views/vote_panel.h"
-#include "ui/classroom/views/znode_panel.h"
 
 #include <QComboBox>
 #include <QLabel>
+#include <QSignalBlocker>
 #include <QSpinBox>
 #include <QStackedWidget>
+#include <QToolButton>
+
+#include <initializer_list>
+#include <utility>
 
 namespace viv {
+
+namespace {
+constexpr int kPageHeightForMessages = 720; // On a lower page, the timeline of messages starts collapsed.
+}
 
 Theatre::~Theatre() {
     if (viewing_) model_.removeViewer();
@@ -51,7 +60,7 @@ void Theatre::showSources() {
         case Kind::Simulated: which_->addItem(tr("Simulated ensemble")); break;
         case Kind::Lab: which_->addItem(tr("Lab: %1").arg(source.name)); break;
         case Kind::Remote: which_->addItem(tr("Connection: %1").arg(source.name)); break;
-        case Kind::Recording: which_->addItem(tr("Recording: %1").arg(source.name)); break;
+        case Kind::Recording: which_->addItem(tr("Replay: %1").arg(source.name)); break;
         }
     }
     showCurrent();
@@ -61,8 +70,19 @@ void Theatre::showSources() {
 void Theatre::showCurrent() {
     which_->setCurrentIndex(model_.current());
     const bool free = lesson() == nullptr && model_.current() == 0;
-    voters_->setVisible(free);
-    observers_->setVisible(free);
+    for (const auto& [box, count] :
+         {std::pair(voters_, model_.voters()), std::pair(observers_, model_.observers())}) {
+        const QSignalBlocker blocker(box);
+        box->setValue(count);
+        box->setVisible(free);
+    }
+}
+
+// Calls `replace`, after a confirmation if unsaved notes would be lost. A recording from a file is kept.
+void Theatre::replaceEnsemble(const std::function<void()>& replace) {
+    if (staged() == nullptr || staged()->recording().isOver() || !staged()->hasNewNotes()) return replace();
+    showCurrent(); // The toolbar must not show the new choice if the user declines.
+    records_->letGo(replace);
 }
 
 void Theatre::showEnsemble() {
@@ -81,12 +101,38 @@ void Theatre::showEnsemble() {
 }
 
 void Theatre::showLesson() {
+    if (lesson() != nullptr) {
+        wantsMessages_.reset();
+        connect(lesson(), &LessonPlay::changed, viewBar_, &ViewBar::refresh);
+    }
+    lessons_->setCurrent(lesson() != nullptr ? &lesson()->lesson() : nullptr);
     panel_->follow(lesson(), model_.lessonPlace());
-    znodes_->follow(lesson());
+    view_->follow(lesson());
+    viewBar_->refresh();
     showCurrent();
-    const auto hush = [this] { votes_->setPredicts(lesson() == nullptr || !lesson()->keepsQuiet()); };
-    if (lesson() != nullptr) connect(lesson(), &LessonPlay::changed, votes_, hush);
-    hush();
+    arrange();
+    if (lesson() != nullptr && isVisible()) takeFocus();
+}
+
+// Shows and hides the parts of the page. In presentation mode, only the view remains.
+void Theatre::arrange() {
+    const bool showsMessages =
+        wantsMessages_.value_or(lesson() == nullptr && height() >= kPageHeightForMessages);
+    for (QWidget* each : std::initializer_list<QWidget*>{head_, viewBar_, time_})
+        each->setVisible(!presenting_);
+    time_->notes().setEnabled(!presenting_); // Otherwise its shortcut would start editing an invisible note.
+    panel_->setVisible(!presenting_ && lesson() != nullptr);
+    messages_->setVisible(!presenting_ && showsMessages);
+    viewBar_->messagesButton().setChecked(showsMessages);
+}
+
+void Theatre::showMessages(bool shown) {
+    wantsMessages_ = shown;
+    arrange();
+}
+
+void Theatre::takeFocus() {
+    panel_->isVisible() ? panel_->takeFocus() : view_->setFocus();
 }
 
 // The presenter hides and shows this widget to move it to a window of its own. Those events must not add or
@@ -101,6 +147,11 @@ void Theatre::hideEvent(QHideEvent* event) {
     if (!presenter_->isOn()) setViewing(false);
 }
 
+void Theatre::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    arrange();
+}
+
 void Theatre::setViewing(bool viewing) {
     if (viewing == viewing_) return;
     viewing_ = viewing;
@@ -110,17 +161,17 @@ void Theatre::setViewing(bool viewing) {
 
 void Theatre::present(StagedEnsemble* staged) {
     view_->show(staged);
-    votes_->show(staged);
     happened_->show(staged);
     acts_->show(staged);
     records_->show(staged);
     time_->show(staged);
 }
 
-// In presentation mode, the step keys move through the lesson if there is one, so that a remote can drive it.
+// If there is a lesson, the step keys move through it, so that a remote can drive it. Both keys return to a
+// suspended lesson.
 void Theatre::step(bool forwards) {
-    if (!presenter_->isOn() || lesson() == nullptr || lesson()->isLeft()) return time_->step(forwards);
-    forwards ? lesson()->goOn() : lesson()->goBack();
+    if (lesson() == nullptr) return time_->step(forwards);
+    forwards || lesson()->isLeft() ? panel_->goOn() : lesson()->goBack();
 }
 
 // Both recordings are aligned at their first LOOKING.
@@ -130,6 +181,7 @@ void Theatre::compare(const zk::recording::Recorded& other, const QString& name)
     const Instant moment = zk::recording::firstLooking(one);
     zk::recording::align(one, second);
     model_.replay(one, staged()->recording().isOver() ? model_.sources().back().name : tr("current run"));
+    showMessages(true);
     comparison_->begin(*staged(), second, name);
     staged()->playback().seek(moment);
 }

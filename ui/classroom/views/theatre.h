@@ -1,11 +1,14 @@
-// Theatre is the classroom page. It contains the ensemble view, the votes, the timeline and the playback
-// controls. It shows a simulated ensemble with or without a lesson, an open lab or connection, or a
-// recording.
+// Theatre is the classroom page. It contains the diagram, the lesson's sidebar, the timeline of messages and
+// the playback controls. It shows a simulated ensemble with or without a lesson, an open lab or connection,
+// or a recording.
 #pragma once
 
 #include "ui/classroom/models/classroom_model.h"
 
 #include <QWidget>
+
+#include <functional>
+#include <optional>
 
 class QComboBox;
 class QLabel;
@@ -24,8 +27,7 @@ class RecordMenu;
 class StageActs;
 class StageView;
 class TimeBar;
-class VotePanel;
-class ZnodePanel;
+class ViewBar;
 
 class Theatre : public QWidget {
     Q_OBJECT
@@ -52,24 +54,33 @@ class Theatre : public QWidget {
   protected:
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
   private:
     QWidget* makeHead();
+    LessonMenu* makeLessonMenu(QWidget* head);
     RecordMenu* makeRecords(QWidget* head);
-    QWidget* makePresenter(QWidget* head);
+    QWidget* makePresentButton(QWidget* head);
+    void makePresenter();
+    QWidget* makeWorkArea();
     QWidget* makeFilters();
-    QWidget* makeSide();
+    void addShortcuts();
     void followModel();
     void showSources();
     void showCurrent();
     void showEnsemble();
     void showLesson();
+    void replaceEnsemble(const std::function<void()>& replace);
+    void arrange();
+    void showMessages(bool shown);
+    void takeFocus();
     void setViewing(bool viewing);
     void present(StagedEnsemble* staged);
     void compare(const zk::recording::Recorded& other, const QString& name);
     void step(bool forwards);
 
     ClassroomModel& model_;
+    QWidget* head_;
     QComboBox* which_;
     QSpinBox *voters_, *observers_;
     QStackedWidget* place_; // Shows the views, or the reason why there is no ensemble.
@@ -80,12 +91,14 @@ class Theatre : public QWidget {
     StageActs* acts_;
     RecordMenu* records_;
     Presenter* presenter_;
-    VotePanel* votes_;
-    ZnodePanel* znodes_; // Below the votes.
+    ViewBar* viewBar_;
+    QWidget* messages_; // Contains the timeline with its filters, and the comparison.
     HappenedView* happened_;
     Comparison* comparison_; // Below the timeline.
     TimeBar* time_;
     QuietMessage* done_;
+    std::optional<bool> wantsMessages_; // Empty until the user shows or hides the timeline.
+    bool presenting_ = false;
     bool viewing_ = false; // True while the model counts this widget as a viewer.
 };
 

@@ -1,5 +1,6 @@
 // Creates the widgets of the classroom page, lays them out and connects them.
 #include "ui/classroom/views/comparison.h"
+#include "ui/classroom/views/course_export.h"
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/lesson_panel.h"
@@ -9,9 +10,8 @@
 #include "ui/classroom/views/stage_acts.h"
 #include "ui/classroom/views/stage_view.h"
 #include "ui/classroom/views/theatre.h"
+#include "ui/classroom/views/theatre_view_bar.h"
 #include "ui/classroom/views/time_bar.h"
-#include "ui/classroom/views/vote_panel.h"
-#include "ui/classroom/views/znode_panel.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/quiet_message.h"
@@ -22,9 +22,11 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
+#include <QPainter>
 #include <QSpinBox>
 #include <QSplitter>
 #include <QStackedWidget>
+#include <QStyleOptionSpinBox>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -34,48 +36,57 @@
 namespace viv {
 
 namespace {
+
 constexpr int kMostServers = 9, kMostObservers = 3, kNarrowestName = 120, kWidestName = 320;
-}
+
+// A spin box with flat arrows in the theme's colours. The application's style sheet has no arrows for one.
+class ArrowSpinBox : public QSpinBox {
+  public:
+    explicit ArrowSpinBox(QWidget* parent) : QSpinBox(parent) {
+        setStyleSheet(QStringLiteral("QSpinBox { padding-right: 0; } QSpinBox::up-button, "
+                                     "QSpinBox::down-button { border: 0; width: 18px; }"));
+    }
+
+  protected:
+    void paintEvent(QPaintEvent* event) override {
+        QSpinBox::paintEvent(event);
+        QStyleOptionSpinBox option;
+        initStyleOption(&option);
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        for (const bool up : {true, false}) {
+            const QRectF button = style()->subControlRect(
+                QStyle::CC_SpinBox, &option, up ? QStyle::SC_SpinBoxUp : QStyle::SC_SpinBoxDown, this);
+            const double tip = up ? -2 : 2;
+            const QPointF centre = button.center() - QPointF(1, tip);
+            const bool isEnabled = stepEnabled().testFlag(up ? StepUpEnabled : StepDownEnabled);
+            painter.setPen(QPen(isEnabled ? themeOf(*this).text : themeOf(*this).line, 1.5));
+            painter.drawPolyline(QPolygonF() << centre + QPointF(-4, -tip) << centre + QPointF(0, tip)
+                                             << centre + QPointF(4, -tip));
+        }
+    }
+};
+
+} // namespace
 
 Theatre::Theatre(ClassroomModel& model, QWidget* parent)
     : QWidget(parent), model_(model), panel_(new LessonPanel(*this)), view_(new StageView(this)),
-      votes_(new VotePanel(this)), znodes_(new ZnodePanel(this)), happened_(new HappenedView(this)),
-      time_(new TimeBar(this)) {
+      happened_(new HappenedView(this)), time_(new TimeBar(this)) {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
-    auto* across = new QSplitter(Qt::Horizontal, this);
-    across->addWidget(view_);
-    across->addWidget(makeSide());
-    across->setStretchFactor(0, 1);
-    auto* below = new QWidget(this);
-    auto* belowColumn = new QVBoxLayout(below);
-    belowColumn->setContentsMargins(0, 0, 0, 0);
-    belowColumn->setSpacing(0);
-    comparison_ = new Comparison(*happened_, below);
-    belowColumn->addWidget(makeFilters());
-    belowColumn->addWidget(happened_, 1);
-    belowColumn->addWidget(comparison_, 1);
-    auto* work = new QSplitter(Qt::Vertical, this);
-    work->addWidget(across);
-    work->addWidget(below);
-    work->setStretchFactor(0, 3);
-    work->setStretchFactor(1, 1);
-    for (QSplitter* each : {across, work}) {
-        each->setHandleWidth(1);
-        each->setChildrenCollapsible(false);
-    }
     empty_ = new QLabel(this);
     empty_->setAlignment(Qt::AlignCenter);
     empty_->setWordWrap(true);
     makeQuiet(*empty_);
     place_ = new QStackedWidget(this);
     place_->addWidget(empty_);
-    place_->addWidget(work);
+    place_->addWidget(makeWorkArea());
     done_ = new QuietMessage(*place_);
+    head_ = makeHead();
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(makeHead());
+    column->addWidget(head_);
     column->addWidget(&acts_->question());
     auto* page = new QHBoxLayout;
     page->setSpacing(0);
@@ -86,34 +97,63 @@ Theatre::Theatre(ClassroomModel& model, QWidget* parent)
     page->addLayout(picture, 1);
     column->addLayout(page, 1);
     connect(panel_, &LessonPanel::nextRequested, lessons_, &LessonMenu::openNext);
-    connect(panel_, &LessonPanel::returnRequested, this,
-            [this] { model_.teach(lesson()->lesson(), model_.lessonPlace(), lesson()->step()); });
+    connect(panel_, &LessonPanel::returnRequested, this, [this] {
+        replaceEnsemble([this] {
+            if (lesson() != nullptr) model_.teach(lesson()->lesson(), model_.lessonPlace(), lesson()->step());
+        });
+    });
     connect(&time_->notes(), &NoteLine::removed, done_, [this](const std::function<void()>& putBack) {
         done_->tell(tr("The note was deleted."), putBack);
     });
-    // These shortcuts apply only to the painted views. Buttons and lists need the same keys themselves.
-    const auto key = [this](const QKeySequence& sequence, auto act) {
-        auto* action = new QAction(this);
-        action->setShortcut(sequence);
-        action->setShortcutContext(Qt::WidgetShortcut);
-        connect(action, &QAction::triggered, time_, act);
-        for (QWidget* each : std::initializer_list<QWidget*>{view_, votes_, znodes_, happened_})
-            each->addAction(action);
-    };
-    key(Qt::Key_Space, [this] { time_->playOrPause(); });
-    key(Qt::Key_PageDown, [this] { step(true); });
-    key(Qt::Key_PageUp, [this] { step(false); });
+    connect(time_, &TimeBar::forked, done_, [this](const QString& sentence) { done_->tell(sentence); });
+    connect(time_, &TimeBar::comparisonRequested, this, [this](int ending) {
+        showMessages(true);
+        comparison_->beginWithEnding(*staged(), ending);
+    });
+    makePresenter();
+    addShortcuts();
     followModel();
 }
 
-QWidget* Theatre::makeSide() {
-    auto* side = new QWidget(this);
-    auto* column = new QVBoxLayout(side);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(votes_, 1);
-    column->addWidget(znodes_);
-    return side;
+// Creates the diagram with its bar, and below them the collapsible timeline of messages.
+QWidget* Theatre::makeWorkArea() {
+    const auto stack = [](QWidget* parent, std::initializer_list<QWidget*> parts) {
+        auto* column = new QVBoxLayout(parent);
+        column->setContentsMargins(0, 0, 0, 0);
+        column->setSpacing(0);
+        for (QWidget* each : parts)
+            column->addWidget(each, column->count() == 0 ? 0 : 1);
+        return parent;
+    };
+    auto* work = new QSplitter(Qt::Vertical, this);
+    viewBar_ = new ViewBar(*view_, this);
+    messages_ = new QWidget(this);
+    comparison_ = new Comparison(*happened_, messages_);
+    work->addWidget(stack(new QWidget(this), {viewBar_, view_}));
+    work->addWidget(stack(messages_, {makeFilters(), happened_, comparison_}));
+    work->setSizes({700, 300});
+    work->setHandleWidth(5);
+    work->setChildrenCollapsible(false);
+    connect(&viewBar_->messagesButton(), &QToolButton::clicked, this, &Theatre::showMessages);
+    connect(view_, &StageView::messageRequested, happened_, &HappenedView::open);
+    return work;
+}
+
+void Theatre::addShortcuts() {
+    const auto add = [this](Qt::Key key, auto act) {
+        auto* action = new QAction(this);
+        action->setShortcut(key);
+        connect(action, &QAction::triggered, this, act);
+        return action;
+    };
+    // A remote sends these two keys, so they work whichever widget in the window has the focus.
+    addAction(add(Qt::Key_PageDown, [this] { step(true); }));
+    addAction(add(Qt::Key_PageUp, [this] { step(false); }));
+    // Space applies only to the painted views, because buttons need it themselves.
+    QAction* const play = add(Qt::Key_Space, [this] { time_->playOrPause(); });
+    play->setShortcutContext(Qt::WidgetShortcut);
+    view_->addAction(play);
+    happened_->addAction(play);
 }
 
 // Creates the toolbar, with the choice of ensemble and the actions on it.
@@ -127,23 +167,16 @@ QWidget* Theatre::makeHead() {
     which_->setMinimumWidth(kNarrowestName);
     which_->setMaximumWidth(kWidestName);
     const auto count = [head](int least, int most, const QString& name, const QString& prefix) {
-        auto* box = new QSpinBox(head);
+        auto* box = new ArrowSpinBox(head);
         box->setRange(least, most);
         box->setPrefix(prefix + QLatin1Char(' '));
-        box->setButtonSymbols(QAbstractSpinBox::NoButtons);
         box->setAccessibleName(name);
         box->setToolTip(name);
         return box;
     };
     voters_ = count(1, kMostServers, tr("Number of voting servers"), tr("Voters:"));
-    voters_->setValue(model_.voters());
     observers_ = count(0, kMostObservers, tr("Number of observers"), tr("Observers:"));
-    observers_->setValue(model_.observers());
-    lessons_ = new LessonMenu(head);
-    connect(lessons_, &LessonMenu::chosen, this,
-            [this](const zk::lesson::Lesson& lesson, const QString& place) { model_.teach(lesson, place); });
-    connect(lessons_, &LessonMenu::freePlayChosen, this, [this] { model_.choose(0); });
-    connect(lessons_, &LessonMenu::refused, this, &Theatre::said);
+    lessons_ = makeLessonMenu(head);
     acts_ = new StageActs(*view_, *this);
     records_ = makeRecords(head);
     auto* row = new QHBoxLayout(head);
@@ -157,16 +190,40 @@ QWidget* Theatre::makeHead() {
     row->addWidget(acts_);
     row->addSpacing(8);
     row->addWidget(records_);
-    row->addWidget(makePresenter(head));
-    connect(which_, &QComboBox::activated, &model_, &ClassroomModel::choose);
+    row->addWidget(makePresentButton(head));
+    connect(which_, &QComboBox::activated, this, [this](int index) {
+        replaceEnsemble([this, index] {
+            if (index < int(model_.sources().size())) model_.choose(index);
+        });
+    });
     for (QSpinBox* each : {voters_, observers_})
-        connect(each, &QSpinBox::valueChanged, this,
-                [this] { model_.setSize(voters_->value(), observers_->value()); });
+        connect(each, &QSpinBox::valueChanged, this, [this] {
+            replaceEnsemble([this, voters = voters_->value(), observers = observers_->value()] {
+                model_.setSize(voters, observers);
+            });
+        });
     return head;
+}
+
+LessonMenu* Theatre::makeLessonMenu(QWidget* head) {
+    auto* lessons = new LessonMenu(head);
+    connect(lessons, &LessonMenu::chosen, this,
+            [this](const zk::lesson::Lesson& chosen, const QString& place) {
+                replaceEnsemble([this, chosen, place] { model_.teach(chosen, place); });
+            });
+    connect(lessons, &LessonMenu::freePlayChosen, this,
+            [this] { replaceEnsemble([this] { model_.choose(0); }); });
+    connect(lessons, &LessonMenu::refused, this, &Theatre::said);
+    connect(lessons, &LessonMenu::warned, this, &Theatre::said);
+    connect(lessons, &LessonMenu::courseExportRequested, this,
+            [this] { exportCourseInteractively(*this, model_.stage()); });
+    return lessons;
 }
 
 RecordMenu* Theatre::makeRecords(QWidget* head) {
     auto* records = new RecordMenu(head);
+    records->setModel(&model_);
+    connect(view_, &StageView::viewChanged, records, [this, records] { records->setView(view_->view()); });
     connect(records, &RecordMenu::opened, this,
             [this](const auto& recorded, const QString& name) { model_.replay(*recorded, name); });
     connect(records, &RecordMenu::compared, this,
@@ -177,12 +234,24 @@ RecordMenu* Theatre::makeRecords(QWidget* head) {
     return records;
 }
 
-QWidget* Theatre::makePresenter(QWidget* head) {
-    presenter_ = new Presenter(*this, *head);
+void Theatre::makePresenter() {
+    presenter_ = new Presenter(*this, *view_, panel_->countHands());
+    presenter_->enlargeWhilePresenting(acts_->question());
+    presenter_->enlargeWhilePresenting(*done_);
     connect(presenter_, &Presenter::stepRequested, this, &Theatre::step);
     connect(presenter_, &Presenter::playRequested, time_, &TimeBar::playOrPause);
-    connect(presenter_, &Presenter::moved, view_,
-            [this] { lesson() != nullptr ? panel_->setFocus() : view_->setFocus(); });
+    connect(presenter_, &Presenter::moved, this, &Theatre::takeFocus);
+    connect(presenter_, &Presenter::aboutToMove, this, [this](bool presenting) {
+        presenting_ = presenting;
+        arrange();
+    });
+    // The window that normally shows errors is covered during a presentation.
+    connect(this, &Theatre::said, done_, [this](const QString& sentence) {
+        if (presenting_) done_->tell(sentence);
+    });
+}
+
+QWidget* Theatre::makePresentButton(QWidget* head) {
     auto* present = new QToolButton(head);
     present->setObjectName(QStringLiteral("present"));
     present->setIcon(icon(QStringLiteral("present")));
@@ -190,7 +259,7 @@ QWidget* Theatre::makePresenter(QWidget* head) {
     present->setToolTip(tr("Start presentation mode (F5); press Esc to leave it"));
     present->setAccessibleName(present->toolTip());
     present->setFocusPolicy(Qt::TabFocus);
-    connect(present, &QToolButton::clicked, presenter_, &Presenter::begin);
+    connect(present, &QToolButton::clicked, this, [this] { presenter_->begin(); });
     return present;
 }
 
@@ -199,7 +268,7 @@ QWidget* Theatre::makeFilters() {
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(16, 6, 16, 4);
     row->setSpacing(6);
-    auto* caption = new QLabel(tr("Timeline"), bar);
+    auto* caption = new QLabel(tr("Messages"), bar);
     makeCaption(*caption);
     row->addWidget(caption);
     row->addSpacing(8);

@@ -32,10 +32,8 @@ class LessonPlayTest : public testing::Test {
     // Continues to the end of the given step.
     void goTo(std::size_t step) {
         play.goOn();
-        ASSERT_TRUE(wait([&] {
-            if (play.step() == step && !play.isOver()) play.goOn(); // Skips the playback.
-            return play.step() == step && play.isOver();
-        })) << step;
+        play.goOn(); // Skips the playback as soon as the step has run.
+        ASSERT_TRUE(wait([&] { return play.step() == step && play.isOver(); })) << step;
     }
     void finishFirst() {
         ASSERT_TRUE(wait([&] { return play.isOver(); }));
@@ -104,6 +102,40 @@ TEST_F(LessonPlayTest, OneCanGoBack) {
     EXPECT_EQ(play.step(), 0U);
     play.goBack(); // Already at the first step.
     EXPECT_EQ(play.step(), 0U);
+}
+
+TEST_F(LessonPlayTest, MovesThroughTheSameStopsInBothDirections) {
+    const auto stop = [&] {
+        EXPECT_TRUE(wait([&] { return !play.isBusy(); }));
+        return std::to_string(play.step()) + (!play.isOver()              ? " plays"
+                                              : !play.showsQuestion()     ? " caption"
+                                              : !play.answered().revealed ? " question"
+                                                                          : " answer");
+    };
+    for (const char* next : {"0 caption", "0 question", "0 answer", "1 plays", "1 caption", "2 plays",
+                             "2 caption", "2 caption"}) {
+        play.goOn();
+        EXPECT_EQ(stop(), next);
+    }
+    EXPECT_TRUE(play.isFinished());
+    for (const char* previous : {"1 caption", "0 answer", "0 question", "0 caption", "0 caption"}) {
+        play.goBack();
+        EXPECT_EQ(stop(), previous);
+        EXPECT_FALSE(staged.playback().plays());
+        EXPECT_EQ(staged.playback().moment(), play.played()[play.step()].until);
+    }
+    EXPECT_TRUE(play.keepsQuiet());
+}
+
+TEST_F(LessonPlayTest, QueuesMovesWhileAStepRuns) {
+    ASSERT_TRUE(play.isBusy());
+    for (int each = 0; each < 7; ++each)
+        play.goOn();
+    play.goBack();
+    ASSERT_TRUE(wait([&] { return !play.isBusy(); }));
+    EXPECT_EQ(play.played().size(), 3U);
+    EXPECT_EQ(play.step(), 1U);
+    EXPECT_TRUE(play.isOver());
 }
 
 TEST_F(LessonPlayTest, ATitleDoesNotAnswerTheQuestionBeforeIt) {

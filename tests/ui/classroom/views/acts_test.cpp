@@ -1,5 +1,6 @@
 // Tests that actions take effect at the playback position and discard all later events.
 #include "tests/ui/classroom/views/staging.h"
+#include "tests/ui/classroom/views/theatre_fixture.h"
 
 #include "ui/classroom/views/stage_view.h"
 #include "ui/classroom/views/time_bar.h"
@@ -121,12 +122,14 @@ TEST(Stage, AZnodeIsProposedAcknowledgedAndCommitted) {
 TEST(Stage, ALineDrawnAcrossLinksCutsThemAndJoinsThemAgain) {
     Staging two(2);
     StageView view;
-    view.resize(600, 500);
+    view.resize(900, 500);
     view.show(&two.staged);
-    const auto draw = [&] { // Server 1 is at the top and server 2 at the bottom.
-        QTest::mousePress(&view, Qt::LeftButton, {}, {150, 250});
-        QTest::mouseMove(&view, {400, 250});
-        QTest::mouseRelease(&view, Qt::LeftButton, {}, {450, 250});
+    const auto draw = [&] {
+        const QLine link = firstLinkOf(view);
+        const QPoint across = QPoint(link.dy(), -link.dx()) / 2;
+        QTest::mousePress(&view, Qt::LeftButton, {}, link.center() - across);
+        QTest::mouseMove(&view, link.center() + across);
+        QTest::mouseRelease(&view, Qt::LeftButton, {}, link.center() + across);
         two.settle();
     };
     draw();
@@ -145,6 +148,9 @@ TEST(Stage, ArrowsChooseAServer) {
     QTest::keyClick(&view, Qt::Key_Left);
     QTest::keyClick(&view, Qt::Key_Left);
     EXPECT_EQ(view.chosen(), 3);
+    QTest::mouseClick(&view, Qt::LeftButton, {},
+                      view.toWidget(itemWithKey(view, "server:2").bounds.center()));
+    EXPECT_EQ(view.chosen(), 2);
 }
 
 // Counts how often a widget is painted.

@@ -1,11 +1,10 @@
 // Tests the classroom's tooltips and message details.
 #include "tests/ui/classroom/views/staging.h"
+#include "tests/ui/classroom/views/theatre_fixture.h"
 
-#include "ui/classroom/models/words.h"
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/letter_dialog.h"
 #include "ui/classroom/views/stage_view.h"
-#include "ui/classroom/views/vote_panel.h"
 
 #include <QApplication>
 #include <QHelpEvent>
@@ -29,56 +28,17 @@ bool has(const std::string& text, const char* part) {
     return text.find(part) != std::string::npos;
 }
 
-TEST(Explanations, EachThingOnTheStageSaysWhatItIs) {
+TEST(Explanations, TheViewShowsTheExplanationOfTheItemUnderThePointer) {
     Staging two(2);
     StageView view;
-    view.resize(600, 500);
+    view.resize(900, 500);
     view.show(&two.staged);
     view.setVisible(true);
-    EXPECT_TRUE(has(said(view, {300, 80}), "Server 1, STOPPED"));
-    EXPECT_TRUE(has(said(view, {300, 80}), "shut down cleanly"));
-    EXPECT_TRUE(has(said(view, {300, 180}), "network link between two servers"));
-    EXPECT_TRUE(has(said(view, {560, 12}), "playback speed"));
-    two.staged.isolate(1, true);
-    two.settle();
-    EXPECT_TRUE(has(said(view, {300, 180}), "This link is cut"));
-}
-
-TEST(Explanations, EachColumnOfTheVotesSaysWhatItIs) {
-    Staging three(3);
-    three.start({1, 2, 3});
-    three.go(50);
-    VotePanel votes;
-    votes.resize(400, 600);
-    votes.show(&three.staged);
-    votes.grab(); // Painting computes the layout.
-    votes.setVisible(true);
-    EXPECT_TRUE(has(said(votes, {170, 80}), "last zxid in the candidate's log"));
-    EXPECT_TRUE(has(said(votes, {350, 80}), "logical clock"));
-    EXPECT_TRUE(has(said(votes, {100, 580}), "predicts the leader"));
-}
-
-TEST(Explanations, WhoComesBackToALeaderHasComparedNoVotes) {
-    Staging three(3);
-    three.start({1, 2, 3});
-    three.go(1500);
-    three.staged.act(StagedEnsemble::Verb::Crash, 3);
-    three.settle();
-    three.go(4000);
-    EXPECT_EQ(Words::whyChanged(three.staged.scene().servers.at(1)), // Its previous vote was for itself.
-              QStringLiteral("Server 2 beats 1: same epoch/zxid, larger ID"));
-    three.start({3});
-    three.go(7000);
-    EXPECT_EQ(Words::whyChanged(three.staged.scene().servers.at(3)),
-              QStringLiteral("Server 2 is already the leader"));
-}
-
-TEST(Explanations, NobodyIsAheadWhileEachVotesForItself) {
-    Staging three(3);
-    three.start({1, 2, 3});
-    three.go(50);
-    EXPECT_EQ(Words::front(three.staged.recording().sceneAt({})).toStdString(), "1 vote each");
-    EXPECT_EQ(Words::front(three.staged.scene()).toStdString(), "3 votes for server 3");
+    const QPoint server = view.toWidget(itemWithKey(view, "server:1").bounds.center());
+    EXPECT_TRUE(has(said(view, server), "Server 1, STOPPED"));
+    EXPECT_TRUE(has(said(view, server), "shut down cleanly"));
+    EXPECT_TRUE(has(said(view, firstLinkOf(view).center()), "network link between two servers"));
+    EXPECT_FALSE(view.accessibleDescription().isEmpty());
 }
 
 QStringList labelsIn(const QWidget& widget) {

@@ -1,107 +1,201 @@
 // Tests presentation mode and the keys of a presentation remote.
-#include "ui/classroom/views/picture.h"
-#include "ui/classroom/views/presenter.h"
+#include "tests/ui/classroom/views/theatre_fixture.h"
 
-#include "tests/ui/support/patience.h"
-
-#include <gtest/gtest.h>
+#include "lesson/shipped.h"
+#include "ui/classroom/views/stage_acts.h"
+#include "ui/common/views/question.h"
+#include "ui/common/views/quiet_message.h"
 
 #include <QAction>
-#include <QApplication>
-#include <QLabel>
-#include <QScreen>
 #include <QSignalSpy>
-#include <QTest>
-#include <QVBoxLayout>
+#include <QToolButton>
+
+#include <map>
 
 namespace viv::test {
 namespace {
 
-// A window that holds a page with a head and a body.
-class Presented : public testing::Test {
+class Presentation : public TheatreFixture {
   protected:
-    Presented()
-        : page(new QWidget), head(new QLabel(QStringLiteral("127.0.0.1:2181"), page)),
-          body(new QLabel(QStringLiteral("body"), page)), presenter(*page, *head) {
-        auto* column = new QVBoxLayout(page);
-        column->addWidget(head);
-        column->addWidget(body, 1);
-        auto* whole = new QVBoxLayout(&window);
-        whole->setContentsMargins(0, 0, 0, 0);
-        whole->addWidget(page);
-        window.resize(600, 400);
-        window.show();
+    bool says(const char* key, const char* part) const {
+        return textWithKey(view, key).find(part) != std::string::npos;
     }
-    QImage seen() { return page->grab().toImage(); }
-
-    QWidget window;
-    QWidget* page;
-    QLabel *head, *body;
-    Presenter presenter;
+    QWidget& controls() const {
+        return *theatre->findChild<QWidget*>(QStringLiteral("card"), Qt::FindDirectChildrenOnly);
+    }
+    // Plays the whole course, which Page Down also leads from one lesson to the next.
+    void pageThroughEveryLesson(bool countsHands) {
+        for (const auto& shipped : zk::lesson::shipped()) {
+            SCOPED_TRACE(std::string(shipped.name));
+            const QPointer<LessonPlay> current = theatre->lesson();
+            ASSERT_EQ(lesson().countsHands(), countsHands);
+            ASSERT_EQ(lesson().lesson().title, zk::lesson::read(shipped.text).lesson.title);
+            for (std::size_t left = 4 * lesson().lesson().steps.size(); !lesson().isFinished(); --left) {
+                ASSERT_GT(left, 0U) << "Stuck in step " << lesson().step();
+                press("PgDown");
+                ASSERT_EQ(lesson().problem().english(), "");
+                ASSERT_TRUE(lesson().answered().hands.empty());
+            }
+            press("PgDown");
+            ASSERT_TRUE(wait([&] { return current.isNull() && isReady(); }));
+        }
+    }
 };
 
-TEST_F(Presented, FillsTheScreenLargerAndComesBack) {
-    // The real window also has a style sheet.
-    qApp->setStyleSheet(QStringLiteral("QLabel { padding: 1px; }"));
-    const double letters = body->font().pointSizeF();
-    presenter.begin();
-    EXPECT_TRUE(page->isWindow() && page->isFullScreen());
-    EXPECT_FALSE(head->isVisible()) << "no ports";
-    EXPECT_GT(body->font().pointSizeF(), letters);
-    window.resize(500, 300); // Resizing the main window must not affect the page.
-    EXPECT_TRUE(QTest::qWaitFor([&] { return page->size() == page->screen()->size(); }, kPatienceMs));
-    QTest::keyClick(page, Qt::Key_Escape);
-    EXPECT_FALSE(presenter.isOn());
-    EXPECT_FALSE(page->isWindow());
-    EXPECT_TRUE(head->isVisible() && page->parentWidget() == &window);
-    EXPECT_NEAR(body->font().pointSizeF(), letters, 0.01);
-    qApp->setStyleSheet({});
-    EXPECT_TRUE(QTest::qWaitFor([&] { return page->size() == window.size(); }, kPatienceMs));
+TEST_F(Presentation, PageDownAloneFinishesEveryLessonWhileHandsAreCounted) {
+    model.teachFirst();
+    ASSERT_TRUE(wait([&] { return isReady(); }));
+    press("Alt+H");
+    present();
+    theatre->setUpdatesEnabled(false); // Painting would take most of the time.
+    pageThroughEveryLesson(true);
 }
 
-TEST_F(Presented, IsLedByAClicker) {
-    QSignalSpy steps(&presenter, &Presenter::stepRequested), plays(&presenter, &Presenter::playRequested);
-    QTest::keyClick(page, Qt::Key_PageDown);
-    EXPECT_EQ(steps.size(), 0) << "only in front of an audience";
-    presenter.begin();
-    QTest::keyClick(page, Qt::Key_PageDown);
-    QTest::keyClick(page, Qt::Key_PageUp);
-    QTest::keyClick(page, Qt::Key_Period);
-    ASSERT_EQ(steps.size(), 2);
-    EXPECT_EQ(steps[0][0].toBool(), true);
-    EXPECT_EQ(steps[1][0].toBool(), false);
-    EXPECT_EQ(plays.size(), 1);
+TEST_F(Presentation, PageDownAloneFinishesEveryLessonInTheWindow) {
+    model.teachFirst();
+    ASSERT_TRUE(wait([&] { return isReady(); }));
+    theatre->setUpdatesEnabled(false);
+    pageThroughEveryLesson(false);
 }
 
-TEST_F(Presented, AKeyBeginsItThoughTheWindowHasAnotherUseForThat) {
-    QAction refresh;
-    refresh.setShortcut(Qt::Key_F5);
-    window.addAction(&refresh);
-    window.activateWindow();
-    ASSERT_TRUE(QTest::qWaitForWindowActive(&window));
-    QSignalSpy refreshed(&refresh, &QAction::triggered);
-    QTest::keyClick(body, Qt::Key_F5);
-    EXPECT_TRUE(presenter.isOn());
-    EXPECT_EQ(refreshed.size(), 0);
-    QTest::keyClick(page, Qt::Key_P, Qt::AltModifier);
-    EXPECT_FALSE(page->findChild<QWidget*>(QStringLiteral("ink"))->isVisible()) << "this is another key";
+TEST_F(Presentation, ShowsOnlyTheSlideAtAnyResolution) {
+    QAction reload; // The main window also has a use for F5.
+    reload.setShortcut(Qt::Key_F5);
+    window.addAction(&reload);
+    const QSignalSpy reloaded(&reload, &QAction::triggered);
+    teach(kTwoQuestions);
+    present();
+    EXPECT_EQ(reloaded.size(), 0);
+    press("Space");
+    saveScreenshot("slide");
+    for (const auto& [pixels, units] :
+         {std::pair(QSize(1366, 768), QSize(1281, 720)), std::pair(QSize(1920, 1080), QSize(1280, 720)),
+          std::pair(QSize(1024, 768), QSize(1024, 768))}) {
+        theatre->resize(pixels);
+        EXPECT_TRUE(wait([&, size = pixels] { return view.size() == size; }));
+        EXPECT_EQ(view.frame().size.toSize(), units);
+        EXPECT_EQ(textWithKey(view, "title"), "Two questions");
+        EXPECT_TRUE(says("caption", "Server 1 votes for itself."));
+    }
+    saveScreenshot("slide-4x3");
+    press("Esc");
+    EXPECT_FALSE(theatre->isWindow());
+    EXPECT_TRUE(wait([&] { return theatre->size() == window.size(); }));
+    EXPECT_EQ(textWithKey(view, "caption"), "");
+    EXPECT_TRUE(child<QWidget>("continue").isVisible());
 }
 
-TEST_F(Presented, WhatIsDrawnOnItIsWipedByAKey) {
-    presenter.begin();
-    QTest::qWait(0);
-    const QImage clean = seen();
-    QTest::keyClick(page, Qt::Key_P);
-    auto* const ink = page->findChild<QWidget*>(QStringLiteral("ink"));
-    ASSERT_TRUE(ink != nullptr && ink->isVisible());
-    QTest::mousePress(ink, Qt::LeftButton, {}, {20, 20});
-    QTest::mouseMove(ink, {120, 90});
-    QTest::mouseRelease(ink, Qt::LeftButton, {}, {120, 90});
-    QTest::keyClick(page, Qt::Key_Escape); // Turns off the pen and keeps the drawing.
-    EXPECT_TRUE(presenter.isOn());
-    EXPECT_NE(seen(), clean);
-    QTest::keyClick(page, Qt::Key_E);
-    EXPECT_EQ(seen(), clean);
+TEST_F(Presentation, CountsHandsAndTakesAnswers) {
+    teach(kTwoQuestions);
+    present();
+    press("Right Down");
+    EXPECT_EQ(textWithKey(view, "answer:0"), "A Server 1 is elected");
+    saveScreenshot("slide-question");
+    press("Alt+H 1 7 Tab 9 Backspace 4 Tab 3");
+    EXPECT_EQ(lesson().answered().hands, (std::map<std::size_t, int>{{0, 17}, {1, 4}, {2, 3}}));
+    EXPECT_EQ(textWithKey(view, "answer:0"), "A Server 1 is elected 17");
+    saveScreenshot("slide-hands");
+    press("PgDown");
+    EXPECT_TRUE(says("ask", "What happens?") && says("why", "the larger ID wins") && says("answer:0", "17"));
+    EXPECT_EQ(itemWithKey(view, "band").bounds.height(), 150);
+    saveScreenshot("slide-hands-answer");
+    press("Alt+H Left");
+    QTest::mouseClick(&view, Qt::LeftButton, {},
+                      view.toWidget(itemWithKey(view, "answer:2").bounds.center()));
+    EXPECT_EQ(lesson().answered().chosen, 2U);
+    saveScreenshot("slide-answer");
+    press("PgDown PgDown PgDown");
+    press("1");
+    EXPECT_EQ(lesson().answered().chosen, 1U);
+    saveScreenshot("slide-digits");
+    press("PgDown PgDown");
+    EXPECT_TRUE(says("notice", "End of the lesson"));
+    saveScreenshot("slide-end");
+}
+
+TEST_F(Presentation, ReturnsToASuspendedLesson) {
+    teach(kTwoQuestions);
+    present();
+    press("PgDown PgDown PgDown PgDown PgDown");
+    press("Tab Alt+X");
+    ASSERT_TRUE(lesson().isLeft());
+    EXPECT_TRUE(says("caption", "suspended") && says("notice", "Page down"));
+    saveScreenshot("slide-suspended");
+    press("PgDown");
+    EXPECT_TRUE(wait([&] { return isReady() && !lesson().isLeft(); }));
+    EXPECT_EQ(lesson().step(), 1U);
+    EXPECT_TRUE(view.hasFocus() && view.size() == theatre->size());
+}
+
+TEST_F(Presentation, ShowsAFailedStepAndAllOfALongText) {
+    std::string text;
+    for (int each = 0; each < 60; ++each)
+        text += "A teacher wrote much. ";
+    teach("title: T\nsteps: [{title: S, text: " + text + "The end., do: start 1, until: 1 is LEADING}]");
+    present();
+    press("PgDown");
+    EXPECT_TRUE(says("notice", "This step failed"));
+    EXPECT_EQ(textWithKey(view, "caption"), text + "The end.");
+    EXPECT_LE(view.toWidget(itemWithKey(view, "notice").bounds.bottomLeft()).y(), view.height());
+    saveScreenshot("slide-long");
+}
+
+TEST_F(Presentation, WorksWithoutALesson) {
+    present();
+    Playback& playback = theatre->staged()->playback();
+    press("Space V");
+    EXPECT_FALSE(playback.plays());
+    EXPECT_EQ(view.view(), View::Logs);
+    EXPECT_EQ(textWithKey(view, "playback"), "Paused");
+    press("V V PgDown");
+    EXPECT_EQ(view.view(), View::Votes);
+    EXPECT_TRUE(wait([&] { return playback.moment() > theatre->staged()->recording().start(); }));
+    EXPECT_FALSE(controls().isVisible());
+    QTest::mouseMove(&view, {300, 300});
+    QTest::mouseMove(&view, {310, 310});
+    EXPECT_TRUE(wait([&] { return controls().isVisible(); }));
+    saveScreenshot("slide-free");
+    press(".");
+    EXPECT_TRUE(wait([&] {
+        playback.advance(std::chrono::milliseconds(200));
+        return says("playback", "Skipping idle time");
+    }));
+    model.replay(theatre->staged()->kept(), QStringLiteral("file"));
+    EXPECT_EQ(textWithKey(view, "title"), "Replay");
+}
+
+TEST_F(Presentation, ShowsConfirmationsAndErrors) {
+    present();
+    Question& question = theatre->findChild<StageActs*>()->question();
+    bool confirmed = false;
+    question.ask(
+        QStringLiteral("Wipe the disk?"), QStringLiteral("Wipe"), [&] { confirmed = true; },
+        Question::Focus::Takes);
+    Q_EMIT theatre->said(QStringLiteral("It failed."));
+    EXPECT_TRUE(question.isVisible());
+    EXPECT_TRUE(theatre->findChild<QuietMessage*>()->isVisible());
+    saveScreenshot("slide-confirmation");
+    press("Space");
+    EXPECT_TRUE(confirmed);
+    EXPECT_TRUE(view.hasFocus());
+}
+
+TEST_F(Presentation, ErasesTheDrawingBeforeEChoosesAnAnswer) {
+    teach("title: T\nsteps: [{title: S, question: {ask: Q, answers: [a, b, c, d, e], right: 1, why: W}}]");
+    present();
+    press("PgDown");
+    ASSERT_TRUE(lesson().showsQuestion());
+    auto& ink = child<QWidget>("ink");
+    press("P");
+    QTest::mousePress(&ink, Qt::LeftButton, {}, {20, 120});
+    QTest::mouseMove(&ink, {120, 190});
+    QTest::mouseRelease(&ink, Qt::LeftButton, {}, {120, 190});
+    press("Esc"); // Turns off the pen and keeps the drawing.
+    EXPECT_TRUE(theatre->isWindow() && ink.isVisible());
+    press("E");
+    EXPECT_FALSE(ink.isVisible() || lesson().answered().revealed);
+    press("E");
+    EXPECT_EQ(lesson().answered().chosen, 4U);
 }
 
 } // namespace

@@ -1,0 +1,130 @@
+// The classroom page in a window, with simulated ensembles only. If VIV_PICTURES names a directory,
+// saveScreenshot() writes into it.
+#pragma once
+
+#include "tests/ui/classroom/simulated_stage.h"
+#include "tests/ui/support/patience.h"
+
+#include "lesson/reader.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/theatre.h"
+#include "ui/common/views/style.h"
+
+#include <gtest/gtest.h>
+
+#include <QApplication>
+#include <QDir>
+#include <QHBoxLayout>
+#include <QTest>
+
+#include <algorithm>
+
+namespace viv::test {
+
+// Returns the item of the view's frame that has this key, or an empty item.
+inline FrameItem itemWithKey(const StageView& view, const char* key) {
+    const auto found = std::ranges::find(view.frame().items, QString::fromLatin1(key), &FrameItem::key);
+    return found == view.frame().items.end() ? FrameItem() : *found;
+}
+
+// Returns the texts of that item, separated by spaces.
+inline std::string textWithKey(const StageView& view, const char* key) {
+    QStringList texts;
+    for (const Shape& shape : itemWithKey(view, key).shapes)
+        if (shape.kind == Shape::Kind::Text) texts += shape.text;
+    return texts.join(QLatin1Char(' ')).toStdString();
+}
+
+// Returns the first link between two servers, in widget coordinates.
+inline QLine firstLinkOf(const StageView& view) {
+    for (const FrameItem& item : view.frame().items)
+        if (item.peer)
+            return {view.toWidget(item.shapes.front().points.front()),
+                    view.toWidget(item.shapes.front().points.back())};
+    return {};
+}
+
+class TheatreFixture : public testing::Test {
+  protected:
+    // The size of the page in a window that fills a screen of 1280×720 or 960×540 pixels.
+    static constexpr QSize kProjectorPage{1272, 604}, kSmallPage{952, 424};
+    static constexpr const char* kTwoQuestions = R"(
+title: Two questions
+steps:
+  - title: Server 1 starts
+    text: Server 1 votes for itself. One vote is not a quorum, so it stays LOOKING and sends its vote again.
+    do: start 1
+    until: [1 is LOOKING, 100 ms have passed]
+    question:
+      ask: Server 2 starts next. What happens?
+      answers: [Server 1 is elected, "Server 2 is elected, because it has the larger ID", They wait for server 3]
+      right: 2
+      why: Two of three servers are a quorum. Their epochs and zxids are equal, so the larger ID wins.
+  - title: Server 2 starts
+    text: Server 2 becomes the leader.
+    show: logs
+    do: start 2
+    until: 1 and 2 serve
+    question: {ask: "How many servers are down?", answers: ["0", "1", "2", "3"], right: B, why: Only server 3.}
+  - {title: A lock, text: Client A creates /lock., show: clients, do: [A: create -e /lock mine]}
+)";
+
+    TheatreFixture() : model(stage), theatre(new Theatre(model, &window)), view(theatre->view()) {
+        if (qApp->styleSheet().isEmpty()) applyTheme(*qApp, *themeNamed(QStringLiteral("light")));
+        auto* row = new QHBoxLayout(&window);
+        row->setContentsMargins(0, 0, 0, 0);
+        row->addWidget(theatre);
+        window.resize(kProjectorPage);
+        window.show();
+        window.activateWindow();
+        EXPECT_TRUE(wait([this] { return window.isActiveWindow() && theatre->staged() != nullptr; }));
+    }
+
+    static bool wait(const std::function<bool()>& condition) {
+        return QTest::qWaitFor(condition, kPatienceMs);
+    }
+    LessonPlay& lesson() const { return *theatre->lesson(); }
+    bool isReady() const { return theatre->lesson() != nullptr && !lesson().isBusy(); }
+    void teach(const std::string& text) {
+        const auto read = zk::lesson::read(text);
+        ASSERT_TRUE(read.faults.empty()) << read.faults.front().what;
+        const QPointer<LessonPlay> before = theatre->lesson();
+        model.teach(read.lesson, QStringLiteral("mine.yaml"));
+        ASSERT_TRUE(wait([&] { return before.isNull() && isReady(); }));
+        theatre->staged()->playback().pause(); // Only the test moves the lesson.
+    }
+    // Sends each of these keys, such as "1 7 Tab", to the widget that has the focus.
+    void press(const char* keys) {
+        for (const QString& key : QString::fromLatin1(keys).split(QLatin1Char(' '))) {
+            QWidget* const focused = QApplication::focusWidget();
+            QTest::keySequence(focused != nullptr ? focused : theatre, QKeySequence(key));
+        }
+        EXPECT_TRUE(wait([this] { return theatre->lesson() == nullptr || isReady(); }));
+    }
+    void present(QSize screen = {1280, 720}) {
+        view.setFocus();
+        press("F5");
+        ASSERT_TRUE(wait([this] { return QApplication::activeWindow() == theatre && view.hasFocus(); }));
+        theatre->resize(screen);
+        ASSERT_TRUE(wait([&] { return view.size() == screen; }));
+    }
+    template <class Widget>
+    Widget& child(const char* name) const {
+        return *theatre->findChild<Widget*>(QString::fromLatin1(name));
+    }
+    void saveScreenshot(const char* name) const {
+        const QString folder = qEnvironmentVariable("VIV_PICTURES");
+        if (folder.isEmpty()) return;
+        QTest::qWait(0);
+        const QString file = QStringLiteral("theatre-%1.png").arg(QString::fromLatin1(name));
+        EXPECT_TRUE(theatre->grab().save(QDir(folder).filePath(file)));
+    }
+
+    SimulatedStage stage;
+    ClassroomModel model;
+    QWidget window;
+    Theatre* theatre;
+    StageView& view;
+};
+
+} // namespace viv::test

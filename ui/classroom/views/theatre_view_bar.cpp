@@ -1,0 +1,75 @@
+#include "ui/classroom/views/theatre_view_bar.h"
+
+#include "ui/classroom/models/meanings.h"
+#include "ui/classroom/views/stage_view.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/plain_text.h"
+#include "ui/common/views/style.h"
+
+#include <QButtonGroup>
+#include <QHBoxLayout>
+#include <QToolButton>
+#include <QToolTip>
+
+namespace viv {
+
+ViewBar::ViewBar(StageView& view, QWidget* parent)
+    : QWidget(parent), view_(view), views_(new QButtonGroup(this)), status_(new CutLabel(this)),
+      playback_(new CutLabel(this)), messages_(new QToolButton(this)) {
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(12, 6, 12, 0);
+    row->setSpacing(2);
+    const auto add = [&](View which, const char* name, const QString& text, const QString& tip) {
+        auto* button = new QToolButton(this);
+        button->setObjectName(QString::fromLatin1(name));
+        button->setText(text);
+        button->setToolTip(tip);
+        button->setCheckable(true);
+        button->setFocusPolicy(Qt::TabFocus);
+        views_->addButton(button, int(which));
+        row->addWidget(button);
+    };
+    add(View::Votes, "view-votes", tr("Votes"), tr("Show each server's vote"));
+    add(View::Logs, "view-logs", tr("Logs"), tr("Show each server's transaction log"));
+    add(View::Timeline, "view-timeline", tr("Timeline"), tr("Show the latest messages in order"));
+    add(View::Clients, "view-clients", tr("Clients"), tr("Show the clients and znodes of a lesson"));
+    makeQuiet(*status_);
+    makeQuiet(*playback_);
+    messages_->setObjectName(QStringLiteral("messages"));
+    messages_->setText(tr("Messages"));
+    messages_->setToolTip(tr("Show or hide all messages, to inspect them and to move through time"));
+    messages_->setIcon(icon(QStringLiteral("collapse")));
+    messages_->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    messages_->setCheckable(true);
+    messages_->setFocusPolicy(Qt::TabFocus);
+    row->addSpacing(12);
+    row->addWidget(status_, 1);
+    row->addSpacing(8);
+    row->addWidget(playback_);
+    row->addSpacing(8);
+    row->addWidget(messages_);
+    connect(views_, &QButtonGroup::idClicked, this, [this](int id) { view_.setView(View(id)); });
+    connect(&view, &StageView::viewChanged, this, &ViewBar::refresh);
+    connect(&view, &StageView::statusChanged, this, &ViewBar::refresh);
+    refresh();
+}
+
+void ViewBar::refresh() {
+    constexpr int kTipWidth = 380;
+    views_->button(int(View::Clients))->setEnabled(view_.offers(View::Clients));
+    views_->button(int(view_.view()))->setChecked(true);
+    const auto set = [](QLabel& label, const QString& text, const QString& explanation) {
+        if (text == label.text()) return;
+        label.setText(text);
+        label.setToolTip(
+            inLines(text + QLatin1Char('\n') + explanation, QToolTip::font(), kTipWidth).trimmed());
+    };
+    const StagedEnsemble* const staged = view_.staged();
+    const bool isPolled = staged != nullptr && staged->isOnlyWatched();
+    set(*status_, view_.status().ensemble, view_.status().explanation);
+    set(*playback_, view_.status().playback,
+        Meanings::of(isPolled ? Meanings::OnStage::Inferred : Meanings::OnStage::Time));
+}
+
+} // namespace viv

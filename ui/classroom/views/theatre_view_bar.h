@@ -1,0 +1,31 @@
+// ViewBar is the row above the classroom's diagram. It switches the view, shows the status of the ensemble
+// and of playback, and has the button that shows the interactive timeline of messages.
+#pragma once
+
+#include <QWidget>
+
+class QButtonGroup;
+class QLabel;
+class QToolButton;
+
+namespace viv {
+
+class StageView;
+
+class ViewBar : public QWidget {
+    Q_OBJECT
+
+  public:
+    // The view must outlive the bar.
+    ViewBar(StageView& view, QWidget* parent);
+    QToolButton& messagesButton() { return *messages_; }
+    void refresh();
+
+  private:
+    StageView& view_;
+    QButtonGroup* views_;
+    QLabel *status_, *playback_;
+    QToolButton* messages_;
+};
+
+} // namespace viv
