@@ -1,6 +1,7 @@
 // viv lesson: lists, checks and runs the same lesson files that the classroom opens.
 #include "commands.h"
 
+#include "base/bytes.h"
 #include "lesson/player.h"
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
@@ -23,29 +24,60 @@ struct LessonArguments {
     std::vector<std::string> files;
     std::string lesson; // a name or a file
     int times = 1;
-    bool live = false, json = false;
+    bool live = false, json = false, describe = false;
 };
 
-int listLessons() {
-    for (const lesson::Shipped& each : lesson::shipped())
-        std::cout << fmt::format("{:<28} {}\n", each.name, lesson::read(each.text).lesson.title.en);
+// A lesson may come from a stranger, so its texts must not be able to control the terminal.
+std::string printableLessonText(std::string_view text) {
+    return withoutControls(text, "\n\t");
+}
+
+int listLessons(const LessonArguments& arguments) {
+    std::string group;
+    for (const lesson::Shipped& each : lesson::shipped()) {
+        const lesson::Lesson lesson = lesson::read(each.text).lesson;
+        if (!arguments.describe) {
+            std::cout << fmt::format("{:<28} {}\n", each.name, lesson.title.en);
+            continue;
+        }
+        if (lesson.group.en != group) std::cout << (group.empty() ? "" : "\n") << lesson.group.en << "\n";
+        group = lesson.group.en;
+        std::cout << fmt::format("  {}: {}\n      {}\n", each.name, lesson.title.en, lesson.about.en);
+    }
     return 0;
 }
 
-// Prints the errors in the format that editors recognise, "a.yaml:12: message". Returns the exit status.
-int printFaults(const std::vector<lesson::Fault>& faults, const std::string& file) {
+// Prints errors or warnings in the format that editors recognise, "a.yaml:12: message".
+void printFaults(const std::vector<lesson::Fault>& faults, const std::string& file,
+                 std::string_view kind = {}) {
     for (const lesson::Fault& fault : faults)
-        std::cerr << file << (fault.line > 0 ? ":" + std::to_string(fault.line) : "") << ": "
-                  << fault.what.english() << "\n";
-    return faults.empty() ? 0 : 1;
+        std::cerr << file << (fault.line > 0 ? ":" + std::to_string(fault.line) : "") << ": " << kind
+                  << printableLessonText(fault.what.english()) << "\n";
+}
+
+boost::json::array faultsJson(const std::vector<lesson::Fault>& faults) {
+    boost::json::array all;
+    for (const lesson::Fault& fault : faults)
+        all.push_back(boost::json::object{{"line", fault.line}, {"message", fault.what.english()}});
+    return all;
 }
 
 int checkLessons(const LessonArguments& arguments) {
     int status = 0;
     for (const std::string& file : arguments.files) {
-        const int wrong = printFaults(lesson::readFile(file).faults, file);
-        if (wrong == 0) std::cout << file << " is a valid lesson\n";
-        status = std::max(status, wrong);
+        const lesson::Read made = lesson::readFile(file);
+        if (!made.faults.empty()) status = 1;
+        if (arguments.json) {
+            std::cout << boost::json::serialize(boost::json::object{{"file", file},
+                                                                    {"valid", made.faults.empty()},
+                                                                    {"errors", faultsJson(made.faults)},
+                                                                    {"warnings", faultsJson(made.warnings)}})
+                      << "\n";
+            continue;
+        }
+        printFaults(made.faults, file);
+        printFaults(made.warnings, file, "warning: ");
+        if (made.faults.empty()) std::cout << file << " is a valid lesson\n";
     }
     return status;
 }
@@ -63,15 +95,17 @@ std::string clock(const lesson::Played& step, Instant begin) {
 void print(const lesson::Lesson& lesson, const lesson::Story& story) {
     for (std::size_t each = 0; each < story.steps.size(); ++each) {
         const lesson::Played& step = story.steps[each];
-        std::cout << clock(step, story.steps[0].from) << "  " << lesson.steps[each].title.en << "\n";
+        std::cout << clock(step, story.steps[0].from) << "  "
+                  << printableLessonText(lesson.steps[each].title.in(false)) << "\n";
         for (const lesson::Said& said : step.said)
-            std::cout << std::string(12, ' ') << said.client << (said.typed ? "> " : ": ") << said.text
-                      << "\n";
+            std::cout << std::string(12, ' ')
+                      << printableLessonText(said.client + (said.typed ? "> " : ": ") + said.text) << "\n";
     }
     if (!story.problem) std::cout << "The lesson passed: all expected conditions were met.\n";
 }
 
-void printJson(const lesson::Lesson& lesson, const lesson::Story& story, std::uint64_t seed) {
+void printJson(const lesson::Read& made, const lesson::Story& story, std::uint64_t seed) {
+    const lesson::Lesson& lesson = made.lesson;
     boost::json::array steps;
     for (std::size_t each = 0; each < story.steps.size(); ++each)
         steps.push_back(boost::json::object{{"title", lesson.steps[each].title.en},
@@ -82,7 +116,8 @@ void printJson(const lesson::Lesson& lesson, const lesson::Story& story, std::ui
                                                             {"seed", seed},
                                                             {"true", !story.problem},
                                                             {"problem", story.problem.english()},
-                                                            {"steps", std::move(steps)}})
+                                                            {"steps", std::move(steps)},
+                                                            {"warnings", faultsJson(made.warnings)}})
               << std::endl;
 }
 
@@ -95,7 +130,8 @@ int runLesson(const LessonArguments& arguments) {
             name));
     const lesson::Read made =
         known == lesson::shipped().end() ? lesson::readFile(name) : lesson::read(known->text);
-    if (printFaults(made.faults, name) != 0) return 1;
+    printFaults(made.faults, name);
+    if (!made.faults.empty()) return 1;
     int failed = 0;
     for (int each = 0; each < arguments.times; ++each) {
         const std::uint64_t seed = made.lesson.seed + static_cast<std::uint64_t>(each);
@@ -103,13 +139,13 @@ int runLesson(const LessonArguments& arguments) {
         if (!on) return fail(on.error().message());
         const lesson::Story story = lesson::play(made.lesson, *on);
         if (arguments.json)
-            printJson(made.lesson, story, seed);
+            printJson(made, story, seed);
         else if (arguments.times == 1)
             print(made.lesson, story);
         if (!story.problem) continue;
         ++failed;
         std::cerr << (arguments.times == 1 ? "" : "seed " + std::to_string(seed) + ": ")
-                  << story.problem.english() << "\n";
+                  << printableLessonText(story.problem.english()) << "\n";
     }
     if (arguments.times > 1 && !arguments.json)
         std::cout << arguments.times - failed << " of " << arguments.times << " runs passed\n";
@@ -119,7 +155,7 @@ int runLesson(const LessonArguments& arguments) {
 std::string linesOf(const char* title, std::span<const lesson::Form> forms) {
     std::string text = title;
     for (const lesson::Form& each : forms)
-        text += fmt::format("  {:<32} {}\n", each.form, each.example);
+        text += fmt::format("  {:<47} {}\n", each.form, each.example);
     return text;
 }
 
@@ -129,12 +165,13 @@ void addLessonCommand(CLI::App& program, Action& chosen) {
     CLI::App* const command = program.add_subcommand("lesson", "List, check and run classroom lessons");
     command->require_subcommand(1);
     const auto arguments = std::make_shared<LessonArguments>();
-    command->add_subcommand("list", "List the built-in lessons")->callback([&chosen] {
-        chosen = listLessons;
-    });
+    CLI::App* const list = command->add_subcommand("list", "List the built-in lessons");
+    list->add_flag("-l,--long", arguments->describe, "Group the lessons, and print a description of each");
+    list->callback([&chosen, arguments] { chosen = [arguments] { return listLessons(*arguments); }; });
     CLI::App* const check =
         command->add_subcommand("check", "Check lesson files and report each error with its line number");
     check->add_option("FILE", arguments->files, "Lesson files (YAML)")->required();
+    check->add_flag("--json", arguments->json, "Print one line of JSON for each file");
     check->callback([&chosen, arguments] { chosen = [arguments] { return checkLessons(*arguments); }; });
     CLI::App* const run = command->add_subcommand(
         "run", "Run a lesson in the terminal and report any expected condition that is not met");

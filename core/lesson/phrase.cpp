@@ -1,5 +1,9 @@
 #include "lesson/phrase.h"
 
+#include "base/characters.h"
+#include "lesson/spelling.h"
+#include "tree/path.h"
+
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -62,6 +66,8 @@ class Reading {
         const std::string_view word = left_.front();
         left_ = left_.subspan(1);
         if (part == "STATE") return takeState(word);
+        if (part == "MESSAGE") return takeMessage(word);
+        if (part == "PATH") return takePath(word);
         if (part == "VERB") return takeVerb(word);
         if (part == "CLIENT") return takeClient(word);
         if (part == "CLIENT:" || part == "CLIENT@SERVER:")
@@ -102,6 +108,23 @@ class Reading {
         say(Core::tr("Unknown server state %1. Use LOOKING, FOLLOWING, LEADING, OBSERVING, STOPPED, CRASHED "
                      "or PAUSED.",
                      word));
+        return true;
+    }
+    bool takeMessage(std::string_view word) {
+        if (lookAlike(word)) return false;
+        const auto known = parseMessageName(word);
+        if (known)
+            given.message = *known;
+        else
+            say(known.error().sentence());
+        return true;
+    }
+    bool takePath(std::string_view word) {
+        given.path = word;
+        if (const Sentence fault = tree::pathFault(word))
+            say(Core::tr("%1: %2", word, fault));
+        else if (word.size() > trace::kForeignLimit)
+            say(Core::tr("The path in a condition must not be longer than %1 bytes.", trace::kForeignLimit));
         return true;
     }
     bool takeVerb(std::string_view word) {
@@ -170,6 +193,31 @@ std::optional<Given> match(std::string_view form, std::string_view line, const S
     wrong = reading.wrong;
     if (wrong) return std::nullopt;
     return std::move(reading.given);
+}
+
+std::span<const std::string_view> messageNames() {
+    static const auto kNames = [] {
+        using jute::PacketType;
+        std::vector<std::string_view> names{"VOTE"};
+        // Servers do not report PING.
+        for (int each = static_cast<int>(PacketType::Request);
+             name(static_cast<PacketType>(each)) != "UNKNOWN"; ++each)
+            if (static_cast<PacketType>(each) != PacketType::Ping)
+                names.push_back(name(static_cast<PacketType>(each)));
+        return names;
+    }();
+    return kNames;
+}
+
+Result<std::string_view> parseMessageName(std::string_view word) {
+    const auto nearest = nearestWord(word, messageNames());
+    if (nearest == word) return *nearest;
+    if (nearest)
+        return Error{Errc::Malformed, Core::tr("Unknown message “%1”. Did you mean “%2”?", word, *nearest)};
+    std::string all;
+    for (const std::string_view each : messageNames())
+        all.append(all.empty() ? "" : ", ").append(each);
+    return Error{Errc::Malformed, Core::tr("Unknown message “%1”. Valid messages: %2.", word, all)};
 }
 
 std::optional<Duration> parseTime(std::string_view text) {

@@ -69,6 +69,11 @@ void addOnce(std::vector<Message>& messages, const Message& message) {
     if (std::ranges::find(messages, message) == messages.end()) messages.push_back(message);
 }
 
+// Returns true for a step that only explains or asks. It leaves all events to the next step.
+bool isIdle(const Step& step) {
+    return step.acts.empty() && step.until.empty();
+}
+
 // Returns true if the moment at which the conditions are met is that of a server's event.
 bool endsAtAnEvent(const std::vector<Condition>& until) {
     const auto isOfServers = [](const Condition& each) {
@@ -162,17 +167,19 @@ class Player::Watch : public ensemble::Observer {
         return unmet(all, situation());
     }
 
-    void beginStep(bool queuesOutput) {
+    void beginStep(const Step& step) {
         const std::lock_guard lock(mutex_);
         stepFrom_ = saidRead_ = saidEnd();
-        queuesOutput_ = queuesOutput;
+        if (!isIdle(step)) queuesOutput_ = followsProtocol(step.until);
     }
-    // Returns the step's commands and output. Messages before `messagesFrom` will not count for the next
-    // step.
-    std::vector<Said> endStep(Instant messagesFrom) {
+    // Forgets the messages that have been read, and will ignore the unread ones that are older than `from`.
+    void countMessagesFrom(Instant from) {
         const std::lock_guard lock(mutex_);
         stepMessages_.clear();
-        messagesFrom_ = messagesFrom;
+        messagesFrom_ = from;
+    }
+    std::vector<Said> saidInStep() {
+        const std::lock_guard lock(mutex_);
         const std::span<const Said> said = situation().said;
         return {said.begin(), said.end()};
     }
@@ -393,7 +400,7 @@ Played Player::play(const Step& step) {
     Played played;
     played.from = now();
     const bool ofProtocol = followsProtocol(step.until);
-    watch_->beginStep(ofProtocol);
+    watch_->beginStep(step);
     for (const Act& act : step.acts) {
         if (watch_->givenUp) break; // The user has taken over the ensemble.
         const bool alreadyMet = watch_->beginAct(step.until);
@@ -409,7 +416,8 @@ Played Player::play(const Step& step) {
     played.until = now();
     // Real servers run ahead of the event that ended the step, and what they sent since counts for the next.
     const bool runsAhead = on_.ensemble->timeline() == nullptr && endsAtAnEvent(step.until);
-    played.said = watch_->endStep(runsAhead ? Instant() : played.until - kPreciseMoment);
+    if (!isIdle(step)) watch_->countMessagesFrom(runsAhead ? Instant() : played.until - kPreciseMoment);
+    played.said = watch_->saidInStep();
     played.znodeChanges = std::exchange(znodeChanges_, {});
     played.clientChanges = watch_->track([](ClientTracker& tracker) { return tracker.takeChanges(); });
     return played;

@@ -1,17 +1,14 @@
 #include "lesson/reader.h"
 
 #include "base/text_file.h"
-#include "lesson/yaml_tree.h"
+#include "lesson/fields.h"
+#include "lesson/views.h"
+#include "lesson/yaml_errors.h"
 
 #include <algorithm>
-#include <cerrno>
-#include <filesystem>
-#include <functional>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
-#include <system_error>
 #include <utility>
 #include <variant>
 
@@ -22,101 +19,99 @@ namespace {
 constexpr int kMostVoters = 9, kMostObservers = 3; // The most that the classroom has room for.
 constexpr std::int64_t kLargestSeed = 1'000'000'000;
 constexpr int kSlowest = 1000;
+// The widths that fit below the diagram at 1280x720. A Chinese character has the width 2.
+constexpr std::size_t kCaptionWidth = 250, kAskWidth = 96, kWhyWidth = 180, kAnswersWidth = 110;
+constexpr std::string_view kElections[] = {"fast", "older"};
+constexpr std::string_view kViewNames[] = {"votes", "logs", "timeline", "clients"}; // In the order of View.
 
-class Reader {
+std::size_t displayWidth(std::string_view text) {
+    std::size_t width = 0;
+    for (const char each : text.substr(0, text.find_last_not_of(" \n") + 1)) {
+        const auto byte = static_cast<unsigned char>(each);
+        if ((byte & 0xC0) != 0x80) width += byte >= 0xE3 ? 2 : 1; // 0xE3 starts U+3000.
+    }
+    return width;
+}
+
+// Returns true if the item of a list in brackets cannot be a line of its own, so that a comma probably cut it
+// from its neighbour: "2 and 3", or a few ordinary words.
+bool isFragment(const std::string& item, bool isFirst) {
+    if (item.find_first_not_of("0123456789 and") == std::string::npos) return true;
+    return !isFirst && item.find_first_not_of("abcdefghijklmnopqrstuvwxyz ") == std::string::npos &&
+           item.find("all") == std::string::npos && !item.starts_with("no");
+}
+
+std::string letterOf(std::size_t index) {
+    return std::string(1, static_cast<char>('A' + index));
+}
+
+class LessonReader : private FieldReader {
   public:
     Read read(YamlNode root) {
-        const auto at =
-            fields(root, {"title", "about", "servers", "observers", "seed", "election", "steps", "end"});
-        Lesson& lesson = made_.lesson;
-        lesson.title = needed(root, at, "title");
-        lesson.about = text(at("about"));
-        lesson.seats.servers = static_cast<int>(number(at("servers"), 1, kMostVoters, 3));
-        lesson.seats.observers = static_cast<int>(number(at("observers"), 0, kMostObservers, 0));
-        lesson.seed = static_cast<std::uint64_t>(number(at("seed"), 1, kLargestSeed, 1));
-        lesson.olderElection = isOlder(at("election"));
-        for (const YamlNode each : at("steps").items())
-            lesson.steps.push_back(step(each));
-        if (lesson.steps.empty())
-            say(root, Core::tr("The lesson has no steps. Add at least one step under “steps”."));
-        lesson.atEnd = conditions(at("end"));
-        std::ranges::stable_sort(made_.faults, {}, &Fault::line);
-        return std::move(made_);
+        const Fields keys = fields(root, Section::Lesson);
+        lesson_.title = requiredText(keys, "title");
+        lesson_.about = text(keys["about"]);
+        lesson_.group = text(keys["group"]);
+        lesson_.seats.servers = static_cast<int>(number(keys, "servers", 1, kMostVoters, 3));
+        lesson_.seats.observers = static_cast<int>(number(keys, "observers", 0, kMostObservers, 0));
+        lesson_.seed = static_cast<std::uint64_t>(number(keys, "seed", 1, kLargestSeed, 1));
+        lesson_.olderElection = choice(keys, "election", kElections).value_or(0) == 1;
+        for (const YamlNode each : keys["steps"].items())
+            lesson_.steps.push_back(step(each));
+        if (lesson_.steps.empty() && root.isMapping())
+            fail(keys.values.contains("steps") ? keys["steps"] : root,
+                 Core::tr("The lesson has no steps. Add at least one step under “steps”."));
+        lesson_.atEnd = conditions(keys["end"]);
+        chooseViews(lesson_, views_);
+        markPreciseSteps();
+        return {std::move(lesson_), std::move(faults), std::move(warnings)};
     }
 
   private:
-    using Fields = std::function<YamlNode(std::string_view)>;
-
-    void say(YamlNode where, Sentence what) { made_.faults.push_back({where.line(), std::move(what)}); }
-
-    // Checks the keys of a mapping. Returns a lookup function, which gives a null node for a missing key.
-    Fields fields(YamlNode node, const std::vector<std::string_view>& known) {
-        std::map<std::string, YamlNode, std::less<>> found;
-        std::string all;
-        for (const std::string_view each : known)
-            all.append(all.empty() ? "" : ", ").append(each);
-        if (!node.isMapping()) say(node, Core::tr("Expected “key: value” pairs. Valid keys: %1.", all));
-        for (const auto& [key, value] : node.pairs()) {
-            const std::string name = key.scalar();
-            if (std::ranges::find(known, name) == known.end())
-                say(key, Core::tr("Unknown key “%1”. Valid keys: %2.", name, all));
-            else if (!found.emplace(name, value).second)
-                say(key, Core::tr("Duplicate key “%1”. Remove one of the two entries.", name));
-        }
-        return [found = std::move(found)](std::string_view name) {
-            const auto value = found.find(name);
-            return value == found.end() ? YamlNode() : value->second;
-        };
-    }
-
-    // Reads either one text for both languages, or {en: ..., zh: ...}.
-    Text text(YamlNode node) {
-        if (node.isNull()) return {};
-        if (node.isScalar()) return {node.scalar(), node.scalar()};
-        const auto at = fields(node, {"en", "zh"});
-        return {at("en").scalar(), at("zh").scalar()};
-    }
-    Text needed(YamlNode whose, const Fields& at, std::string_view name) {
-        Text read = text(at(name));
-        if (read.empty()) say(whose, Core::tr("The required key “%1” is missing.", name));
-        return read;
-    }
-
-    std::int64_t number(YamlNode node, std::int64_t least, std::int64_t most, std::int64_t usual) {
-        if (node.isNull()) return usual;
-        const auto read = node.number();
-        if (read && *read >= least && *read <= most) return *read;
-        say(node, Core::tr("The value must be an integer from %1 to %2.", least, most));
-        return usual;
-    }
-
-    bool isOlder(YamlNode election) {
-        const std::string name = election.scalar();
-        if (!election.isNull() && name != "fast" && name != "older")
-            say(election, Core::tr("The value of “election” must be “fast” or “older”."));
-        return name == "older";
-    }
-
-    // Parses one line or a list of lines. YAML reads "A: ls /" as a mapping, so such a pair is joined again.
+    // Parses one line or a list of lines, and passes each valid one to `take` with its node.
     template <class T>
-    std::vector<T> lines(YamlNode node, Result<T> (*parse)(const std::string&, const Seats&)) {
-        std::vector<T> all;
+    void lines(YamlNode node, Result<T> (*parse)(const std::string&, const Seats&), const auto& take) {
+        bool isFirst = true;
         for (const YamlNode each : node.items()) {
+            const bool first = std::exchange(isFirst, false);
             std::string line = each.scalar();
             const auto pairs = each.pairs();
+            // YAML reads "A: ls /" as a mapping, so such a pair is joined again.
             if (pairs.size() == 1) line = pairs[0].first.scalar() + ": " + pairs[0].second.scalar();
-            auto parsed = parse(line, made_.lesson.seats);
-            if (parsed)
-                all.push_back(std::move(*parsed));
-            else
-                say(each, Core::tr("“%1”: %2", line, parsed.error()));
+            if (line.empty()) {
+                fail(pairs.size() > 1 ? pairs[1].first : each,
+                     Core::tr("Expected one action or condition. In a list, start each line with “- ”."));
+                continue;
+            }
+            auto parsed = parse(line, lesson_.seats);
+            if (parsed) {
+                take(std::move(*parsed), each);
+                continue;
+            }
+            Sentence cause = parsed.error().sentence();
+            if (node.isList() && node.isFlow() && each.isPlain() && isFragment(line, first))
+                cause =
+                    Core::tr("A comma separates the items of a list. Put an item that contains a comma in "
+                             "quotation marks.");
+            else if (each.isPlain() && each.spansLines())
+                cause = Core::tr(
+                    "%1 %2", cause,
+                    Core::tr("The next line was read as part of this one. In a list, start each line "
+                             "with “- ” and align the dashes."));
+            fail(each, Core::tr("“%1”: %2", line, cause));
+            // Conditions on a client whose action is invalid must not cause further errors.
+            if (const std::size_t end = std::min(line.find_first_of(":@"), line.find("："));
+                end != std::string::npos)
+                clients_.insert(line.substr(0, end));
         }
-        return all;
     }
+
     std::vector<Act> acts(YamlNode node) {
-        std::vector<Act> all = lines<Act>(node, parseAct);
-        for (const Act& act : all)
-            if (const auto* const one = std::get_if<Act::OfClient>(&act.what)) meet(*one, act.line, node);
+        std::vector<Act> all;
+        lines<Act>(node, parseAct, [&](Act act, YamlNode where) {
+            if (const auto* const one = std::get_if<Act::OfClient>(&act.what)) meet(*one, act.line, where);
+            all.push_back(std::move(act));
+        });
         return all;
     }
     // A client's server is chosen when the client connects, and cannot change until it quits.
@@ -128,58 +123,175 @@ class Reader {
         }
         const auto [before, isNew] = connected_.try_emplace(act.client, act.at);
         if (!isNew && act.at && act.at != before->second)
-            say(where, Core::tr("“%1”: Client %2 is already connected. To use server %3, specify it in the "
-                                "client's first command.",
-                                line, act.client, *act.at));
+            fail(where, Core::tr("“%1”: Client %2 is already connected. To use server %3, specify it in the "
+                                 "client's first command.",
+                                 line, act.client, *act.at));
     }
+    void requireClient(const std::string& client, const std::string& line, YamlNode where) {
+        if (!clients_.contains(client))
+            fail(where, Core::tr("“%1”: Client %2 has not run any command yet. First add an action such as "
+                                 "“%2: ls /”.",
+                                 line, client));
+    }
+
     std::vector<Condition> conditions(YamlNode node) {
-        std::vector<Condition> all = lines<Condition>(node, parseCondition);
-        for (const Condition& each : all)
-            if (!each.client.empty() && !clients_.contains(each.client))
-                say(node, Core::tr("“%1”: Client %2 has not run any command yet. First add an action such as "
-                                   "“%2: ls /”.",
-                                   each.line, each.client));
+        std::vector<Condition> all;
+        lines<Condition>(node, parseCondition, [&](Condition condition, YamlNode where) {
+            if (!condition.client.empty()) requireClient(condition.client, condition.line, where);
+            // "A receives x，all serve" is one valid condition, which would never be met.
+            constexpr std::string_view kComma = "，";
+            const std::size_t comma = condition.line.rfind(kComma);
+            if (comma != std::string::npos &&
+                parseCondition(condition.line.substr(comma + kComma.size()), lesson_.seats))
+                warn(
+                    where,
+                    Core::tr("“%1” is one condition, because “，” is a full-width character. To separate two "
+                             "conditions, use “,”.",
+                             condition.line));
+            all.push_back(std::move(condition));
+        });
         return all;
     }
 
+    std::vector<std::string> messages(YamlNode node) {
+        std::vector<std::string> all;
+        for (const YamlNode each : node.items()) {
+            if (const auto name = parseMessageName(each.scalar()))
+                all.emplace_back(*name);
+            else
+                failValue(each, name.error().sentence());
+        }
+        return all;
+    }
+
+    std::map<std::string, Text> labels(YamlNode node) {
+        std::map<std::string, Text> all;
+        if (!node.isNull() && !node.isMapping())
+            failValue(
+                node,
+                Core::tr("The value of “labels” must give a text for each client, such as {A: holds the "
+                         "lock}."));
+        for (const auto& [key, value] : node.pairs()) {
+            const std::string name = key.scalar();
+            if (name.empty() || name[0] < 'A' || name[0] > 'Z' ||
+                name.find_first_of(" :") != std::string::npos || name.find("：") != std::string::npos)
+                failValue(
+                    key,
+                    Core::tr("“%1” is not a client's name. If it is part of a label, put the whole label "
+                             "in quotation marks.",
+                             name));
+            else
+                requireClient(name, "labels", key);
+            if (!all.emplace(name, text(value)).second)
+                fail(key, Core::tr("Duplicate key “%1”. Remove one of the two entries.", name));
+        }
+        return all;
+    }
+
+    void checkWidth(const Fields& keys, std::string_view key, const Text& shown, std::size_t most) {
+        if (std::max(displayWidth(shown.en), displayWidth(shown.zh)) > most)
+            warn(keys[key],
+                 Core::tr("The value of “%1” is too long for a projector, and will take space from the "
+                          "diagram. Shorten it to %2 English or %3 Chinese characters.",
+                          key, most, most / 2));
+    }
+
     Step step(YamlNode node) {
-        const auto at = fields(node, {"title", "text", "do", "until", "within", "slower", "question"});
+        const Fields keys = fields(node, Section::Step);
         Step made;
-        made.title = needed(node, at, "title");
-        made.text = text(at("text"));
-        made.acts = acts(at("do"));
-        made.until = conditions(at("until"));
-        if (const YamlNode within = at("within"); !within.isNull()) {
+        made.title = requiredText(keys, "title");
+        made.text = text(keys["text"]);
+        checkWidth(keys, "text", made.text, kCaptionWidth);
+        made.acts = acts(keys["do"]);
+        made.until = conditions(keys["until"]);
+        if (const YamlNode within = keys["within"]; !within.isNull()) {
             const auto time = parseTime(within.scalar());
             if (!time)
-                say(within, Core::tr("The value of “within” must be a duration of at most one hour, such as "
-                                     "200 ms, 5 s or 2 min."));
+                failValue(within,
+                          Core::tr("The value of “within” must be a duration of at most one hour, such as "
+                                   "200 ms, 5 s or 2 min."));
             made.within = time.value_or(made.within);
         }
-        made.slower = static_cast<int>(number(at("slower"), 1, kSlowest, made.slower));
-        if (const YamlNode asked = at("question"); !asked.isNull()) made.question = question(asked);
+        made.slower = static_cast<int>(number(keys, "slower", 1, kSlowest, made.slower));
+        const auto view = choice(keys, "show", kViewNames);
+        views_.push_back(view ? std::optional(static_cast<View>(*view)) : std::nullopt);
+        made.messages = messages(keys["messages"]);
+        made.labels = labels(keys["labels"]);
+        if (const YamlNode asked = keys["question"]; !asked.isNull()) made.question = question(asked);
         return made;
     }
 
     Question question(YamlNode node) {
-        const auto at = fields(node, {"ask", "answers", "right", "why"});
+        const Fields keys = fields(node, Section::Question);
         Question made;
-        made.ask = needed(node, at, "ask");
-        made.why = needed(node, at, "why");
-        for (const YamlNode each : at("answers").items())
+        made.ask = requiredText(keys, "ask");
+        made.why = requiredText(keys, "why");
+        Text together;
+        for (const YamlNode each : keys["answers"].items()) {
             made.answers.push_back(text(each));
+            together.en += made.answers.back().en;
+            together.zh += made.answers.back().zh;
+        }
+        checkWidth(keys, "ask", made.ask, kAskWidth);
+        checkWidth(keys, "why", made.why, kWhyWidth);
+        checkWidth(keys, "answers", together, kAnswersWidth);
+        if (!require(keys, "answers")) return made;
         if (made.answers.size() < 2 || made.answers.size() > Question::kMostAnswers)
-            say(node, Core::tr("A question must have between 2 and %1 answers.", Question::kMostAnswers));
-        else if (at("right").isNull())
-            say(node, Core::tr("The required key “%1” is missing.", std::string_view("right")));
-        else
-            made.right = static_cast<std::size_t>(
-                number(at("right"), 1, static_cast<std::int64_t>(made.answers.size()), 1) - 1);
+            failValue(made.answers.size() == 1 ? keys["answers"].items()[0] : keys["answers"],
+                      Core::tr("A question must have between 2 and %1 answers.", Question::kMostAnswers));
+        else if (require(keys, "right"))
+            made.right = rightAnswer(keys["right"], made.answers);
         return made;
     }
 
-    Read made_;
-    std::set<std::string> clients_; // The clients that have run a command so far.
+    // Reads the position of the correct answer, which is a number or a letter, and returns its index.
+    std::size_t rightAnswer(YamlNode node, const std::vector<Text>& answers) {
+        const std::string value = node.scalar();
+        const bool isLetter = value.size() == 1 && value[0] >= 'A' && value[0] <= 'Z';
+        const std::int64_t position = isLetter ? value[0] - 'A' + 1 : node.number().value_or(0);
+        const auto hasThatText = [&](const Text& each) {
+            return !value.empty() && (each.en == value || each.zh == value);
+        };
+        const auto named =
+            static_cast<std::size_t>(std::ranges::find_if(answers, hasThatText) - answers.begin());
+        const auto otherForm = [&](std::size_t index) {
+            return isLetter ? std::to_string(index + 1) : letterOf(index);
+        };
+        if (position < 1 || position > std::ssize(answers)) {
+            if (named < answers.size())
+                fail(node,
+                     Core::tr("The value of “right” is the position of the correct answer, not its text. For "
+                              "the answer “%1”, write “right: %2”.",
+                              value, otherForm(named)));
+            else
+                failValue(
+                    node,
+                    Core::tr("The value of “right” must be a letter from A to %1, or a number from 1 to %2.",
+                             letterOf(answers.size() - 1), answers.size()));
+            return 0;
+        }
+        const auto index = static_cast<std::size_t>(position - 1);
+        if (named < answers.size() && !hasThatText(answers[index]))
+            warn(node,
+                 Core::tr("“right: %1” is a position, so the correct answer is “%2”. To confirm this, write "
+                          "“right: %3”. For the answer “%1”, write “right: %4”.",
+                          value, answers[index].in(false), otherForm(index), otherForm(named)));
+        return index;
+    }
+
+    // The step before one that follows the protocol must not run past the messages that the latter waits for.
+    void markPreciseSteps() {
+        bool nextFollows = false;
+        for (auto each = lesson_.steps.rbegin(); each != lesson_.steps.rend(); ++each) {
+            const bool follows = followsProtocol(each->until);
+            each->precise = follows || nextFollows;
+            if (!each->acts.empty() || !each->until.empty()) nextFollows = follows;
+        }
+    }
+
+    Lesson lesson_;
+    std::vector<std::optional<View>> views_; // The `show` key of each step.
+    std::set<std::string> clients_;          // The clients that have run a command so far.
     // The connected clients, each with its fixed server, if any.
     std::map<std::string, std::optional<Sid>> connected_;
 };
@@ -191,8 +303,22 @@ Read read(std::string_view text) {
     if (plain.size() > kMostBytes)
         return {{}, {{0, Core::tr("The lesson file is too large. The limit is %1 bytes.", kMostBytes)}}};
     const auto yaml = YamlTree::parse(plain);
-    if (const auto* const fault = std::get_if<Fault>(&yaml)) return {{}, {*fault}};
-    return Reader().read(std::get<YamlTree>(yaml).root());
+    const auto* const syntaxError = std::get_if<Fault>(&yaml);
+    if (syntaxError != nullptr && syntaxError->line == 0) return {{}, {*syntaxError}};
+    Read made = syntaxError != nullptr ? Read{{}, {*syntaxError}}
+                                       : LessonReader().read(std::get<YamlTree>(yaml).root());
+    // A mistyped line changes the structure of the file, so the other errors are probably its effects.
+    std::vector<Fault> mistyped = findMistypedLines(plain, allKeys(), syntaxError != nullptr);
+    // The tree holds only the first document. A line that is indented less than the first line ends it.
+    if (syntaxError == nullptr && mistyped.empty())
+        if (auto later = findSyntaxError(plain)) mistyped.push_back(std::move(*later));
+    if (made.faults.empty())
+        made.warnings.insert(made.warnings.end(), mistyped.begin(), mistyped.end());
+    else if (!mistyped.empty())
+        made.faults = std::move(mistyped);
+    std::ranges::stable_sort(made.faults, {}, &Fault::line);
+    std::ranges::stable_sort(made.warnings, {}, &Fault::line);
+    return made;
 }
 
 Read readFile(const std::string& file) {

@@ -44,15 +44,14 @@ struct Subjects {
     }
     void addMessage(std::string_view name) { (name == "VOTE" ? votes : logs) = true; }
     void addCondition(const Condition& condition) {
-        using Topic = Condition::Topic;
         switch (condition.topic) {
-        case Topic::Servers: servers = true; break;
-        case Topic::Votes: votes = true; break;
-        case Topic::Zxids:
-        case Topic::Log: logs = true; break;
-        case Topic::Message: addMessage(condition.message); break;
-        case Topic::Client: clients.insert(condition.client); break;
-        case Topic::Time: break;
+        case Condition::Topic::Servers: servers = true; break;
+        case Condition::Topic::Votes: votes = true; break;
+        case Condition::Topic::Zxids:
+        case Condition::Topic::Log: logs = true; break;
+        case Condition::Topic::Message: addMessage(condition.message); break;
+        case Condition::Topic::Client: clients.insert(condition.client); break;
+        case Condition::Topic::Time: break;
         }
     }
 };

@@ -1,6 +1,6 @@
 #include "lesson/yaml_tree.h"
 
-#include "base/characters.h"
+#include "lesson/yaml_errors.h"
 
 #include <yaml.h>
 
@@ -13,14 +13,6 @@ namespace {
 
 // The time that libyaml takes is quadratic in the depth of nested brackets.
 constexpr std::ptrdiff_t kMostBrackets = 10'000;
-
-// Returns the line with this zero-based number, without its indentation and list markers.
-std::string_view lineOf(std::string_view text, std::size_t number) {
-    for (; number > 0 && !text.empty(); --number)
-        text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
-    text = text.substr(0, text.find('\n'));
-    return text.substr(std::min(text.find_first_not_of(" -"), text.size()));
-}
 
 // Returns true if the document uses an alias ("*name"), that is, if a node is referenced more than once.
 // Nested aliases let a small file expand until memory is exhausted.
@@ -36,23 +28,20 @@ bool repeatsParts(const yaml_document_t& document) {
     return places > 0 && places >= document.nodes.top - document.nodes.start;
 }
 
-// Converts libyaml's error to a Fault at the line where the faulty construct begins.
-Fault faultOf(const yaml_parser_t& parser, std::string_view text) {
-    if (parser.error == YAML_READER_ERROR)
-        return {0, Core::tr("The file is not valid UTF-8 text. Save it as UTF-8.")};
-    const std::size_t began = (parser.context != nullptr ? parser.context_mark : parser.problem_mark).line;
-    for (const std::size_t line : {began, parser.problem_mark.line})
-        if (const auto odd = lookAlikeAtName(lineOf(text, line)))
-            return {static_cast<int>(line) + 1, Core::tr("Invalid YAML: %1.", *odd)};
-    // A key without a real space after its colon is noticed only on the next line.
-    for (const std::size_t line : {began, parser.problem_mark.line, began > 0 ? began - 1 : 0})
-        if (const auto odd = invisibleCharacter(lineOf(text, line)))
-            return {static_cast<int>(line) + 1, Core::tr("Invalid YAML: %1.", *odd)};
-    return {
-        static_cast<int>(began) + 1,
-        Core::tr(
-            "Invalid YAML: %1. Check the colons, quotation marks and indentation on this line and the next.",
-            std::string(parser.problem != nullptr ? parser.problem : "?"))};
+// Returns the line of the first alias, counted from 1.
+int lineOfFirstAlias(std::string_view text) {
+    yaml_parser_t parser;
+    if (yaml_parser_initialize(&parser) == 0) return 0;
+    yaml_parser_set_input_string(&parser, reinterpret_cast<const unsigned char*>(text.data()), text.size());
+    int line = 0;
+    yaml_token_t token;
+    for (bool ended = false; !ended && line == 0 && yaml_parser_scan(&parser, &token) != 0;) {
+        if (token.type == YAML_ALIAS_TOKEN) line = static_cast<int>(token.start_mark.line) + 1;
+        ended = token.type == YAML_STREAM_END_TOKEN;
+        yaml_token_delete(&token);
+    }
+    yaml_parser_delete(&parser);
+    return line;
 }
 
 } // namespace
@@ -67,6 +56,23 @@ bool YamlNode::isScalar() const {
 
 bool YamlNode::isMapping() const {
     return node_ != nullptr && node_->type == YAML_MAPPING_NODE;
+}
+
+bool YamlNode::isList() const {
+    return node_ != nullptr && node_->type == YAML_SEQUENCE_NODE;
+}
+
+bool YamlNode::isFlow() const {
+    return (isMapping() && node_->data.mapping.style == YAML_FLOW_MAPPING_STYLE) ||
+           (isList() && node_->data.sequence.style == YAML_FLOW_SEQUENCE_STYLE);
+}
+
+bool YamlNode::isPlain() const {
+    return isScalar() && node_->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
+}
+
+bool YamlNode::spansLines() const {
+    return node_ != nullptr && node_->end_mark.line > node_->start_mark.line;
 }
 
 int YamlNode::line() const {
@@ -113,18 +119,19 @@ std::variant<YamlTree, Fault> YamlTree::parse(std::string_view text) {
     yaml_parser_set_input_string(&parser, reinterpret_cast<const unsigned char*>(text.data()), text.size());
     yaml_document_t document;
     const bool good = yaml_parser_load(&parser, &document) != 0;
-    std::optional<Fault> fault;
-    if (!good) fault = faultOf(parser, text);
     yaml_parser_delete(&parser);
-    if (fault) return *fault;
+    if (!good)
+        return findSyntaxError(text).value_or(
+            Fault{0, Core::tr("There is not enough memory to read the lesson.")});
     YamlTree tree(std::shared_ptr<yaml_document_t>(new yaml_document_t(document), [](yaml_document_t* each) {
         yaml_document_delete(each);
         delete each;
     }));
     if (repeatsParts(*tree.document_))
         return Fault{
-            0, Core::tr(
-                   "YAML anchors and aliases are not supported in lessons. Write out the repeated content.")};
+            lineOfFirstAlias(text),
+            Core::tr(
+                "YAML anchors and aliases are not supported in lessons. Write out the repeated content.")};
     return tree;
 }
 

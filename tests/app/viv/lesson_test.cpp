@@ -53,11 +53,31 @@ TEST_F(LessonCommand, PointsToTheListWhereANameIsWrong) {
 }
 
 TEST_F(LessonCommand, TellsProgramsInJson) {
-    const Ran ran = runViv({"lesson", "run", "--json", "three-together"});
+    const Ran ran = runViv({"lesson", "run", "--json", write(kTwo)});
     ASSERT_EQ(ran.status, 0) << ran.err;
     const auto told = boost::json::parse(ran.out);
     EXPECT_TRUE(told.at("true").as_bool());
-    EXPECT_EQ(told.at("steps").as_array().size(), 4U);
+    EXPECT_EQ(told.at("steps").as_array().size(), 1U);
+}
+
+TEST_F(LessonCommand, AWarningDoesNotChangeTheExitStatus) {
+    write(kTwo + "- {title: Q, question: {ask: Q, answers: [2, 1], right: 2, why: W}}\n");
+    const Ran text = runViv({"lesson", "check", file});
+    EXPECT_EQ(text.status, 0);
+    EXPECT_TRUE(text.err.starts_with(file + ":5: warning: “right: 2” is a position")) << text.err;
+    const Ran json = runViv({"lesson", "check", "--json", file});
+    expectDocumentedFields(json.out);
+    EXPECT_EQ(boost::json::parse(json.out).at("warnings").at(0).at("line").as_int64(), 5);
+}
+
+TEST_F(LessonCommand, ListsTheLessons) {
+    EXPECT_TRUE(runViv({"lesson", "list"}).out.starts_with("three-together               "));
+    EXPECT_NE(runViv({"lesson", "list", "--long"}).out.find("  three-together: "), std::string::npos);
+}
+
+TEST_F(LessonCommand, EscapesControlCharacters) {
+    const Ran ran = runViv({"lesson", "run", write("title: T\nsteps:\n- title: \"\\e[2J\"\n")});
+    EXPECT_NE(ran.out.find("\\x1b[2J"), std::string::npos) << ran.out;
 }
 
 } // namespace

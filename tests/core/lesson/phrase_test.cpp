@@ -37,12 +37,28 @@ TEST(Phrases, SayWhatIsWrong) {
     EXPECT_EQ(problemOfAct("A: create"), "create [-s] [-e] [-c] [-t ttl] path [data] [acl]");
     EXPECT_EQ(problemOfAct("A: history"),
               "The command “history” is available only in the interactive shell, not in a lesson.");
-    for (const char* act : {"A: export / file", "A: import file", "A: diff / file", "A: srst"})
-        EXPECT_TRUE(problemOfAct(act).ends_with("not in a lesson.")) << act;
     EXPECT_EQ(problemOfCondition("1 is SLEEPING"), "Unknown server state SLEEPING. Use LOOKING, FOLLOWING, "
                                                    "LEADING, OBSERVING, STOPPED, CRASHED or PAUSED.");
     EXPECT_EQ(problemOfCondition("1 is happy"),
               "Unknown condition. Examples of valid conditions are “3 is LEADING” and “1 and 2 vote for 3”.");
+}
+
+TEST(Phrases, ALessonCannotReachLocalFilesOrOtherServers) {
+    for (const char* act : {"A: export / file", "A: import file", "A: diff / file", "A: reconfig -file a.cfg",
+                            "A@1: reconfig -s -file a.cfg"})
+        EXPECT_NE(problemOfAct(act).find("can access local files"), std::string::npos) << act;
+    // Check what a new shell command can reach before you add it to this list.
+    std::string allowed;
+    for (const shell::Spec& spec : shell::specs()) {
+        std::string line = "A: " + std::string(spec.name);
+        for (std::size_t each = 0; each < spec.least; ++each)
+            line += " /a";
+        if (problemOfAct(line).empty()) allowed += std::string(spec.name) + " ";
+    }
+    EXPECT_EQ(allowed,
+              "addWatch addauth config create delete deleteall delquota get getAcl getAllChildrenNumber "
+              "getEphemerals listquota ls quit reconfig removewatches set setAcl setquota stat sync whoami "
+              "cp du find ");
 }
 
 TEST(Phrases, ASplitCutsTheLinksBetweenTheTwoSides) {
@@ -70,10 +86,11 @@ class Conditions : public testing::Test {
     }
     bool holds(const std::string& line) const {
         const auto condition = parseCondition(line, kFive);
-        return condition && condition->holds({scene, said, std::chrono::seconds(2)});
+        return condition && condition->holds({scene, said, std::chrono::seconds(2), messages});
     }
 
     ensemble::ElectionScene scene;
+    std::vector<Message> messages{{"COMMIT", 3, 1, false}, {"COMMIT", 3, 2, false}, {"COMMIT", 3, 1, true}};
     std::vector<Said> said{{{}, "A", "ls /config", true}, {{}, "B", "NodeDataChanged /config", false}};
 };
 
@@ -95,6 +112,30 @@ TEST_F(Conditions, AreAskedOfWhatClientsWereTold) {
     EXPECT_FALSE(holds("A is told /config"));
     EXPECT_FALSE(holds("B is told nothing"));
     EXPECT_FALSE(holds("B is told NodeDeleted"));
+    EXPECT_TRUE(holds("B receives NodeDataChanged /config"));
+    EXPECT_TRUE(holds("A receives nothing"));
+    EXPECT_FALSE(holds("B receives nothing"));
+}
+
+TEST_F(Conditions, TestMessages) {
+    for (const char* const line : {"3 has sent COMMIT", "3 has sent COMMIT to 1 and 2",
+                                   "1 has received COMMIT", "1 has received COMMIT from 3"})
+        EXPECT_TRUE(holds(line)) << line;
+    for (const char* const line : {"1 has sent COMMIT", "3 has sent ACK", "3 has sent COMMIT to all",
+                                   "1 and 2 have received COMMIT", "1 has received COMMIT from 2"})
+        EXPECT_FALSE(holds(line)) << line;
+}
+
+TEST_F(Conditions, TestLogs) {
+    const ensemble::LogEntry created{Zxid(0x100000001), "create", "/a", 1, true};
+    scene.servers[1].log.entries = {created};
+    scene.servers[2].log.entries = {created, {Zxid(0x100000002), "setData", "/a", 1, false}};
+    for (const char* const line :
+         {"1 and 2 have logged /a", "3 and 4 have not logged /a", "1 has committed /a"})
+        EXPECT_TRUE(holds(line)) << line;
+    for (const char* const line :
+         {"all have logged /a", "1 has logged /b", "2 and 3 have not logged /a", "2 has committed /a"})
+        EXPECT_FALSE(holds(line)) << line;
 }
 
 } // namespace

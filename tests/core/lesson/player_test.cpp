@@ -1,9 +1,12 @@
 // Tests that Player performs a lesson's actions on a simulated ensemble and reports unmet conditions.
 #include "lesson/player.h"
 #include "lesson/reader.h"
+#include "local/lab.h"
 #include "sim/sim_ensemble.h"
 
 #include <gtest/gtest.h>
+
+#include <map>
 
 namespace zk::lesson {
 namespace {
@@ -123,6 +126,157 @@ TEST(Player, TellsWhichLinksWereCutAndWhen) {
     EXPECT_TRUE(story.steps[0].links[0].cut);
     ASSERT_EQ(story.steps[1].links.size(), 2U);
     EXPECT_FALSE(story.steps[1].links[0].cut);
+}
+
+// --- Messages ---
+
+const std::string kOneWrite =
+    kStart + "- {title: Connect, do: [A@3: ls /], until: all have the same log}\n"
+             "- {title: P, do: [A: create /x], until: [3 has sent PROPOSAL, A receives nothing]}\n"
+             "- {title: Explain}\n"
+             "- {title: L, until: [1 has received PROPOSAL, 1 has logged /x]}\n"
+             "- {title: C, until: [all have committed /x, A receives Created]}\n";
+const std::string kTruncation =
+    kStart + "- {title: W, do: [A@3: ls /, split 3, A: create /half], until: 3 has logged /half}\n"
+             "- {title: E, do: crash 3, until: [2 is LEADING, 1 and 2 serve]}\n"
+             "- {title: T, do: [heal all, start 3], until: [2 has sent TRUNC to 3, 3 has logged /half]}\n"
+             "- {title: R, until: [3 has received TRUNC, 3 has not logged /half]}\n";
+
+TEST(Player, StopsWhileAMessageIsInFlight) {
+    struct Arrivals : ensemble::Observer {
+        void event(const trace::Event& event) override {
+            const auto* const packet = event.as<trace::PacketReceived>();
+            if (packet != nullptr) latest[packet->type] = event.at;
+        }
+        void changed() override {}
+        std::map<jute::PacketType, Instant> latest;
+    };
+    for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+        SCOPED_TRACE(seed);
+        Arrivals arrivals;
+        const auto on = *sim::openSimulation({.seed = seed});
+        const auto listening = on.ensemble->subscribe(arrivals);
+        const Story story = play(lessonOf(kTruncation), on);
+        ASSERT_FALSE(story.problem) << story.problem;
+        EXPECT_GT(arrivals.latest.at(jute::PacketType::Trunc), story.steps[3].until);
+        EXPECT_LE(arrivals.latest.at(jute::PacketType::Trunc), story.steps[4].until);
+    }
+}
+
+TEST(Player, FollowsAWriteMessageByMessage) {
+    const Lesson lesson = lessonOf(kOneWrite);
+    const Story story = play(lesson, *sim::openSimulation({}));
+    ASSERT_FALSE(story.problem) << story.problem;
+    const ClientScene proposed = clientsAt(lesson, story.steps, 3, story.steps[3].until);
+    EXPECT_EQ(proposed.znodes, Znodes());
+    EXPECT_EQ(proposed.clients.at(0).command, "create /x");
+    EXPECT_TRUE(proposed.clients.at(0).pending);
+    EXPECT_EQ(clientsAt(lesson, story.steps, 5, story.steps[5].until).clients.at(0).response, "Created /x");
+}
+
+TEST(Player, FollowsAWriteOnRealServers) {
+    const Lesson lesson = lessonOf(kOneWrite);
+    EXPECT_EQ(play(lesson, *local::openReal(lesson.simulation())).problem, "");
+}
+
+TEST(Player, DoesNotCountTheMessagesOfAnEarlierStep) {
+    const Story story = storyOf(kStart + "- {title: W, do: [A@3: create /x], until: A receives Created}\n"
+                                         "- {title: P, until: 3 has sent PROPOSAL, within: 10 ms}\n");
+    EXPECT_EQ(story.steps.size(), 3U);
+    EXPECT_TRUE(story.problem);
+}
+
+// --- The clients' scene ---
+
+class ClientScenes : public testing::Test {
+  protected:
+    void run(const std::string& steps) {
+        lesson = lessonOf(kStart + steps);
+        story = play(lesson, *sim::openSimulation({}));
+        ASSERT_FALSE(story.problem) << story.problem;
+    }
+    ClientScene at(std::size_t step, Instant moment) const {
+        return clientsAt(lesson, story.steps, step, moment);
+    }
+    ClientScene after(std::size_t step) const { return at(step, story.steps.at(step).until); }
+
+    using Kind = SceneWatch::Kind;
+    using State = SceneClient::State;
+    using Watches = std::vector<SceneWatch>;
+    Lesson lesson;
+    Story story;
+};
+
+TEST_F(ClientScenes, ShowALockBeingReleased) {
+    run("- {title: L, do: [A@1: create -e /lock, B@2: sync /, B: get -w /lock], labels: {A: holds, B: "
+        "waits}}\n"
+        "- {title: R, do: [A: quit], until: B receives NodeDeleted, labels: {A: ''}}\n"
+        "- {title: N}\n");
+    EXPECT_EQ(after(0), ClientScene());
+    EXPECT_EQ(at(9, Instant()), ClientScene());
+    EXPECT_TRUE(at(1, story.steps[1].until - Duration(1)).clients.at(0).label.empty());
+    const ClientScene held = after(1);
+    ASSERT_EQ(held.clients.size(), 2U);
+    EXPECT_EQ(held.clients[0].label.en, "holds");
+    EXPECT_EQ(held.clients[0].response, "Created /lock");
+    EXPECT_EQ(held.clients[1].state, State::Connected);
+    EXPECT_EQ(held.clients[1].server, 2);
+    EXPECT_NE(held.clients[1].session, 0);
+    EXPECT_EQ(held.watches, (Watches{{"B", "/lock", Kind::Data}}));
+    EXPECT_EQ(held.znodes, (Znodes{{"/lock", "", true, true, "A", {"B"}}}));
+
+    const ClientScene released = after(2);
+    EXPECT_EQ(released.clients[0].state, State::Closed);
+    EXPECT_TRUE(released.clients[0].label.empty());
+    EXPECT_EQ(released.clients[1].label.en, "waits");
+    EXPECT_EQ(released.clients[1].command, "");
+    EXPECT_EQ(released.znodes, Znodes());
+    ASSERT_EQ(released.notifications.size(), 1U);
+    const Notification& notification = released.notifications[0];
+    EXPECT_EQ(notification.event, "NodeDeleted");
+    EXPECT_LT(notification.sent, notification.received);
+    EXPECT_EQ(at(2, notification.sent - Duration(1)).watches, held.watches);
+    const ClientScene inFlight = at(2, notification.sent);
+    EXPECT_EQ(inFlight.watches, Watches());
+    EXPECT_EQ(inFlight.notifications, released.notifications);
+    EXPECT_EQ(inFlight.deleted, (Znodes{{"/lock", "", true, true, "A", {}}}));
+    EXPECT_TRUE(after(3).deleted.empty() && after(3).notifications.empty());
+}
+
+TEST_F(ClientScenes, ShowEachKindOfWatch) {
+    run("- {title: W, do: [A@1: create /a, A: ls -w /a, A: get -w /a, A: get -w /a, A: stat -w /b, A: get -w "
+        "/c, "
+        "A: addWatch -m PERSISTENT /a, A: addWatch /]}\n"
+        "- {title: D, do: [A: delete /a]}\n"
+        "- {title: R, do: [A: removewatches /a]}\n");
+    const SceneWatch exists{"A", "/b", Kind::Exists}, persistent{"A", "/a", Kind::Persistent},
+        recursive{"A", "/", Kind::Recursive};
+    EXPECT_EQ(after(1).watches,
+              (Watches{{"A", "/a", Kind::Children}, {"A", "/a", Kind::Data}, exists, persistent, recursive}));
+    EXPECT_FALSE(after(1).znodes.back().exists);
+    EXPECT_EQ(after(2).watches, (Watches{exists, persistent, recursive}));
+    EXPECT_EQ(after(2).notifications.size(), 1U);
+    EXPECT_EQ(after(3).watches, (Watches{exists, recursive}));
+    EXPECT_TRUE(after(3).notifications.empty());
+}
+
+TEST_F(ClientScenes, KeepAWatchWhileItsClientIsDisconnected) {
+    run("- {title: W, do: [B@1: create /a, B: get -w /a]}\n"
+        "- {title: C, do: [crash 1, A@2: set /a new], until: B receives Disconnected}\n"
+        "- {title: S, do: start 1, until: B receives NodeDataChanged}\n");
+    EXPECT_EQ(after(2).clients.at(1).state, State::Disconnected);
+    EXPECT_EQ(after(2).clients.at(1).server, 1);
+    EXPECT_EQ(after(2).watches.size(), 1U);
+    ASSERT_EQ(after(3).notifications.size(), 1U);
+    EXPECT_EQ(at(3, after(3).notifications[0].sent).clients.at(1).state, State::Connected);
+}
+
+TEST(Player, RepeatsASimulationExactly) {
+    const std::string steps =
+        kStart + "- {title: W, do: [A: create /a, A: get /a, B: ls /, A: quit, B: ls /]}\n";
+    const Story first = storyOf(steps);
+    for (int each = 0; each < 5; ++each)
+        EXPECT_EQ(storyOf(steps).steps.at(1).said, first.steps.at(1).said);
 }
 
 TEST(Player, CanBeGivenUp) {

@@ -51,6 +51,25 @@ TEST(Reader, ReadsALesson) {
     EXPECT_EQ(step.question->right, 1U);
 }
 
+TEST(Reader, ReadsWhatAStepShows) {
+    const Read made =
+        read("title: T\ngroup: {en: Locks, zh: 锁}\nsteps:\n"
+             "- {title: S, do: [A: ls /], show: timeline, messages: [VOTE, TRUNC], labels: {A: waits}}\n"
+             "- {title: T, question: {ask: Q, answers: [a, b, c], right: B, why: W}}\n"
+             "- {title: U, do: advance 1}\n"
+             "- {title: V, until: 1 has sent VOTE}\n");
+    ASSERT_TRUE(made.faults.empty()) << made.faults[0].what;
+    const std::vector<Step>& steps = made.lesson.steps;
+    EXPECT_EQ(made.lesson.group.zh, "锁");
+    EXPECT_EQ(steps[0].view, View::Timeline);
+    EXPECT_EQ(steps[0].messages, (std::vector<std::string>{"VOTE", "TRUNC"}));
+    EXPECT_EQ(steps[0].labels.at("A").en, "waits");
+    EXPECT_EQ(steps[1].view, View::Timeline);
+    EXPECT_EQ(steps[1].question->right, 1U);
+    EXPECT_EQ(steps[2].view, View::Logs);
+    EXPECT_EQ(steps[3].view, View::Votes);
+}
+
 TEST(Reader, TakesFilesAsEditorsSaveThem) {
     std::string windows = "\xEF\xBB\xBF";
     for (const char each : kGood)
@@ -64,21 +83,19 @@ TEST(Reader, TakesFilesAsEditorsSaveThem) {
 TEST(Reader, FindsEverythingThatIsWrong) {
     EXPECT_EQ(
         faultsOf(with("start all", "start 3").replace(0, 5, "titel")),
-        (Faults{"1: Unknown key “titel”. Valid keys: title, about, servers, observers, seed, election, "
-                "steps, end.",
-                "1: The required key “title” is missing.",
+        (Faults{"1: Unknown key “titel”. Did you mean “title”?",
                 "6: “start 3”: Server 3 does not exist. The server IDs in this lesson range from 1 to 2."}));
     EXPECT_EQ(faultsOf(with("servers: 2", "servers: 20")),
-              (Faults{"2: The value must be an integer from 1 to 9."}));
+              (Faults{"2: The value of “servers” must be an integer from 1 to 9."}));
     EXPECT_EQ(faultsOf(with("5 s", "soon")), (Faults{"9: The value of “within” must be a duration of at most "
                                                      "one hour, such as 200 ms, 5 s or 2 min."}));
     EXPECT_EQ(faultsOf(with("right: 2", "right: 3")),
-              (Faults{"10: The value must be an integer from 1 to 2."}));
+              (Faults{"10: The value of “right” must be a letter from A to B, or a number from 1 to 2."}));
     EXPECT_EQ(faultsOf(with("end: [A", "end: [B")),
               (Faults{"11: “B is told Created”: Client B has not run any command yet. First add an action "
                       "such as “B: ls /”."}));
     EXPECT_EQ(faultsOf(with("- start all", "- A: ls /\n      - A@2: ls /")),
-              (Faults{"6: “A@2: ls /”: Client A is already connected. To use server 2, specify it in the "
+              (Faults{"7: “A@2: ls /”: Client A is already connected. To use server 2, specify it in the "
                       "client's first command."}));
     EXPECT_EQ(faultsOf(with("- start all", "- A: quit\n      - A@2: ls /")), Faults());
     EXPECT_EQ(faultsOf(kGood + "servers: 2\n"),
@@ -94,7 +111,7 @@ TEST(Reader, ReadsHowTheServersElect) {
     EXPECT_TRUE(older.lesson.simulation().olderElection);
     EXPECT_EQ(older.lesson.simulation().servers, 2);
     EXPECT_EQ(faultsOf("election: paxos\n" + kGood),
-              (Faults{"1: The value of “election” must be “fast” or “older”."}));
+              (Faults{"1: The value of “election” must be one of: fast, older."}));
 }
 
 TEST(Reader, SaysWhereATextIsNoYaml) {
@@ -108,12 +125,11 @@ TEST(Reader, SaysWhereATextIsNoYaml) {
     EXPECT_EQ(faultsOf(std::string(20'000, '[')),
               (Faults{"0: The file contains too many brackets. The limit is 10000."}));
     EXPECT_EQ(faultsOf("title: T\nsteps: [&a {title: S}, *a]\n"),
-              (Faults{"0: YAML anchors and aliases are not supported in lessons. Write out the "
+              (Faults{"2: YAML anchors and aliases are not supported in lessons. Write out the "
                       "repeated content."}));
-    EXPECT_EQ(faultsOf(""), (Faults{"0: Expected “key: value” pairs. Valid keys: title, about, servers, "
-                                    "observers, seed, election, steps, end.",
-                                    "0: The required key “title” is missing.",
-                                    "0: The lesson has no steps. Add at least one step under “steps”."}));
+    EXPECT_EQ(faultsOf(""),
+              (Faults{"0: Expected “key: value” pairs. Valid keys: title, about, group, servers, "
+                      "observers, seed, election, steps, end."}));
 }
 
 TEST(Reader, SaysWhatIsWrongWithAFile) {

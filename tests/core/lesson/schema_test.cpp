@@ -35,9 +35,15 @@ std::string wordsOf(const boost::json::value& object) {
 
 TEST(Schema, HasTheWordsOfTheReader) {
     const boost::json::value all = schema();
-    EXPECT_EQ(wordsOf(all), wordsAt("odd: 1"));
-    EXPECT_EQ(wordsOf(all.at("definitions").at("step")), wordsAt("steps: [{odd: 1}]"));
-    EXPECT_EQ(wordsOf(all.at("definitions").at("question")), wordsAt("steps: [{question: {odd: 1}}]"));
+    EXPECT_EQ(wordsOf(all), wordsAt("unknown: 1"));
+    EXPECT_EQ(wordsOf(all.at("definitions").at("step")), wordsAt("steps: [{unknown: 1}]"));
+    EXPECT_EQ(wordsOf(all.at("definitions").at("question")), wordsAt("steps: [{question: {unknown: 1}}]"));
+}
+
+TEST(Schema, ListsEveryMessage) {
+    const boost::json::value all = schema();
+    EXPECT_EQ(all.at("definitions").at("message").at("enum").as_array(),
+              boost::json::array(messageNames().begin(), messageNames().end()));
 }
 
 } // namespace

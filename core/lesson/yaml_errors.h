@@ -1,0 +1,24 @@
+// Finds the line and the cause of an error in the YAML syntax. libyaml reports where it noticed an error,
+// which is often not the line that contains the mistake.
+#pragma once
+
+#include "lesson/yaml_tree.h"
+
+#include <optional>
+#include <span>
+#include <string_view>
+#include <vector>
+
+namespace zk::lesson {
+
+// Returns the first syntax error in any document of the text. It tries small corrections near the error, and
+// describes the one with which libyaml gets furthest.
+std::optional<Fault> findSyntaxError(std::string_view text);
+
+// Returns the lines that look like a list item or like one of the keys, but that YAML does not read that way:
+// their indentation has a full-width or invisible character, their colon is full-width, or a space is
+// missing. Tabs in the indentation count only if `withTabs` is true, because they are valid inside brackets.
+std::vector<Fault> findMistypedLines(std::string_view text, std::span<const std::string_view> keys,
+                                     bool withTabs);
+
+} // namespace zk::lesson
