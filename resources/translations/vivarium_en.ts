@@ -2,6 +2,23 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en_US" sourcelanguage="en">
 <context>
+    <name>ClientsPanel</name>
+    <message numerus="yes">
+        <source>%Ln arrows not shown</source>
+        <translation>
+            <numerusform>%Ln arrow not shown</numerusform>
+            <numerusform>%Ln arrows not shown</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln not shown</source>
+        <translation>
+            <numerusform>%Ln not shown</numerusform>
+            <numerusform>%Ln not shown</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>CompareText</name>
     <message numerus="yes">
         <source>… %Ln identical lines</source>
@@ -65,6 +82,16 @@
 … and %Ln more line</numerusform>
             <numerusform>
 … and %Ln more lines</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TimelinePanel</name>
+    <message numerus="yes">
+        <source>%Ln messages not shown</source>
+        <translation>
+            <numerusform>%Ln message not shown</numerusform>
+            <numerusform>%Ln messages not shown</numerusform>
         </translation>
     </message>
 </context>
@@ -333,6 +360,13 @@
         <translation>
             <numerusform>%Ln more error is not shown.</numerusform>
             <numerusform>%Ln more errors are not shown.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more warnings are not shown.</source>
+        <translation>
+            <numerusform>%Ln more warning is not shown.</numerusform>
+            <numerusform>%Ln more warnings are not shown.</numerusform>
         </translation>
     </message>
 </context>
@@ -713,16 +747,6 @@
         <translation>
             <numerusform>The ACLs are copied from the source, and %Ln znode has a restricted ACL.</numerusform>
             <numerusform>The ACLs are copied from the source, and %Ln znodes have a restricted ACL.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>viv::ZnodePanel</name>
-    <message numerus="yes">
-        <source>%Ln more znodes</source>
-        <translation>
-            <numerusform>%Ln more znode</numerusform>
-            <numerusform>%Ln more znodes</numerusform>
         </translation>
     </message>
 </context>

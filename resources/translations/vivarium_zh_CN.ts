@@ -13,6 +13,183 @@
     </message>
 </context>
 <context>
+    <name>ClientArrowTexts</name>
+    <message>
+        <source>data watch</source>
+        <translation>监听数据</translation>
+    </message>
+    <message>
+        <source>A data watch fires once, when the znode&apos;s value changes or the znode is deleted.</source>
+        <translation>数据监听只触发一次：节点的值改变或节点被删除时触发。</translation>
+    </message>
+    <message>
+        <source>child watch</source>
+        <translation>监听子节点</translation>
+    </message>
+    <message>
+        <source>A child watch fires once, when a child is created or deleted, or when the znode itself is deleted.</source>
+        <translation>子节点监听只触发一次：子节点被创建或删除，或者节点本身被删除时触发。</translation>
+    </message>
+    <message>
+        <source>exists watch</source>
+        <translation>监听是否存在</translation>
+    </message>
+    <message>
+        <source>An exists watch fires once, when the znode is created, changed or deleted.</source>
+        <translation>exists 监听只触发一次：节点被创建、修改或删除时触发。</translation>
+    </message>
+    <message>
+        <source>persistent watch</source>
+        <translation>持久监听</translation>
+    </message>
+    <message>
+        <source>A persistent watch fires for every change of the znode or of its list of children.</source>
+        <translation>节点或其子节点列表每次发生变化，持久监听都会触发。</translation>
+    </message>
+    <message>
+        <source>recursive watch</source>
+        <translation>递归监听</translation>
+    </message>
+    <message>
+        <source>A recursive watch fires whenever a znode in this subtree is created, changed or deleted.</source>
+        <translation>此子树中每当有节点被创建、修改或删除，递归监听都会触发。</translation>
+    </message>
+    <message>
+        <source>Client %1 watches %2 (%3).</source>
+        <translation>客户端 %1 正在监听 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>The server sends %1 for %2 to client %3.</source>
+        <translation>服务器向客户端 %3 发送 %2 的 %1 通知。</translation>
+    </message>
+    <message>
+        <source>A watch has fired. The notification contains only the type of the change and the path, so the client must read the znode again to get its current state.</source>
+        <translation>监听已触发。通知中只有变化的类型和路径，客户端必须重新读取节点才能得到当前状态。</translation>
+    </message>
+</context>
+<context>
+    <name>ClientCardPainter</name>
+    <message>
+        <source>Client %1: %2.</source>
+        <translation>客户端 %1：%2。</translation>
+    </message>
+    <message>
+        <source>connecting</source>
+        <translation>正在连接</translation>
+    </message>
+    <message>
+        <source>notified</source>
+        <translation>已收到通知</translation>
+    </message>
+    <message>
+        <source>connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>连接已断开</translation>
+    </message>
+    <message>
+        <source>session expired</source>
+        <translation>会话已过期</translation>
+    </message>
+    <message>
+        <source>session closed</source>
+        <translation>会话已关闭</translation>
+    </message>
+    <message>
+        <source>on server %1</source>
+        <translation>连接服务器 %1</translation>
+    </message>
+    <message>
+        <source>session expires in %1 s</source>
+        <translation>会话将在 %1 秒后过期</translation>
+    </message>
+    <message>
+        <source>waiting for the response</source>
+        <translation>正在等待响应</translation>
+    </message>
+    <message>
+        <source>This client is connecting to a server, and has no session yet.</source>
+        <translation>此客户端正在连接服务器，还没有会话。</translation>
+    </message>
+    <message>
+        <source>This client has a session, and sends all of its requests to one server.</source>
+        <translation>此客户端已建立会话，它的所有请求都发往同一台服务器。</translation>
+    </message>
+    <message>
+        <source>This client has lost its connection. Unless it reconnects within the session timeout, its session expires and its ephemeral znodes are deleted.</source>
+        <translation>此客户端的连接已断开。如果未能在会话超时之前重连，它的会话就会过期，临时节点也会被删除。</translation>
+    </message>
+    <message>
+        <source>This client&apos;s session has expired, so its ephemeral znodes and its watches were deleted.</source>
+        <translation>此客户端的会话已过期，它的临时节点和监听都已被删除。</translation>
+    </message>
+    <message>
+        <source>This client has closed its session, so its ephemeral znodes and its watches were deleted.</source>
+        <translation>此客户端已关闭会话，它的临时节点和监听都已被删除。</translation>
+    </message>
+    <message>
+        <source>Command: %1</source>
+        <translation>命令：%1</translation>
+    </message>
+    <message>
+        <source>Response: %1</source>
+        <translation>响应：%1</translation>
+    </message>
+    <message>
+        <source>(unnamed)</source>
+        <translation>（未命名）</translation>
+    </message>
+</context>
+<context>
+    <name>ClientsPanel</name>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>No clients are connected. In a lesson, this view shows the clients with their sessions, watches and znodes.</source>
+        <translation>没有已连接的客户端。在课程中，此视图显示各个客户端及其会话、监听和节点。</translation>
+    </message>
+    <message>
+        <source>watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>notification</source>
+        <translation>通知</translation>
+    </message>
+    <message>
+        <source>session timeout</source>
+        <translation>会话超时</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln arrows not shown</source>
+        <translation>
+            <numerusform>%Ln 个箭头未显示</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln not shown</source>
+        <translation>
+            <numerusform>%Ln 个未显示</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Znodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No znodes yet</source>
+        <translation>还没有节点</translation>
+    </message>
+    <message>
+        <source>server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+</context>
+<context>
     <name>CompareText</name>
     <message>
         <source>… The rest is not shown.</source>
@@ -3460,10 +3637,6 @@
         <translation>该行不是 JSON 对象</translation>
     </message>
     <message>
-        <source>The recording %1 has format version %2, but this program supports only version %3. Open it with a newer version of Vivarium.</source>
-        <translation>录制文件 %1 的格式版本是 %2，而本程序只支持版本 %3。请用新版 Vivarium 打开。</translation>
-    </message>
-    <message>
         <source>an entry in “servers” is incomplete or invalid</source>
         <translation>“servers”中有一项不完整或无效</translation>
     </message>
@@ -5571,6 +5744,73 @@
         <source>No response.</source>
         <translation>没有响应。</translation>
     </message>
+    <message>
+        <source>The command “%1” can access local files, which is not allowed in a lesson.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The recording %1 has format version %2, but this program supports only versions 1 to %3. Open it with a newer version of Vivarium.</source>
+        <translation>录制文件 %1 的格式版本是 %2，而本程序只支持版本 1 至 %3。请用新版 Vivarium 打开。</translation>
+    </message>
+    <message>
+        <source>logged %1: %2</source>
+        <translation>已将 %1 写入日志：%2</translation>
+    </message>
+</context>
+<context>
+    <name>DiagramStatusText</name>
+    <message>
+        <source>Standalone</source>
+        <translation>单机</translation>
+    </message>
+    <message>
+        <source>Election, round %1</source>
+        <translation>选举，第 %1 轮</translation>
+    </message>
+    <message>
+        <source>Election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>Discovery, new epoch</source>
+        <translation>发现，新纪元</translation>
+    </message>
+    <message>
+        <source>Synchronisation, epoch %1</source>
+        <translation>同步，纪元 %1</translation>
+    </message>
+    <message>
+        <source>Broadcast, epoch %1</source>
+        <translation>广播，纪元 %1</translation>
+    </message>
+    <message>
+        <source>Leader %1 has no quorum</source>
+        <translation>Leader %1 已失去多数派</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>没有 Leader</translation>
+    </message>
+    <message>
+        <source>Ensemble: %1 of %2 running</source>
+        <translation>集群：%2 台中有 %1 台在运行</translation>
+    </message>
+    <message>
+        <source>%1 · %2 of %3 running</source>
+        <translation>%1 · %3 台中有 %2 台在运行</translation>
+    </message>
+    <message>
+        <source>%1 · quorum: %2 of %3</source>
+        <translation>%1 · 共 %3 台，法定人数 %2</translation>
+    </message>
+    <message>
+        <source>%1 · %2 of %3 running, quorum %4</source>
+        <translation>%1 · %3 台中 %2 台运行，法定人数 %4</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>
@@ -5948,11 +6188,38 @@
     </message>
 </context>
 <context>
+    <name>LessonMenu</name>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+</context>
+<context>
     <name>LessonText</name>
     <message>
         <source>en</source>
         <extracomment>Which of a lesson&apos;s texts are shown: those in English (en) or in Chinese (zh).</extracomment>
         <translation>zh</translation>
+    </message>
+    <message>
+        <source>The lesson is suspended because you changed the ensemble.</source>
+        <translation>您改动了集群，课程已暂停。</translation>
+    </message>
+    <message>
+        <source>This step failed. %1</source>
+        <translation>这一步失败了。%1</translation>
+    </message>
+    <message>
+        <source>Simulated ensemble</source>
+        <translation>模拟集群</translation>
+    </message>
+    <message>
+        <source>Live ensemble</source>
+        <translation>实时集群</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>回放</translation>
     </message>
 </context>
 <context>
@@ -5975,6 +6242,145 @@
     <message>
         <source>%1 %2</source>
         <translation>%1%2</translation>
+    </message>
+</context>
+<context>
+    <name>LogsPanel</name>
+    <message>
+        <source>Transaction logs</source>
+        <translation>事务日志</translation>
+    </message>
+    <message>
+        <source>zxid = epoch·counter</source>
+        <translation>zxid = 纪元·计数器</translation>
+    </message>
+    <message>
+        <source>These servers do not report their logs. To see logs, choose a simulated ensemble or a lab.</source>
+        <translation>这些服务器不报告自己的日志。要查看日志，请选择模拟集群或实验集群。</translation>
+    </message>
+    <message>
+        <source>epoch %1</source>
+        <translation>纪元 %1</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>logged, not committed</source>
+        <translation>已记入日志，未提交</translation>
+    </message>
+    <message>
+        <source>added by DIFF or SNAP</source>
+        <translation>由 DIFF 或 SNAP 补齐</translation>
+    </message>
+    <message>
+        <source>to be removed</source>
+        <translation>即将删除</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>TRUNC %1: the leader instructs this server to remove every entry after zxid %1.</source>
+        <translation>TRUNC %1：Leader 要求此服务器删除 zxid %1 之后的所有日志条目。</translation>
+    </message>
+    <message>
+        <source>log not reported</source>
+        <translation>未报告日志</translation>
+    </message>
+    <message>
+        <source>empty log</source>
+        <translation>日志为空</translation>
+    </message>
+    <message>
+        <source>The current epoch of server %1 is %2. It is the epoch of the last leader that the server synchronised with, and can be larger than the epoch in its last zxid.</source>
+        <translation>服务器 %1 的当前纪元是 %2，即它最近一次与之同步的 Leader 的纪元。当前纪元可能大于它最后一个 zxid 中的纪元。</translation>
+    </message>
+    <message>
+        <source>The log has more entries here, which are not shown.</source>
+        <translation>日志在此处还有更多条目，未予显示。</translation>
+    </message>
+    <message>
+        <source>to be replaced by SNAP</source>
+        <translation>即将被 SNAP 替换</translation>
+    </message>
+    <message>
+        <source>replaced by SNAP</source>
+        <translation>已被 SNAP 替换</translation>
+    </message>
+    <message>
+        <source>session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>session %1</source>
+        <translation>会话 %1</translation>
+    </message>
+    <message>
+        <source>session ends</source>
+        <translation>会话结束</translation>
+    </message>
+    <message>
+        <source>session %1 ends</source>
+        <translation>会话 %1 结束</translation>
+    </message>
+    <message>
+        <source>failed write</source>
+        <translation>写入失败</translation>
+    </message>
+    <message>
+        <source>added by DIFF</source>
+        <translation>由 DIFF 补齐</translation>
+    </message>
+    <message>
+        <source>added</source>
+        <translation>已补齐</translation>
+    </message>
+    <message>
+        <source>Zxid %1 (%2) is transaction %3 of epoch %4. Each epoch has its own colour.</source>
+        <translation>zxid %1（%2）是纪元 %4 的第 %3 个事务。不同的纪元用不同的颜色表示。</translation>
+    </message>
+    <message>
+        <source>Operation: %1</source>
+        <translation>操作：%1</translation>
+    </message>
+    <message>
+        <source>Client: %1</source>
+        <translation>客户端：%1</translation>
+    </message>
+    <message>
+        <source>The leader does not have this entry, so server %1 must remove it.</source>
+        <translation>Leader 没有此条目，所以服务器 %1 必须删除它。</translation>
+    </message>
+    <message>
+        <source>The leader does not have this entry, so server %1 has removed it.</source>
+        <translation>Leader 没有此条目，所以服务器 %1 已将它删除。</translation>
+    </message>
+    <message>
+        <source>This entry is committed: a quorum has logged it, so every later leader will have it.</source>
+        <translation>此条目已提交：达到法定人数的服务器已将它记入日志，所以之后的每个 Leader 都会有它。</translation>
+    </message>
+    <message>
+        <source>Server %1 has logged this entry, but does not know whether a quorum has logged it too. If the leader changes, the entry survives only if the new leader has it.</source>
+        <translation>服务器 %1 已将此条目记入日志，但还不知道记录它的服务器是否达到法定人数。如果 Leader 更换，只有新 Leader 也有此条目时，它才会保留。</translation>
+    </message>
+    <message>
+        <source>The server was missing this entry, and received it from the leader during synchronisation.</source>
+        <translation>此服务器原本缺少这个条目，在同步时从 Leader 处收到。</translation>
+    </message>
+    <message>
+        <source>The server received the result of this transaction in a snapshot of the leader&apos;s data (SNAP).</source>
+        <translation>此服务器通过 Leader 的数据快照（SNAP）得到了这个事务的结果。</translation>
+    </message>
+    <message>
+        <source>The log of server %1 ends with %2.</source>
+        <translation>服务器 %1 的日志末尾是 %2。</translation>
+    </message>
+    <message>
+        <source>The log of server %1 is empty.</source>
+        <translation>服务器 %1 的日志为空。</translation>
     </message>
 </context>
 <context>
@@ -6048,56 +6454,20 @@
         <translation>最后的等待：过半服务器的选票已与这台服务器一致。它最多再等 200 ms，若没有更好的选票就结束选举。</translation>
     </message>
     <message>
-        <source>A client has lost its connection to this server. Unless it reconnects before the countdown ring runs out, its session expires and its ephemeral znodes are deleted.</source>
-        <translation>有个客户端与这台服务器断开了连接。若它没能在倒计时圆环走完前重连，会话就会过期，其临时节点也会被删除。</translation>
-    </message>
-    <message>
-        <source>This is the network link between two servers. Drag the mouse across the link to cut it.</source>
-        <translation>这是两台服务器之间的网络连接。按住鼠标划过连接即可切断。</translation>
-    </message>
-    <message>
         <source>This message was lost because the link is cut or the receiver is down. Votes are resent. A server that is waiting for any other message eventually times out.</source>
         <translation>由于连接已切断或接收方没有运行，这条消息丢失了。选票会重发；等待其他消息的服务器最终会超时。</translation>
-    </message>
-    <message>
-        <source>This shows how many servers are running and how many votes the top candidate has. The mark on the bar is the quorum. Any two quorums share a server, so an epoch never has two leaders.</source>
-        <translation>这里显示运行中的服务器数，以及领先候选者的得票数。刻度线表示法定人数。任意两个多数派必有交集，所以同一纪元内不会有两个 Leader。</translation>
     </message>
     <message>
         <source>This is the playback speed. At 1:100, 10 ms in the ensemble takes one second on screen.</source>
         <translation>这是播放速度。1:100 表示集群中的 10 ms 在屏幕上播放 1 秒。</translation>
     </message>
     <message>
-        <source>This list shows the znodes that the lesson&apos;s clients have created, with their values. A znode appears once its creation is committed.</source>
-        <translation>这里列出本课的客户端创建的节点及其值。创建操作提交之后，节点才会出现。</translation>
-    </message>
-    <message>
-        <source>This ephemeral znode belongs to the session of the client shown. It is deleted when the session ends.</source>
-        <translation>这个临时节点属于所示客户端的会话，会话结束时即被删除。</translation>
-    </message>
-    <message>
-        <source>The clients shown have set a watch on this znode. The watch fires once, on the next change.</source>
-        <translation>所示客户端在这个节点上设置了监听。监听在下一次变化时触发，且只触发一次。</translation>
-    </message>
-    <message>
         <source>This column shows each server and its state. Every server has one vote, except observers.</source>
         <translation>这一列是各服务器及其状态。除观察者外，每台服务器一票。</translation>
     </message>
     <message>
-        <source>This column shows each server&apos;s current candidate and, after the arrow, its previous one. A server first votes for itself and then switches to the best candidate that it learns of.</source>
-        <translation>这一列是各服务器当前推举的候选者，箭头后是上一个候选者。服务器起初投给自己，随后改投已知的最佳候选者。</translation>
-    </message>
-    <message>
-        <source>This is the candidate&apos;s epoch, which increases with each new leader. The candidate with the larger epoch wins, regardless of its zxid.</source>
-        <translation>这是候选者的纪元，每换一任 Leader 就会增大。纪元大者胜出，与 zxid 无关。</translation>
-    </message>
-    <message>
         <source>This is the election round (logical clock) in which the server cast its vote. Votes from an earlier round are ignored.</source>
         <translation>这是该服务器投票时的选举轮次（逻辑时钟）。之前轮次的选票会被忽略。</translation>
-    </message>
-    <message>
-        <source>This ensemble uses groups and weighted votes. A quorum needs more than half of the weight in more than half of the groups.</source>
-        <translation>这个集群使用分组和加权投票。只有在超过一半的组中都获得过半权重，才算达到法定人数。</translation>
     </message>
     <message>
         <source>The bar shows the votes for the top candidate. When the votes reach the mark, the candidate has a quorum and can become the leader.</source>
@@ -6128,10 +6498,6 @@
         <translation>这台服务器与 Leader 失去了联系；若它就是 Leader，则是与多数派失去了联系。倒计时圆环走完时（syncLimit），该服务器会发起新的选举。</translation>
     </message>
     <message>
-        <source>This link is cut. A cross in the middle means that both directions are cut. A cross next to a server means that only messages to that server are lost. Drag the mouse across the link to restore it.</source>
-        <translation>这条连接已切断。叉号在中间表示双向切断；叉号靠近某台服务器表示只有发往它的消息会丢失。按住鼠标划过连接即可恢复。</translation>
-    </message>
-    <message>
         <source>The console can only poll the status of servers drawn with a dashed outline, and numbers them by their order in the connection string. A server that does not respond may be down or unreachable.</source>
         <translation>对于用虚线绘制的服务器，控制台只能轮询其状态，并按连接字符串中的顺序为其编号。没有响应的服务器可能已停止，也可能只是无法访问。</translation>
     </message>
@@ -6140,8 +6506,63 @@
         <translation>这是当前的播放位置。单击时间线的任意位置即可跳转。</translation>
     </message>
     <message>
-        <source>This is the last zxid in the candidate&apos;s log. If two candidates have the same current epoch, the one with the larger zxid wins because its data is more recent.</source>
-        <translation>这是候选者日志中的最后一个 zxid。两个候选者的纪元相同时，zxid 大者胜出，因为它的数据更新。</translation>
+        <source>When the thin ring runs out, the server resends its vote. The interval starts at 200 ms and doubles each time.</source>
+        <translation>细圆环走完时，服务器会重发选票。间隔从 200 ms 开始，每次加倍。</translation>
+    </message>
+    <message>
+        <source>Unless the disconnected client reconnects before the small ring runs out, its session expires and its ephemeral znodes are deleted.</source>
+        <translation>断开的客户端若没能在小圆环走完前重连，会话就会过期，其临时节点也会被删除。</translation>
+    </message>
+    <message>
+        <source>This is the network link between two servers.</source>
+        <translation>这是两台服务器之间的网络连接。</translation>
+    </message>
+    <message>
+        <source>This link is cut, so its messages are lost. If it has an arrowhead, messages in that direction still arrive.</source>
+        <translation>这条连接已切断，经过它的消息会丢失。如果带有箭头，则箭头方向的消息仍能送达。</translation>
+    </message>
+    <message>
+        <source>A quorum is a majority of the voting servers. Any two quorums share a server, so an epoch never has two leaders.</source>
+        <translation>法定人数是指过半的投票服务器。任意两个多数派必有交集，所以同一纪元内不会有两个 Leader。</translation>
+    </message>
+    <message>
+        <source>During an election, this is the candidate that the server votes for. An arrow leads from its previous candidate to the current one. After the election, this is the server&apos;s role.</source>
+        <translation>选举期间，这一列是该服务器推举的候选者，箭头从上一个候选者指向当前候选者。选举结束后，这一列是该服务器的角色。</translation>
+    </message>
+    <message>
+        <source>This is the last zxid in the server&apos;s own log. 1·2 is the second transaction of epoch 1. If two candidates have the same epoch, the one with the larger zxid wins.</source>
+        <translation>这是该服务器自己日志中最后的 zxid。1·2 表示纪元 1 的第 2 个事务。两个候选者的纪元相同时，zxid 大者胜出。</translation>
+    </message>
+    <message>
+        <source>This is the server&apos;s own current epoch, which increases with each new leader. It can be larger than the epoch in its last zxid. The candidate with the larger epoch wins, regardless of its zxid.</source>
+        <translation>这是该服务器自己的当前纪元 (epoch)，每换一任 Leader 就会增大，可能大于其最后一个 zxid 中的纪元。纪元大的候选者胜出，与 zxid 无关。</translation>
+    </message>
+    <message>
+        <source>This is why the server last changed its vote. It compares the candidates&apos; epochs, then their zxids, then their IDs. The numbers are those at the time of the vote.</source>
+        <translation>这是该服务器最近一次改投的原因。它依次比较候选者的纪元、zxid 和 ID (myid)。这里显示的是投票当时的数值。</translation>
+    </message>
+    <message>
+        <source>This ensemble uses groups and weighted votes, and ×2 is a weight of 2. A quorum needs more than half of the weight in more than half of the groups.</source>
+        <translation>这个集群使用分组和加权投票，×2 表示权重为 2。只有在超过一半的组中都获得过半权重，才算达到法定人数。</translation>
+    </message>
+</context>
+<context>
+    <name>MessageText</name>
+    <message>
+        <source>%1 from server %2 to server %3 is lost.</source>
+        <translation>服务器 %2 发往服务器 %3 的“%1”已丢失。</translation>
+    </message>
+    <message>
+        <source>%1 from server %2 to server %3.</source>
+        <translation>服务器 %2 向服务器 %3 发送“%1”。</translation>
+    </message>
+    <message>
+        <source>Messages not listed: %1</source>
+        <translation>另有 %1 条消息未列出</translation>
+    </message>
+    <message>
+        <source>lost message</source>
+        <translation>丢失的消息</translation>
     </message>
 </context>
 <context>
@@ -6153,6 +6574,41 @@
     <message>
         <source>The monitoring settings in %1 cannot be read. Repair or delete that file, and reconnect.</source>
         <translation>无法读取 %1 中的监控设置。请修复或删除该文件，然后重新连接。</translation>
+    </message>
+</context>
+<context>
+    <name>NetworkText</name>
+    <message>
+        <source>has a quorum</source>
+        <translation>达到法定人数</translation>
+    </message>
+    <message>
+        <source>no quorum</source>
+        <translation>不足法定人数</translation>
+    </message>
+    <message>
+        <source>This side of the network partition has a quorum of running servers, so it can elect a leader and commit writes.</source>
+        <translation>网络分区的这一侧，运行中的服务器达到了法定人数，可以选出 Leader 并提交写入。</translation>
+    </message>
+    <message>
+        <source>This side of the network partition has no quorum, so it cannot elect a leader or commit writes.</source>
+        <translation>网络分区的这一侧不足法定人数，既不能选出 Leader，也不能提交写入。</translation>
+    </message>
+    <message>
+        <source>Servers in this partition: %1.</source>
+        <translation>此分区中的服务器：%1。</translation>
+    </message>
+    <message>
+        <source>cut link</source>
+        <translation>连接已切断</translation>
+    </message>
+    <message>
+        <source>one-way cut</source>
+        <translation>单向切断</translation>
+    </message>
+    <message>
+        <source>The link between servers %1 and %2 is cut.</source>
+        <translation>服务器 %1 与服务器 %2 之间的连接已切断。</translation>
     </message>
 </context>
 <context>
@@ -6592,6 +7048,57 @@
     </message>
 </context>
 <context>
+    <name>ServerText</name>
+    <message>
+        <source>resend timer</source>
+        <translation>重发计时</translation>
+    </message>
+    <message>
+        <source>200 ms final wait</source>
+        <translation>最后等待 200 ms</translation>
+    </message>
+    <message>
+        <source>sync timeout</source>
+        <translation>同步超时</translation>
+    </message>
+    <message>
+        <source>session timeout</source>
+        <translation>会话超时</translation>
+    </message>
+    <message>
+        <source>polled server</source>
+        <translation>轮询的服务器</translation>
+    </message>
+    <message>
+        <source>observer</source>
+        <translation>观察者</translation>
+    </message>
+    <message>
+        <source>epoch %1</source>
+        <translation>纪元 %1</translation>
+    </message>
+    <message>
+        <source>Server %1, %2</source>
+        <translation>服务器 %1，%2</translation>
+    </message>
+    <message>
+        <source>Epoch %1, last zxid %2</source>
+        <translation>纪元 (epoch) %1，最后的 zxid %2</translation>
+    </message>
+    <message>
+        <source>Current interval: %1</source>
+        <translation>当前间隔：%1</translation>
+    </message>
+    <message>
+        <source>Server %1 is %2, with epoch %3 and zxid %4.</source>
+        <translation>服务器 %1 处于 %2 状态，纪元为 %3，zxid 为 %4。</translation>
+    </message>
+    <message>
+        <source>A client has lost its connection to server %1.</source>
+        <translation>有客户端与服务器 %1 断开了连接。</translation>
+    </message>
+</context>
+<context>
     <name>Shell</name>
     <message numerus="yes">
         <source> … and %Ln more bytes</source>
@@ -6731,6 +7238,95 @@
     </message>
 </context>
 <context>
+    <name>TimelinePanel</name>
+    <message>
+        <source>received</source>
+        <translation>已收到</translation>
+    </message>
+    <message>
+        <source>in flight</source>
+        <translation>传输中</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>messages are not reported</source>
+        <translation>服务器不报告消息</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln messages not shown</source>
+        <translation>
+            <numerusform>%Ln 条消息未显示</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>time runs downwards</source>
+        <translation>时间自上而下</translation>
+    </message>
+    <message>
+        <source>No messages have been sent yet.</source>
+        <translation>还没有发送任何消息。</translation>
+    </message>
+    <message>
+        <source>This line shows server %1 over time. Its colour is the server&apos;s state, and it is dotted while the server is down.</source>
+        <translation>这条线表示服务器 %1 随时间的变化。颜色表示服务器的状态，点线表示服务器未运行。</translation>
+    </message>
+    <message>
+        <source>The timeline skips this period. The servers sent only heartbeats, or waited for a timeout.</source>
+        <translation>时间线跳过了这段时间。其间服务器只发送心跳，或者在等待超时。</translation>
+    </message>
+    <message>
+        <source>%1 later</source>
+        <translation>过了 %1</translation>
+    </message>
+    <message>
+        <source>This is the time since the start of the step or the recording. The rows are evenly spaced, regardless of the time between them.</source>
+        <translation>这是从本步骤或录制开始算起的时间。各行等距排列，与实际的时间间隔无关。</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>VOTE request</source>
+        <translation>VOTE 询问</translation>
+    </message>
+    <message>
+        <source>VOTE for %1</source>
+        <translation>VOTE 投给 %1</translation>
+    </message>
+    <message>
+        <source>%1 without messages.</source>
+        <translation>%1 内没有消息。</translation>
+    </message>
+    <message>
+        <source>Server %1 is now %2.</source>
+        <translation>服务器 %1 进入 %2 状态。</translation>
+    </message>
+    <message>
+        <source>Servers %1 are now %2.</source>
+        <translation>服务器 %1 进入 %2 状态。</translation>
+    </message>
+    <message>
+        <source>Server %1 sends %2 to server %3.</source>
+        <translation>服务器 %1 向服务器 %3 发送 %2。</translation>
+    </message>
+    <message>
+        <source>%1 %2 messages. Senders: %3. Receivers: %4.</source>
+        <translation>%1 条 %2 消息。发送方：%3。接收方：%4。</translation>
+    </message>
+</context>
+<context>
     <name>UndoConfirmation</name>
     <message>
         <source>Restore the previous ACL of %1?</source>
@@ -6793,6 +7389,105 @@
     </message>
 </context>
 <context>
+    <name>VoteText</name>
+    <message>
+        <source>observer</source>
+        <translation>观察者</translation>
+    </message>
+    <message>
+        <source>leads</source>
+        <translation>当选</translation>
+    </message>
+    <message>
+        <source>follows %1</source>
+        <translation>跟随 %1</translation>
+    </message>
+    <message>
+        <source>has no quorum</source>
+        <translation>已失去多数派</translation>
+    </message>
+    <message>
+        <source>leader is lost</source>
+        <translation>与 Leader 失联</translation>
+    </message>
+    <message>
+        <source>Server %1 is an observer and does not vote.</source>
+        <translation>服务器 %1 是观察者，不参加投票。</translation>
+    </message>
+    <message>
+        <source>Server %1 won the election.</source>
+        <translation>服务器 %1 赢得了选举。</translation>
+    </message>
+    <message>
+        <source>Server %1 votes for server %2.</source>
+        <translation>服务器 %1 投票给服务器 %2。</translation>
+    </message>
+    <message>
+        <source>Server %1 follows server %2.</source>
+        <translation>服务器 %1 跟随服务器 %2。</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Epoch</source>
+        <translation>纪元</translation>
+    </message>
+    <message>
+        <source>Round</source>
+        <translation>轮次</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>Reason for change</source>
+        <translation>改投原因</translation>
+    </message>
+    <message>
+        <source>Reason at the time</source>
+        <translation>当时的改投原因</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>does not vote</source>
+        <translation>不参加投票</translation>
+    </message>
+    <message>
+        <source>Group %1: the votes have a weight of %2, and a majority needs %3.</source>
+        <translation>第 %1 组：已得选票的权重为 %2，过半需要 %3。</translation>
+    </message>
+    <message>
+        <source>Group %1</source>
+        <translation>第 %1 组</translation>
+    </message>
+    <message>
+        <source>quorum %1</source>
+        <translation>法定人数 %1</translation>
+    </message>
+    <message>
+        <source>%1, %2.</source>
+        <translation>%1，%2。</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
+    <message>
+        <source>AFTER THE ELECTION</source>
+        <translation>选举之后</translation>
+    </message>
+    <message>
+        <source>VOTES</source>
+        <translation>选票</translation>
+    </message>
+</context>
+<context>
     <name>WebPage</name>
     <message>
         <source>Language</source>
@@ -6802,17 +7497,25 @@
         <source>Switch between the light and dark themes</source>
         <translation>切换浅色或深色主题</translation>
     </message>
+    <message>
+        <source>All lessons</source>
+        <translation>全部课程</translation>
+    </message>
+    <message>
+        <source>This page needs JavaScript. Open it in a web browser, not in a file preview.</source>
+        <translation>此网页需要 JavaScript。请用浏览器打开，不要使用文件预览。</translation>
+    </message>
+    <message>
+        <source>Cannot replace %1 because a newer version of Vivarium exported it. Choose another location.</source>
+        <translation>无法替换 %1，因为它是由更新版本的 Vivarium 导出的。请选择其他位置。</translation>
+    </message>
+    <message>
+        <source>Cannot replace %1 because it is not a page of an exported course. Move it, or choose another directory.</source>
+        <translation>无法替换 %1，因为它不是导出的课程网页。请移走该文件，或选择其他目录。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
-    <message>
-        <source>%1 / %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>运行中</translation>
-    </message>
     <message>
         <source>election</source>
         <translation>选举</translation>
@@ -6842,88 +7545,8 @@
         <translation>%1 秒</translation>
     </message>
     <message>
-        <source>leader %1   zxid %2   epoch %3   round %4</source>
-        <translation>投给 %1   zxid %2   纪元 %3   第 %4 轮</translation>
-    </message>
-    <message>
-        <source>epoch %1</source>
-        <translation>纪元 %1</translation>
-    </message>
-    <message>
-        <source>diff</source>
-        <translation>差异</translation>
-    </message>
-    <message>
-        <source>truncate</source>
-        <translation>截断</translation>
-    </message>
-    <message>
-        <source>snapshot</source>
-        <translation>快照</translation>
-    </message>
-    <message>
-        <source>ack</source>
-        <translation>确认</translation>
-    </message>
-    <message>
-        <source>propose</source>
-        <translation>提议</translation>
-    </message>
-    <message>
-        <source>commit</source>
-        <translation>提交</translation>
-    </message>
-    <message>
-        <source>inform</source>
-        <translation>通知</translation>
-    </message>
-    <message>
-        <source>write</source>
-        <translation>写入</translation>
-    </message>
-    <message>
-        <source>session</source>
-        <translation>会话</translation>
-    </message>
-    <message>
-        <source>sync</source>
-        <translation>同步</translation>
-    </message>
-    <message>
-        <source>ping</source>
-        <translation>心跳</translation>
-    </message>
-    <message>
         <source>1 vote each</source>
         <translation>各得 1 票</translation>
-    </message>
-    <message>
-        <source>Server %1 is already the leader</source>
-        <translation>服务器 %1 已经是 Leader</translation>
-    </message>
-    <message>
-        <source>Round %1 started, so all servers vote again</source>
-        <translation>第 %1 轮开始，全部重新投票</translation>
-    </message>
-    <message>
-        <source>Server %1 beats %2: same zxid, larger ID</source>
-        <translation>%1 胜过 %2：zxid 相同，ID 更大</translation>
-    </message>
-    <message>
-        <source>Server %1 beats %2: larger zxid</source>
-        <translation>%1 胜过 %2：zxid 更大</translation>
-    </message>
-    <message>
-        <source>Server %1 beats %2: larger epoch</source>
-        <translation>%1 胜过 %2：纪元更大</translation>
-    </message>
-    <message>
-        <source>Server %1 beats %2: same epoch, larger zxid</source>
-        <translation>%1 胜过 %2：纪元相同，zxid 更大</translation>
-    </message>
-    <message>
-        <source>Server %1 beats %2: same epoch/zxid, larger ID</source>
-        <translation>%1 胜过 %2：纪元和 zxid 相同，ID 更大</translation>
     </message>
     <message>
         <source>Servers down: %1.</source>
@@ -6932,18 +7555,6 @@
     <message>
         <source>Unreachable servers: %1.</source>
         <translation>无法连通的服务器：%1。</translation>
-    </message>
-    <message>
-        <source>It has the largest epoch among the connected servers.</source>
-        <translation>在互相连通的服务器中，它的纪元最大。</translation>
-    </message>
-    <message>
-        <source>The epochs are tied, and it has the largest zxid among the connected servers.</source>
-        <translation>纪元相同，而在互相连通的服务器中它的 zxid 最大。</translation>
-    </message>
-    <message>
-        <source>The epochs and zxids are tied, and it has the largest ID among the connected servers.</source>
-        <translation>纪元和 zxid 都相同，而在互相连通的服务器中它的 ID 最大。</translation>
     </message>
     <message>
         <source>A majority of the servers follow this leader.</source>
@@ -6986,14 +7597,6 @@
         <translation>这些服务器不提供各自的事务信息。</translation>
     </message>
     <message>
-        <source>Server %1 will lead</source>
-        <translation>服务器 %1 将当选</translation>
-    </message>
-    <message>
-        <source>quorum %1</source>
-        <translation>法定人数 %1</translation>
-    </message>
-    <message>
         <source>1 vote for server %1</source>
         <translation>服务器 %1 得 1 票</translation>
     </message>
@@ -7006,20 +7609,12 @@
         <translation>发送方请求接收方的选票。</translation>
     </message>
     <message>
-        <source>join</source>
-        <translation>加入</translation>
-    </message>
-    <message>
         <source>The sender joins the leader and reports its last accepted epoch, %1.</source>
         <translation>发送方请求跟随 Leader，并报告自己最近接受的纪元 %1。</translation>
     </message>
     <message>
         <source>The leader proposes epoch %1.</source>
         <translation>Leader 提议纪元 %1。</translation>
-    </message>
-    <message>
-        <source>ack epoch</source>
-        <translation>确认纪元</translation>
     </message>
     <message>
         <source>The sender accepts the new epoch. Its last zxid is %1.</source>
@@ -7038,16 +7633,8 @@
         <translation>Leader 发送截至 zxid %1 的完整快照。</translation>
     </message>
     <message>
-        <source>new leader</source>
-        <translation>新 Leader</translation>
-    </message>
-    <message>
         <source>The leader of epoch %1 has sent all synchronisation data.</source>
         <translation>纪元 %1 的 Leader 已发完全部同步数据。</translation>
-    </message>
-    <message>
-        <source>up to date</source>
-        <translation>已同步</translation>
     </message>
     <message>
         <source>The receiver is up to date and can serve clients.</source>
@@ -7093,6 +7680,150 @@
         <source>Server %1 wins the vote, but too few servers can connect to it.</source>
         <translation>服务器 %1 赢得了投票，但能连上它的服务器太少。</translation>
     </message>
+    <message>
+        <source>Candidate: server %1, with zxid %2.</source>
+        <translation>候选者：服务器 %1，zxid 为 %2。</translation>
+    </message>
+    <message>
+        <source>Candidate: server %1, with epoch %2 and zxid %3. Round: %4.</source>
+        <translation>候选者：服务器 %1，纪元为 %2，zxid 为 %3。第 %4 轮。</translation>
+    </message>
+    <message>
+        <source>%1: %2 &gt; %3</source>
+        <translation>%1：%2 &gt; %3</translation>
+    </message>
+    <message>
+        <source>majority vote</source>
+        <translation>服从多数</translation>
+    </message>
+    <message>
+        <source>A majority votes for server %1.</source>
+        <translation>过半服务器投票给服务器 %1。</translation>
+    </message>
+    <message>
+        <source>existing leader</source>
+        <translation>已有 Leader</translation>
+    </message>
+    <message>
+        <source>Server %1 is already the leader.</source>
+        <translation>服务器 %1 已经是 Leader。</translation>
+    </message>
+    <message>
+        <source>newer round</source>
+        <translation>轮次更高</translation>
+    </message>
+    <message>
+        <source>Round %1 started, so all servers vote again.</source>
+        <translation>第 %1 轮已开始，所有服务器重新投票。</translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation>没有响应</translation>
+    </message>
+    <message>
+        <source>Server %1 did not respond.</source>
+        <translation>服务器 %1 没有响应。</translation>
+    </message>
+    <message>
+        <source>larger epoch</source>
+        <translation>纪元更大</translation>
+    </message>
+    <message>
+        <source>zxids do not matter</source>
+        <translation>不再比较 zxid</translation>
+    </message>
+    <message>
+        <source>Server %1 beats server %2: larger epoch.</source>
+        <translation>服务器 %1 胜过服务器 %2：纪元更大。</translation>
+    </message>
+    <message>
+        <source>larger zxid</source>
+        <translation>zxid 更大</translation>
+    </message>
+    <message>
+        <source>same epoch</source>
+        <translation>纪元相同</translation>
+    </message>
+    <message>
+        <source>Server %1 beats server %2: larger zxid.</source>
+        <translation>服务器 %1 胜过服务器 %2：zxid 更大。</translation>
+    </message>
+    <message>
+        <source>Server %1 beats server %2: same epoch, larger zxid.</source>
+        <translation>服务器 %1 胜过服务器 %2：纪元相同，zxid 更大。</translation>
+    </message>
+    <message>
+        <source>larger ID</source>
+        <translation>ID 更大</translation>
+    </message>
+    <message>
+        <source>same zxid</source>
+        <translation>zxid 相同</translation>
+    </message>
+    <message>
+        <source>same epoch and zxid</source>
+        <translation>纪元和 zxid 相同</translation>
+    </message>
+    <message>
+        <source>Server %1 beats server %2: same zxid, larger ID.</source>
+        <translation>服务器 %1 胜过服务器 %2：zxid 相同，ID (myid) 更大。</translation>
+    </message>
+    <message>
+        <source>Server %1 beats server %2: same epoch and zxid, larger ID.</source>
+        <translation>服务器 %1 胜过服务器 %2：纪元和 zxid 相同，ID (myid) 更大。</translation>
+    </message>
+    <message>
+        <source>Server %1 has the largest epoch.</source>
+        <translation>服务器 %1 的纪元最大。</translation>
+    </message>
+    <message>
+        <source>The epochs are tied, and server %1 has the largest zxid.</source>
+        <translation>纪元相同，服务器 %1 的 zxid 最大。</translation>
+    </message>
+    <message>
+        <source>The epochs and zxids are tied, and server %1 has the largest ID.</source>
+        <translation>纪元和 zxid 都相同，服务器 %1 的 ID (myid) 最大。</translation>
+    </message>
+    <message>
+        <source>Server %1 is still LEADING, but without a quorum it cannot commit writes.</source>
+        <translation>服务器 %1 仍处于 LEADING 状态，但已失去多数派，无法提交写入。</translation>
+    </message>
+    <message>
+        <source>No new leader possible</source>
+        <translation>无法选出新 Leader</translation>
+    </message>
+    <message>
+        <source>Prediction: server %1 will lead</source>
+        <translation>预测：服务器 %1 将当选</translation>
+    </message>
+    <message>
+        <source>Next leader: server %1</source>
+        <translation>下一任 Leader：服务器 %1</translation>
+    </message>
+    <message>
+        <source>No votes</source>
+        <translation>还没有选票</translation>
+    </message>
+    <message>
+        <source>Groups for server %1: %2 of %3</source>
+        <translation>%3 组中有 %2 组支持服务器 %1</translation>
+    </message>
+    <message>
+        <source>Leader %1 has %2 of %3 voters</source>
+        <translation>%3 台中有 %2 台支持 Leader %1</translation>
+    </message>
+    <message>
+        <source>Vote?</source>
+        <translation>投给谁？</translation>
+    </message>
+    <message>
+        <source>Vote: %1</source>
+        <translation>投给 %1</translation>
+    </message>
+    <message>
+        <source>The sender confirms that it is synchronised with the leader of epoch %1.</source>
+        <translation>发送方确认已与纪元 %1 的 Leader 同步。</translation>
+    </message>
 </context>
 <context>
     <name>WrittenFile</name>
@@ -7106,6 +7837,57 @@
     <message>
         <source>The value is nested too deeply.</source>
         <translation>值的嵌套层级过深。</translation>
+    </message>
+</context>
+<context>
+    <name>ZnodeCardPainter</name>
+    <message>
+        <source>Znode %1: %2.</source>
+        <translation>节点 %1：%2。</translation>
+    </message>
+    <message>
+        <source>Znode %1: %2, value %3.</source>
+        <translation>节点 %1：%2，值为 %3。</translation>
+    </message>
+    <message>
+        <source>Value: %1</source>
+        <translation>值：%1</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>does not exist</source>
+        <translation>不存在</translation>
+    </message>
+    <message>
+        <source>persistent</source>
+        <translation>持久节点</translation>
+    </message>
+    <message>
+        <source>ephemeral</source>
+        <translation>临时</translation>
+    </message>
+    <message>
+        <source>ephemeral, owned by %1</source>
+        <translation>%1 的临时节点</translation>
+    </message>
+    <message>
+        <source>This znode was deleted during this step.</source>
+        <translation>此节点已在本步骤中被删除。</translation>
+    </message>
+    <message>
+        <source>This znode does not exist. A client can watch its path to learn when it is created.</source>
+        <translation>此节点不存在。客户端可以监听它的路径，以便在节点创建时得到通知。</translation>
+    </message>
+    <message>
+        <source>This ephemeral znode belongs to a client&apos;s session. It is deleted when that session ends.</source>
+        <translation>此临时节点属于某个客户端的会话，会话结束时即被删除。</translation>
+    </message>
+    <message>
+        <source>This persistent znode remains until a client deletes it, even if its creator&apos;s session ends.</source>
+        <translation>即使创建者的会话结束，此持久节点也会保留，直到有客户端删除它。</translation>
     </message>
 </context>
 <context>
@@ -8384,6 +9166,10 @@
         <source>Close the comparison</source>
         <translation>关闭对比</translation>
     </message>
+    <message>
+        <source>Ending %1 (above) compared with ending %2 (below)</source>
+        <translation>结局 %1（上）与结局 %2（下）的比较</translation>
+    </message>
 </context>
 <context>
     <name>viv::ComparisonJob</name>
@@ -9000,6 +9786,49 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     </message>
 </context>
 <context>
+    <name>viv::CourseExport</name>
+    <message>
+        <source>The course was exported. To start it, open %1 in a web browser. To share it, copy the whole folder.</source>
+        <translation>课程已导出。用浏览器打开 %1 即可开始学习。要分享课程，请复制整个文件夹。</translation>
+    </message>
+    <message>
+        <source>Course export</source>
+        <translation>导出课程</translation>
+    </message>
+    <message>
+        <source>&amp;Open in browser</source>
+        <translation>在浏览器中打开(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Cannot create the directory %1. Check that no file has this name, and that you may write to the parent directory.</source>
+        <translation>无法创建目录 %1。请确认没有同名文件，并且您有上级目录的写入权限。</translation>
+    </message>
+    <message>
+        <source>Cannot write to the directory %1: %2. Choose another directory.</source>
+        <translation>无法写入目录 %1：%2。请选择其他目录。</translation>
+    </message>
+    <message>
+        <source>Each lesson shows simulated ZooKeeper servers in slow motion, one step at a time. Use the Continue button or the arrow keys. Point at or tap any part of a diagram for an explanation.</source>
+        <translation>每节课都用慢动作逐步演示模拟的 ZooKeeper 服务器。请用“继续”按钮或方向键操作。把鼠标停在图示的任意部分上，或者轻触它，即可查看说明。</translation>
+    </message>
+    <message>
+        <source>How ZooKeeper works</source>
+        <translation>ZooKeeper 的工作原理</translation>
+    </message>
+    <message>
+        <source>Choose a folder for the course</source>
+        <translation>选择保存课程的文件夹</translation>
+    </message>
+    <message>
+        <source>Exporting the course…</source>
+        <translation>正在导出课程…</translation>
+    </message>
+</context>
+<context>
     <name>viv::CreateDialog</name>
     <message>
         <source>Value</source>
@@ -9603,10 +10432,14 @@ This lab runs in another process.</source>
     </message>
 </context>
 <context>
-    <name>viv::Exhibit</name>
+    <name>viv::ExportJob</name>
     <message>
-        <source>ZooKeeper leader election</source>
-        <translation>ZooKeeper Leader 选举</translation>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
     </message>
 </context>
 <context>
@@ -9633,6 +10466,14 @@ This lab runs in another process.</source>
     <message>
         <source>Cannot create the animated GIF because encoding failed.</source>
         <translation>编码失败，无法生成 GIF 动画。</translation>
+    </message>
+    <message>
+        <source>GIF export is not supported because Vivarium was built without giflib.</source>
+        <translation>不支持导出 GIF，因为构建 Vivarium 时没有包含 giflib。</translation>
+    </message>
+    <message>
+        <source>The animated GIF would be longer than %1 minutes. Export the lesson as an HTML page instead.</source>
+        <translation>GIF 动画会超过 %1 分钟。请改为把课程导出为 HTML 网页。</translation>
     </message>
 </context>
 <context>
@@ -9802,6 +10643,14 @@ This lab runs in another process.</source>
     <message>
         <source>Latency: %1 ms</source>
         <translation>延迟：%1 ms</translation>
+    </message>
+    <message>
+        <source>Server %1 appended transaction %2 to its log: %3</source>
+        <translation>服务器 %1 将事务 %2 追加到了日志：%3</translation>
+    </message>
+    <message>
+        <source>Still in flight</source>
+        <translation>仍在传输中</translation>
     </message>
 </context>
 <context>
@@ -10861,22 +11710,73 @@ This lab runs in another process.</source>
     </message>
 </context>
 <context>
-    <name>viv::LessonMenu</name>
+    <name>viv::LessonGallery</name>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
+    <message>
+        <source>Current lesson</source>
+        <translation>当前课程</translation>
+    </message>
+    <message>
+        <source>%1 (current lesson)</source>
+        <translation>%1（当前课程）</translation>
+    </message>
     <message>
         <source>Lessons</source>
         <translation>课程</translation>
     </message>
     <message>
-        <source>%1. %2</source>
-        <translation>%1. %2</translation>
+        <source>Choose a lesson</source>
+        <translation>选择课程</translation>
     </message>
+    <message>
+        <source>Filter the lessons</source>
+        <translation>筛选课程</translation>
+    </message>
+    <message>
+        <source>Filter by topic or number</source>
+        <translation>按主题或编号筛选</translation>
+    </message>
+    <message>
+        <source>&amp;Free play</source>
+        <translation>自由实验(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Experiment with simulated servers, without a lesson</source>
+        <translation>不使用课程，直接用模拟的服务器做实验</translation>
+    </message>
+    <message>
+        <source>&amp;Open a lesson file…</source>
+        <translation>打开课程文件(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Play a lesson that you have written</source>
+        <translation>播放您自己编写的课程</translation>
+    </message>
+    <message>
+        <source>&amp;Export the course…</source>
+        <translation>导出全部课程(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Save all lessons as web pages that work offline</source>
+        <translation>将所有课程保存为可离线使用的网页</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>No lesson matches “%1”. Try a shorter or different word.</source>
+        <translation>没有与“%1”匹配的课程。请尝试更短的词或其他关键词。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LessonMenu</name>
     <message>
         <source>Lesson %1 of %2</source>
         <translation>第 %1 课，共 %2 课</translation>
-    </message>
-    <message>
-        <source>Line %1: %2</source>
-        <translation>第 %1 行：%2</translation>
     </message>
     <message>
         <source>Lessons (*.yaml *.yml)</source>
@@ -10885,14 +11785,6 @@ This lab runs in another process.</source>
     <message>
         <source>Choose a lesson, or experiment without one</source>
         <translation>选择课程，或自由实验</translation>
-    </message>
-    <message>
-        <source>&amp;Free experiment (no lesson)</source>
-        <translation>自由实验(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Open a lesson file…</source>
-        <translation>打开课程文件(&amp;O)…</translation>
     </message>
     <message numerus="yes">
         <source>%Ln more errors are not shown.</source>
@@ -10907,6 +11799,20 @@ This lab runs in another process.</source>
     <message>
         <source>Open a lesson file</source>
         <translation>打开课程文件</translation>
+    </message>
+    <message>
+        <source>&amp;Lessons…</source>
+        <translation>课程(&amp;L)…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more warnings are not shown.</source>
+        <translation>
+            <numerusform>另有 %Ln 个警告未显示。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 can be played, but may contain mistakes. %2</source>
+        <translation>%1 可以播放，但可能有误。%2</translation>
     </message>
 </context>
 <context>
@@ -10928,18 +11834,6 @@ This lab runs in another process.</source>
         <translation>回到课程(&amp;B)</translation>
     </message>
     <message>
-        <source>S&amp;how the answer</source>
-        <translation>显示答案(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Next &amp;lesson</source>
-        <translation>下一课(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Continue →</source>
-        <translation>继续(&amp;C) →</translation>
-    </message>
-    <message>
         <source>Lesson text</source>
         <translation>课程内容</translation>
     </message>
@@ -10947,21 +11841,53 @@ This lab runs in another process.</source>
         <source>You changed the ensemble, so it no longer follows the lesson. You can keep experimenting or return to the lesson.</source>
         <translation>您改动了集群，它已不再按课程进行。您可以继续实验，也可以回到课程。</translation>
     </message>
-</context>
-<context>
-    <name>viv::LessonQuestion</name>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
     <message>
         <source>Count hands</source>
         <translation>统计举手人数</translation>
     </message>
     <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
+        <source>Continue (Page down or Alt+C)</source>
+        <translation>继续 (Page down 或 Alt+C)</translation>
     </message>
     <message>
-        <source>Before you continue</source>
-        <translation>先想一想</translation>
+        <source>Alt+C</source>
+        <translation>Alt+C</translation>
     </message>
+    <message>
+        <source>Alt+H</source>
+        <translation>Alt+H</translation>
+    </message>
+    <message>
+        <source>Enter how many students raised their hands for each answer (Alt+H)</source>
+        <translation>输入每个答案的举手人数 (Alt+H)</translation>
+    </message>
+    <message>
+        <source>%1 · step %2 of %3</source>
+        <translation>%1 · 第 %2/%3 步</translation>
+    </message>
+    <message>
+        <source>Stop counting</source>
+        <translation>停止统计</translation>
+    </message>
+    <message>
+        <source>Show the answer</source>
+        <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>Continue →</source>
+        <translation>继续 →</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LessonQuestion</name>
     <message>
         <source>Choose this answer (%1)</source>
         <translation>选择此答案 (%1)</translation>
@@ -10977,18 +11903,6 @@ This lab runs in another process.</source>
     <message>
         <source>The correct answer is “%1”. %2</source>
         <translation>正确答案是“%1”。%2</translation>
-    </message>
-    <message>
-        <source>%1 for “%2”</source>
-        <translation>%1 人选“%2”</translation>
-    </message>
-    <message>
-        <source>Hands raised: %1 (%2)</source>
-        <translation>举手人数：%1（%2）</translation>
-    </message>
-    <message>
-        <source>Before you reveal the correct answer, enter how many students raised their hands for each option</source>
-        <translation>公布答案之前，先输入每个选项的举手人数</translation>
     </message>
 </context>
 <context>
@@ -11080,6 +11994,10 @@ This lab runs in another process.</source>
     <message>
         <source>previously %1</source>
         <translation>上一条为 %1</translation>
+    </message>
+    <message>
+        <source>Sent at %1 and still in flight.</source>
+        <translation>发送于 %1，仍在传输中。</translation>
     </message>
 </context>
 <context>
@@ -12614,6 +13532,65 @@ Check the hosts and ports, and make sure that a server is running. The console k
     </message>
 </context>
 <context>
+    <name>viv::Presenter</name>
+    <message>
+        <source>Presentation controls</source>
+        <translation>演示控件</translation>
+    </message>
+    <message>
+        <source>Go back (Page up)</source>
+        <translation>后退 (Page up)</translation>
+    </message>
+    <message>
+        <source>Play or pause (.)</source>
+        <translation>播放或暂停 (.)</translation>
+    </message>
+    <message>
+        <source>Continue (Page down)</source>
+        <translation>继续 (Page down)</translation>
+    </message>
+    <message>
+        <source>Switch view</source>
+        <translation>切换视图</translation>
+    </message>
+    <message>
+        <source>Show the next view (V)</source>
+        <translation>显示下一个视图 (V)</translation>
+    </message>
+    <message>
+        <source>Pen</source>
+        <translation>画笔</translation>
+    </message>
+    <message>
+        <source>Draw with the mouse (P)</source>
+        <translation>用鼠标书写 (P)</translation>
+    </message>
+    <message>
+        <source>Erase</source>
+        <translation>擦除</translation>
+    </message>
+    <message>
+        <source>Erase the drawing (E)</source>
+        <translation>擦除笔迹 (E)</translation>
+    </message>
+    <message>
+        <source>Leave presentation mode (Esc)</source>
+        <translation>退出演示模式 (Esc)</translation>
+    </message>
+    <message>
+        <source>Type each count, and press Tab to move to the next answer.</source>
+        <translation>输入举手人数，按 Tab 移到下一个答案。</translation>
+    </message>
+    <message>
+        <source>Press Page down to return to the lesson.</source>
+        <translation>按 Page down 回到课程。</translation>
+    </message>
+    <message>
+        <source>End of the lesson. Press Page down for the next one.</source>
+        <translation>本课结束。按 Page down 开始下一课。</translation>
+    </message>
+</context>
+<context>
     <name>viv::PreviewDialog</name>
     <message>
         <source>ephemeral</source>
@@ -13078,20 +14055,16 @@ Check the hosts and ports, and make sure that a server is running. The console k
         <translation>无法导出到 %1：无法识别该扩展名。请使用 .html、.gif、.png 或 .svg。</translation>
     </message>
     <message>
-        <source>An HTML export can contain at most %1 events, but this recording has %2. Make a shorter recording.</source>
-        <translation>导出的 HTML 最多包含 %1 个事件，而此录制有 %2 个。请缩短录制时间。</translation>
-    </message>
-    <message>
-        <source>Leader election</source>
-        <translation>Leader 选举</translation>
-    </message>
-    <message>
-        <source>GIF export is not supported because Vivarium was built without giflib.</source>
-        <translation>编译 Vivarium 时未包含 giflib，因此不支持导出 GIF。</translation>
-    </message>
-    <message>
         <source>Creating the animated GIF…</source>
         <translation>正在生成 GIF 动画…</translation>
+    </message>
+    <message>
+        <source>&amp;Export the lesson as HTML, GIF or image…</source>
+        <translation>将本课导出为 HTML、GIF 或图片(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Creating the HTML page…</source>
+        <translation>正在生成 HTML 网页…</translation>
     </message>
 </context>
 <context>
@@ -14186,6 +15159,17 @@ Double-click for details</source>
     </message>
 </context>
 <context>
+    <name>viv::SlideWalk</name>
+    <message>
+        <source>Cannot export the lesson “%1” because step %2 failed. %3</source>
+        <translation>无法导出课程“%1”，因为第 %2 步失败了。%3</translation>
+    </message>
+    <message>
+        <source>Leader election</source>
+        <translation>Leader 选举</translation>
+    </message>
+</context>
+<context>
     <name>viv::SpaceModel</name>
     <message numerus="yes">
         <source>(%Ln other children)</source>
@@ -14612,48 +15596,16 @@ A scan sends one read request per znode. It does not read values or change anyth
         <source>Restore the link to server %1</source>
         <translation>恢复与服务器 %1 的连接</translation>
     </message>
+    <message>
+        <source>All actions on servers</source>
+        <translation>对服务器的所有操作</translation>
+    </message>
 </context>
 <context>
     <name>viv::StageView</name>
     <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>Election, round %1</source>
-        <translation>选举，第 %1 轮</translation>
-    </message>
-    <message>
-        <source>Stopped</source>
-        <translation>已停止</translation>
-    </message>
-    <message>
-        <source>No leader</source>
-        <translation>没有 Leader</translation>
-    </message>
-    <message>
-        <source>Synchronisation, epoch %1</source>
-        <translation>同步，纪元 %1</translation>
-    </message>
-    <message>
-        <source>Broadcast, epoch %1</source>
-        <translation>广播，纪元 %1</translation>
-    </message>
-    <message>
-        <source>Server %1, %2</source>
-        <translation>服务器 %1，%2</translation>
-    </message>
-    <message>
-        <source>epoch %1   zxid %2</source>
-        <translation>纪元 %1   zxid %2</translation>
-    </message>
-    <message>
         <source>Ensemble view</source>
         <translation>集群视图</translation>
-    </message>
-    <message>
-        <source>Discovery, new epoch</source>
-        <translation>发现，新纪元</translation>
     </message>
     <message>
         <source>Polled every second; votes and messages not visible</source>
@@ -14664,10 +15616,6 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>模拟，速度 %1</translation>
     </message>
     <message>
-        <source>Recorded, speed %1</source>
-        <translation>回放，速度 %1</translation>
-    </message>
-    <message>
         <source>Live, delayed by %1</source>
         <translation>实时，延迟 %1</translation>
     </message>
@@ -14676,12 +15624,27 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>实时，速度 %1</translation>
     </message>
     <message>
-        <source>This server resends its vote in %1. The interval doubles each time.</source>
-        <translation>这台服务器将在 %1 后重发选票，之后每次间隔加倍。</translation>
+        <source>Skipping idle time</source>
+        <translation>正在跳过空闲时间</translation>
     </message>
     <message>
-        <source>From server %1 to server %2</source>
-        <translation>服务器 %1 发往服务器 %2</translation>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Replay, paused</source>
+        <translation>回放，已暂停</translation>
+    </message>
+    <message>
+        <source>Replay, speed %1</source>
+        <translation>回放，速度 %1</translation>
+    </message>
+</context>
+<context>
+    <name>viv::StagedEnsemble</name>
+    <message>
+        <source>Cannot start another ending: at most %1 are kept, and the others all have unsaved notes. Switch to one of them, and save it or delete its notes.</source>
+        <translation>无法开始新的结局：最多保留 %1 个，而其他结局都有未保存的注释。请切换到其中一个，将其保存或删除其注释。</translation>
     </message>
 </context>
 <context>
@@ -14943,10 +15906,6 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>连接：%1</translation>
     </message>
     <message>
-        <source>Recording: %1</source>
-        <translation>录制：%1</translation>
-    </message>
-    <message>
         <source>Simulated ensemble</source>
         <translation>模拟集群</translation>
     </message>
@@ -14991,12 +15950,16 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>进入演示模式 (F5)，按 Esc 退出</translation>
     </message>
     <message>
-        <source>Timeline</source>
-        <translation>时间线</translation>
-    </message>
-    <message>
         <source>Choose which servers the timeline shows</source>
         <translation>选择时间线显示哪些服务器</translation>
+    </message>
+    <message>
+        <source>Replay: %1</source>
+        <translation>回放：%1</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>消息</translation>
     </message>
 </context>
 <context>
@@ -15064,6 +16027,54 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Add a note at the playback position (Alt+N)</source>
         <translation>在播放位置添加备注 (Alt+N)</translation>
+    </message>
+    <message>
+        <source>leader: server %1</source>
+        <translation>Leader：服务器 %1</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>没有 Leader</translation>
+    </message>
+    <message>
+        <source>Ending %1 (original, %2)</source>
+        <translation>结局 %1（最初的结局，%2）</translation>
+    </message>
+    <message>
+        <source>Ending %1 (forked at %2, %3)</source>
+        <translation>结局 %1（分叉于 %2，%3）</translation>
+    </message>
+    <message>
+        <source>Skipping idle time</source>
+        <translation>正在跳过空闲时间</translation>
+    </message>
+    <message>
+        <source>&amp;Fork</source>
+        <translation>分叉(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Keep this ending and try another from the playback position (Alt+F)</source>
+        <translation>保留当前结局，并从播放位置开始尝试另一种结局 (Alt+F)</translation>
+    </message>
+    <message>
+        <source>Switch to another ending, or compare with it</source>
+        <translation>切换到另一个结局，或与之比较</translation>
+    </message>
+    <message>
+        <source>Compare with ending %1</source>
+        <translation>与结局 %1 比较</translation>
+    </message>
+    <message>
+        <source>Started ending %1. You can switch back to ending %2 in the time bar.</source>
+        <translation>已开始结局 %1。您可以在时间栏中切换回结局 %2。</translation>
+    </message>
+    <message>
+        <source>Ending %1 was removed, because at most %2 are kept.</source>
+        <translation>结局 %1 已被移除，因为最多只保留 %2 个。</translation>
+    </message>
+    <message>
+        <source>Ending %1</source>
+        <translation>结局 %1</translation>
     </message>
 </context>
 <context>
@@ -15553,78 +16564,121 @@ The rest of the value cannot be shown. %1</source>
     </message>
 </context>
 <context>
-    <name>viv::VotePanel</name>
+    <name>viv::ViewBar</name>
     <message>
         <source>Votes</source>
         <translation>选票</translation>
     </message>
     <message>
-        <source>Each</source>
-        <translation>各得</translation>
+        <source>Show each server&apos;s vote</source>
+        <translation>显示每台服务器的选票</translation>
     </message>
     <message>
-        <source>For %1</source>
-        <translation>投给 %1</translation>
+        <source>Logs</source>
+        <translation>日志</translation>
     </message>
     <message>
-        <source>voter</source>
-        <translation>投票者</translation>
+        <source>Show each server&apos;s transaction log</source>
+        <translation>显示每台服务器的事务日志</translation>
     </message>
     <message>
-        <source>for</source>
-        <translation>投给</translation>
+        <source>Timeline</source>
+        <translation>时间线</translation>
     </message>
     <message>
-        <source>zxid</source>
-        <translation>zxid</translation>
+        <source>Show the latest messages in order</source>
+        <translation>按顺序显示最近的消息</translation>
     </message>
     <message>
-        <source>epoch</source>
-        <translation>纪元</translation>
+        <source>Clients</source>
+        <translation>客户端</translation>
     </message>
     <message>
-        <source>round</source>
-        <translation>轮次</translation>
+        <source>Show the clients and znodes of a lesson</source>
+        <translation>显示课程中的客户端和节点</translation>
     </message>
     <message>
-        <source>group %1 agrees</source>
-        <translation>第 %1 组同意</translation>
+        <source>Messages</source>
+        <translation>消息</translation>
     </message>
     <message>
-        <source>Server %1 votes for server %2</source>
-        <translation>服务器 %1 投给服务器 %2</translation>
+        <source>Show or hide all messages, to inspect them and to move through time</source>
+        <translation>显示或隐藏全部消息，以便查看消息和移动播放位置</translation>
+    </message>
+</context>
+<context>
+    <name>viv::WebPlayer</name>
+    <message>
+        <source>The HTML page would be larger than %1 MB. Use fewer steps or notes.</source>
+        <translation>HTML 网页会超过 %1 MB。请减少步骤或备注的数量。</translation>
     </message>
     <message>
-        <source>observer, does not vote</source>
-        <translation>观察者，不投票</translation>
+        <source>Back (Page up)</source>
+        <translation>后退 (Page up)</translation>
     </message>
     <message>
-        <source>quorum reached</source>
-        <translation>已过半</translation>
+        <source>Play or pause (Space)</source>
+        <translation>播放或暂停 (Space)</translation>
     </message>
     <message>
-        <source>has %1, needs %2</source>
-        <translation>已得 %1 票，需 %2 票</translation>
+        <source>Continue</source>
+        <translation>继续</translation>
     </message>
     <message>
-        <source>%1 of %2 groups: quorum reached</source>
-        <translation>%2 组中有 %1 组：已过半</translation>
+        <source>Show the answer</source>
+        <translation>显示答案</translation>
     </message>
     <message>
-        <source>%1 of %2 groups, quorum %3</source>
-        <translation>%2 组中有 %1 组，需要 %3 组</translation>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
     </message>
     <message>
-        <source>Election result</source>
-        <translation>选举结果</translation>
+        <source>Start again</source>
+        <translation>重新开始</translation>
     </message>
     <message>
-        <source>Prediction</source>
-        <translation>预测</translation>
+        <source>Playback position</source>
+        <translation>播放位置</translation>
     </message>
     <message>
-        <source>Current vote of each server</source>
-        <translation>各服务器当前的选票</translation>
+        <source>Playback speed</source>
+        <translation>播放速度</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>视图</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>第 %1 步，共 %2 步</translation>
+    </message>
+    <message>
+        <source>Correct answer:</source>
+        <translation>正确答案：</translation>
+    </message>
+    <message>
+        <source>Your answer, which is wrong:</source>
+        <translation>您选择的错误答案：</translation>
+    </message>
+    <message>
+        <source>Press the Down and Up arrow keys for an explanation of each part of the diagram.</source>
+        <translation>按下方向键和上方向键，可以逐个查看图示中各部分的说明。</translation>
     </message>
 </context>
 <context>
@@ -15670,10 +16724,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>浏览和编辑现有的 ZooKeeper 集群</translation>
     </message>
     <message>
-        <source>Open the classroom, with lessons and simulated servers</source>
-        <translation>打开课堂，使用课程和模拟服务器</translation>
-    </message>
-    <message>
         <source>and %1 more (press Ctrl+K to search)</source>
         <translation>另有 %1 个，按 Ctrl+K 查找</translation>
     </message>
@@ -15684,6 +16734,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Reopen your last lab, “%1”</source>
         <translation>重新打开上次的实验集群“%1”</translation>
+    </message>
+    <message>
+        <source>Start the first lesson, on simulated servers</source>
+        <translation>在模拟的服务器上开始第一课</translation>
     </message>
 </context>
 <context>
@@ -15770,39 +16824,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>%1 was not saved after %2 attempts, because another client keeps changing it.</source>
         <translation>尝试 %2 次后仍未能保存 %1，因为其他客户端在不断修改它。</translation>
-    </message>
-</context>
-<context>
-    <name>viv::ZnodePanel</name>
-    <message>
-        <source>Znodes</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>ephemeral</source>
-        <translation>临时</translation>
-    </message>
-    <message>
-        <source>does not exist</source>
-        <translation>不存在</translation>
-    </message>
-    <message>
-        <source>ephemeral, owner %1</source>
-        <translation>临时，属于 %1</translation>
-    </message>
-    <message>
-        <source>watched by %1</source>
-        <translation>被 %1 监听</translation>
-    </message>
-    <message>
-        <source>There are no znodes at this point.</source>
-        <translation>此刻没有节点。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more znodes</source>
-        <translation>
-            <numerusform>还有 %Ln 个节点</numerusform>
-        </translation>
     </message>
 </context>
 <context>

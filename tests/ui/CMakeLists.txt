@@ -19,6 +19,11 @@ target_precompile_headers(ui_test_support REUSE_FROM zk_ui_test_pch)
 zk_test(bridge SOURCES ${bridge} DEPENDS bridge EXTERNAL ui_test_support)
 zk_test(models SOURCES ${models} DEPENDS models sim EXTERNAL ui_test_support)
 zk_test(classroom SOURCES ${classroom} DEPENDS views sim EXTERNAL ui_test_support)
+# The layout of slides is checked in both languages.
+set(chinese ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_zh_CN.ts)
+add_custom_command(OUTPUT zh_CN.qm COMMAND ${LRELEASE} -silent ${chinese} -qm zh_CN.qm DEPENDS ${chinese} VERBATIM)
+target_sources(classroom_test PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/zh_CN.qm)
+target_compile_definitions(classroom_test PRIVATE VIV_CHINESE_CATALOGUE="${CMAKE_CURRENT_BINARY_DIR}/zh_CN.qm")
 zk_test(window
   SOURCES ${views} support/lab_window.cpp ../core/launch/sshd.cpp ../core/net/certificates.cpp
   DEPENDS examine launch monitor views
