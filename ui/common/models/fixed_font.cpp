@@ -1,6 +1,7 @@
 #include "ui/common/models/fixed_font.h"
 
 #include <QFontDatabase>
+#include <QStringList>
 
 namespace viv {
 
