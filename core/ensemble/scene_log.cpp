@@ -40,6 +40,12 @@ LogEntry entryWithoutDetails(Zxid zxid) {
     return {zxid, {}, {}, 0, false};
 }
 
+void addLogDetails(SceneLog& log, const trace::Logged& logged) {
+    const auto entry = std::ranges::lower_bound(log.entries, logged.zxid, {}, &LogEntry::zxid);
+    if (entry != log.entries.end() && entry->zxid == logged.zxid && entry->operation.empty())
+        *entry = {logged.zxid, logged.operation, logged.path, logged.session, entry->committed};
+}
+
 // Erases the oldest values beyond SceneLog::kMostEntries. Returns true if there were any.
 template <class T>
 bool eraseOldestEntries(std::vector<T>& values) {
@@ -82,19 +88,14 @@ class LogTracker {
             entry.committed = entry.committed || entry.zxid <= zxid;
     }
 
-    void logged(const trace::Logged& event) {
-        if (!isTransactionZxid(event.zxid)) return;
-        if (event.zxid.counter() > 1) extendTo(Zxid(event.zxid.value - 1));
+    void append(Zxid zxid) {
+        if (!isTransactionZxid(zxid)) return;
+        if (zxid.counter() > 1) extendTo(Zxid(zxid.value - 1));
         const Zxid last = lastEntryOf(log_);
-        if (event.zxid > last) {
-            log_.entries.push_back(entryWithoutDetails(event.zxid));
-            server_.zxid = std::max(server_.zxid, event.zxid);
-            entriesAdded(last);
-        }
-        // The entry may have existed already, because a commit can arrive before the server's disk is done.
-        for (LogEntry& entry : log_.entries)
-            if (entry.zxid == event.zxid)
-                entry = {event.zxid, event.operation, event.path, event.session, entry.committed};
+        if (zxid <= last) return; // A commit can arrive before the server's disk has finished.
+        log_.entries.push_back(entryWithoutDetails(zxid));
+        server_.zxid = std::max(server_.zxid, zxid);
+        entriesAdded(last);
     }
 
     // A leader sends COMMIT for every transaction of a DIFF, even before a quorum has accepted its history.
@@ -265,7 +266,9 @@ void ElectionScene::startLog(Sid sid) {
 void ElectionScene::trackLog(SceneServer& server, const trace::Event& event) {
     LogTracker tracker(servers, server);
     if (const auto* const logged = event.as<trace::Logged>()) {
-        tracker.logged(*logged);
+        tracker.append(logged->zxid);
+        for (auto& [sid, each] : servers) // Another server may have crashed before it reported this entry.
+            addLogDetails(each.log, *logged);
     } else if (const auto* const acknowledged = event.as<trace::Acknowledged>()) {
         if (acknowledged->by == event.server) tracker.extendTo(acknowledged->zxid);
     } else if (const auto* const committed = event.as<trace::Committed>()) {

@@ -131,10 +131,6 @@ Outcome run(const RunOptions& options) {
         checkers.event(event);
         hash.add(event);
         if (event.is<trace::ElectionDecided>()) ++outcome.elections;
-        if (event.is<trace::LogTruncated>()) ++outcome.truncations;
-        if (const auto* const snapshot = event.as<trace::SnapshotTaken>();
-            snapshot != nullptr && snapshot->zxid.counter() == 0 && snapshot->zxid.epoch() > 0)
-            ++outcome.replacingSnapshots;
         if (const auto* const committed = event.as<trace::Committed>();
             committed && committed->zxid > newest) {
             newest = committed->zxid;

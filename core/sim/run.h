@@ -25,8 +25,6 @@ struct Outcome {
     std::vector<std::string> violations; // empty: all is well. Each begins with the promise that is broken
     std::size_t elections = 0, commits = 0, crashes = 0, partitions = 0, acknowledged = 0;
     std::size_t refused = 0;     // writes, by servers without a quorum
-    // How often a learner discarded transactions: by TRUNC, and by the snapshot that an Apache server needs.
-    std::size_t truncations = 0, replacingSnapshots = 0;
     std::uint64_t traceHash = 0; // over every event: the same seed gives the same
 };
 

@@ -25,16 +25,10 @@ TEST_P(Seeds, EveryPromiseHolds) {
         all.partitions += outcome.partitions;
         all.acknowledged += outcome.acknowledged;
         all.refused += outcome.refused;
-        all.truncations += outcome.truncations;
-        all.replacingSnapshots += outcome.replacingSnapshots;
     });
     std::printf("%zu elections, %zu commits, %zu acknowledged writes, %zu crashes, %zu partitions, "
                 "%zu writes refused without a quorum\n",
                 all.elections, all.commits, all.acknowledged, all.crashes, all.partitions, all.refused);
-    std::printf("%zu truncations, %zu snapshots instead of a truncation\n", all.truncations,
-                all.replacingSnapshots);
-    EXPECT_GE(all.truncations, kSeeds / 10);
-    EXPECT_GE(all.replacingSnapshots, 1U);
     EXPECT_GE(all.elections, 4 * kSeeds);
     EXPECT_GE(all.commits, 300 * kSeeds);
     EXPECT_GE(all.crashes, 2 * kSeeds);

@@ -1,11 +1,15 @@
 // Tests that a transaction which a leader tells a learner to discard never returns.
 #include "server/recovery.h"
+#include "sim/checkers.h"
 #include "sim/machine.h"
+#include "sim/workload.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
+#include <cstdlib>
 #include <initializer_list>
 #include <memory>
 #include <string>
@@ -105,6 +109,112 @@ TEST_F(DivergedServer, ReceivesSnapIfItHasNoOlderSnapshot) {
     takeSnapshot(true);
     expectDiscardedForGood("TRUNC SNAP ");
 }
+
+// The random faults of run() rarely make logs diverge. This scenario does so in every round, and crashes
+// servers while they synchronise. All checkers watch it.
+class DivergenceRun {
+  public:
+    // The servers with an ID up to `offering` offer truncation.
+    DivergenceRun(std::uint64_t seed, Sid offering)
+        : rng_(seed), world_(optionsFor(seed, offering)), checkers_(world_) {
+        world_.onEvent([this](const trace::Event& event) { handle(event); });
+    }
+
+    Violations run() {
+        constexpr int kClients = 3, kRounds = 6;
+        std::vector<std::unique_ptr<SimClient>> clients;
+        for (int number = 0; number < kClients; ++number) {
+            clients.push_back(std::make_unique<SimClient>(world_, checkers_, number, kClients, rng_.fork()));
+            clients.back()->start();
+        }
+        for (int round = 0; round < kRounds; ++round)
+            deposeLeader();
+        crashesLearners_ = false;
+        world_.runFor(std::chrono::seconds(1));
+        startAll();
+        for (const auto& client : clients)
+            client->stop();
+        world_.runFor(std::chrono::seconds(30));
+        checkers_.calm();
+        Violations all = checkers_.violations();
+        all.insert(all.end(), world_.faults().begin(), world_.faults().end());
+        return all;
+    }
+
+    int truncations = 0, snapshots = 0;
+
+  private:
+    static WorldOptions optionsFor(std::uint64_t seed, Sid offering) {
+        WorldOptions options;
+        options.seed = seed;
+        options.servers = seed % 2 == 0 ? 3 : 5;
+        options.snapCount = 20;
+        options.configure = [offering](config::ServerConfig& config) {
+            config.offersTruncation = config.self <= offering;
+        };
+        return options;
+    }
+    Duration randomDelay(std::uint64_t mostMs) {
+        return std::chrono::microseconds(static_cast<std::int64_t>(rng_.below(mostMs * 1000)));
+    }
+    void startAll() {
+        for (const Sid sid : world_.servers())
+            world_.start(sid);
+    }
+    // The leader keeps receiving and logging requests, but its proposals reach nobody.
+    void deposeLeader() {
+        for (int attempt = 0; attempt < 3; ++attempt) {
+            startAll();
+            world_.runFor(randomDelay(500));
+        }
+        const Sid leader = leader_;
+        if (leader == 0) return;
+        for (const Sid sid : world_.servers())
+            if (sid != leader) world_.network().cut(leader, sid);
+        world_.runFor(randomDelay(300));
+        world_.crash(leader);
+        world_.network().heal();
+        world_.runFor(randomDelay(600));
+    }
+    void handle(const trace::Event& event) {
+        checkers_.event(event);
+        if (event.is<trace::Serving>() && world_.node(event.server)->state() == trace::ServerState::Leading)
+            leader_ = event.server;
+        const auto* const sync = event.as<trace::SyncStarted>();
+        if (sync == nullptr || sync->learner != event.server || sync->way == jute::PacketType::Diff) return;
+        ++(sync->way == jute::PacketType::Trunc ? truncations : snapshots);
+        if (crashesLearners_ && rng_.chance(0.4))
+            world_.scheduler().after(randomDelay(6), [this, sid = event.server] { world_.crash(sid); });
+    }
+
+    Rng rng_;
+    World world_;
+    Checkers checkers_;
+    Sid leader_ = 0;
+    bool crashesLearners_ = true;
+};
+
+class DivergedLogs : public testing::TestWithParam<Sid> {};
+
+// Set VIV_SEEDS to run more seeds.
+TEST_P(DivergedLogs, KeepEveryGuarantee) {
+    const char* const requested = std::getenv("VIV_SEEDS");
+    const int seeds = requested != nullptr ? std::stoi(requested) : 20;
+    const Sid offering = GetParam();
+    int truncations = 0, snapshots = 0;
+    for (int seed = 1; seed <= seeds; ++seed) {
+        DivergenceRun scenario(static_cast<std::uint64_t>(seed), offering);
+        ASSERT_EQ(scenario.run(), Violations()) << "seed " << seed;
+        truncations += scenario.truncations;
+        snapshots += scenario.snapshots;
+    }
+    RecordProperty("truncations", truncations);
+    RecordProperty("snapshots", snapshots);
+    EXPECT_GE(truncations, offering > 0 ? seeds / 2 : 0);
+    EXPECT_GE(snapshots, offering < 5 ? seeds / 2 : 0);
+}
+
+INSTANTIATE_TEST_SUITE_P(ServersThatOfferTruncation, DivergedLogs, testing::Values(0, 2, 5));
 
 } // namespace
 } // namespace zk::sim
