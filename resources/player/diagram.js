@@ -9,7 +9,10 @@
  * @typedef {{id: number, key: string, explanation: string, figure: number, origin: number[], shapes: Shape[]}} Item
  */
 
-/** Returns the numbers that are a share of the way between two lists. @param {number[]} from @param {number[]} to @param {number} share */
+/**
+ * Returns the numbers that are a share of the way between two lists.
+ * @param {number[]} from @param {number[]} to @param {number} share
+ */
 function between(from, to, share) {
   return from.map((number, index) => number + (to[index] - number) * share);
 }
@@ -21,13 +24,19 @@ function createSvg(tag, attributes = {}) {
   return element;
 }
 
-/** Returns the path of an arc that starts at the top of an ellipse and runs clockwise. @param {number[]} numbers */
+/**
+ * Returns the path of an arc that starts at the top of an ellipse and runs clockwise.
+ * @param {number[]} numbers
+ */
 function arcPath([x, y, width, height, degrees]) {
   const rx = width / 2, ry = height / 2, angle = Math.min(degrees, 359.9) * Math.PI / 180;
   return `M${x + rx},${y}A${rx},${ry} 0 ${degrees > 180 ? 1 : 0} 1 ${x + rx + rx * Math.sin(angle)},${y + ry - ry * Math.cos(angle)}`;
 }
 
-/** The functions that draw each kind of shape, in the order of Shape::Kind. @type {((numbers: number[]) => SVGElement)[]} */
+/**
+ * The functions that draw each kind of shape, in the order of Shape::Kind.
+ * @type {((numbers: number[]) => SVGElement)[]}
+ */
 const SHAPES = [
   ([x, y, width, height, corner]) => createSvg('rect', {x, y, width, height, rx: Math.min(corner, width / 2, height / 2)}),
   ([x, y, width, height]) => createSvg('ellipse', {cx: x + width / 2, cy: y + height / 2, rx: width / 2, ry: height / 2}),
@@ -46,7 +55,10 @@ function drawShape({kind, style, text, numbers}) {
   return element;
 }
 
-/** Returns true if two items differ only in their geometry. @param {Item} one @param {Item} other */
+/**
+ * Returns true if two items differ only in their geometry.
+ * @param {Item} one @param {Item} other
+ */
 function areAlike(one, other) {
   return one.shapes.length === other.shapes.length && one.shapes.every((shape, index) => {
     const {kind, text, numbers} = other.shapes[index];
@@ -60,9 +72,15 @@ class Diagram {
     this.svg = svg;
     this.tooltip = tooltip;
     this.pool = pool;
-    /** The encoded frame that is drawn. @type {number[]} */
+    /**
+     * The encoded frame that is drawn.
+     * @type {number[]}
+     */
     this.frame = [];
-    /** The items that move on their way to the next frame. @type {{group: SVGElement, from: Item, to: Item}[]} */
+    /**
+     * The items that move on their way to the next frame.
+     * @type {{group: SVGElement, from: Item, to: Item}[]}
+     */
     this.moving = [];
     /** The item that was explained last with the keyboard. */
     this.explained = -1;
@@ -88,7 +106,10 @@ class Diagram {
     };
   }
 
-  /** Returns the items of a frame. A negative number stands for that many items that follow the previous one. @param {number[]} frame */
+  /**
+   * Returns the items of a frame. A negative number stands for that many items that follow the previous one.
+   * @param {number[]} frame
+   */
   itemsOf(frame) {
     /** @type {number[]} */
     const ids = [];
@@ -133,7 +154,10 @@ class Diagram {
     this.explain(null, 0, 0);
   }
 
-  /** Shows the explanation of an item near a point of the window. @param {Element | null} group @param {number} x @param {number} y */
+  /**
+   * Shows the explanation of an item near a point of the window.
+   * @param {Element | null} group @param {number} x @param {number} y
+   */
   explain(group, x, y) {
     const {tooltip} = this, text = group ? group.getAttribute('data-explanation') : '', gap = 16, edge = 8;
     if (tooltip.textContent !== text) tooltip.textContent = text;
@@ -143,7 +167,10 @@ class Diagram {
     tooltip.style.top = `${y + gap + height < clientHeight ? y + gap : Math.max(edge, y - gap - height)}px`;
   }
 
-  /** Explains the next item (1) or the previous one (-1), for users of a keyboard. @param {number} direction */
+  /**
+   * Explains the next item (1) or the previous one (-1), for users of a keyboard.
+   * @param {number} direction
+   */
   explainNext(direction) {
     const groups = this.svg.querySelectorAll('[data-explanation]');
     if (groups.length === 0) return;

@@ -8,14 +8,20 @@
  * @typedef {{code: string, name: string, title: string, words: Record<string, string>}} Language
  */
 
-/** Returns the element with this ID. @param {string} id */
+/**
+ * Returns the element with this ID.
+ * @param {string} id
+ */
 function byId(id) {
   const found = document.getElementById(id);
   if (!found) throw new Error(`The page has no element #${id}.`);
   return found;
 }
 
-/** Returns a new element that contains the text. @template {keyof HTMLElementTagNameMap} T @param {T} tag */
+/**
+ * Returns a new element that contains the text.
+ * @template {keyof HTMLElementTagNameMap} T @param {T} tag
+ */
 function create(tag, text = '') {
   const element = document.createElement(tag);
   element.textContent = text;
@@ -31,7 +37,10 @@ const choices = new URLSearchParams([...urlOptions].filter(([name]) => name === 
 // The index of the current language in pageData.languages.
 let language = 0;
 
-/** Returns the address of another page of the course. @param {string} file */
+/**
+ * Returns the address of another page of the course.
+ * @param {string} file
+ */
 function linkTo(file) {
   return choices.toString() ? `${file}#${choices}` : file;
 }

@@ -36,7 +36,10 @@ const state = {
   asks: false,
   /** The last step that has been started. Later steps cannot be opened, because they could give away an answer. */
   reached: 0,
-  /** The chosen answer of each step whose answer has been revealed, or -1 if there was no choice. @type {Map<number, number>} */
+  /**
+   * The chosen answer of each step whose answer has been revealed, or -1 if there was no choice.
+   * @type {Map<number, number>}
+   */
   chosen: new Map(),
   view: show.view,
 };
@@ -69,7 +72,10 @@ function renderDiagram() {
   slider.setAttribute('aria-valuetext', clock);
 }
 
-/** Changes a text only if it differs, because screen readers announce each change. @param {string} id @param {string} text */
+/**
+ * Changes a text only if it differs, because screen readers announce each change.
+ * @param {string} id @param {string} text
+ */
 function setText(id, text) {
   if (byId(id).textContent !== text) byId(id).textContent = text;
 }
@@ -107,7 +113,10 @@ function renderBand() {
   byId('question').className = isRevealed() ? 'revealed' : '';
 }
 
-/** Returns a label such as "Step 2 of 5: The leader crashes". @param {number} step */
+/**
+ * Returns a label such as "Step 2 of 5: The leader crashes".
+ * @param {number} step
+ */
 function stepLabel(step) {
   const number = words().step.replace('%1', String(step + 1)).replace('%2', String(show.steps.length));
   const title = step <= state.reached ? show.steps[step].texts[language].title : '';
@@ -147,7 +156,10 @@ function render() {
 
 // --- Playback ---
 
-/** Pauses at a position in the step. @param {number} ms */
+/**
+ * Pauses at a position in the step.
+ * @param {number} ms
+ */
 function pauseAt(ms) {
   cancelAnimationFrame(state.animation);
   state.animation = 0;
@@ -179,7 +191,10 @@ function playOrPause() {
   else play();
 }
 
-/** Plays a step from its start. With reduced motion, shows its end instead. @param {number} step */
+/**
+ * Plays a step from its start. With reduced motion, shows its end instead.
+ * @param {number} step
+ */
 function startStep(step) {
   state.step = step;
   state.reached = Math.max(state.reached, step);
@@ -232,7 +247,10 @@ function pressForward() {
 
 // --- Input ---
 
-/** Returns what a key does, or undefined if the browser handles it. @param {KeyboardEvent} event @returns {(() => void) | undefined} */
+/**
+ * Returns what a key does, or undefined if the browser handles it.
+ * @param {KeyboardEvent} event @returns {(() => void) | undefined}
+ */
 function actionOf({key, target, ctrlKey, altKey, metaKey}) {
   if (ctrlKey || altKey || metaKey) return undefined;
   // A presentation remote sends these keys, so they work whichever control has the focus.
