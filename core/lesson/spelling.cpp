@@ -92,7 +92,8 @@ Sentence explainMismatch(const std::string& line, std::span<const Form> forms,
     std::vector<std::string> recased = words;
     for (std::size_t each = 0; each < std::min(words.size(), kMostCorrectedWords); ++each) {
         const auto nearest = nearestWord(words[each], vocabulary);
-        if (!nearest || *nearest == words[each]) continue;
+        // A single capital letter is a client's name, and not the word "a".
+        if (!nearest || *nearest == words[each] || (each == 0 && words[each].size() == 1)) continue;
         const bool ofCase = equalIgnoringCase(*nearest, words[each]);
         if (ofCase) recased[each] = *nearest;
         std::vector<std::string> corrected = recased;

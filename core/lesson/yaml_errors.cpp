@@ -251,9 +251,10 @@ std::optional<Fault> findCorrection(std::string_view text, const Lines& lines, c
     // If two lines disagree, the one with an odd number of spaces is more likely to be wrong.
     std::ranges::stable_partition(nearby,
                                   [&](std::size_t number) { return indentationOf(lines[number]) % 2 == 1; });
-    for (const int shift : {1, -1, 2, -2, 3, -3, 4, -4})
+    for (int distance = 1; distance <= 4; ++distance)
         for (const std::size_t number : nearby)
-            corrector.tryIndentation(number, shift);
+            for (const int shift : {distance, -distance})
+                corrector.tryIndentation(number, shift);
     return corrector.best;
 }
 
