@@ -24,6 +24,7 @@ steps:
     show: votes
     do: start all
     until: [all are LOOKING, 1 votes for 1, 2 votes for 2, 3 votes for 3]
+    slower: 1000
     question:
       ask: {en: "Which server will become the leader?", zh: 哪台服务器会成为 Leader？}
       answers: [{en: Server 1, zh: 服务器 1}, {en: Server 2, zh: 服务器 2}, {en: Server 3, zh: 服务器 3}]
@@ -41,6 +42,7 @@ steps:
       zh: 服务器收到选票后，如果其中的候选者更优，就改投这位候选者，并把新的选票发给其他服务器。现在服务器 1 和服务器 2 都改投服务器 3。
     show: votes
     until: all vote for 3
+    slower: 1000
   - title: {en: The epoch and the zxid, zh: 纪元和 zxid}
     text:
       en: >-
@@ -74,4 +76,5 @@ steps:
       zh: 新 Leader 开启纪元 1，并确保各个 Follower 的数据与自己一致。完成之后，服务器才开始接受客户端的连接。
     show: votes
     until: [all serve, epoch is 1]
+    slower: 300
 end: [3 is LEADING, 1 and 2 are FOLLOWING, all serve, epoch is 1]

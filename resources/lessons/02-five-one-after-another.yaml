@@ -25,6 +25,7 @@ steps:
     show: votes
     do: start 2
     until: [1 and 2 vote for 2, 1 and 2 are LOOKING, 300 ms have passed]
+    slower: 300
     question:
       ask: {en: "Server 3 starts next. What happens?", zh: 接下来启动服务器 3，会发生什么？}
       answers:
@@ -44,6 +45,7 @@ steps:
     show: votes
     do: start 3
     until: ["1, 2 and 3 vote for 3", 3 has a majority]
+    slower: 1000
     question:
       ask:
         en: Servers 4 and 5 start a little later. Which server is the leader then?
@@ -77,6 +79,7 @@ steps:
     show: timeline
     do: start 4
     until: [4 is FOLLOWING, 4 serves]
+    slower: 300
   - title: {en: Server 5 joins, zh: 服务器 5 加入}
     text:
       en: >-

@@ -39,6 +39,7 @@ steps:
     show: votes
     do: crash 3
     until: [1 and 2 are LOOKING, 1 and 2 are in round 2]
+    slower: 1000
   - title: {en: A new leader, zh: 新的 Leader}
     text:
       en: >-
@@ -56,4 +57,5 @@ steps:
     show: votes
     do: start 3
     until: [3 is FOLLOWING, all serve]
+    slower: 300
 end: [2 is LEADING, all serve, epoch is 2, all have the same log]

@@ -16,6 +16,7 @@ steps:
     show: votes
     do: start 1 2
     until: [1 and 2 vote for 2, 1 and 2 are in round 1]
+    slower: 1000
   - title: {en: Server 2 is elected, zh: 服务器 2 当选}
     text:
       en: >-
@@ -33,6 +34,7 @@ steps:
     show: votes
     do: crash 2
     until: [1 is LOOKING, 1 is in round 2]
+    slower: 1000
   - title: {en: Two different rounds, zh: 轮次不一致}
     text:
       en: >-
@@ -42,6 +44,7 @@ steps:
     show: votes
     do: start 2
     until: [2 is in round 1, 1 is in round 2]
+    slower: 1000
     question:
       ask:
         en: What does server 1 do with the vote from round 1?
@@ -64,6 +67,7 @@ steps:
       zh: 服务器 2 收到第 2 轮的选票后，清空已经收集的选票，进入第 2 轮。现在两台服务器处于同一轮次，它们的选票可以一起统计。
     show: votes
     until: [1 and 2 are in round 2, 1 and 2 vote for 2]
+    slower: 1000
   - title: {en: The round is not the epoch, zh: 轮次不是纪元}
     text:
       en: >-

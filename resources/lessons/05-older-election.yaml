@@ -17,6 +17,7 @@ steps:
     show: timeline
     do: [start 3, start 2, start 1]
     until: 10 ms have passed
+    slower: 300
   - title: {en: "Count, sleep and poll again", zh: 计票、休眠、再询问}
     text:
       en: >-
@@ -26,6 +27,7 @@ steps:
       zh: 如果过半的服务器都投给同一台，它就成为 Leader。否则，发起询问的服务器改投其中最优的候选者，休眠一秒后再次询问。服务器 3 的 ID 最大，最终当选。
     show: timeline
     until: [3 is LEADING, 1 and 2 are FOLLOWING]
+    slower: 30
   - title: {en: Only the zxid and the ID count, zh: 只比较 zxid 和 ID}
     text:
       en: >-
@@ -34,6 +36,7 @@ steps:
       zh: 旧算法只比较 zxid，再比较服务器 ID，既不比较纪元，也没有轮次。选举结束后的过程没有区别：Leader 开启新纪元，服务器开始接受客户端的连接。
     show: votes
     until: all serve
+    slower: 300
     question:
       ask:
         en: Server 3 crashes next. How long will the ensemble be unavailable?
@@ -55,4 +58,5 @@ steps:
     show: timeline
     do: crash 3
     until: [2 is LEADING, 1 is FOLLOWING, 1 and 2 serve]
+    slower: 30
 end: [2 is LEADING, 1 is FOLLOWING, 1 and 2 serve]

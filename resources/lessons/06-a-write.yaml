@@ -16,6 +16,7 @@ steps:
     show: logs
     do: start all
     until: [3 is LEADING, all serve]
+    slower: 30
   - title: {en: A client opens a session, zh: 客户端建立会话}
     text:
       en: >-
@@ -25,6 +26,7 @@ steps:
     show: logs
     do: "A@3: ls /"
     until: [A receives zookeeper, all have the same log]
+    slower: 1000
   - title: {en: The client creates a znode, zh: 客户端创建节点}
     text:
       en: >-
@@ -34,6 +36,7 @@ steps:
     show: clients
     do: "A: create /app hello"
     until: [A receives Created /app, all have committed /app]
+    slower: 300
   - title: {en: The leader proposes, zh: Leader 发出提议}
     text:
       en: >-
@@ -45,6 +48,7 @@ steps:
     messages: [PROPOSAL]
     do: [pause 1 2, "A: create /job"]
     until: [3 has logged /job, 1 and 2 have not logged /job, A receives nothing]
+    slower: 1000
     question:
       ask:
         en: How many followers must log the transaction before the leader can commit it?
@@ -66,6 +70,7 @@ steps:
     messages: [ACK]
     do: resume 1
     until: [1 has logged /job, 1 has sent ACK to 3]
+    slower: 1000
   - title: {en: The leader commits, zh: Leader 提交}
     text:
       en: >-
@@ -75,6 +80,7 @@ steps:
     show: logs
     messages: [COMMIT]
     until: [1 and 3 have committed /job, 2 has not logged /job]
+    slower: 1000
   - title: {en: The slow follower catches up, zh: 较慢的 Follower 赶上进度}
     text:
       en: >-
@@ -84,6 +90,7 @@ steps:
     show: logs
     do: resume 2
     until: all have committed /job
+    slower: 1000
   - title: {en: A write through a follower, zh: 通过 Follower 写入}
     text:
       en: >-
@@ -93,5 +100,6 @@ steps:
     show: timeline
     messages: [REQUEST]
     do: "B@1: create /more"
-    until: [1 has sent REQUEST to 3, all have committed /more]
-end: [all have the same log, A receives Created /job, B receives Created /more]
+    until: [1 has sent REQUEST to 3, all have committed /more, B receives Created]
+    slower: 300
+end: [all have the same log, A receives Created /job]

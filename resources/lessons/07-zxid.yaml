@@ -16,6 +16,7 @@ steps:
     show: logs
     do: [start all, "A@1: create /one", "A: stat /one"]
     until: [A receives cZxid 0x100000002, all have committed /one]
+    slower: 30
     question:
       ask:
         en: The leader crashes, and another is elected. What is the zxid of the next transaction?
@@ -47,4 +48,5 @@ steps:
     show: logs
     do: ["A: create /two", "A: stat /two"]
     until: [A receives cZxid 0x200000001, 1 and 2 have committed /two]
+    slower: 300
 end: epoch is 2

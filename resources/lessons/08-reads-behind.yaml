@@ -16,6 +16,7 @@ steps:
     show: clients
     do: [start all, "A@1: create /price 10", "A: get /price", "B@2: get /price"]
     until: [A receives 10, B receives 10]
+    slower: 30
   - title: {en: A follower falls behind, zh: 一个 Follower 落后了}
     text:
       en: >-
@@ -25,6 +26,7 @@ steps:
     show: logs
     do: [cut 1 3, "B: set /price 20"]
     until: [3 is ahead of 1, 2 and 3 have the same log]
+    slower: 300
     question:
       ask:
         en: A client on server 1 reads /price right now. What does it get?
@@ -49,6 +51,7 @@ steps:
     show: clients
     do: ["B: get /price", "A: get /price"]
     until: [B receives 20, A receives 10]
+    slower: 1000
     labels:
       A: {en: reads the old value, zh: 读到旧值}
       B: {en: reads the new value, zh: 读到新值}
@@ -61,6 +64,7 @@ steps:
     show: clients
     do: [heal all, "A: sync /price", "A: get /price"]
     until: A receives 20
+    slower: 300
     labels:
       A: {en: "calls sync, then reads", zh: 先 sync，再读取}
   - title: {en: The limit of sync, zh: sync 的局限}
@@ -72,7 +76,8 @@ steps:
       zh: 不过 sync 不经过法定人数的确认，所以并不是严格的保证：极少数情况下，响应它的是刚被取代的旧 Leader。如果绝不能读到旧值，就像客户端 A 这样，先执行一次写入，再读取。
     show: clients
     do: ["A: create /marker", "A: get /price"]
-    until: [A receives Created /marker, A receives 20]
+    until: [A receives Created /marker, A receives 20, all have the same log]
+    slower: 300
     labels:
       A: {en: "writes, then reads", zh: 先写入，再读取}
 end: all have the same log

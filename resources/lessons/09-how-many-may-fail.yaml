@@ -25,6 +25,7 @@ steps:
     show: logs
     do: [crash 1, "A@4: create /app"]
     until: ["2, 3, 4 and 5 have committed /app", A receives Created]
+    slower: 300
   - title: {en: Two failures, zh: 两台故障}
     text:
       en: >-
@@ -57,6 +58,7 @@ steps:
     show: votes
     do: crash 2
     until: [3 and 4 are LOOKING, 3 and 4 vote for 4, nobody is LEADING]
+    slower: 30
   - title: {en: The quorum is restored, zh: 恢复法定人数}
     text:
       en: >-

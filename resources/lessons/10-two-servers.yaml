@@ -35,6 +35,7 @@ steps:
     do: crash 1
     until: [2 is LOOKING, 2 votes for 2]
     within: 60 s
+    slower: 30
   - title: {en: The follower restarts, zh: Follower 重启}
     text:
       en: >-

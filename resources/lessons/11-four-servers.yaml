@@ -40,6 +40,7 @@ steps:
     do: split 1 2
     until: [all are LOOKING, 1 and 2 vote for 2, 3 and 4 vote for 4]
     within: 60 s
+    slower: 30
   - title: {en: The network is repaired, zh: 网络恢复}
     text:
       en: >-

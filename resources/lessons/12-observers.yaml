@@ -28,6 +28,7 @@ steps:
     messages: [INFORM]
     do: "A@5: create /app"
     until: [A receives Created, 3 has sent INFORM to 4 and 5, all have committed /app]
+    slower: 300
     question:
       ask:
         en: Servers 1 and 2 crash. Can the three remaining servers continue?
@@ -48,4 +49,5 @@ steps:
     do: crash 1 2
     until: 3, 4 and 5 are LOOKING
     within: 60 s
+    slower: 30
 end: nobody is LEADING

@@ -14,6 +14,7 @@ steps:
     show: logs
     do: [start all, "A@3: create /a"]
     until: [3 is LEADING, all serve, all have committed /a, A receives Created]
+    slower: 30
   - title: {en: Server 1 misses two writes, zh: 服务器 1 错过两次写入}
     text:
       en: Server 1 is stopped. The client creates /b and /c, and the other two servers commit them.
@@ -21,6 +22,7 @@ steps:
     show: logs
     do: [stop 1, "A: create /b", "A: create /c"]
     until: [2 and 3 have committed /c, 1 has not logged /b, A receives Created /c]
+    slower: 300
     question:
       ask:
         en: Server 1 restarts. When does it begin to serve clients?
@@ -45,6 +47,7 @@ steps:
     messages: [FOLLOWERINFO]
     do: start 1
     until: [1 is FOLLOWING, 1 has sent FOLLOWERINFO to 3]
+    slower: 1000
   - title: {en: They agree on the epoch, zh: 确认纪元}
     text:
       en: >-
@@ -54,6 +57,7 @@ steps:
     show: logs
     messages: [LEADERINFO, ACKEPOCH]
     until: 1 has sent ACKEPOCH to 3
+    slower: 1000
   - title: {en: The leader sends the difference, zh: Leader 发送差异}
     text:
       en: >-
@@ -64,6 +68,7 @@ steps:
     show: logs
     messages: [DIFF, NEWLEADER]
     until: [3 has sent DIFF to 1, 3 has sent NEWLEADER to 1, 1 has logged /c]
+    slower: 1000
   - title: {en: The follower is up to date, zh: Follower 完成同步}
     text:
       en: >-
@@ -73,4 +78,5 @@ steps:
     show: logs
     messages: [ACK, UPTODATE]
     until: [3 has sent UPTODATE to 1, 1 serves, all have committed /c]
+    slower: 1000
 end: [3 is LEADING, all serve, all have the same log]

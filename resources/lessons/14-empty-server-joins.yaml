@@ -16,6 +16,7 @@ steps:
     show: logs
     do: [start 1 2, "A@2: create /a", "A: create /b"]
     until: [2 is LEADING, 1 and 2 have committed /b]
+    slower: 30
     question:
       ask:
         en: Server 3 starts. What does the leader send it?
@@ -40,6 +41,7 @@ steps:
     messages: [SNAP]
     do: start 3
     until: 2 has sent SNAP to 3
+    slower: 300
   - title: {en: The follower loads the snapshot, zh: Follower 载入快照}
     text:
       en: >-
@@ -48,6 +50,7 @@ steps:
       zh: 服务器 3 用快照替换自己的数据，然后开始提供服务。虽然它从未逐个收到那些事务，但最后的 zxid 已经是 1·3。
     show: logs
     until: [all serve, all have the same log]
+    slower: 300
   - title: {en: The log continues, zh: 日志继续增长}
     text:
       en: >-
@@ -57,4 +60,5 @@ steps:
     show: logs
     do: "A: create /c"
     until: all have committed /c
+    slower: 1000
 end: [2 is LEADING, all serve, all have the same log]

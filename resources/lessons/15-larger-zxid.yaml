@@ -14,6 +14,7 @@ steps:
     show: logs
     do: [start all, "A@3: create /early"]
     until: [3 is LEADING, all serve, all have committed /early, A receives Created]
+    slower: 30
   - title: {en: Server 2 misses a write, zh: 服务器 2 错过一次写入}
     text:
       en: >-
@@ -23,6 +24,7 @@ steps:
     show: logs
     do: [stop 2, "A: create /late"]
     until: [A receives Created /late, 1 and 3 have committed /late, 2 has not logged /late]
+    slower: 300
   - title: {en: The other servers crash, zh: 其余服务器崩溃}
     text:
       en: Servers 1 and 3 crash too. No server is running now, but the logs are safe on their disks.
@@ -30,6 +32,7 @@ steps:
     show: logs
     do: crash 1 3
     until: 1 and 3 are CRASHED
+    slower: 1000
     question:
       ask:
         en: Servers 1 and 2 start together. Which one becomes the leader?
@@ -50,6 +53,7 @@ steps:
     show: votes
     do: start 1 2
     until: 1 and 2 vote for 1
+    slower: 1000
   - title: {en: No committed write is lost, zh: 已提交的写入不会丢失}
     text:
       en: >-

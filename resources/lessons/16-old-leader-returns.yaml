@@ -16,6 +16,7 @@ steps:
     show: logs
     do: [start all, "A@3: create /a"]
     until: [3 is LEADING, all serve, all have committed /a, A receives Created]
+    slower: 30
   - title: {en: The leader is cut off, zh: Leader 被隔离}
     text:
       en: >-
@@ -27,6 +28,7 @@ steps:
     messages: [PROPOSAL]
     do: [split 3, "A: create /half"]
     until: [3 has logged /half, 1 and 2 have not logged /half, A receives nothing]
+    slower: 1000
   - title: {en: The majority elects a new leader, zh: 多数派选出新 Leader}
     text:
       en: >-
@@ -36,6 +38,7 @@ steps:
     show: votes
     until: [2 is LEADING, 1 and 2 serve, epoch is 2, 3 is LOOKING]
     within: 60 s
+    slower: 30
   - title: {en: The logs diverge, zh: 日志出现分歧}
     text:
       en: >-
@@ -45,6 +48,7 @@ steps:
     show: logs
     do: "B@2: create /new"
     until: [1 and 2 have committed /new, 3 has logged /half]
+    slower: 300
     question:
       ask: {en: "The network is repaired. What happens to /half?", zh: 网络恢复后，/half 会怎样？}
       answers:
@@ -68,6 +72,7 @@ steps:
     do: heal all
     until: [3 is FOLLOWING, 2 has sent TRUNC to 3]
     within: 90 s
+    slower: 300
   - title: {en: The logs agree again, zh: 日志恢复一致}
     text:
       en: >-
@@ -77,4 +82,5 @@ steps:
       zh: 服务器 3 删除了那条记录，并收到了纪元 2 的事务。Apache ZooKeeper 的最终结果相同；不过，如果像这里一样，新纪元中已经有了事务，它会改为发送快照，而不是截断日志。
     show: logs
     until: [all serve, 3 has not logged /half, all have committed /new]
+    slower: 300
 end: [2 is LEADING, 3 is FOLLOWING, all have the same log, all have not logged /half]

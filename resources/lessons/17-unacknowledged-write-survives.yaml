@@ -16,6 +16,7 @@ steps:
     show: logs
     do: [start all, "A@3: create /a"]
     until: [3 is LEADING, all serve, all have committed /a, A receives Created]
+    slower: 30
   - title: {en: The leader is cut off, zh: Leader 被隔离}
     text:
       en: >-
@@ -26,6 +27,7 @@ steps:
     messages: [PROPOSAL]
     do: [split 3, "A: create /half"]
     until: [3 has logged /half, 1 and 2 have not logged /half, A receives nothing]
+    slower: 1000
   - title: {en: A power failure, zh: 突然断电}
     text:
       en: >-
@@ -35,6 +37,7 @@ steps:
     show: logs
     do: [crash all, heal all]
     until: [all are CRASHED, A receives Disconnected]
+    slower: 1000
     question:
       ask:
         en: Servers 1 and 3 start together. What happens to /half?
@@ -56,6 +59,7 @@ steps:
     show: votes
     do: start 1 3
     until: 1 and 3 vote for 3
+    slower: 1000
   - title: {en: The write is committed, zh: 写入被提交}
     text:
       en: >-
@@ -80,6 +84,7 @@ steps:
     show: clients
     do: "A: ls /"
     until: A receives half
+    slower: 1000
     labels:
       A: {en: checks the result, zh: 检查写入结果}
 end: [3 is LEADING, 1 and 3 have committed /half]

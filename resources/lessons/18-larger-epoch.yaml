@@ -15,6 +15,7 @@ steps:
     show: logs
     do: [start all, "A@3: create /a"]
     until: [3 is LEADING, all serve, all have committed /a, A receives Created]
+    slower: 30
   - title: {en: The leader is cut off, zh: Leader 被隔离}
     text:
       en: >-
@@ -24,6 +25,7 @@ steps:
     show: logs
     do: [split 3, "A: create /half"]
     until: [3 has logged /half, 1 and 2 have not logged /half]
+    slower: 1000
   - title: {en: A new epoch without writes, zh: 没有写入的新纪元}
     text:
       en: >-
@@ -33,6 +35,7 @@ steps:
     show: logs
     until: [2 is LEADING, 1 and 2 serve, epoch is 2, 3 is ahead of 1 and 2]
     within: 60 s
+    slower: 30
   - title: {en: All servers crash, zh: 所有服务器崩溃}
     text:
       en: >-
@@ -42,6 +45,7 @@ steps:
     show: logs
     do: [crash all, heal all]
     until: all are CRASHED
+    slower: 1000
     question:
       ask:
         en: Servers 1 and 3 start together. Which one becomes the leader?
@@ -62,6 +66,7 @@ steps:
     show: votes
     do: start 1 3
     until: 1 and 3 vote for 1
+    slower: 1000
   - title: {en: The leader sends TRUNC, zh: Leader 发送 TRUNC}
     text:
       en: >-
@@ -79,4 +84,5 @@ steps:
       zh: 服务器 3 截断了日志，两份日志都以 1·2 结尾。现在两台服务器在纪元 3 中提供服务。
     show: logs
     until: [1 and 3 serve, epoch is 3, 3 has not logged /half, 1 and 3 have the same log]
+    slower: 300
 end: [1 is LEADING, 3 is FOLLOWING, 1 and 3 have the same log]

@@ -16,6 +16,7 @@ steps:
     show: clients
     do: [start all, "A@1: create /work"]
     until: A receives Created /work
+    slower: 30
   - title: {en: Sequential znodes, zh: 顺序节点}
     text:
       en: >-
@@ -25,6 +26,7 @@ steps:
     show: clients
     do: ["A: create -s /work/task-", "A: create -s /work/task-"]
     until: A receives /work/task-0000000001
+    slower: 300
   - title: {en: An ephemeral znode, zh: 临时节点}
     text:
       en: >-
@@ -34,6 +36,7 @@ steps:
     show: clients
     do: "A: create -e /work/worker"
     until: A receives Created /work/worker
+    slower: 300
     question:
       ask:
         en: Client A closes its session. How many children of /work remain?
@@ -52,6 +55,7 @@ steps:
     show: clients
     do: ["A: quit", "B@2: ls /work"]
     until: B receives [task-0000000000, task-0000000001]
+    slower: 300
   - title: {en: Ephemeral znodes have no children, zh: 临时节点不能有子节点}
     text:
       en: >-
@@ -61,4 +65,5 @@ steps:
     show: clients
     do: ["B: create -e /work/temp", "B: create /work/temp/child"]
     until: B receives Ephemerals cannot have children
+    slower: 300
 end: all serve

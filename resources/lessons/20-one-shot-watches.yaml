@@ -16,6 +16,7 @@ steps:
     show: clients
     do: [start all, "A@1: create /config red", "B@2: get -w /config"]
     until: B receives red
+    slower: 30
     labels:
       B: {en: has read red, zh: 读到 red}
   - title: {en: The watch fires, zh: 监听触发}
@@ -27,6 +28,7 @@ steps:
     show: clients
     do: "A: set /config green"
     until: B receives NodeDataChanged /config
+    slower: 300
     labels:
       B: {en: notified, zh: 收到通知}
     question:
@@ -61,6 +63,7 @@ steps:
     show: clients
     do: "B: get -w /config"
     until: B receives blue
+    slower: 1000
     labels:
       B: {en: has read blue, zh: 读到 blue}
   - title: {en: A persistent watch, zh: 持久监听}
@@ -73,6 +76,7 @@ steps:
     show: clients
     do: ["C@3: addWatch -m PERSISTENT /config", "A: set /config white"]
     until: [B receives NodeDataChanged /config, C receives NodeDataChanged /config]
+    slower: 300
     labels:
       B: {en: notified, zh: 收到通知}
       C: {en: still watching, zh: 仍在监听}

@@ -17,6 +17,7 @@ steps:
     show: clients
     do: [start all, "A@1: create /app", "B@2: ls -w /app", "C@3: stat -w /app/db"]
     until: ["B receives []", C receives does not exist]
+    slower: 30
   - title: {en: The znode is created, zh: 创建节点}
     text:
       en: >-
@@ -26,6 +27,7 @@ steps:
     show: clients
     do: "A: create /app/db old"
     until: [B receives NodeChildrenChanged /app, C receives NodeCreated /app/db]
+    slower: 300
   - title: {en: Both clients watch again, zh: 重新设置监听}
     text:
       en: >-
@@ -35,6 +37,7 @@ steps:
     show: clients
     do: ["B: ls -w /app", "C: get -w /app/db"]
     until: ["B receives [db]", C receives old]
+    slower: 1000
     question:
       ask:
         en: Client A changes the value of /app/db. Who is notified?
@@ -67,4 +70,5 @@ steps:
     show: clients
     do: ["C: get -w /app/db", "A: delete /app/db"]
     until: [C receives NodeDeleted /app/db, B receives NodeChildrenChanged /app]
+    slower: 300
 end: all serve

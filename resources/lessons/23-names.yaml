@@ -16,6 +16,7 @@ steps:
     show: clients
     do: [start all, "A@1: create /services", "A: create /services/pay 10.0.0.1:80", "B@2: get /services/pay"]
     until: B receives 10.0.0.1:80
+    slower: 30
     labels:
       A: {en: payment service, zh: 支付服务}
       B: {en: looks up the service, zh: 查找服务}
@@ -40,6 +41,7 @@ steps:
     show: clients
     do: "C@3: create /services/pay 10.0.0.9:80"
     until: C receives already exists
+    slower: 300
     labels:
       C: {en: rejected, zh: 被拒绝}
   - title: {en: The service moves, zh: 服务迁移}
@@ -51,6 +53,7 @@ steps:
     show: clients
     do: ["A: set /services/pay 10.0.0.2:80", "B: sync /services/pay", "B: get /services/pay"]
     until: B receives 10.0.0.2:80
+    slower: 300
   - title: {en: Unique IDs, zh: 唯一的 ID}
     text:
       en: >-
@@ -60,6 +63,7 @@ steps:
     show: clients
     do: ["B: create /orders", "B: create -s /orders/id-", "C: create -s /orders/id-"]
     until: [B receives id-0000000000, C receives id-0000000001]
+    slower: 300
     labels:
       B: {en: has order 0, zh: 得到 0 号订单}
       C: {en: has order 1, zh: 得到 1 号订单}

@@ -16,6 +16,7 @@ steps:
     show: clients
     do: [start all, "W@2: create /jobs", "W: create -e /jobs/backup 10%", "M@1: get -w /jobs/backup"]
     until: M receives 10%
+    slower: 30
     labels:
       M: {en: sees 10%, zh: 看到 10%}
       W: {en: worker, zh: 工作进程}
@@ -28,6 +29,7 @@ steps:
     show: clients
     do: ["W: set /jobs/backup 60%", "M: sync /jobs/backup", "M: get -w /jobs/backup"]
     until: [M receives NodeDataChanged, M receives 60%]
+    slower: 300
     labels:
       M: {en: sees 60%, zh: 看到 60%}
     question:
@@ -50,6 +52,7 @@ steps:
     show: clients
     do: "W: quit"
     until: M receives NodeDeleted /jobs/backup
+    slower: 300
     labels:
       M: {en: reassigns the job, zh: 重新分配任务}
       W: {en: has left, zh: 已退出}

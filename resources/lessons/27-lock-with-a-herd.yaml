@@ -16,6 +16,7 @@ steps:
     show: clients
     do: [start all, "A@1: create -e /lock"]
     until: A receives Created /lock
+    slower: 30
     labels:
       A: {en: holds the lock, zh: 持有锁}
   - title: {en: Three clients wait, zh: 三个客户端等待}
@@ -55,6 +56,7 @@ steps:
     show: clients
     do: "A: delete /lock"
     until: [B receives NodeDeleted, C receives NodeDeleted, D receives NodeDeleted]
+    slower: 300
     labels:
       A: {en: released the lock, zh: 已释放锁}
       B: {en: notified, zh: 收到通知}

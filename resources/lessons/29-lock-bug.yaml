@@ -26,6 +26,7 @@ steps:
       - "C: ls /lock"
       - "C: stat -w /lock/n-0000000001"
     until: ["A receives [n-0000000000]", B receives cZxid, C receives cZxid]
+    slower: 30
     labels:
       A: {en: holds the lock, zh: 持有锁}
       B: {en: waiting for A, zh: 等待 A}
@@ -51,6 +52,7 @@ steps:
     show: clients
     do: "B: quit"
     until: [C receives NodeDeleted /lock/n-0000000001, A receives nothing]
+    slower: 1000
     labels:
       B: {en: has left, zh: 已退出}
       C: {en: notified, zh: 收到通知}
@@ -72,6 +74,7 @@ steps:
     show: clients
     do: ["C: ls /lock", "C: stat -w /lock/n-0000000000"]
     until: ["C receives [n-0000000000, n-0000000002]", C receives cZxid]
+    slower: 1000
     labels:
       C: {en: waiting for A, zh: 等待 A}
   - title: {en: Client C gets the lock safely, zh: 客户端 C 安全地获得锁}
@@ -83,6 +86,7 @@ steps:
     show: clients
     do: ["A: delete /lock/n-0000000000", "C: sync /lock", "C: ls /lock"]
     until: [C receives NodeDeleted /lock/n-0000000000, "C receives [n-0000000002]"]
+    slower: 300
     labels:
       A: {en: released the lock, zh: 已释放锁}
       C: {en: holds the lock, zh: 持有锁}

@@ -21,6 +21,7 @@ steps:
       - "B@2: create -e -s /election/n-"
       - "C@3: create -e -s /election/n-"
     until: [A receives n-0000000000, B receives n-0000000001, C receives n-0000000002]
+    slower: 30
   - title: {en: The lowest number leads, zh: 序号最小者当选}
     text:
       en: >-
@@ -35,6 +36,7 @@ steps:
       - "C: ls /election"
       - "C: stat -w /election/n-0000000001"
     until: [A receives n-0000000000, B receives cZxid, C receives cZxid]
+    slower: 1000
     labels:
       A: {en: leader, zh: Leader}
       B: {en: standby, zh: 备用}
@@ -48,6 +50,7 @@ steps:
     show: clients
     do: ["A: quit", "B: sync /election", "B: ls /election"]
     until: [B receives NodeDeleted /election/n-0000000000, "B receives [n-0000000001, n-0000000002]"]
+    slower: 300
     labels:
       A: {en: has left, zh: 已退出}
       B: {en: leader, zh: Leader}
@@ -73,6 +76,7 @@ steps:
     show: clients
     do: crash 2
     until: [B receives Disconnected, C receives nothing, 15 ms have passed]
+    slower: 300
     labels:
       B: {en: work paused, zh: 暂停工作}
   - title: {en: The leader reconnects, zh: Leader 重新连接}

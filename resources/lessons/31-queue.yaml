@@ -16,6 +16,7 @@ steps:
     show: clients
     do: [start all, "P@3: create /queue", "P: create -s /queue/job- wash", "P: create -s /queue/job- dry"]
     until: P receives job-0000000001
+    slower: 30
     labels:
       P: {en: producer, zh: 生产者}
   - title: {en: Two consumers list the jobs, zh: 两个消费者列出任务}
@@ -27,6 +28,7 @@ steps:
     show: clients
     do: ["A@1: ls -w /queue", "B@2: ls -w /queue"]
     until: ["A receives [job-0000000000, job-0000000001]", "B receives [job-0000000000, job-0000000001]"]
+    slower: 300
     labels:
       A: {en: wants job 0, zh: 想取 0 号任务}
       B: {en: wants job 0, zh: 想取 0 号任务}
@@ -57,6 +59,7 @@ steps:
       - "A: delete /queue/job-0000000000"
       - "B: delete /queue/job-0000000000"
     until: [A receives wash, B receives wash, B receives does not exist]
+    slower: 300
     labels:
       A: {en: runs job 0, zh: 执行 0 号任务}
       B: {en: too late, zh: 晚了一步}
@@ -69,6 +72,7 @@ steps:
     show: clients
     do: ["B: get /queue/job-0000000001", "B: delete /queue/job-0000000001"]
     until: B receives dry
+    slower: 300
     labels:
       B: {en: runs job 1, zh: 执行 1 号任务}
   - title: {en: The queue is empty, zh: 队列已空}
@@ -80,6 +84,7 @@ steps:
     show: clients
     do: ["A: sync /queue", "A: ls -w /queue"]
     until: A receives []
+    slower: 300
     labels:
       A: {en: waiting, zh: 等待中}
   - title: {en: A new job arrives, zh: 新任务到达}
@@ -91,6 +96,7 @@ steps:
     show: clients
     do: ["P: create -s /queue/job- iron", "A: sync /queue", "A: ls -w /queue"]
     until: [A receives NodeChildrenChanged /queue, "A receives [job-0000000002]"]
+    slower: 300
     labels:
       A: {en: wants job 2, zh: 想取 2 号任务}
 end: all serve

@@ -26,6 +26,8 @@ Lesson lessonOf(const Shipped& shipped) {
     Read made = read(shipped.text);
     for (const Fault& fault : made.faults)
         ADD_FAILURE() << shipped.name << ":" << fault.line << ": " << fault.what;
+    for (const Fault& warning : made.warnings)
+        ADD_FAILURE() << shipped.name << ":" << warning.line << ": " << warning.what;
     return std::move(made.lesson);
 }
 
