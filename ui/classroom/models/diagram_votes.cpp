@@ -332,7 +332,8 @@ void drawTally(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
 void drawPrediction(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
     const Prediction prediction = scene.predict();
     const Words::Told told = Words::of(prediction, scene);
-    canvas.describe(VoteText::tr("%1. %2").arg(told.title, told.reason));
+    canvas.describe(VoteText::tr("%1.").arg(told.title));
+    canvas.describe(told.reason);
     if (area.height() < kPredictionTitleHeight - 0.5) return;
     QStringList lines = wrapText(told.reason, kQuietText, area.width() - 2 * kPredictionPadding);
     const double whole =
