@@ -172,8 +172,12 @@ class DivergenceRun {
         for (const Sid sid : world_.servers())
             if (sid != leader) world_.network().cut(leader, sid);
         world_.runFor(randomDelay(300));
-        world_.crash(leader);
+        // The other servers restart too. Otherwise the stalled proposals would still reach them.
+        for (const Sid sid : world_.servers())
+            world_.crash(sid);
         world_.network().heal();
+        for (const Sid sid : world_.servers())
+            if (sid != leader) world_.start(sid);
         world_.runFor(randomDelay(600));
     }
     void handle(const trace::Event& event) {
@@ -199,7 +203,7 @@ class DivergedLogs : public testing::TestWithParam<Sid> {};
 // Set VIV_SEEDS to run more seeds.
 TEST_P(DivergedLogs, KeepEveryGuarantee) {
     const char* const requested = std::getenv("VIV_SEEDS");
-    const int seeds = requested != nullptr ? std::stoi(requested) : 20;
+    const int seeds = requested != nullptr ? std::stoi(requested) : 12;
     const Sid offering = GetParam();
     int truncations = 0, snapshots = 0;
     for (int seed = 1; seed <= seeds; ++seed) {

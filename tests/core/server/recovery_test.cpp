@@ -261,7 +261,10 @@ TEST(Recovery, ACrashBetweenAnEpochsHistoryAndItsNumberDoesNotBarTheNextStart) {
 }
 
 TEST(Recovery, ALeadersTreeEndsTheSnapshotThatIsBeingWritten) {
-    World world{3, fewTransactionsASnapshot};
+    World world{3, [](config::ServerConfig& config) {
+                    fewTransactionsASnapshot(config);
+                    config.offersTruncation = false; // The old leader receives SNAP instead of TRUNC.
+                }};
     const Sid old = world.awaitLeader();
     ASSERT_NE(old, 0);
     for (Sid sid = 1; sid <= 3; ++sid)
