@@ -86,6 +86,8 @@ bool opensTextBlock(std::string_view line) {
 Sentence mistakeInLine(std::string_view line, std::span<const std::string_view> keys, bool withTabs) {
     std::string_view content = withoutAnyIndentation(line);
     const std::string_view indentation = line.substr(0, line.size() - content.size());
+    if (line.starts_with("```"))
+        return Core::tr("Invalid YAML: this line is a Markdown code fence. Remove it.");
     if (isStructural(content)) {
         if (withTabs && indentation.find('\t') != kNowhere)
             return Core::tr("Invalid YAML: this line is indented with a tab. Indent it with spaces only.");
