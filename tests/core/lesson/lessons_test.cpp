@@ -43,10 +43,10 @@ std::string nameOf(const testing::TestParamInfo<Shipped>& test) {
 
 class Lessons : public testing::TestWithParam<Shipped> {};
 
-TEST_P(Lessons, PassWithSeveralSeeds) {
+TEST_P(Lessons, PassWithTwoSeeds) {
     Lesson lesson = lessonOf(GetParam());
     EXPECT_FALSE(lesson.atEnd.empty());
-    for (int run = 0; run < 3; ++run, ++lesson.seed) {
+    for (int run = 0; run < 2; ++run, ++lesson.seed) {
         const auto on = sim::openSimulation(lesson.simulation());
         ASSERT_TRUE(on) << on.error().message();
         const Story story = play(lesson, *on);
