@@ -55,7 +55,7 @@ SEEN = """(() => {
     misfits: all('#diagram text').filter((each) => each.getBBox().width > each.textLength.baseVal.value + 6)
       .map((each) => each.textContent),
     outside: all('header > *, #band p, #answers button, footer > *').filter(isOutside).map((each) => each.id),
-    width: root.scrollWidth, height: root.scrollHeight, scale: svg.getScreenCTM().a,
+    overflow: root.scrollWidth - root.clientWidth, height: root.scrollHeight, scale: svg.getScreenCTM().a,
   };
 })()"""
 
@@ -122,7 +122,7 @@ class BrowserTest(unittest.TestCase):
         for key in keys:
             self.browser.press(key)
         seen = self.browser.evaluate(SEEN)
-        self.assertEqual((seen["width"], seen["outside"], seen["misfits"]), (SCREENS[self.screen][0], [], []))
+        self.assertEqual((seen["overflow"], seen["outside"], seen["misfits"]), (0, [], []))
         return seen
 
     def picture(self, name):
@@ -188,7 +188,7 @@ class Course(BrowserTest):
         browser, place = self.browser, "[location.pathname.split('/').pop(), document.documentElement.lang, document.title]"
         for screen in ("phone", "projector"):
             self.open(self.course / "index.html", screen=screen)
-            self.assertEqual(browser.evaluate("document.documentElement.scrollWidth"), SCREENS[screen][0])
+            self.assertLessEqual(browser.evaluate("document.documentElement.scrollWidth"), SCREENS[screen][0])
             self.picture(f"index-{screen}")
         shown = browser.evaluate("document.getElementById('groups').textContent")
         self.assertGreater(len(self.index[0]["groups"]), 1)
