@@ -226,8 +226,11 @@ RecordMenu* Theatre::makeRecords(QWidget* head) {
     connect(view_, &StageView::viewChanged, records, [this, records] { records->setView(view_->view()); });
     connect(records, &RecordMenu::opened, this,
             [this](const auto& recorded, const QString& name) { model_.replay(*recorded, name); });
-    connect(records, &RecordMenu::compared, this,
-            [this](const auto& other, const QString& name) { compare(*other, name); });
+    connect(records, &RecordMenu::compared, this, [this](const auto& other, const QString& name) {
+        // Comparing keeps only the current ending of a simulation.
+        const auto begin = [this, other, name] { compare(*other, name); };
+        staged() != nullptr&& staged() -> endings().hasNewNotes() ? records_->letGo(begin) : begin();
+    });
     connect(records, &RecordMenu::written, this,
             [this](const QString& file) { done_->tell(tr("Saved to %1").arg(file)); });
     connect(records, &RecordMenu::failed, this, &Theatre::said);
