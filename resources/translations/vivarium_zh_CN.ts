@@ -3257,14 +3257,6 @@
         <translation>缺少必需的键“%1”。</translation>
     </message>
     <message>
-        <source>The value must be an integer from %1 to %2.</source>
-        <translation>值必须是 %1 到 %2 之间的整数。</translation>
-    </message>
-    <message>
-        <source>The value of “election” must be “fast” or “older”.</source>
-        <translation>“election”的值必须是“fast”或“older”。</translation>
-    </message>
-    <message>
         <source>“%1”: Client %2 is already connected. To use server %3, specify it in the client&apos;s first command.</source>
         <translation>“%1”：客户端 %2 已经连接。如需使用服务器 %3，请在该客户端的第一条命令中指定。</translation>
     </message>
@@ -3291,10 +3283,6 @@
     <message>
         <source>Invalid YAML: %1.</source>
         <translation>YAML 无效：%1。</translation>
-    </message>
-    <message>
-        <source>Invalid YAML: %1. Check the colons, quotation marks and indentation on this line and the next.</source>
-        <translation>YAML 无效：%1。请检查这一行和下一行的冒号、引号和缩进。</translation>
     </message>
     <message>
         <source>The file contains too many brackets. The limit is %1.</source>
@@ -5746,7 +5734,7 @@
     </message>
     <message>
         <source>The command “%1” can access local files, which is not allowed in a lesson.</source>
-        <translation type="unfinished"></translation>
+        <translation>命令“%1”可以访问本地文件，不能在课程中使用。</translation>
     </message>
     <message>
         <source>The recording %1 has format version %2, but this program supports only versions 1 to %3. Open it with a newer version of Vivarium.</source>
@@ -5755,6 +5743,182 @@
     <message>
         <source>logged %1: %2</source>
         <translation>已将 %1 写入日志：%2</translation>
+    </message>
+    <message>
+        <source>The key “%1” belongs to the lesson itself. Check the indentation of this line.</source>
+        <translation>键“%1”属于课程本身。请检查这一行的缩进。</translation>
+    </message>
+    <message>
+        <source>The key “%1” belongs to a step. Check the indentation of this line.</source>
+        <translation>键“%1”属于步骤。请检查这一行的缩进。</translation>
+    </message>
+    <message>
+        <source>The key “%1” belongs to a question. Check the indentation of this line.</source>
+        <translation>键“%1”属于问题。请检查这一行的缩进。</translation>
+    </message>
+    <message>
+        <source>The key “%1” belongs to a text in two languages. Check the indentation of this line.</source>
+        <translation>键“%1”属于双语文字。请检查这一行的缩进。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: a space is missing after “%1”.</source>
+        <translation>YAML 无效：“%1”后面缺少空格。</translation>
+    </message>
+    <message>
+        <source>The comma before “%1” ends the value. If the comma is part of the value, put the whole value in quotation marks.</source>
+        <translation>“%1”前面的逗号结束了这个值。如果逗号是值的一部分，请给整个值加上引号。</translation>
+    </message>
+    <message>
+        <source>Unknown key “%1”. Did you mean “%2”?</source>
+        <translation>未知的键“%1”。您是想写“%2”吗？</translation>
+    </message>
+    <message>
+        <source>Unknown language “%1”. Use “en” or “zh”. If the colon is part of the text, put the whole text in quotation marks.</source>
+        <translation>未知的语言“%1”。请使用“en”或“zh”。如果冒号是文字的一部分，请给整段文字加上引号。</translation>
+    </message>
+    <message>
+        <source>Duplicate key “title”. If this line starts a new step, write “- title” and indent it like the other steps.</source>
+        <translation>键“title”重复。如果这一行是新步骤的开头，请写成“- title”，并与其他步骤对齐。</translation>
+    </message>
+    <message>
+        <source>The key “%1” has no value.</source>
+        <translation>键“%1”没有值。</translation>
+    </message>
+    <message>
+        <source>Expected a text. If it starts with a bracket or a dash, or contains a colon, put it in quotation marks.</source>
+        <translation>这里应当是一段文字。如果它以括号或短横线开头，或者含有冒号，请加上引号。</translation>
+    </message>
+    <message>
+        <source>Invalid character: %1.</source>
+        <translation>字符无效：%1。</translation>
+    </message>
+    <message>
+        <source>The value of “%1” must be an integer from %2 to %3.</source>
+        <translation>“%1”的值必须是 %2 到 %3 之间的整数。</translation>
+    </message>
+    <message>
+        <source>Unknown value “%1” for “%2”. Did you mean “%3”?</source>
+        <translation>“%2”的值“%1”无效。您是想写“%3”吗？</translation>
+    </message>
+    <message>
+        <source>The value of “%1” must be one of: %2.</source>
+        <translation>“%1”的值必须是以下之一：%2。</translation>
+    </message>
+    <message>
+        <source>The path in a condition must not be longer than %1 bytes.</source>
+        <translation>条件中的路径不能超过 %1 字节。</translation>
+    </message>
+    <message>
+        <source>Unknown message “%1”. Did you mean “%2”?</source>
+        <translation>未知的消息“%1”。您是想写“%2”吗？</translation>
+    </message>
+    <message>
+        <source>Unknown message “%1”. Valid messages: %2.</source>
+        <translation>未知的消息“%1”。可用的消息：%2。</translation>
+    </message>
+    <message>
+        <source>Expected one action or condition. In a list, start each line with “- ”.</source>
+        <translation>这里应当是一个操作或条件。列表中的每一行都要以“- ”开头。</translation>
+    </message>
+    <message>
+        <source>A comma separates the items of a list. Put an item that contains a comma in quotation marks.</source>
+        <translation>逗号用于分隔列表项。含有逗号的列表项要加上引号。</translation>
+    </message>
+    <message>
+        <source>The next line was read as part of this one. In a list, start each line with “- ” and align the dashes.</source>
+        <translation>下一行被当成了这一行的一部分。列表中的每一行都要以“- ”开头，并且短横线要对齐。</translation>
+    </message>
+    <message>
+        <source>“%1” is one condition, because “，” is a full-width character. To separate two conditions, use “,”.</source>
+        <translation>“%1”被当成了一个条件，因为“，”是全角字符。要分隔两个条件，请使用半角的“,”。</translation>
+    </message>
+    <message>
+        <source>The value of “labels” must give a text for each client, such as {A: holds the lock}.</source>
+        <translation>“labels”的值必须为每个客户端给出一段文字，例如 {A: 持有锁}。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a client&apos;s name. If it is part of a label, put the whole label in quotation marks.</source>
+        <translation>“%1”不是客户端的名称。如果它是标签的一部分，请给整个标签加上引号。</translation>
+    </message>
+    <message>
+        <source>The value of “%1” is too long for a projector, and will take space from the diagram. Shorten it to %2 English or %3 Chinese characters.</source>
+        <translation>“%1”的内容对投影仪来说太长，会挤占图的空间。请缩短到 %2 个英文字符或 %3 个汉字以内。</translation>
+    </message>
+    <message>
+        <source>The value of “right” is the position of the correct answer, not its text. For the answer “%1”, write “right: %2”.</source>
+        <translation>“right”的值是正确答案的位置，而不是答案的文字。要选择答案“%1”，请写“right: %2”。</translation>
+    </message>
+    <message>
+        <source>The value of “right” must be a letter from A to %1, or a number from 1 to %2.</source>
+        <translation>“right”的值必须是 A 到 %1 的字母，或 1 到 %2 的数字。</translation>
+    </message>
+    <message>
+        <source>“right: %1” is a position, so the correct answer is “%2”. To confirm this, write “right: %3”. For the answer “%1”, write “right: %4”.</source>
+        <translation>“right: %1”表示位置，所以正确答案是“%2”。如果确实如此，请写“right: %3”。要选择答案“%1”，请写“right: %4”。</translation>
+    </message>
+    <message>
+        <source>Capital and small letters are not interchangeable. Write “%1”.</source>
+        <translation>这里区分大小写。请写成“%1”。</translation>
+    </message>
+    <message>
+        <source>Unknown word “%1”. Did you mean “%2”?</source>
+        <translation>无法识别“%1”。您是想写“%2”吗？</translation>
+    </message>
+    <message>
+        <source>A space is missing. Write “%1”.</source>
+        <translation>缺少空格。请写成“%1”。</translation>
+    </message>
+    <message>
+        <source>A client&apos;s name must start with a capital letter. Write “%1”.</source>
+        <translation>客户端的名称必须以大写字母开头。请写成“%1”。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: this line is a Markdown code fence. Remove it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Invalid YAML: this line is indented with a tab. Indent it with spaces only.</source>
+        <translation>YAML 无效：这一行用了制表符缩进。请只用空格缩进。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: replace the full-width character “%1” with “%2”.</source>
+        <translation>YAML 无效：请把全角字符“%1”换成半角的“%2”。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: this line has typographic quotation marks. Use straight ones (&quot;).</source>
+        <translation>YAML 无效：这一行用了中文引号。请使用半角引号 (&quot;)。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: a quotation mark on this line is not closed.</source>
+        <translation>YAML 无效：这一行的引号没有闭合。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: the “%1” on this line has no closing “%2”.</source>
+        <translation>YAML 无效：这一行的“%1”缺少对应的“%2”。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: the indentation of this line is wrong. Spaces found: %1; expected: %2.</source>
+        <translation>YAML 无效：这一行的缩进有误。现有 %1 个空格，应为 %2 个。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: this line contains a control character. Remove it.</source>
+        <translation>YAML 无效：这一行含有控制字符。请删除它。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: a backslash in double quotation marks must be written as “\\”.</source>
+        <translation>YAML 无效：双引号中的反斜杠必须写成“\\”。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: text follows a closing quotation mark. Put the whole text in one pair of quotation marks, or separate list items with a comma.</source>
+        <translation>YAML 无效：引号闭合之后还有文字。请把整段文字放在一对引号中，或用半角逗号分隔列表项。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: “%1” has a special meaning here. If it is part of a text, put the whole text in quotation marks.</source>
+        <translation>YAML 无效：“%1”在这里有特殊含义。如果它是文字的一部分，请给整段文字加上引号。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: %1. Check the colons, quotation marks, brackets and indentation on this line and the previous one.</source>
+        <translation>YAML 无效：%1。请检查这一行和上一行的冒号、引号、括号和缩进。</translation>
     </message>
 </context>
 <context>
@@ -6435,7 +6599,7 @@
     </message>
     <message>
         <source>A vote names the sender&apos;s candidate for leader, with that candidate&apos;s epoch and zxid. The receiver adopts the vote if it is better than its own, and otherwise replies with its own vote.</source>
-        <translation>选票包含发送方推举的 Leader 候选者，以及该候选者的纪元和 zxid。如果它优于接收方自己的选票，接收方就改投；否则回复自己的选票。</translation>
+        <translation>选票包含发送方推举的 Leader 候选者，以及该候选者的纪元和 zxid。如果这张选票优于接收方自己的选票，接收方就改投该选票推举的服务器；否则回复自己的选票。</translation>
     </message>
     <message>
         <source>This message is part of agreeing on a new epoch. The epoch starts once a majority has accepted it.</source>
@@ -7475,16 +7639,16 @@
         <translation>%1，%2。</translation>
     </message>
     <message>
-        <source>%1. %2</source>
-        <translation>%1。%2</translation>
-    </message>
-    <message>
         <source>AFTER THE ELECTION</source>
         <translation>选举之后</translation>
     </message>
     <message>
         <source>VOTES</source>
         <translation>选票</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
     </message>
 </context>
 <context>
@@ -7554,7 +7718,7 @@
     </message>
     <message>
         <source>Unreachable servers: %1.</source>
-        <translation>无法连通的服务器：%1。</translation>
+        <translation>与服务器 %1 不连通。</translation>
     </message>
     <message>
         <source>A majority of the servers follow this leader.</source>

@@ -71,7 +71,7 @@ QStringList invisibleReferences(const Frame& frame, const QString& caption) {
         if (item.server && item.role != Role::Link) servers.insert(*item.server);
     }
     const auto hasWord = [&](const QString& word) {
-        return shown.contains(QRegularExpression(u"\\b" + word + u"\\b"));
+        return shown.contains(QRegularExpression(QStringLiteral("\\b%1\\b").arg(word)));
     };
     QStringList faults;
     for (const QRegularExpressionMatch& match : kShownAsText.globalMatch(caption))
