@@ -19,6 +19,7 @@ namespace {
 constexpr int kMostVoters = 9, kMostObservers = 3; // The most that the classroom has room for.
 constexpr std::int64_t kLargestSeed = 1'000'000'000;
 constexpr int kSlowest = 1000;
+constexpr std::size_t kMostFaults = 100; // Explaining an error takes time, so reading stops after these.
 // The widths that fit below the diagram at 1280x720. A Chinese character has the width 2.
 constexpr std::size_t kCaptionWidth = 250, kAskWidth = 96, kWhyWidth = 180, kAnswersWidth = 110;
 constexpr std::string_view kElections[] = {"fast", "older"};
@@ -48,6 +49,8 @@ std::string letterOf(std::size_t index) {
 class LessonReader : private FieldReader {
   public:
     Read read(YamlNode root) {
+        if (root.isNull())
+            return {{}, {{0, Core::tr("The file is empty. A lesson needs the keys “title” and “steps”.")}}};
         const Fields keys = fields(root, Section::Lesson);
         lesson_.title = requiredText(keys, "title");
         lesson_.about = text(keys["about"]);
@@ -57,8 +60,8 @@ class LessonReader : private FieldReader {
         lesson_.seed = static_cast<std::uint64_t>(number(keys, "seed", 1, kLargestSeed, 1));
         lesson_.olderElection = choice(keys, "election", kElections).value_or(0) == 1;
         for (const YamlNode each : keys["steps"].items())
-            lesson_.steps.push_back(step(each));
-        if (lesson_.steps.empty() && root.isMapping())
+            if (faults.size() <= kMostFaults) lesson_.steps.push_back(step(each));
+        if (keys["steps"].items().empty() && root.isMapping())
             fail(keys.values.contains("steps") ? keys["steps"] : root,
                  Core::tr("The lesson has no steps. Add at least one step under “steps”."));
         lesson_.atEnd = conditions(keys["end"]);
@@ -73,6 +76,7 @@ class LessonReader : private FieldReader {
     void lines(YamlNode node, Result<T> (*parse)(const std::string&, const Seats&), const auto& take) {
         bool isFirst = true;
         for (const YamlNode each : node.items()) {
+            if (faults.size() > kMostFaults) return;
             const bool first = std::exchange(isFirst, false);
             std::string line = each.scalar();
             const auto pairs = each.pairs();
@@ -156,6 +160,7 @@ class LessonReader : private FieldReader {
     std::vector<std::string> messages(YamlNode node) {
         std::vector<std::string> all;
         for (const YamlNode each : node.items()) {
+            if (faults.size() > kMostFaults) break;
             if (const auto name = parseMessageName(each.scalar()))
                 all.emplace_back(*name);
             else
@@ -318,6 +323,11 @@ Read read(std::string_view text) {
         made.faults = std::move(mistyped);
     std::ranges::stable_sort(made.faults, {}, &Fault::line);
     std::ranges::stable_sort(made.warnings, {}, &Fault::line);
+    if (made.faults.size() > kMostFaults) {
+        made.faults.resize(kMostFaults);
+        made.faults.push_back(
+            {0, Core::tr("The file has more errors. Only the first %1 are listed.", kMostFaults)});
+    }
     return made;
 }
 

@@ -111,6 +111,23 @@ Sentence mistakeInLine(std::string_view line, std::span<const std::string_view> 
     return Core::tr("Invalid YAML: a space is missing after “%1”.", std::string(key) + ":");
 }
 
+Sentence wrongIndentation(std::size_t found, std::size_t expected) {
+    return Core::tr("Invalid YAML: the indentation of this line is wrong. Spaces found: %1; expected: %2.",
+                    found, expected);
+}
+
+// YAML reads a list item that is indented further than a plain item before it as part of that item. `number`
+// is the line number of `line`.
+std::optional<Fault> findMisalignedDash(std::string_view previous, std::string_view line, int number) {
+    const std::size_t above = indentationOf(previous), below = indentationOf(line);
+    const std::string_view item = previous.substr(above);
+    if (below <= above || !item.starts_with("- ") || !line.substr(below).starts_with("- ") ||
+        item.find_first_of(":#") != kNowhere || item.find_first_not_of(" -") != 2)
+        return std::nullopt;
+    if (above % 2 == 1) return Fault{number - 1, wrongIndentation(above, below)};
+    return Fault{number, wrongIndentation(below, above)};
+}
+
 // An error as libyaml reports it. Lines and columns are counted from 0, and columns in characters.
 struct ParseFailure {
     yaml_error_type_t kind = YAML_NO_ERROR;
@@ -198,10 +215,8 @@ class Corrector {
         const std::string_view content = lines_[number].substr(spaces);
         const int wanted = static_cast<int>(spaces) + shift;
         if (wanted < 0 || !isStructural(content)) return;
-        attempt(
-            number, std::string(static_cast<std::size_t>(wanted), ' ').append(content),
-            Core::tr("Invalid YAML: the indentation of this line is wrong. Spaces found: %1; expected: %2.",
-                     spaces, wanted));
+        attempt(number, std::string(static_cast<std::size_t>(wanted), ' ').append(content),
+                wrongIndentation(spaces, static_cast<std::size_t>(wanted)));
     }
 
     std::optional<Fault> best;
@@ -275,7 +290,16 @@ Fault explainFailure(std::string_view text, ParseFailure failure) {
     const std::string_view before = line.substr(0, line.size() - rest.size());
     // An error after the first key of a line is in its value, so the indentation is not the cause.
     const bool inValue = before.find(':') != kNowhere;
-    if (auto corrected = findCorrection(text, lines, failure, !inValue)) return std::move(*corrected);
+    const std::string_view start =
+        lines[failure.kind == YAML_SCANNER_ERROR ? failure.contextLine : failure.line];
+    const bool structural = isStructural(start.substr(indentationOf(start)));
+    if (auto corrected = findCorrection(text, lines, failure, structural && !inValue))
+        return std::move(*corrected);
+    if (failure.kind == YAML_SCANNER_ERROR && failure.contextLine < failure.line && !structural &&
+        !invisibleCharacter(start))
+        return {static_cast<int>(failure.contextLine) + 1,
+                Core::tr("Invalid YAML: this line is neither a “key: value” pair nor a list item that starts "
+                         "with “- ”. If it continues a text, indent it further.")};
 
     const int number = static_cast<int>(failure.line) + 1;
     const std::string_view token = before.substr(0, before.find_last_not_of(' ') + 1);
@@ -315,13 +339,17 @@ std::vector<Fault> findMistypedLines(std::string_view text, std::span<const std:
     std::vector<Fault> found;
     std::size_t blockIndentation = kNowhere; // Lines that are indented further than this are text.
     int number = 0;
+    std::string_view latest;
     for (const std::string_view line : linesOf(text)) {
         ++number;
+        const std::string_view previous = std::exchange(latest, line);
         const std::size_t spaces = indentationOf(line);
         if (spaces == line.size() || (blockIndentation != kNowhere && spaces > blockIndentation)) continue;
         blockIndentation = opensTextBlock(line) ? line.find_first_not_of(" -") : kNowhere;
         if (Sentence mistake = mistakeInLine(line, keys, withTabs))
             found.push_back({number, std::move(mistake)});
+        else if (auto misaligned = findMisalignedDash(previous, line, number))
+            found.push_back(std::move(*misaligned));
     }
     return found;
 }

@@ -16,8 +16,9 @@ namespace zk::lesson {
 std::optional<Fault> findSyntaxError(std::string_view text);
 
 // Returns the lines that look like a list item or like one of the keys, but that YAML does not read that way:
-// their indentation has a full-width or invisible character, their colon is full-width, or a space is
-// missing. Tabs in the indentation count only if `withTabs` is true, because they are valid inside brackets.
+// their indentation has a full-width or invisible character, their colon is full-width, a space is missing,
+// or their dashes are not aligned. It also returns Markdown code fences, which are easily copied with an
+// example. Tabs in the indentation count only if `withTabs` is true, because they are valid inside brackets.
 std::vector<Fault> findMistypedLines(std::string_view text, std::span<const std::string_view> keys,
                                      bool withTabs);
 

@@ -127,9 +127,24 @@ TEST(Reader, SaysWhereATextIsNoYaml) {
     EXPECT_EQ(faultsOf("title: T\nsteps: [&a {title: S}, *a]\n"),
               (Faults{"2: YAML anchors and aliases are not supported in lessons. Write out the "
                       "repeated content."}));
-    EXPECT_EQ(faultsOf(""),
-              (Faults{"0: Expected “key: value” pairs. Valid keys: title, about, group, servers, "
-                      "observers, seed, election, steps, end."}));
+    EXPECT_EQ(faultsOf(""), (Faults{"0: The file is empty. A lesson needs the keys “title” and “steps”."}));
+    EXPECT_EQ(faultsOf("```yaml\n" + kGood),
+              (Faults{"1: Invalid YAML: this line is a Markdown code fence. Remove it."}));
+    EXPECT_EQ(
+        faultsOf(with("- start all", "- start 1\n       - start 2\n      - start 1")),
+        (Faults{"7: Invalid YAML: the indentation of this line is wrong. Spaces found: 7; expected: 6."}));
+    EXPECT_TRUE(faultsOf(with("- start all", "- start 1\n      start 2"))
+                    .at(0)
+                    .starts_with("7: Invalid YAML: this line is neither"));
+}
+
+TEST(Reader, ListsOnlyTheFirstErrors) {
+    std::string steps;
+    for (int each = 0; each < 1000; ++each)
+        steps += "- {title: S, do: jump 1}\n";
+    const Faults faults = faultsOf("title: T\nsteps:\n" + steps);
+    ASSERT_EQ(faults.size(), 101U);
+    EXPECT_EQ(faults.back(), "0: The file has more errors. Only the first 100 are listed.");
 }
 
 TEST(Reader, SaysWhatIsWrongWithAFile) {
