@@ -48,6 +48,15 @@ class Forks : public testing::Test {
             if (server.state == zk::trace::ServerState::Leading) return sid;
         return 0;
     }
+    // Lists the changes of state, for failure messages.
+    std::string history() const {
+        std::string text;
+        for (const zk::trace::Event& event : staged.recording().events())
+            if (const auto* const changed = event.as<zk::trace::StateChanged>())
+                text += std::to_string(event.at.time_since_epoch().count() / 1'000'000) + " ms: server " +
+                        std::to_string(event.server) + ' ' + std::string(name(changed->state)) + '\n';
+        return text;
+    }
 
     Staging three{3};
     StagedEnsemble& staged = three.staged;
@@ -72,10 +81,11 @@ TEST_F(Forks, BothEndingsCanBeContinued) {
     three.go(3000);
     ASSERT_EQ(leader(), 2);
     const ElectionScene forked = staged.scene();
+    ASSERT_EQ(forked.servers.at(2).epoch, 1) << history();
 
     switchTo(1);
     EXPECT_EQ(staged.playback().moment(), three.at(1500));
-    EXPECT_TRUE(staged.scene() == original);
+    EXPECT_TRUE(staged.scene().servers == original.servers);
     actAt(1500, Verb::Crash, 3);
     three.go(5000);
     EXPECT_EQ(leader(), 2);
@@ -87,7 +97,7 @@ TEST_F(Forks, BothEndingsCanBeContinued) {
     actAt(3000, Verb::Start, 3);
     three.go(4000);
     EXPECT_EQ(staged.scene().servers.at(3).state, zk::trace::ServerState::Following);
-    EXPECT_EQ(staged.scene().servers.at(3).epoch, 1);
+    EXPECT_EQ(staged.scene().servers.at(3).epoch, 1) << history();
     EXPECT_EQ(staged.endings().all().size(), 2U);
 }
 

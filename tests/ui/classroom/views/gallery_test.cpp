@@ -130,7 +130,8 @@ TEST_F(Gallery, AFileWithWarningsIsPlayed) {
     QFile file(folder.filePath(QStringLiteral("mine.yaml")));
     ASSERT_TRUE(file.open(QIODevice::WriteOnly));
     file.write("title: Mine\nservers: 3\nsteps:\n  - title: Start\n    text: They start.\n    question:\n"
-               "      ask: Who leads?\n      answers: [\"3\", \"5\", Nobody]\n      right: 3\n");
+               "      ask: Who leads?\n      answers: [\"3\", \"5\", Nobody]\n      right: 3\n      why: "
+               "Because.\n");
     file.close();
     const QSignalSpy warned(menu, &LessonMenu::warned), refused(menu, &LessonMenu::refused);
     menu->openFile(file.fileName());
