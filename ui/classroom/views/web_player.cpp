@@ -11,7 +11,7 @@ namespace viv {
 
 namespace {
 
-constexpr SlideWalk::Sampling kPageSampling{SlideWalk::ScreenTime(100), 40, 300};
+constexpr SlideWalk::Sampling kPageSampling{SlideWalk::ScreenTime(80), 60, 400};
 constexpr std::array kPageDiagramSizes{QSize(1280, 506), QSize(540, 760)};
 // The reader of a recording chooses among these views. A lesson's step has its own.
 constexpr std::array kPageViews{View::Votes, View::Logs, View::Timeline};
