@@ -120,6 +120,8 @@ void StagedEnsemble::now(std::function<void(Instant)> act, bool alwaysForks) {
                                .arg(Endings::kMost));
     if (std::exchange(led_, false)) Q_EMIT tookOver();
     ++turning_;
+    // The rewind expires the client's session. Reconnecting would advance the time before the action.
+    client_.reset();
     const auto restore = forks ? forkable_->saveHistory(seen) : nullptr;
     ensemble_->returnTo(moment, whileHere([this, moment, seen, restore, act = std::move(act)] {
                             const int previous = endings_.current().number;
@@ -127,7 +129,7 @@ void StagedEnsemble::now(std::function<void(Instant)> act, bool alwaysForks) {
                                 restore ? endings_.fork({recording_.contents(seen), restore}, moment)
                                         : std::nullopt;
                             recording_.cutAfter(moment);
-                            client_.reset(); // Its session no longer exists after the rewind.
+                            client_.reset(); // An earlier pending action may have created another.
                             act(moment);
                             continueFrom(moment);
                             if (!restore) return;
