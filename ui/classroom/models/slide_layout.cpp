@@ -10,7 +10,7 @@ namespace {
 
 constexpr double kSlideHeader = 64, kSlideBand = 150, kSlideMargin = 32, kSlideLeastDiagram = 240;
 constexpr QSizeF kSmallestSlide(1024, 720);
-constexpr double kBandBottom = 8, kFooterLine = 22, kProgressPitch = 24;
+constexpr double kBandBottom = 8, kSmallLine = 22, kProgressPitch = 24;
 constexpr std::size_t kMostProgressDots = 12; // A longer lesson shows its progress as numbers.
 constexpr double kAnswerGap = 10, kAnswerPadding = 10, kAnswerKey = 28, kHandsBar = 8;
 
@@ -203,13 +203,13 @@ Frame layOutBandIn(const Slide& slide, const BandStyle& style, double width) {
         const Hue hue = slide.isWarning ? Hue::Crashed : notifies ? Hue::Accent : Hue::Quiet;
         const SlideText footer(notifies ? slide.notice : slide.subtitle, {.tint = {hue}, .bold = notifies},
                                narrow);
-        y = std::max(y, kSlideBand - kBandBottom - std::max(footer.height(), kFooterLine));
-        if (footer.height() == 0) y += kFooterLine + style.gap;
+        y = std::max(y, kSlideBand - kBandBottom - std::max(footer.height(), kSmallLine));
+        if (footer.height() == 0) y += kSmallLine + style.gap;
         add(notifies ? "notice" : "subtitle", footer);
     }
     const double needed = y - style.gap + kBandBottom;
     const double height = needed < kSlideBand + 0.5 ? kSlideBand : needed;
-    drawSlideProgress(canvas, slide, {width - kSlideMargin, height - kBandBottom - kFooterLine / 2});
+    drawSlideProgress(canvas, slide, {width - kSlideMargin, height - kBandBottom - kSmallLine / 2});
     Frame band = canvas.take();
     band.size.setHeight(height);
     return band;
@@ -229,19 +229,18 @@ Frame layOutBand(const Slide& slide, const DiagramInput& input, double width) {
 }
 
 void drawSlideHeader(Canvas& canvas, const Slide& slide, double width) {
-    const double whole = width - 2 * kSlideMargin, middle = kSlideHeader / 2 + 2;
+    const double whole = width - 2 * kSlideMargin, middle = kSlideHeader / 2 - 1;
     double used = 0;
-    const auto addRight = [&](const char* key, const QString& text, Hue hue, Qt::Alignment align) {
+    const auto addRight = [&](const char* key, const QString& text, Hue hue, double y) {
         if (text.isEmpty()) return;
         const TextStyle style{.tint = {hue}};
         canvas.begin(FrameItem::Role::Label, QString::fromLatin1(key));
         const QRectF extent = canvas.text(elideText(text, style, whole * 0.7), style,
-                                          {width - kSlideMargin, middle}, Qt::AlignRight | align);
+                                          {width - kSlideMargin, y}, Qt::AlignRight | Qt::AlignVCenter);
         used = std::max(used, extent.width() + 24);
     };
-    addRight("status", slide.status, Hue::Quiet,
-             slide.playback.isEmpty() ? Qt::AlignVCenter : Qt::AlignBottom);
-    addRight("playback", slide.playback, Hue::Accent, Qt::AlignTop);
+    addRight("status", slide.status, Hue::Quiet, middle);
+    addRight("playback", slide.playback, Hue::Accent, middle + kSmallLine);
     if (slide.title.isEmpty()) return;
     TextStyle style{.size = 26, .bold = true};
     const QString title = slide.title.simplified();

@@ -37,7 +37,7 @@ namespace viv {
 
 namespace {
 
-constexpr int kMostServers = 9, kMostObservers = 3, kNarrowestName = 120, kWidestName = 320;
+constexpr int kMostServers = 9, kMostObservers = 3, kWidestName = 320;
 
 // A spin box with flat arrows in the theme's colours. The application's style sheet has no arrows for one.
 class ArrowSpinBox : public QSpinBox {
@@ -164,7 +164,6 @@ QWidget* Theatre::makeHead() {
     which_->setAccessibleName(tr("Ensemble to show"));
     which_->setToolTip(which_->accessibleName());
     which_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    which_->setMinimumWidth(kNarrowestName);
     which_->setMaximumWidth(kWidestName);
     const auto count = [head](int least, int most, const QString& name, const QString& prefix) {
         auto* box = new ArrowSpinBox(head);

@@ -112,8 +112,9 @@ TEST_F(LessonPlayTest, MovesThroughTheSameStopsInBothDirections) {
                                               : !play.answered().revealed ? " question"
                                                                           : " answer");
     };
-    for (const char* next : {"0 caption", "0 question", "0 answer", "1 plays", "1 caption", "2 plays",
-                             "2 caption", "2 caption"}) {
+    EXPECT_EQ(stop(), "0 caption") << "The first step takes no time.";
+    for (const char* next :
+         {"0 question", "0 answer", "1 plays", "1 caption", "2 plays", "2 caption", "2 caption"}) {
         play.goOn();
         EXPECT_EQ(stop(), next);
     }

@@ -7,6 +7,7 @@
 #include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
+#include <QSpinBox>
 #include <QSplitter>
 #include <QToolButton>
 
@@ -131,6 +132,8 @@ TEST_F(LessonWindow, FitsASmallScreen) {
     const auto fits = [&] { return theatre->minimumSizeHint().expandedTo(kSmallPage) == kSmallPage; };
     window.resize(kSmallPage);
     EXPECT_TRUE(wait(fits));
+    for (const QSpinBox* each : theatre->findChildren<QSpinBox*>())
+        EXPECT_EQ(each->buttonSymbols(), QAbstractSpinBox::UpDownArrows);
     saveScreenshot("small-free");
     std::string manySteps = kTwoQuestions;
     for (int each = 0; each < 90; ++each)

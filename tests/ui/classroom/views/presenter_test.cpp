@@ -8,7 +8,7 @@
 
 #include <QAction>
 #include <QSignalSpy>
-#include <QToolButton>
+#include <QWindow>
 
 #include <map>
 
@@ -151,9 +151,8 @@ TEST_F(Presentation, WorksWithoutALesson) {
     EXPECT_EQ(view.view(), View::Votes);
     EXPECT_TRUE(wait([&] { return playback.moment() > theatre->staged()->recording().start(); }));
     EXPECT_FALSE(controls().isVisible());
-    QTest::mouseMove(&view, {300, 300});
-    QTest::mouseMove(&view, {310, 310});
-    EXPECT_TRUE(wait([&] { return controls().isVisible(); }));
+    QTest::mouseMove(theatre->windowHandle(), {300, 300});
+    EXPECT_TRUE(controls().isVisible());
     saveScreenshot("slide-free");
     press(".");
     EXPECT_TRUE(wait([&] {

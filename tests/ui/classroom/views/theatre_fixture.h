@@ -13,11 +13,14 @@
 #include <gtest/gtest.h>
 
 #include <QApplication>
+#include <QDeadlineTimer>
 #include <QDir>
 #include <QHBoxLayout>
 #include <QTest>
+#include <QTimer>
 
 #include <algorithm>
+#include <functional>
 
 namespace viv::test {
 
@@ -80,8 +83,17 @@ steps:
         EXPECT_TRUE(wait([this] { return window.isActiveWindow() && theatre->staged() != nullptr; }));
     }
 
+    // Unlike QTest::qWaitFor(), this wakes up for every event, which matters for hundreds of short waits.
     static bool wait(const std::function<bool()>& condition) {
-        return QTest::qWaitFor(condition, kPatienceMs);
+        const QDeadlineTimer deadline(kPatienceMs);
+        QTimer poll;
+        poll.start(10);
+        while (!condition()) {
+            if (deadline.hasExpired()) return false;
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        }
+        return true;
     }
     LessonPlay& lesson() const { return *theatre->lesson(); }
     bool isReady() const { return theatre->lesson() != nullptr && !lesson().isBusy(); }
@@ -115,7 +127,8 @@ steps:
     void saveScreenshot(const char* name) const {
         const QString folder = qEnvironmentVariable("VIV_PICTURES");
         if (folder.isEmpty()) return;
-        QTest::qWait(0);
+        for (int level = 0; level < 8; ++level) // Each pass updates one level of layouts.
+            QCoreApplication::processEvents();
         const QString file = QStringLiteral("theatre-%1.png").arg(QString::fromLatin1(name));
         EXPECT_TRUE(theatre->grab().save(QDir(folder).filePath(file)));
     }
