@@ -2,6 +2,7 @@
 
 #include "admin/commands.h"
 #include "admin/status.h"
+#include "ui/classroom/views/theatre.h"
 #include "ui/common/models/state_look.h"
 #include "ui/value/models/text_encoding.h"
 #include "ui/znode/models/stat_model.h"
@@ -112,6 +113,9 @@ bool namesItsKey(const QWidget& widget) {
 
 bool hasKeyboard(const QWidget& widget) {
     const auto* button = qobject_cast<const QAbstractButton*>(&widget);
+    // Tab stops on one card of the gallery, and the arrow keys lead to the others.
+    if (widget.window()->inherits("viv::LessonGallery") && widget.objectName() == QLatin1String("lesson"))
+        return true;
     const QWidget* proxy = widget.focusProxy();
     return (widget.focusPolicy() & Qt::TabFocus) ||
            (proxy != nullptr && (proxy->focusPolicy() & Qt::TabFocus)) ||
@@ -146,8 +150,10 @@ QRegularExpression namesInEveryLanguage() {
     for (const QByteArray& format : QImageReader::supportedImageFormats())
         names += QString::fromLatin1(format).toUpper();
     for (const char* name : {"English", "world", "anyone", "auth", "digest", "ip", "sasl", "x509", "cdrwa",
-                             "zookeeper", "quota", "config", "follower", "leader", "DIFF", "SNAP", "TRUNC"})
+                             "zookeeper", "quota", "config", "follower", "leader", "zxid"})
         names += QString::fromLatin1(name);
+    names += QStringLiteral("VOTE|FOLLOWERINFO|OBSERVERINFO|LEADERINFO|ACKEPOCH|DIFF|SNAP|TRUNC|NEWLEADER|"
+                            "UPTODATE|REQUEST|PROPOSAL|ACK|COMMIT|INFORM");
     return QRegularExpression(QStringLiteral("\\b(%1)\\b").arg(names.join(QLatin1Char('|'))));
 }
 
@@ -223,6 +229,9 @@ bool isCutOff(const QWidget& widget) {
 
 // Its texts are translated as files.
 bool isOfALesson(const QWidget& widget) {
+    const auto* presented = qobject_cast<const Theatre*>(widget.window());
+    if (presented != nullptr && presented->lesson() != nullptr && widget.inherits("viv::StageView"))
+        return true;
     const QWidget* within = widget.parentWidget();
     const QLatin1String name("lesson");
     return widget.objectName() == name || (within != nullptr && within->objectName() == name);

@@ -99,6 +99,7 @@ TEST_F(SmallScreens, EveryPageFits) {
     tour.window().showWorkspace(tour.window().findChild<Theatre*>());
     ASSERT_TRUE(tour.wait([this] { return tour.window().findChild<Theatre*>()->staged() != nullptr; }));
     expectFits("classroom", kSmallestWindow);
+    EXPECT_FALSE(needsScrolling(*tour.window().findChild<Theatre*>()));
 }
 
 TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
@@ -113,6 +114,7 @@ TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
     }));
     for (const QSize size : {kLaptopWindow, kSmallestWindow}) {
         expectFits("lesson", size);
+        EXPECT_FALSE(needsScrolling(*theatre));
         lessons->click();
         auto* gallery = tour.dialog<LessonGallery>();
         EXPECT_EQ(gallery->size().boundedTo(size), gallery->size());
@@ -125,10 +127,12 @@ TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
     tour.press("fork", theatre);
     ASSERT_TRUE(tour.wait([&] { return staged.endings().all().size() == 2; }));
     expectFits("fork", kSmallestWindow);
+    EXPECT_FALSE(needsScrolling(*theatre));
     Q_EMIT theatre->findChild<TimeBar*>()->comparisonRequested(1);
     ASSERT_TRUE(theatre->comparison().isVisible());
-    for (const QSize size : {kLaptopWindow, kSmallestWindow})
-        expectFits("fork-compared", size);
+    expectFits("fork-compared", kSmallestWindow); // Two timelines need scrolling at this height.
+    expectFits("fork-compared", kLaptopWindow);
+    EXPECT_FALSE(needsScrolling(*theatre));
 }
 
 TEST_F(SmallScreens, SevenServersAndTheirLagAreReadable) {

@@ -138,6 +138,8 @@ void HappenedView::drawLabels(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
     painter.setFont(scaled(baseFont(), 0.8));
     const QFontMetricsF metrics(painter.font());
+    const double laneHeight = lanes_.empty() ? 0 : 2 * (laneOf(lanes_.front()) - plot().top());
+    if (laneHeight < metrics.height() + 2 * kLife) return;
     std::vector<QRectF> taken;
     forEachInSight([&](const Message& message) {
         const QLineF line = lineOf(message);
@@ -146,7 +148,7 @@ void HappenedView::drawLabels(QPainter& painter) const {
         const QString label = messageLabel(sending);
         QRectF box(QPointF(), metrics.size(0, label) + QSizeF(4, 0));
         // The label is between the sender's line and the next one, so that it covers neither.
-        const double lanes = std::abs(line.dy()) / (2 * (laneOf(lanes_.front()) - plot().top()));
+        const double lanes = std::abs(line.dy()) / laneHeight;
         box.moveCenter(line.pointAt(0.5 / std::max(1.0, lanes)));
         const auto overlaps = [&box](const QRectF& other) { return other.intersects(box); };
         if (box.width() > 2 * line.dx() || std::ranges::any_of(taken, overlaps)) return;

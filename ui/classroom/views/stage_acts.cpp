@@ -27,6 +27,10 @@ StageActs::StageActs(StageView& view, QWidget& page)
     row_->setContentsMargins(0, 0, 0, 0);
     row_->setSpacing(2);
     row_->addStretch(1);
+    // With a stretch factor, the buttons get only the space that the other toolbar controls do not need.
+    QSizePolicy policy = sizePolicy();
+    policy.setHorizontalStretch(255);
+    setSizePolicy(policy);
     const auto verb = [this](Verb what) { return [this, what](Sid sid) { staged_->act(what, sid); }; };
     start_ = add(QStringLiteral("play"), tr("&Start server"), QKeySequence(tr("Alt+S")), verb(Verb::Start));
     stop_ = add(QStringLiteral("stop"), tr("S&top server"), QKeySequence(tr("Alt+T")), verb(Verb::Stop));

@@ -300,6 +300,8 @@ void TimeBar::addEndings(QHBoxLayout& row) {
     endings_ = new QPushButton(this);
     endings_->setObjectName(QStringLiteral("endings"));
     endings_->setToolTip(tr("Switch to another ending, or compare with it"));
+    endings_->setStyleSheet(
+        QStringLiteral("QPushButton::menu-indicator { subcontrol-position: right center; left: -6px; }"));
     endings_->setMenu(new QMenu(endings_));
     connect(endings_->menu(), &QMenu::aboutToShow, this, &TimeBar::listEndings);
     for (QPushButton* each : {fork_, endings_}) {

@@ -206,6 +206,8 @@ TEST_F(Forks, TheTimeBarShowsAnySpeedAndSkippedTime) {
     staged.playback().play();
     staged.playback().advance(std::chrono::milliseconds(16));
     EXPECT_FALSE(skipping->isHidden());
+    if (const QString into = qEnvironmentVariable("VIV_PICTURES"); !into.isEmpty())
+        bar.grab().save(into + QStringLiteral("/time-bar-skipping.png"));
     staged.playback().pause();
     EXPECT_TRUE(skipping->isHidden());
 }
@@ -247,6 +249,8 @@ TEST_F(Forks, TheTimelineExplainsLogEntriesAndShowsOneTooltipAtATime) {
             tips += QToolTip::text().simplified();
         }
     QToolTip::hideText();
+    if (const QString into = qEnvironmentVariable("VIV_PICTURES"); !into.isEmpty())
+        view.grab().save(into + QStringLiteral("/timeline-write.png"));
     EXPECT_FALSE(
         tips.filter(QStringLiteral("Server 1 appended transaction 1·2 to its log: create")).isEmpty());
     EXPECT_FALSE(tips.contains(Meanings::of(Matter::Transactions).simplified()));
