@@ -22,6 +22,7 @@ steps:
         begins by voting for itself, and sends that vote to the other servers.
       zh: 三台服务器同时启动。还没有找到 Leader 的服务器处于 LOOKING 状态。它先投自己一票，再把这张选票发给其他服务器。
     show: votes
+    messages: [VOTE]
     do: start all
     until: [all are LOOKING, 1 votes for 1, 2 votes for 2, 3 votes for 3]
     slower: 1000

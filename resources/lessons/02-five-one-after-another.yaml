@@ -44,7 +44,7 @@ steps:
       zh: 服务器 3 是更优的候选者，所以服务器 1 和服务器 2 都改投它。三票达到了法定人数，最后 200 ms 的等待开始。
     show: votes
     do: start 3
-    until: ["1, 2 and 3 vote for 3", 3 has a majority]
+    until: ["1, 2 and 3 vote for 3", 3 has a majority, 6 ms have passed]
     slower: 1000
     question:
       ask:
@@ -78,8 +78,8 @@ steps:
       zh: 服务器 4 启动后也先投自己，但选举已经结束。其他服务器回复说，服务器 3 是 Leader。当这样的回复达到法定人数，并且包括 Leader 自己的回复时，服务器 4 就成为 Follower。
     show: timeline
     do: start 4
-    until: [4 is FOLLOWING, 4 serves]
-    slower: 300
+    until: 4 is FOLLOWING
+    slower: 1000
   - title: {en: Server 5 joins, zh: 服务器 5 加入}
     text:
       en: >-
@@ -88,5 +88,5 @@ steps:
       zh: 服务器 5 的 ID 最大，但它同样成为 Follower。“ID 最大者当选”这条规则，只适用于参加了选举的服务器。
     show: votes
     do: start 5
-    until: [5 is FOLLOWING, 5 serves]
+    until: [5 is FOLLOWING, all serve]
 end: [3 is LEADING, "1, 2, 4 and 5 are FOLLOWING", all serve, epoch is 1]

@@ -57,6 +57,6 @@ steps:
       zh: 服务器 1 和服务器 2 至少需要一秒才能选出服务器 2，而快速选举算法只需约 200 ms。从 ZooKeeper 3.6 起，只保留了快速选举算法。
     show: timeline
     do: crash 3
-    until: [2 is LEADING, 1 is FOLLOWING, 1 and 2 serve]
+    until: [2 is LEADING, 1 is FOLLOWING]
     slower: 30
-end: [2 is LEADING, 1 is FOLLOWING, 1 and 2 serve]
+end: [2 is LEADING, 1 is FOLLOWING]

@@ -25,7 +25,7 @@ steps:
       zh: 一个客户端连接到服务器 3，并建立会话。会话一直有效，直到客户端将其关闭，或者长时间没有消息而超时。建立会话本身也是一个事务，所以每份日志中都有了 1·1 这条记录。
     show: logs
     do: "A@3: ls /"
-    until: [A receives zookeeper, all have the same log]
+    until: [A receives zookeeper, all have the same log, 1 and 2 have received COMMIT]
     slower: 1000
   - title: {en: The client creates a znode, zh: 客户端创建节点}
     text:
@@ -89,14 +89,15 @@ steps:
       zh: 服务器 2 恢复运行，处理积压的消息。所有服务器都按相同的顺序应用相同的事务，但不一定在同一时刻。
     show: logs
     do: resume 2
-    until: all have committed /job
+    until: [all have committed /job, 3 has received ACK from 2]
     slower: 1000
   - title: {en: A write through a follower, zh: 通过 Follower 写入}
     text:
       en: >-
-        A client can write through any server. A second client writes through server 1, which forwards the
-        write to the leader as a REQUEST. The proposal, the acknowledgements and the commit follow as before.
-      zh: 客户端可以通过任何一台服务器写入。另一个客户端向服务器 1 发起写入，服务器 1 用 REQUEST 消息把它转发给 Leader。之后的提议、确认和提交与前面相同。
+        A client can use any server. A second client opens a session on server 1 (1·4) and creates a znode
+        (1·5). Server 1 forwards each to the leader as a REQUEST, and PROPOSAL, ACK and COMMIT follow as
+        before.
+      zh: 客户端可以使用任何一台服务器。另一个客户端在服务器 1 上建立会话 (1·4) 并创建节点 (1·5)。服务器 1 用 REQUEST 把它们转发给 Leader，之后同样经历 PROPOSAL、ACK 和 COMMIT。
     show: timeline
     messages: [REQUEST]
     do: "B@1: create /more"

@@ -62,11 +62,11 @@ steps:
   - title: {en: The quorum is restored, zh: 恢复法定人数}
     text:
       en: >-
-        Server 1 restarts, so there is a quorum again, and it receives /app from the leader. Five servers
+        Server 1 restarts, so there is a quorum again, and no committed write has been lost. Five servers
         tolerate two failures. In general, an ensemble needs 2f + 1 servers to tolerate f failures.
-      zh: 服务器 1 重启，集群重新达到法定人数，服务器 1 也从 Leader 那里得到了 /app。五台服务器能容忍两台故障。一般来说，要容忍 f 台故障，需要 2f + 1 台服务器。
-    show: logs
+      zh: 服务器 1 重启，集群重新达到法定人数，已提交的写入也没有丢失。五台服务器能容忍两台故障。一般来说，要容忍 f 台故障，需要 2f + 1 台服务器。
+    show: votes
     do: start 1
-    until: ["1, 3 and 4 serve", "1, 3 and 4 have the same log"]
+    until: ["1, 3 and 4 serve", "1, 3 and 4 have committed /app"]
     within: 90 s
 end: [4 is LEADING, "1, 3 and 4 serve"]

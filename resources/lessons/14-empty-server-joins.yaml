@@ -45,9 +45,9 @@ steps:
   - title: {en: The follower loads the snapshot, zh: Follower 载入快照}
     text:
       en: >-
-        Server 3 replaces its data with the snapshot and begins to serve clients. Its last zxid is now 1·3,
-        although it never received the individual transactions.
-      zh: 服务器 3 用快照替换自己的数据，然后开始提供服务。虽然它从未逐个收到那些事务，但最后的 zxid 已经是 1·3。
+        Server 3 replaces its data with the snapshot and begins to serve clients. It now has the result of
+        every transaction up to 1·3, although it never received them one by one.
+      zh: 服务器 3 用快照替换自己的数据，然后开始提供服务。虽然它从未逐个收到那些事务，但已经拥有截至 1·3 的所有事务的结果。
     show: logs
     until: [all serve, all have the same log]
     slower: 300

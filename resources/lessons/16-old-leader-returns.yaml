@@ -32,9 +32,9 @@ steps:
   - title: {en: The majority elects a new leader, zh: 多数派选出新 Leader}
     text:
       en: >-
-        After a timeout, servers 1 and 2 elect server 2, and server 3 steps down. Even if both briefly
-        consider themselves the leader, only the one with a quorum can commit anything.
-      zh: 超时之后，服务器 1 和服务器 2 选出服务器 2，服务器 3 则主动退位。即使两者在短时间内都自认为是 Leader，也只有达到法定人数的一方能够提交事务。
+        After a timeout, servers 1 and 2 elect server 2, and server 3 steps down. Even if two servers briefly
+        claim to be the leader, only the one with a quorum can commit anything.
+      zh: 超时之后，服务器 1 和服务器 2 选出服务器 2，服务器 3 则主动退位。即使短时间内有两台服务器都自认为是 Leader，也只有达到法定人数的一方能够提交事务。
     show: votes
     until: [2 is LEADING, 1 and 2 serve, epoch is 2, 3 is LOOKING]
     within: 60 s

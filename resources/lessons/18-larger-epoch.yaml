@@ -29,11 +29,11 @@ steps:
   - title: {en: A new epoch without writes, zh: 没有写入的新纪元}
     text:
       en: >-
-        Servers 1 and 2 elect server 2, and their current epoch becomes 2. No client writes anything, so their
-        last zxid is still 1·2.
-      zh: 服务器 1 和服务器 2 选出服务器 2，它们的当前纪元变为 2。此后没有客户端写入，所以它们最后的 zxid 仍是 1·2。
+        Server 3 steps down. Servers 1 and 2 elect server 2, and their current epoch becomes 2. No client
+        writes anything, so their last zxid is still 1·2.
+      zh: 服务器 3 主动退位。服务器 1 和服务器 2 选出服务器 2，它们的当前纪元变为 2。此后没有客户端写入，所以它们最后的 zxid 仍是 1·2。
     show: logs
-    until: [2 is LEADING, 1 and 2 serve, epoch is 2, 3 is ahead of 1 and 2]
+    until: [2 is LEADING, 1 and 2 serve, epoch is 2, 3 is LOOKING, 3 is ahead of 1 and 2]
     within: 60 s
     slower: 30
   - title: {en: All servers crash, zh: 所有服务器崩溃}

@@ -54,11 +54,13 @@ steps:
     do: ["A: set /services/pay 10.0.0.2:80", "B: sync /services/pay", "B: get /services/pay"]
     until: B receives 10.0.0.2:80
     slower: 300
+    labels:
+      C: {en: connected, zh: 已连接}
   - title: {en: Unique IDs, zh: 唯一的 ID}
     text:
       en: >-
-        Client B and client C each need a unique order number. Both create a sequential znode under /orders,
-        and ZooKeeper gives each of them a different number.
+        Clients B and C each need a unique order number. Both create a sequential znode under /orders, and
+        ZooKeeper gives each of them a different number.
       zh: 客户端 B 和客户端 C 各需要一个唯一的订单号。它们都在 /orders 下创建顺序节点，ZooKeeper 为它们分配了不同的序号。
     show: clients
     do: ["B: create /orders", "B: create -s /orders/id-", "C: create -s /orders/id-"]

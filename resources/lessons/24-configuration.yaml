@@ -10,8 +10,8 @@ steps:
   - title: {en: Two programs read the configuration, zh: 两个程序读取配置}
     text:
       en: >-
-        An operator, client C, stores the configuration in /config. Client A and client B are programs that
-        read it when they start, and watch it.
+        An operator, client C, stores the configuration in /config. Clients A and B are programs that read it
+        when they start, and watch it.
       zh: 运维人员（客户端 C）把配置保存在 /config 中。客户端 A 和客户端 B 是两个程序，它们在启动时读取配置，并设置监听。
     show: clients
     do: [start all, "C@3: create /config pool=10", "A@1: get -w /config", "B@2: get -w /config"]
@@ -25,8 +25,9 @@ steps:
     text:
       en: >-
         A second operator, client D, reads /config in order to edit it. Every znode has a version number,
-        which starts at 0 and increases with each change of its value. Client D has read version 0.
-      zh: 另一位运维人员（客户端 D）读取 /config，准备修改。每个节点都有版本号，从 0 开始，值每修改一次就加 1。客户端 D 读到的是版本 0。
+        dataVersion, which starts at 0 and increases with each change of its value. Client D has read version
+        0.
+      zh: 另一位运维人员（客户端 D）读取 /config，准备修改。每个节点都有版本号 (dataVersion)，从 0 开始，值每修改一次就加 1。客户端 D 读到的是版本 0。
     show: clients
     do: "D@1: get -s /config"
     until: D receives dataVersion = 0
@@ -49,8 +50,8 @@ steps:
   - title: {en: The programs read it again, zh: 程序重新读取配置}
     text:
       en: >-
-        Client A and client B read the new value, and set new watches for the next change. Neither program has
-        to restart.
+        Clients A and B read the new value, and set new watches for the next change. Neither program has to
+        restart.
       zh: 客户端 A 和客户端 B 读取新的值，并重新设置监听，等待下一次修改。两个程序都不需要重启。
     show: clients
     do: ["A: get -w /config", "B: get -w /config"]

@@ -10,8 +10,8 @@ steps:
   - title: {en: Workers register, zh: 工作进程注册}
     text:
       en: >-
-        Client A and client B are workers. Each registers by creating an ephemeral znode under /members, with
-        its address as the value.
+        Clients A and B are workers. Each registers by creating an ephemeral znode under /members, with its
+        address as the value.
       zh: 客户端 A 和客户端 B 是工作进程。它们各自在 /members 下创建一个临时节点来注册，节点的值是自己的地址。
     show: clients
     do:

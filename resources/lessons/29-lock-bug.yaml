@@ -43,34 +43,26 @@ steps:
           The znode of client B is deleted when its session ends, even though it never held the lock. That
           fires the watch of client C.
         zh: 客户端 B 虽然从未持有锁，但会话一结束，它的节点就会被删除，从而触发客户端 C 的监听。
-  - title: {en: A waiting client leaves, zh: 等待中的客户端退出}
+  - title: {en: Two clients hold the lock, zh: 两个客户端同时持有锁}
     text:
       en: >-
-        Client B gives up and closes its session, so its ephemeral znode is deleted. Client C receives
-        NodeDeleted, exactly as if client B had held the lock and released it.
-      zh: 客户端 B 放弃等待并关闭会话，它的临时节点随之被删除。客户端 C 收到 NodeDeleted，这与客户端 B 持有锁后再释放时收到的通知一模一样。
+        Client B gives up and closes its session, so its znode is deleted. Client C receives NodeDeleted and
+        starts to use the protected resource. This is the bug: client A still holds the lock.
+      zh: 客户端 B 放弃等待并关闭会话，它的节点随之被删除。客户端 C 收到 NodeDeleted，便开始使用受保护的资源。错误就出在这里：客户端 A 仍然持有锁。
     show: clients
     do: "B: quit"
     until: [C receives NodeDeleted /lock/n-0000000001, A receives nothing]
     slower: 1000
     labels:
       B: {en: has left, zh: 已退出}
-      C: {en: notified, zh: 收到通知}
-  - title: {en: Two clients use the resource, zh: 两个客户端同时使用资源}
-    text:
-      en: >-
-        This is the bug. Client C starts to use the protected resource, while client A still holds the lock.
-        The notification meant only that one znode was deleted, not that the lock was free.
-      zh: 错误就出在这里：客户端 C 开始使用受保护的资源，而客户端 A 仍然持有锁。通知只说明某个节点被删除了，并不说明锁已经空闲。
-    show: clients
-    labels:
-      C: {en: also uses the lock!, zh: 也在使用锁！}
+      C: {en: also holds the lock!, zh: 也持有锁！}
   - title: {en: "The fix: list the children again", zh: 改正：重新列出子节点}
     text:
       en: >-
-        A correct client lists the children again after every notification. Client C finds that the znode of
-        client A still has a lower number, so it watches that znode and keeps waiting.
-      zh: 正确的做法是每次收到通知后都重新列出子节点。客户端 C 发现客户端 A 的节点序号仍比自己的小，于是改为监听这个节点，继续等待。
+        A notification means only that one znode was deleted, so a correct client lists the children again.
+        Client C finds that the znode of client A still has a lower number, so it watches that znode and keeps
+        waiting.
+      zh: 通知只说明某个节点被删除了，所以每次收到通知后都必须重新列出子节点。客户端 C 发现客户端 A 的节点序号仍比自己的小，于是改为监听这个节点，继续等待。
     show: clients
     do: ["C: ls /lock", "C: stat -w /lock/n-0000000000"]
     until: ["C receives [n-0000000000, n-0000000002]", C receives cZxid]

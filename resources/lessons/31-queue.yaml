@@ -22,8 +22,8 @@ steps:
   - title: {en: Two consumers list the jobs, zh: 两个消费者列出任务}
     text:
       en: >-
-        Client A and client B are consumers. Each lists the children of /queue with a watch, and starts with
-        the lowest number. Both therefore choose the same job.
+        Clients A and B are consumers. Each lists the children of /queue with a watch, and starts with the
+        lowest number. Both therefore choose the same job.
       zh: 客户端 A 和客户端 B 是消费者。它们各自列出 /queue 的子节点并设置监听，然后从序号最小的任务开始处理，所以选中了同一个任务。
     show: clients
     do: ["A@1: ls -w /queue", "B@2: ls -w /queue"]

@@ -10,9 +10,9 @@ steps:
   - title: {en: The first client arrives, zh: 第一个客户端到达}
     text:
       en: >-
-        A barrier makes programs wait until all of them are ready, here three. Client A watches
-        /barrier/ready, which does not exist yet. It then registers with an ephemeral znode and counts the
-        children. It finds only one, so it waits.
+        A barrier makes programs wait until all of them are ready. This one is for three clients. Client A
+        watches /barrier/ready, which does not exist yet, registers with an ephemeral znode and counts the
+        children. There is only one, so it waits.
       zh: 屏障让多个程序互相等待，直到全部就绪，这里一共有三个。客户端 A 先监听尚不存在的 /barrier/ready，再创建临时节点来登记，然后统计子节点。只有一个，所以它开始等待。
     show: clients
     do:
