@@ -28,7 +28,7 @@ class ClientsPanel {
   private:
     using Role = FrameItem::Role;
 
-    static constexpr double kLabelHeight = 30, kHeadingRow = 30, kLegendRow = 26;
+    static constexpr double kLabelHeight = 30, kLegendRow = 26;
     static constexpr std::size_t kMostArrows = 16;
 
     // An arrow between two visible cards.
@@ -148,12 +148,14 @@ void ClientsPanel::drawHeadings(const QRectF& clients, const QRectF& znodes) {
 void ClientsPanel::layOutZnodes(const QRectF& column, double top) {
     const auto headings = double(std::ranges::count_if(znodes_, &ZnodeCard::heading));
     const double boxes = std::max(1.0, double(znodes_.size()) - headings);
-    const double pitch = std::min(112.0, (column.bottom() - top - headings * kHeadingRow + 4) / boxes);
+    const bool roomy = column.bottom() - top >= 62 * boxes + 44 * headings;
+    const double headingRow = roomy ? 44 : 30;
+    const double pitch = std::min(112.0, (column.bottom() - top - headings * headingRow + 4) / boxes);
     const double height = std::min(80.0, pitch - (pitch >= 62 ? 10 : 5));
     for (ZnodeCard& card : znodes_) {
         const double left = column.left() + 24 * std::min(card.depth, 2);
-        card.box = QRectF(left, top, column.right() - left, card.heading ? kHeadingRow - 3 : height);
-        top += card.heading ? kHeadingRow : pitch;
+        card.box = QRectF(left, top, column.right() - left, card.heading ? (roomy ? 36 : 27) : height);
+        top += card.heading ? headingRow : pitch;
     }
 }
 

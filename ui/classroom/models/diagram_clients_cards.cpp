@@ -58,21 +58,22 @@ void ClientCardPainter::draw() {
     const auto room = qsizetype((box.height() - kClientCardPadding) / kClientCardLine);
 
     const QString label = plainTextOf(client_.label).simplified();
-    Line status{label.isEmpty() ? stateText() : label, {20, {hue() == Hue::Quiet ? Hue::Text : hue()}, true}};
+    Line status{label.isEmpty() ? stateText() : label, {22, {hue() == Hue::Quiet ? Hue::Text : hue()}, true}};
     const QString session = sessionText(!label.isEmpty());
-    if (widthOfText(status.text, status.style) > width) status.style.size = kSmallestText;
+    if (box.width() < 400 || widthOfText(status.text, status.style) > width)
+        status.style.size = kSmallestText;
     const double statusWidth = widthOfText(status.text, status.style);
 
-    // The session has its own line if there is a spare one, or if it does not fit after the status.
+    // The session has its own line, unless the card would be crowded and the session fits after the status.
     const bool fitsBeside = statusWidth + 12 + widthOfText(session, kQuietText) <= width;
-    const bool beside = fitsBeside && qsizetype(exchange(width, room - 1).size()) >= room - 1;
+    const bool beside = fitsBeside && double(exchange(width, room - 1).size() + 2) * 26 + 16 > box.height();
     std::vector<Line> lines{status};
     if (!beside && !session.isEmpty() && room > 1) lines.push_back({session, kQuietText});
     for (Line& line : exchange(width, room - qsizetype(lines.size())))
         lines.push_back(std::move(line));
 
-    const double pitch = std::min(30.0, (box.height() - kClientCardPadding) / double(lines.size()));
-    if (pitch < 23) lines.front().style.size = kSmallestText;
+    const double pitch = std::clamp((box.height() - 16) / double(lines.size()), kClientCardLine, 30.0);
+    if (pitch < 25) lines.front().style.size = kSmallestText;
     double y = box.center().y() - pitch * double(lines.size() - 1) / 2;
     if (beside) canvas_.text(session, kQuietText, {left + width, y}, Qt::AlignRight | Qt::AlignVCenter);
     for (const Line& line : lines) {
@@ -107,7 +108,7 @@ double ClientCardPainter::drawName() {
                     double((wait.until - input_.moment).count()) / double((wait.until - wait.from).count()),
                     {{Hue::Crashed}, 4});
     }
-    return box.left() + width + 14;
+    return box.left() + width + (box.width() < 400 ? 12 : 18);
 }
 
 // Returns the command and its response in at most `room` lines. The response is the last to be dropped.

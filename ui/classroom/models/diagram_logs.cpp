@@ -70,7 +70,7 @@ class LogsPanel {
     const DiagramInput& input_;
     const QRectF area_;
     const LogGrid grid_;
-    double pitch_ = 0, cellHeight_ = 0, idWidth_ = 0, cellsLeft_ = 0;
+    double pitch_ = 0, rowMargin_ = 0, cellHeight_ = 0, idWidth_ = 0, cellsLeft_ = 0;
     bool hasNotes_ =
         false; // There is room for a note under each row. Otherwise the legend explains the marks.
     std::vector<Slot> slots_;
@@ -90,9 +90,11 @@ void LogsPanel::draw() {
     }
     layOutRows();
     layOutColumns();
+    // Rows that have more height than they need are centred in it.
+    rowMargin_ = hasNotes_ ? (pitch_ - cellHeight_ - kNoteHeight - 4) / 2 : 0;
     double top = area_.top() + kPanelHeadingHeight;
     for (const LogRow& row : grid_.rows) {
-        drawRow(row, top);
+        drawRow(row, top + rowMargin_);
         describe(row);
         top += pitch_;
     }
@@ -107,7 +109,7 @@ void LogsPanel::draw() {
 
 void LogsPanel::layOutRows() {
     const auto pitchAbove = [this](double legendSpace) {
-        return std::min(124.0,
+        return std::min(140.0,
                         (area_.height() - kPanelHeadingHeight - legendSpace - 4) / double(grid_.rows.size()));
     };
     hasNotes_ = true;
@@ -244,7 +246,7 @@ void LogsPanel::drawRow(const LogRow& row, double top) {
         canvas_.begin(Role::Link, QStringLiteral("log:%1:cut").arg(row.sid),
                       tr("TRUNC %1: the leader instructs this server to remove every entry after zxid %1.")
                           .arg(zxidText(row.sync->zxid)));
-        const double overhang = hasNotes_ ? 8 : 2;
+        const double overhang = rowMargin_ >= 8 ? 8 : 2;
         canvas_.box(QRectF(box.left() - kGap / 2 - 2, cellTop - overhang, 4, cellHeight_ + 2 * overhang),
                     {Hue::Crashed}, {}, 0);
     }
@@ -253,7 +255,8 @@ void LogsPanel::drawRow(const LogRow& row, double top) {
         canvas_.text(row.polled ? tr("log not reported") : tr("empty log"), kQuietText,
                      {cellsLeft_ + kPadding, middle});
     }
-    if (hasNotes_) drawNotes(row, marked, cellTop + cellHeight_ + 2 + kNoteHeight / 2);
+    if (hasNotes_)
+        drawNotes(row, marked, cellTop + cellHeight_ + 2 + std::min(rowMargin_, 8.0) + kNoteHeight / 2);
 }
 
 void LogsPanel::drawServer(const LogRow& row, double middle) {

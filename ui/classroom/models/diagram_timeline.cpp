@@ -269,9 +269,10 @@ void TimelinePanel::drawStates(const TimelineRow& row, double y) {
 void TimelinePanel::drawIdle(const TimelineRow& row, double y) {
     const double height = std::min(30.0, pitch_ - 3), left = area_.left() + (hasTimes_ ? kTimesWidth + 4 : 0);
     const QRectF band(left, y - height / 2, area_.right() - left, height);
-    canvas_.begin(
-        Role::Label, QStringLiteral("timeline:idle:%1").arg((row.at - row.idle).time_since_epoch().count()),
-        tr("The timeline skips this period. The servers sent only heartbeats, or waited for a timeout."));
+    canvas_.begin(Role::Label,
+                  QStringLiteral("timeline:idle:%1").arg((row.at - row.idle).time_since_epoch().count()),
+                  tr("The timeline skips this period, in which the servers sent at most heartbeats and "
+                     "repeated votes."));
     canvas_.box(band, {Hue::Raised}, {{Hue::Line}, 2, Stroke::Dash::Dashed}, 4);
     canvas_.text(tr("%1 later").arg(timeText(row.idle)), kQuietText, band.center(), Qt::AlignCenter);
 }
@@ -325,7 +326,7 @@ QString TimelinePanel::labelOf(const TimelineRow& row) const {
 }
 
 QString TimelinePanel::summaryOf(const TimelineRow& row) const {
-    if (row.kind == TimelineRow::Kind::Idle) return tr("%1 without messages.").arg(timeText(row.idle));
+    if (row.kind == TimelineRow::Kind::Idle) return tr("The timeline skips %1.").arg(timeText(row.idle));
     if (row.kind == TimelineRow::Kind::State)
         return (row.servers.size() == 1 ? tr("Server %1 is now %2.") : tr("Servers %1 are now %2."))
             .arg(Words::list(row.servers), stateWord(row.state));

@@ -27,10 +27,16 @@ struct TimelineEvent {
     bool isMessage() const { return message != Recording::kNone; }
 };
 
-enum class TimelineDetail { Broadcasts, EqualMessages, Repeats };
+// Which messages share a row. Each level includes the previous ones.
+enum class TimelineDetail {
+    Broadcasts,    // Equal messages that one server sends at once.
+    EqualMessages, // Equal messages that have the same sender or the same receiver.
+    EqualLabels,   // All equal messages. From this level on, votes and writes may change their order.
+    EqualNames,    // All messages with the same name.
+};
 
-// Groups events into rows without changing the order of the messages between any two servers, except that
-// TimelineDetail::Repeats combines repeated votes and writes.
+// Groups events into rows. Except as TimelineDetail allows, the messages between two servers keep their
+// order.
 class TimelineGrouping {
   public:
     struct Group {
@@ -55,26 +61,31 @@ class TimelineGrouping {
         if (until - last_ >= kShortestIdle) groups.push_back({{}, until, until - last_});
     }
 
+    bool isRelaxed() const { return detail_ >= TimelineDetail::EqualLabels; }
+
+    // Adds the event to the earliest row that it can reach without passing an event that must precede it.
     void add(const TimelineEvent& event) {
-        // Votes are resent after long pauses, which need no rows of their own.
-        const bool resent = detail_ == TimelineDetail::Repeats && event.isMessage() &&
-                            event.matter == Matter::Votes && !groups.empty() &&
-                            !groups.back().events.empty() && accepts(groups.back(), event);
-        if (!resent) addIdle(event.at);
+        // Resent votes join their row, and do not end the idle period.
+        if (isRelaxed() && event.isMessage() && event.matter == Matter::Votes &&
+            event.at - last_ >= kShortestIdle && !groups.empty() && accepts(groups.back(), event))
+            return groups.back().events.push_back(&event);
+        addIdle(event.at);
         last_ = event.at;
+        Group* chosen = nullptr;
         for (auto group = groups.rbegin(); group != groups.rend() && !group->events.empty(); ++group) {
-            if (accepts(*group, event)) return group->events.push_back(&event);
+            if (accepts(*group, event)) chosen = &*group;
             const auto blocks = [&](const TimelineEvent* earlier) { return mustPrecede(*earlier, event); };
             if (detail_ == TimelineDetail::Broadcasts || std::ranges::any_of(group->events, blocks)) break;
         }
-        groups.push_back({{&event}, event.at, {}});
+        if (chosen == nullptr) chosen = &groups.emplace_back(Group{{}, event.at, {}});
+        chosen->events.push_back(&event);
     }
 
     bool accepts(const Group& group, const TimelineEvent& event) const {
         const TimelineEvent& first = *group.events.front();
         if (first.name != event.name || first.matter != event.matter) return false;
         if (!event.isMessage()) return true;
-        if (detail_ == TimelineDetail::Repeats) return true;
+        if (isRelaxed()) return detail_ == TimelineDetail::EqualNames || first.label == event.label;
         const auto all = [&group](auto predicate) { return std::ranges::all_of(group.events, predicate); };
         const bool sameSender = all([&](const TimelineEvent* other) { return other->from == event.from; });
         if (first.label != event.label) return false;
@@ -83,7 +94,7 @@ class TimelineGrouping {
     }
 
     bool mustPrecede(const TimelineEvent& earlier, const TimelineEvent& event) const {
-        const bool relaxed = detail_ == TimelineDetail::Repeats;
+        const bool relaxed = isRelaxed();
         if (!earlier.isMessage()) return earlier.from == event.from || (!relaxed && earlier.from == event.to);
         const bool isVote = earlier.matter == Matter::Votes;
         if (!event.isMessage()) // A server can join the other servers' row although votes were sent since.
@@ -204,8 +215,8 @@ TimelineRows timelineRowsOf(const DiagramInput& input, std::size_t capacity) {
     result.before = statesBeforeEvent(input, begin);
     const std::vector<TimelineEvent> events = timelineEventsOf(input, begin, end, result.before);
     std::vector<TimelineGrouping::Group> groups;
-    for (const auto detail :
-         {TimelineDetail::Broadcasts, TimelineDetail::EqualMessages, TimelineDetail::Repeats}) {
+    for (const auto detail : {TimelineDetail::Broadcasts, TimelineDetail::EqualMessages,
+                              TimelineDetail::EqualLabels, TimelineDetail::EqualNames}) {
         groups = TimelineGrouping(events, detail, from, input.moment).groups;
         if (groups.size() <= capacity) break;
     }

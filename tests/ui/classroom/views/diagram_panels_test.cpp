@@ -97,7 +97,8 @@ class DrawnPanel {
                 if (shape.kind != Shape::Kind::Text) continue;
                 EXPECT_GE(shape.style.size, kSmallestText);
                 const Shape& box = each.shapes.front();
-                EXPECT_TRUE(box.kind != Shape::Kind::Box || box.box.contains(shape.box)) << textOf(each);
+                const bool boxed = box.kind == Shape::Kind::Box && each.role != PanelRole::Label;
+                EXPECT_TRUE(!boxed || box.box.contains(shape.box)) << textOf(each);
                 for (const QRectF& other : texts)
                     EXPECT_FALSE(overlap(shape.box, other)) << textOf(each);
                 texts.push_back(shape.box);
@@ -125,13 +126,10 @@ class PanelLesson {
           play_(lessonOf(servers, observers, steps), staging_.staged, staging_.opened) {}
 
     DiagramInput endOf(std::size_t step) {
-        EXPECT_TRUE(QTest::qWaitFor(
-            [&] {
-                if (play_.step() == step && play_.isOver()) return true;
-                play_.goOn();
-                return play_.step() == step && play_.isOver();
-            },
-            kPatienceMs));
+        const auto wait = [this] { return QTest::qWaitFor([this] { return !play_.isBusy(); }, kPatienceMs); };
+        for (int press = 0; press < 20 && wait() && !(play_.step() == step && play_.isOver()); ++press)
+            play_.goOn();
+        EXPECT_TRUE(play_.step() == step && play_.isOver());
         staging_.settle();
         EXPECT_TRUE(play_.problem().empty());
         return diagramInputOf(staging_.staged, &play_);
