@@ -71,14 +71,11 @@ MeasuredText measuredText(const QString& text, const TextStyle& style) {
 }
 
 // Returns the last boundary after `start` up to which the text fits, or `start` if there is none.
-qsizetype lastFittingBoundary(QTextBoundaryFinder& finder, qsizetype start, const QFontMetricsF& metrics,
-                              double width) {
-    const QString text = finder.string();
+qsizetype lastFittingBoundary(QTextBoundaryFinder& finder, const QString& text, qsizetype start,
+                              const QFontMetricsF& metrics, double width) {
     qsizetype fitting = start;
     finder.setPosition(start);
     for (qsizetype end = finder.toNextBoundary(); end > 0; end = finder.toNextBoundary()) {
-        const bool inPath = end < text.size() && (text[end - 1] == u'/' || text[end - 1] == u'-');
-        if (inPath && finder.type() == QTextBoundaryFinder::Line) continue;
         if (metrics.horizontalAdvance(text.mid(start, end - start).trimmed()) > width) break;
         fitting = end;
     }
@@ -87,12 +84,14 @@ qsizetype lastFittingBoundary(QTextBoundaryFinder& finder, qsizetype start, cons
 
 QStringList wrapParagraph(const QString& text, const QFontMetricsF& metrics, double width) {
     if (text.isEmpty()) return {QString()};
-    QTextBoundaryFinder words(QTextBoundaryFinder::Line, text);
+    // Unicode allows a break after a slash or a hyphen, and none before it. In a path they count as letters.
+    QTextBoundaryFinder words(QTextBoundaryFinder::Line,
+                              QString(text).replace(u'/', u'a').replace(u'-', u'a'));
     QTextBoundaryFinder characters(QTextBoundaryFinder::Grapheme, text);
     QStringList lines;
     for (qsizetype start = 0; start < text.size();) {
-        qsizetype end = lastFittingBoundary(words, start, metrics, width);
-        if (end == start) end = lastFittingBoundary(characters, start, metrics, width);
+        qsizetype end = lastFittingBoundary(words, text, start, metrics, width);
+        if (end == start) end = lastFittingBoundary(characters, text, start, metrics, width);
         if (end == start) { // Not even one character fits.
             characters.setPosition(start);
             end = std::max(characters.toNextBoundary(), start + 1);

@@ -18,10 +18,15 @@ class DiagramStatusText {
 };
 
 constexpr double kDiagramMargin = 8; // Above and below the diagram, and between stacked parts.
-constexpr double kNarrowSideMargin = 16, kWideSideMargin = 32, kLeastServersWidth = 370;
+constexpr double kNarrowSideMargin = 16, kWideSideMargin = 32;
 
 bool isStackedDiagram(QSizeF size) {
     return size.height() > size.width();
+}
+
+// Many servers form two columns, and the label of a message must fit between these.
+double leastServersWidth(std::size_t servers) {
+    return servers <= 5 ? 400 : 490;
 }
 
 // Returns the least area of the panel next to the servers.
@@ -75,7 +80,8 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
     } else {
         // Many servers need more room for the messages between them.
         const double wanted = area.width() * (count <= 5 ? 0.46 : 0.48);
-        servers.setWidth(std::max(std::min(wanted, area.width() - side - least.width()), kLeastServersWidth));
+        servers.setWidth(
+            std::max(std::min(wanted, area.width() - side - least.width()), leastServersWidth(count)));
         panel.setLeft(servers.right() + side);
     }
     drawServers(canvas, input, servers);
@@ -97,7 +103,7 @@ QSizeF leastDiagramSize(const DiagramInput& input, QSizeF available) {
     const QSizeF panel = leastPanelSize(input, count);
     const double servers = leastServersHeight(count);
     const QSizeF needed = stacked ? QSizeF(panel.width(), servers + kDiagramMargin + panel.height())
-                                  : QSizeF(kLeastServersWidth + kNarrowSideMargin + panel.width(),
+                                  : QSizeF(leastServersWidth(count) + kNarrowSideMargin + panel.width(),
                                            std::max(servers, panel.height()));
     return usual.expandedTo(needed + margins);
 }

@@ -77,6 +77,9 @@ std::vector<RoutedMessage> routeMessages(const Recording& recording,
         QLineF route = ring.link(message.from, message.to);
         if (twoWay && route.length() > 1)
             route.translate(QPointF(-route.dy(), route.dx()) / route.length() * 7);
+        // An arrow ends outside the timers' rings.
+        const double inset = ring.form() == Ring::Form::Disc ? 6 / std::max(route.length(), 30.0) : 0;
+        route = {route.pointAt(inset), route.pointAt(1 - inset)};
         if (shown.lost) route.setP2(route.pointAt(kLostArrowLength));
         routed.push_back({shown, message.from, message.to, &sending, messageLabel(sending), route, twoWay});
     }
@@ -173,10 +176,17 @@ bool placeTags(std::vector<MessageTag>& tags, const std::vector<RoutedMessage>& 
 }
 
 std::vector<MessageTag> layOutTags(const std::vector<RoutedMessage>& messages, const LabelSpace& space) {
-    constexpr double kNearby = 110, kAnywhere = 2000;
+    constexpr double kAnywhere = 2000;
+    std::map<QString, int> copies;
+    int mostCopies = 0;
+    for (const RoutedMessage& message : messages)
+        mostCopies = std::max(mostCopies, ++copies[message.label]);
     for (const Combining combining : {Combining::None, Combining::SameServer, Combining::SameLabel}) {
+        const bool separate = combining == Combining::None;
+        if (separate && mostCopies > 2) continue; // A broadcast to many servers is clearer with one label.
         std::vector<MessageTag> tags = combineMessages(messages, combining);
-        if (tags.size() <= kMostMessageLabels && placeTags(tags, messages, space, kNearby)) return tags;
+        if (tags.size() <= kMostMessageLabels && placeTags(tags, messages, space, separate ? 40 : 110))
+            return tags;
     }
     std::vector<MessageTag> tags = combineMessages(messages, Combining::SameName);
     placeTags(tags, messages, space, kAnywhere);
@@ -231,8 +241,10 @@ void drawMessageArrows(Canvas& canvas, const std::vector<RoutedMessage>& message
         if (!message.shown.progress) continue;
         canvas.begin(FrameItem::Role::Link, QStringLiteral("dot:%1").arg(message.shown.index));
         const double side = bold ? 16 : 10;
-        canvas.ellipse(centredAt(message.route.pointAt(*message.shown.progress), {side, side}),
-                       {message.hue()}, {{Hue::Ground}});
+        // The dot stops before the arrowhead.
+        const double share = *message.shown.progress * (1 - 22 / std::max(message.route.length(), 44.0));
+        canvas.ellipse(centredAt(message.route.pointAt(share), {side, side}), {message.hue()},
+                       {{Hue::Ground}});
     }
 }
 

@@ -64,20 +64,28 @@ QPolygonF convexHullOf(std::vector<QPointF> points) {
     return hull;
 }
 
-// Returns the outline of a group's servers, with rounded corners.
-QPolygonF regionOutline(const std::set<Sid>& group, const Ring& ring) {
-    constexpr double kCorner = 16, kInset = kCorner - kRegionMargin + 1;
-    constexpr int kSteps = 4;
+// Returns the outline of a group's servers at a distance of `margin`, with rounded corners.
+QPolygonF regionOutline(const std::set<Sid>& group, const Ring& ring, double margin) {
     std::vector<QPointF> points;
-    for (const Sid sid : group) {
-        const QRectF inner = ring.bounds(sid).adjusted(kInset, kInset, -kInset, -kInset);
+    const auto surround = [&](const QRectF& box, double radius, int steps) {
+        const QRectF inner = box.adjusted(radius, radius, -radius, -radius);
         const QPointF corners[] = {inner.bottomRight(), inner.bottomLeft(), inner.topLeft(),
                                    inner.topRight()};
         for (int corner = 0; corner < 4; ++corner)
-            for (int step = 0; step <= kSteps; ++step) {
-                const double angle = (corner + double(step) / kSteps) * std::numbers::pi / 2;
-                points.push_back(corners[corner] + QPointF(std::cos(angle), std::sin(angle)) * kCorner);
+            for (int step = 0; step <= steps; ++step) {
+                const double angle = (corner + double(step) / steps) * std::numbers::pi / 2;
+                points.push_back(corners[corner] +
+                                 QPointF(std::cos(angle), std::sin(angle)) * (radius + margin));
             }
+    };
+    for (const Sid sid : group) {
+        if (ring.form() != Ring::Form::Disc) {
+            surround(ring.bounds(sid), 10, 4);
+            continue;
+        }
+        const double radius = ring.body(sid).width() / 2 + Ring::kTimerMargin;
+        surround(centredAt(ring.body(sid).center(), {2 * radius, 2 * radius}), radius, 8);
+        surround(ring.stateBox(sid), 10, 4);
     }
     return convexHullOf(std::move(points));
 }
@@ -95,16 +103,22 @@ LegendEntry regionLegend(bool hasQuorum) {
                                                  "cannot elect a leader or commit writes.")};
 }
 
-// Smaller regions are drawn last, because a large one can reach the servers between its members.
+// A large region can reach the servers between its members, so it makes room for the smaller regions.
 void drawRegions(Canvas& canvas, const ElectionScene& scene, Partitions partitions, const Ring& ring) {
+    constexpr double kGap = 10;
     std::ranges::stable_sort(partitions, std::greater(),
                              [](const std::set<Sid>& group) { return group.size(); });
-    for (const std::set<Sid>& group : partitions) {
-        const LegendEntry look = regionLegend(partitionHasQuorum(scene, group));
-        const QString members = NetworkText::tr("Servers in this partition: %1.").arg(Words::list(group));
-        canvas.begin(FrameItem::Role::Background, QStringLiteral("region:%1").arg(*group.begin()),
+    for (auto group = partitions.begin(); group != partitions.end(); ++group) {
+        QPolygonF outline = regionOutline(*group, ring, kRegionMargin - 1);
+        for (auto smaller = group + 1; smaller != partitions.end() && group->size() > 1; ++smaller) {
+            const QPolygonF avoided = regionOutline(*smaller, ring, kRegionMargin + kGap);
+            if (outline.intersects(avoided)) outline = outline.subtracted(avoided);
+        }
+        const LegendEntry look = regionLegend(partitionHasQuorum(scene, *group));
+        const QString members = NetworkText::tr("Servers in this partition: %1.").arg(Words::list(*group));
+        canvas.begin(FrameItem::Role::Background, QStringLiteral("region:%1").arg(*group->begin()),
                      oneAfterTheOther({members, look.explanation}));
-        canvas.polygon(regionOutline(group, ring), look.fill, look.stroke);
+        canvas.polygon(outline, look.fill, look.stroke);
         canvas.describe(members);
     }
 }

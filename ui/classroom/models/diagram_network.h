@@ -12,7 +12,7 @@
 namespace viv {
 
 // The room that a region needs around its servers.
-inline constexpr double kRegionMargin = 7;
+inline constexpr double kRegionMargin = 6;
 
 // The groups of servers between which no message can pass. There is one group if the network is not split.
 using Partitions = std::vector<std::set<Sid>>;

@@ -39,9 +39,9 @@ LegendEntry countdownLegend(Countdown countdown) {
     switch (countdown) {
     case Countdown::Resend: return entry(Hue::Looking, 2, ServerText::tr("resend timer"), Thing::Resend);
     case Countdown::FinalWait:
-        return entry(Hue::Looking, 6, ServerText::tr("200 ms final wait"), Thing::LastWait);
+        return entry(Hue::Looking, 5, ServerText::tr("200 ms final wait"), Thing::LastWait);
     case Countdown::SyncTimeout:
-        return entry(Hue::Crashed, 5, ServerText::tr("sync timeout"), Thing::SyncTimeout);
+        return entry(Hue::Crashed, 4, ServerText::tr("sync timeout"), Thing::SyncTimeout);
     case Countdown::Session: break;
     }
     return entry(Hue::Crashed, 3, ServerText::tr("session timeout"), Thing::Session);
@@ -135,7 +135,7 @@ QRectF fillServerDisc(Canvas& canvas, Sid sid, const SceneServer& server, const 
     const double radius = disc.width() / 2, icon = radius * 0.4, x = disc.center().x();
     const QString id = QString::number(sid);
     const TextStyle idStyle{.size = id.size() > 2 ? 20 : int(radius * 0.56), .bold = true};
-    const double idY = disc.center().y() - radius * 0.42;
+    const double idY = disc.center().y() - radius * 0.46;
     const double left = x - (icon + 6 + measureText(id, idStyle).width()) / 2;
     canvas.stateIcon(server.state, {left, idY - icon / 2, icon, icon}, server.inferred);
     canvas.text(id, idStyle, {left + icon + 6, idY});
@@ -149,22 +149,20 @@ QRectF fillServerDisc(Canvas& canvas, Sid sid, const SceneServer& server, const 
     canvas.text(zxid, kServerZxidStyle, {x + width / 2 - zxidWidth, zxidY});
     canvas.text(serverEpochText(server), kServerDetailStyle, {x, zxidY + 22}, Qt::AlignCenter);
 
-    const QRectF bounds = ring.bounds(sid);
-    const double stateY = ring.hasStateAbove(sid) ? bounds.top() + Ring::kStateHeight / 2
-                                                  : bounds.bottom() - Ring::kStateHeight / 2;
     canvas.text(stateWord(server.state),
-                {.size = radius >= 62 ? 19 : 18, .tint = {hueOf(server.state)}, .bold = true}, {x, stateY},
-                Qt::AlignCenter);
+                {.size = radius >= 62 ? 19 : 18, .tint = {hueOf(server.state)}, .bold = true},
+                ring.stateBox(sid).center(), Qt::AlignCenter);
     return disc.adjusted(-7, -7, 7, 7);
 }
 
 // Draws the content of a card. Returns the square for the server's timer, which surrounds the icon.
-QRectF fillServerCard(Canvas& canvas, Sid sid, const SceneServer& server, const Ring& ring) {
+QRectF fillServerCard(Canvas& canvas, Sid sid, const SceneServer& server, const Ring& ring, bool hasTimer) {
     const QRectF card = ring.body(sid);
     const bool compact = ring.form() == Ring::Form::SmallCard;
     const QPointF icon = card.topLeft() + QPointF(20, compact ? 16 : 18);
-    canvas.stateIcon(server.state, centredAt(icon, {16, 16}), server.inferred);
-    canvas.text(QString::number(sid), {.size = 21, .bold = true}, icon + QPointF(16, 0));
+    canvas.stateIcon(server.state, centredAt(icon, hasTimer ? QSizeF(10, 10) : QSizeF(18, 18)),
+                     server.inferred);
+    canvas.text(QString::number(sid), {.size = 21, .bold = true}, icon + QPointF(17, 0));
     canvas.text(zxidText(server.zxid), kServerZxidStyle, {card.right() - 9, icon.y()},
                 Qt::AlignRight | Qt::AlignVCenter);
     const QPointF state(card.center().x(), icon.y() + 24);
@@ -172,7 +170,7 @@ QRectF fillServerCard(Canvas& canvas, Sid sid, const SceneServer& server, const 
                 Qt::AlignCenter);
     if (!compact)
         canvas.text(serverEpochText(server), kServerDetailStyle, state + QPointF(0, 22), Qt::AlignCenter);
-    return centredAt(icon, {22, 22});
+    return centredAt(icon, {21, 21});
 }
 
 void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const SceneServer& server,
@@ -190,10 +188,10 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const Sce
         canvas.ellipse(ring.body(sid), fill, outline);
     else
         canvas.box(ring.body(sid), fill, outline, 10);
-    const QRectF timer =
-        disc ? fillServerDisc(canvas, sid, server, ring) : fillServerCard(canvas, sid, server, ring);
-    if (const auto countdown = countdownOf(server, input.moment))
-        drawCountdown(canvas, *countdown, input.moment, timer);
+    const auto countdown = countdownOf(server, input.moment);
+    const QRectF timer = disc ? fillServerDisc(canvas, sid, server, ring)
+                              : fillServerCard(canvas, sid, server, ring, countdown.has_value());
+    if (countdown) drawCountdown(canvas, *countdown, input.moment, timer);
     canvas.describe(ServerText::tr("Server %1 is %2, with epoch %3 and zxid %4.")
                         .arg(QString::number(sid), stateWord(server.state), QString::number(server.epoch),
                              zxidText(server.zxid)));
@@ -202,11 +200,7 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const Sce
 // Reserves room next to a server, preferably on the side of its state, where few links pass.
 std::optional<QRectF> placeNextToServer(LabelSpace& space, const Ring& ring, Sid sid, QSizeF size,
                                         double reach) {
-    const QRectF bounds = ring.bounds(sid);
-    const double inset = ring.form() == Ring::Form::Disc ? Ring::kStateHeight / 2 : size.height() / 2;
-    const QPointF wanted(bounds.center().x(),
-                         ring.hasStateAbove(sid) ? bounds.top() + inset : bounds.bottom() - inset);
-    const auto place = space.nearestFree(centredAt(wanted, size), reach);
+    const auto place = space.nearestFree(centredAt(ring.stateBox(sid).center(), size), reach);
     if (place) space.occupy(*place);
     return place;
 }
@@ -279,13 +273,13 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
                     ringOrder(partitions), widestServerNumber(scene));
     LabelSpace space(stage);
     drawNetwork(canvas, scene, partitions, ring, space);
-    for (const auto& [sid, server] : scene.servers) {
-        drawOneServer(canvas, input, sid, server, ring);
+    for (const auto& [sid, server] : scene.servers)
         space.occupy(ring.bounds(sid));
-    }
     drawExpiringSessions(canvas, scene, input.moment, ring, space);
     drawServerPhases(canvas, scene, ring, space);
     drawMessages(canvas, input.recording, messages, ring, space);
+    for (const auto& [sid, server] : scene.servers)
+        drawOneServer(canvas, input, sid, server, ring);
     const double legendTop = stage.bottom() + (area.bottom() - stage.bottom() - legendNeeds) / 2;
     canvas.legend(legend, {area.left(), legendTop, area.width(), legendNeeds});
 }

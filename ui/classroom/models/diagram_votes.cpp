@@ -21,7 +21,7 @@ class VoteText {
 };
 
 constexpr double kVoteHeaderHeight = 26, kVoteLineHeight = 22;
-constexpr double kLargestVoteRow = 58, kTwoLineVoteRow = 47, kVoteIndent = 6;
+constexpr double kLargestVoteRow = 72, kTwoLineVoteRow = 47, kVoteIndent = 6;
 constexpr double kPredictionTitleHeight = 40, kPredictionPadding = 14;
 
 // The heights of the panel's parts, which depend only on the area and the number of servers. A part that does
@@ -77,7 +77,7 @@ QString voteWarning(const ElectionScene& scene, Sid sid, const SceneServer& serv
     const auto leader = scene.servers.find(server.vote->leader);
     const bool reachable =
         leader != scene.servers.end() && leader->second.isUp() && scene.joined(sid, leader->first);
-    return reachable ? QString() : VoteText::tr("leader is lost");
+    return reachable ? QString() : VoteText::tr("lost its leader");
 }
 
 QString describeVote(Sid sid, const SceneServer& server) {
@@ -120,7 +120,7 @@ class VoteTable {
     const QRectF area_;
     const double rowHeight_;
     int textSize_ = kSmallestText;
-    double gap_ = 24;
+    double gap_ = 15;
     bool showsRound_ = false;
     std::array<double, Columns> left_{};
 };
@@ -332,8 +332,7 @@ void drawTally(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
 void drawPrediction(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
     const Prediction prediction = scene.predict();
     const Words::Told told = Words::of(prediction, scene);
-    canvas.describe(VoteText::tr("%1.").arg(told.title));
-    canvas.describe(told.reason);
+    canvas.describe(VoteText::tr("Election status. %1. %2").arg(told.title, told.reason));
     if (area.height() < kPredictionTitleHeight - 0.5) return;
     QStringList lines = wrapText(told.reason, kQuietText, area.width() - 2 * kPredictionPadding);
     const double whole =

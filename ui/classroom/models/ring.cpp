@@ -12,7 +12,7 @@ namespace {
 
 constexpr int kLargestDisc = 68, kSmallestDisc = 52;
 constexpr double kServerCardWidth = 140, kServerCardHeight = 78, kSmallServerCardHeight = 52;
-constexpr double kSmallServerCardGap = 3;
+constexpr double kSmallServerCardGap = 3, kServerStateHeight = 24;
 
 // Returns points on a unit circle, clockwise from the top. With an `evenness` of 0 their angles are evenly
 // spaced, and with 1 their heights are, which suits wide shapes.
@@ -37,7 +37,8 @@ Ring::Ring(const QRectF& area, const std::vector<Sid>& servers, double numberWid
         radius_ = radius;
         if (radius_ * discsInHeight > area.height() || numberWidth > 1.6 * radius_) continue;
         const double side = 2 * (radius_ + kTimerMargin);
-        if (arrange(area, servers, {std::max(side, kServerCardWidth), side + kStateHeight}, 0, 16)) return;
+        if (arrange(area, servers, {std::max(side, kServerCardWidth), side + kServerStateHeight}, 0, 16))
+            return;
     }
     const double width = std::max(kServerCardWidth, 58 + numberWidth);
     form_ = Form::Card;
@@ -76,8 +77,15 @@ bool Ring::arrange(const QRectF& area, const std::vector<Sid>& servers, QSizeF s
 QRectF Ring::body(Sid sid) const {
     if (form_ != Form::Disc) return bounds(sid);
     QRectF disc(0, 0, 2 * radius_, 2 * radius_);
-    disc.moveCenter(bounds(sid).center() + QPointF(0, (hasStateAbove(sid) ? 1 : -1) * kStateHeight / 2));
+    disc.moveCenter(bounds(sid).center() +
+                    QPointF(0, (hasStateAbove(sid) ? 1 : -1) * kServerStateHeight / 2));
     return disc;
+}
+
+QRectF Ring::stateBox(Sid sid) const {
+    const QRectF all = bounds(sid);
+    return {all.left(), hasStateAbove(sid) ? all.top() : all.bottom() - kServerStateHeight, all.width(),
+            kServerStateHeight};
 }
 
 // Returns the point at which a server's links aim. For a card it is near the inner edge, so that links do

@@ -24,7 +24,6 @@ class Ring {
         SmallCard, // A card without the epoch.
     };
     static constexpr double kTimerMargin = 10; // The room around a disc for a timer's ring.
-    static constexpr double kStateHeight = 24; // The room above or below a disc for its state.
 
     // The first server is at the top, and the others follow clockwise. `numberWidth` is the width of the
     // widest zxid or epoch. Servers do not overlap if the area is at least leastHeight() high and three
@@ -37,13 +36,15 @@ class Ring {
     // includes the timer and the state.
     QRectF body(Sid sid) const;
     QRectF bounds(Sid sid) const { return bounds_.at(sid); }
-    bool hasStateAbove(Sid sid) const { return bounds(sid).center().y() < centre_.y() - 1; }
+    // Returns the strip of bounds() that faces away from the centre. The state of a disc is drawn there.
+    QRectF stateBox(Sid sid) const;
     // Returns the line from the edge of one server to the edge of the other.
     QLineF link(Sid from, Sid to) const;
 
   private:
     bool arrange(const QRectF& area, const std::vector<Sid>& servers, QSizeF size, double evenness,
                  double gap);
+    bool hasStateAbove(Sid sid) const { return bounds(sid).center().y() < centre_.y() - 1; }
     QPointF anchor(Sid sid) const;
     QPointF edge(Sid sid, QPointF towards) const;
 

@@ -2,6 +2,7 @@
 // directory, the frames that the tests examine are saved there.
 #include "tests/ui/classroom/views/staging.h"
 
+#include "election/election.h"
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/diagram.h"
 #include "ui/classroom/models/frame_painter.h"
@@ -52,7 +53,7 @@ struct VotesDiagram {
         QString all = QStringLiteral("|");
         for (const FrameItem& item : frame.items)
             for (const Shape& shape : item.shapes)
-                if (shape.kind == Shape::Kind::Text && item.key.startsWith(QLatin1String(prefix)))
+                if (shape.kind == Shape::Kind::Text && item.key.toStdString().starts_with(prefix))
                     all += shape.text + QLatin1Char('|');
         return all.toStdString();
     }
@@ -143,11 +144,12 @@ TEST(ServersDiagram, NothingOverlapsAndEveryMessageIsLabelledAtAnySize) {
         startEveryServer(staging);
         staging.go(260);
         for (const QSizeF size : {kVotesProjector, kVotesPhone, kVotesWindow})
-            for (const int ms : {1, 8, 100, 212, 220, 228, 260}) {
+            for (const int ms : {1, 3, 5, 100, 208, 212, 216, 220, 228, 260}) {
                 const DiagramInput input = votesInputAt(staging, ms);
-                const QSizeF least = leastDiagramSize(input, size);
-                EXPECT_EQ(least.expandedTo(size), size);
-                const VotesDiagram diagram(input, size);
+                // Only a small window with many servers scales the diagram down.
+                const QSizeF units = leastDiagramSize(input, size).expandedTo(size);
+                EXPECT_TRUE(units == size || (size == kVotesWindow && voters + observers > 5));
+                const VotesDiagram diagram(input, units);
                 const std::string name =
                     std::to_string(voters) + "+" + std::to_string(observers) + "-" + std::to_string(ms);
                 EXPECT_EQ(diagram.save(name).fault(), "") << name << " " << size.width();
@@ -375,7 +377,11 @@ void beginWithLookingServers(Recording& recording, const std::vector<zk::ensembl
 TEST(VoteTable, TheOlderElectionHasNoRounds) {
     Recording recording;
     beginWithLookingServers(recording, std::vector<zk::ensemble::Seat>(3));
-    recording.take({{{}, {}, 1, zk::trace::VoteSent{2, zk::trace::ServerState::Looking, {-1, {}, 1, 0}}}});
+    recording.take(
+        {{{},
+          {},
+          1,
+          zk::trace::VoteSent{2, zk::trace::ServerState::Looking, {zk::election::kNobody, {}, 1, 0}}}});
     const VotesDiagram diagram({.recording = recording, .clean = true, .messages = {"VOTE"}});
     EXPECT_EQ(diagram.save("older").status, "Election · quorum: 2 of 3");
     EXPECT_FALSE(diagram.shows("Round"));
