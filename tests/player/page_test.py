@@ -133,7 +133,10 @@ class BrowserTest(unittest.TestCase):
 class Course(BrowserTest):
     @classmethod
     def setUpClass(cls):
-        cls.course = FOLDER / "new/course"
+        cls.course = FOLDER / "course"
+        cls.course.mkdir()
+        (cls.course / "index.html").write_text('<meta name="generator" content="Vivarium page 1">An earlier export')
+        (cls.course / "notes.txt").write_text("mine")
         export("--export-course", cls.course)
         cls.settings = [path for path in HOME.rglob("*") if "vivarium" in path.name.lower()]
         cls.index = data_of(cls.course / "index.html")["languages"]
@@ -169,10 +172,11 @@ class Course(BrowserTest):
                 self.assertEqual(seen["marks"].index("right"), question["right"])
                 self.picture(f"{file[:-5]}-{number + 1}-{language}-{screen}-answer")
 
-    def test_the_export_has_every_lesson_and_leaves_the_settings_alone(self):
+    def test_the_export_has_every_lesson_and_leaves_other_files_and_the_settings_alone(self):
         lessons = list((HERE.parents[1] / "resources/lessons").glob("*.yaml"))
         self.assertEqual(len(self.files), len(lessons))
-        self.assertEqual(sorted(path.name for path in self.course.iterdir()), sorted(["index.html", *self.files]))
+        self.assertEqual(sorted(path.name for path in self.course.iterdir()), sorted(["index.html", "notes.txt", *self.files]))
+        self.assertEqual((self.course / "notes.txt").read_text(), "mine")
         self.assertEqual(self.settings, [])
         self.assertLess(sum(path.stat().st_size for path in self.course.iterdir()), 15e6)
 
@@ -321,6 +325,9 @@ class CommandLine(unittest.TestCase):
             self.assertFails(1, message, "--export-course", site)
             self.assertEqual({path.name: path.read_text() for path in site.iterdir()}, {"index.html": content})
         self.assertFails(1, "Cannot create the directory", "--export-course", site / "index.html")
+
+    def test_the_lesson_of_the_readme_is_valid(self):
+        export("--export-lesson", HERE.parents[1] / "resources/screenshots/election.yaml", "--output", FOLDER / "readme.html")
 
     def test_errors_name_the_option_or_the_line(self):
         (FOLDER / "broken.yaml").write_text("title: Broken\nsteps:\n  - title: One\n    untill: all serve\n")

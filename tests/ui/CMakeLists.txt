@@ -52,7 +52,7 @@ add_custom_target(screenshots
   COMMAND ${CMAKE_COMMAND} -E copy ${captured}/browse-light.png ${published}/lab.png
   COMMAND ${CMAKE_COMMAND} -E copy ${captured}/operate-light.png ${published}/operate.png
   COMMAND ${CMAKE_COMMAND} -E copy ${captured}/lesson-light.png ${published}/classroom.png
-  COMMAND vivarium --export-lesson three-together --output ${published}/election.gif
+  COMMAND vivarium --export-lesson ${published}/election.yaml --output ${published}/election.gif
   VERBATIM USES_TERMINAL)
 
 # `cmake --build --preset release --target benchmarks` builds these.

@@ -42,6 +42,10 @@ std::vector<QRgb> coloursOf(const Theme& theme) {
         for (const QColor& colour : drawn)
             for (int step = 1; step < kTransitions; ++step)
                 add(mixed(ground, colour, double(step) / kTransitions));
+    // Diagrams fill their boxes with pale tints, for which the nearest of those blends may be a grey.
+    for (const QColor& colour : drawn)
+        for (int percent = 6; percent <= 20; percent += 2)
+            add(mixed(theme.ground, colour, percent / 100.0));
     return all;
 }
 
