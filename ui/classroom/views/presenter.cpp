@@ -113,6 +113,7 @@ void Presenter::makeControls(QAction& countHands) {
     add({}, tr("Erase"), tr("Erase the drawing (E)"), [this] { ink_->wipe(); });
     add(icon(QStringLiteral("close")), {}, tr("Leave presentation mode (Esc)"), &Presenter::end);
     controls_->hide();
+    enlargeWhilePresenting(*controls_);
 }
 
 // The mouse pointer disappears with the controls.

@@ -159,7 +159,8 @@ void StageView::refresh() {
 QString StageView::playbackText() const {
     const Playback& playback = staged_->playback();
     if (staged_->isOnlyWatched()) return tr("Polled every second; votes and messages not visible");
-    if (playback.isSkipping()) return tr("Skipping idle time");
+    if (editSlide_ && playback.isSkipping())
+        return tr("Skipping idle time"); // Otherwise the time bar shows it.
     if (followsLesson()) return {};
     if (!playback.plays())
         return staged_->isSimulated() || staged_->isLive() ? tr("Paused") : tr("Replay, paused");

@@ -51,7 +51,7 @@ class StageView : public Picture {
     struct Status {
         QString ensemble{};    // See statusOf().
         QString explanation{}; // See statusExplanation().
-        QString playback{};    // The time source and the speed. A lesson reports only skipped time.
+        QString playback{};    // The time source and the speed, which a lesson omits, or skipped time.
         bool operator==(const Status&) const = default;
     };
     const Status& status() const { return status_; }

@@ -18,7 +18,7 @@ ViewBar::ViewBar(StageView& view, QWidget* parent)
     : QWidget(parent), view_(view), views_(new QButtonGroup(this)), status_(new CutLabel(this)),
       playback_(new CutLabel(this)), messages_(new QToolButton(this)) {
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 6, 12, 0);
+    row->setContentsMargins(12, 6, 12, 4);
     row->setSpacing(2);
     const auto add = [&](View which, const char* name, const QString& text, const QString& tip) {
         auto* button = new QToolButton(this);

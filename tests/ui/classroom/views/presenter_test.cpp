@@ -35,6 +35,9 @@ class Presentation : public TheatreFixture {
                 press("PgDown");
                 ASSERT_EQ(lesson().problem().english(), "");
                 ASSERT_TRUE(lesson().answered().hands.empty());
+                if (theatre->isWindow()) { // The counts and the notices must not shrink the diagram.
+                    EXPECT_EQ(itemWithKey(view, "band").bounds, QRectF(0, 570, 1280, 150)) << lesson().step();
+                }
             }
             press("PgDown");
             ASSERT_TRUE(wait([&] { return current.isNull() && isReady(); }));
