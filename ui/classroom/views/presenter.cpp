@@ -119,7 +119,7 @@ void Presenter::makeControls(QAction& countHands) {
 // The mouse pointer disappears with the controls.
 void Presenter::showControls(bool shown) {
     controls_->adjustSize();
-    controls_->move((page_.width() - controls_->width()) / 2, 8);
+    controls_->move((page_.width() - controls_->width()) / 2, view_.mapTo(&page_, QPoint()).y() + 8);
     controls_->setVisible(shown);
     controls_->raise();
     shown ? hideControls_.start() : hideControls_.stop();
