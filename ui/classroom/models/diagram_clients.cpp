@@ -76,7 +76,8 @@ void ClientsPanel::draw() {
         return;
     }
     const bool stacked = area_.height() > area_.width();
-    const QRectF body = area_.adjusted(2, 0, -2, -kLegendRow * (stacked ? 2 : 1) - 8);
+    const std::vector<LegendEntry> entries = legend();
+    const QRectF body = area_.adjusted(2, 0, -2, -legendHeight(entries, area_.width()) - 8);
     stacked ? layOutStacked(body) : layOutSideBySide(body);
 
     for (const Route& route : routes_)
@@ -94,9 +95,8 @@ void ClientsPanel::draw() {
     }
 
     const QRectF footer(QPointF(area_.left(), body.bottom() + 8), area_.bottomRight());
-    canvas_.legend(legend(), footer);
-    const QRectF last = canvas_.frame().items.back().bounds;
-    const double left = last.center().y() > footer.bottom() - kLegendRow ? last.right() + 24 : footer.left();
+    canvas_.legend(entries, footer);
+    const double left = canvas_.frame().items.back().bounds.right() + 24;
     drawEnsemble(QRectF(QPointF(left, footer.bottom() - kLegendRow), footer.bottomRight()));
 }
 
@@ -109,9 +109,7 @@ std::vector<LegendEntry> ClientsPanel::legend() const {
     };
     if (std::ranges::any_of(clients_, isExpiring))
         entries.push_back({Shape::Kind::Arc, {}, {{Hue::Crashed}, 3}, tr("session timeout")});
-    if (hiddenArrows_ > 0)
-        entries.push_back(
-            {Shape::Kind::Line, {}, {{Hue::Line}, 3}, tr("%Ln arrows not shown", nullptr, hiddenArrows_)});
+
     return entries;
 }
 
@@ -137,7 +135,9 @@ void ClientsPanel::chooseCards(std::size_t clients, std::size_t znodes) {
 
 void ClientsPanel::drawHeadings(const QRectF& clients, const QRectF& znodes) {
     const auto more = [](int count) { return count > 0 ? tr("%Ln not shown", nullptr, count) : QString(); };
-    drawPanelHeading(canvas_, tr("Clients"), clients, more(hiddenClients_));
+    const bool onlyArrows = hiddenClients_ == 0 && hiddenArrows_ > 0;
+    drawPanelHeading(canvas_, tr("Clients"), clients,
+                     onlyArrows ? tr("%Ln arrows not shown", nullptr, hiddenArrows_) : more(hiddenClients_));
     drawPanelHeading(canvas_, tr("Znodes"), znodes, more(hiddenZnodes_));
     if (hiddenZnodes_ > 0 || !znodes_.empty()) return;
     canvas_.begin(Role::Label);
@@ -163,8 +163,8 @@ void ClientsPanel::layOutSideBySide(const QRectF& area) {
     const double top = area.top() + kPanelHeadingHeight, height = area.bottom() - top;
     chooseCards(std::size_t(height / (2 * kClientCardLine + kClientCardPadding + 8)),
                 std::size_t(height / 36));
-    const double znodesWidth = std::clamp(area.width() * 0.29, 266.0, 440.0);
-    const double between = std::clamp(area.width() * 0.3, 250.0, 520.0);
+    const double znodesWidth = std::clamp(area.width() * 0.29, 262.0, 440.0);
+    const double between = std::clamp(area.width() * 0.34 - 50, 240.0, 520.0);
     const QRectF left(area.topLeft(), QSizeF(area.width() - znodesWidth - between, area.height()));
     const QRectF right(QPointF(area.right() - znodesWidth, area.top()), area.bottomRight());
     drawHeadings(left, right);
@@ -235,7 +235,7 @@ void ClientsPanel::placeLabel(Route& route, double left, double right) const {
 
 // The labels of a client's arrows are under its card. Each arrow runs down its own lane on the right.
 void ClientsPanel::layOutStacked(const QRectF& area) {
-    constexpr double kLeastCard = 3 * kClientCardLine + kClientCardPadding + 6, kLeastZnode = 34,
+    constexpr double kLeastCard = 3 * kClientCardLine + kClientCardPadding + 6, kLeastZnode = 33,
                      kLabelRow = 30;
     const double height = area.height() - 2 * kPanelHeadingHeight - 4;
     const auto clients = std::min(clients_.size(), std::size_t(height * 0.55 / kLeastCard));

@@ -91,7 +91,7 @@ double ClientCardPainter::drawName() {
     const QRectF& box = card_.box;
     const QString name = fromUtf8(client_.name);
     if (name.isEmpty()) return box.left() + 16;
-    const double diameter = std::min(box.width() < 400 ? 42.0 : 54.0, box.height() - 8);
+    const double diameter = std::min(box.width() < 400 ? 36.0 : 54.0, box.height() - 8);
     TextStyle style{std::max(kSmallestText, int(diameter * (isExpiring() ? 0.58 : 0.72))), {Hue::Text}, true};
     const bool isLetter = name.size() == 1;
     if (!isLetter) style.size = kSmallestText;
@@ -165,7 +165,7 @@ QString ClientCardPainter::sessionText(bool showsState) const {
     return tr("session expires in %1 s").arg(seconds, 0, 'f', 1);
 }
 
-// Of a response with several lines, such as that of `stat`, returns the line that the caption names.
+// Returns the field of a Stat that the caption names, or else the first line unless it belongs to a Stat.
 QString ClientCardPainter::responseText() const {
     if (client_.command.empty()) return {};
     if (client_.pending) return tr("waiting for the response");
@@ -175,6 +175,7 @@ QString ClientCardPainter::responseText() const {
         return line.contains(QLatin1String(" = ")) &&
                captionHasWord(input_.caption, line.section(u' ', 0, 0));
     });
+    if (named == lines.end() && lines.front().startsWith(QLatin1String("cZxid = "))) return {};
     return (named == lines.end() ? lines.front() : *named).left(kLongestCardText).simplified();
 }
 

@@ -30,7 +30,7 @@ class LogsPanel {
     using Method = zk::jute::PacketType;
     using Role = FrameItem::Role;
 
-    static constexpr double kGap = 12, kDotsWidth = 20, kPadding = 10, kWidestLabel = 230;
+    static constexpr double kGap = 12, kDotsWidth = 20, kPadding = 8, kWidestLabel = 230;
     static constexpr double kTwoLines = 50, kNoteHeight = 26;
 
     // The columns from `first` to `last`. Several columns are drawn as an ellipsis.
@@ -129,7 +129,7 @@ void LogsPanel::layOutRows() {
     }
     idWidth_ += 30;
     cellsLeft_ =
-        area_.left() + 16 + (hasTwoLines() ? std::max(idWidth_, epochWidth) : idWidth_ + 10 + epochWidth);
+        area_.left() + (hasTwoLines() ? 16 + std::max(idWidth_, epochWidth) : 18 + idWidth_ + epochWidth);
 }
 
 std::vector<LogsPanel::Slot> LogsPanel::slotsFor(const std::vector<bool>& shown,
@@ -272,7 +272,7 @@ void LogsPanel::drawServer(const LogRow& row, double middle) {
     canvas_.text(QString::number(row.sid), {zxidStyle().size + (hasTwoLines() ? 2 : 0), {Hue::Text}, true},
                  {left + 30, y});
     canvas_.text(tr("epoch %1").arg(row.epoch), kQuietText,
-                 hasTwoLines() ? QPointF(left, middle + 15) : QPointF(left + idWidth_ + 10, middle));
+                 hasTwoLines() ? QPointF(left, middle + 15) : QPointF(left + idWidth_ + 4, middle));
 }
 
 void LogsPanel::drawCell(const LogRow& row, const LogCell& cell, const QRectF& box) {

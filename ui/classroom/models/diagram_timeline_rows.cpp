@@ -185,7 +185,7 @@ TimelineRow timelineRowOf(const TimelineGrouping::Group& group) {
 }
 
 // Returns the indexes of the groups, with the most important first: the latest one of each name that the step
-// names, the others that it names, and then the newest.
+// names, the others that it names except votes, and then the newest.
 std::vector<std::size_t> timelineGroupsByImportance(const std::vector<TimelineGrouping::Group>& groups) {
     std::vector<std::size_t> order(groups.size());
     std::iota(order.rbegin(), order.rend(), std::size_t(0));
@@ -193,8 +193,11 @@ std::vector<std::size_t> timelineGroupsByImportance(const std::vector<TimelineGr
     std::set<QString> seen;
     for (const std::size_t index : order) {
         const auto& events = groups[index].events;
-        if (!events.empty() && events.front()->named)
-            ranks[index] = seen.insert(events.front()->name).second ? 2 : 1;
+        if (events.empty() || !events.front()->named) continue;
+        const TimelineEvent& first = *events.front();
+        ranks[index] = seen.insert(first.name).second                       ? 2
+                       : first.isMessage() && first.matter == Matter::Votes ? 0
+                                                                            : 1;
     }
     std::ranges::stable_sort(order, std::greater(), [&ranks](std::size_t index) { return ranks[index]; });
     return order;
@@ -233,6 +236,10 @@ TimelineRows timelineRowsOf(const DiagramInput& input, std::size_t capacity) {
         row.hidden = true;
         result.hiddenMessages += row.messages.size();
     }
+    // The length of an idle period is misleading without the row before it.
+    for (std::size_t index = 1; index < result.rows.size(); ++index)
+        if (result.rows[index].kind == TimelineRow::Kind::Idle && result.rows[index - 1].hidden)
+            result.rows[index].hidden = true;
     return result;
 }
 

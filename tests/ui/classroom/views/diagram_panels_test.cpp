@@ -214,8 +214,8 @@ TEST(LogsPanel, ShowsAnEntryFromItsProposalToItsTruncation) {
     EXPECT_TRUE(removed.shows("removed") && !removed.shows("to be removed"));
     EXPECT_TRUE(removed.shows("added"));
     EXPECT_EQ(removed.textOf(half), "1·3|/half");
-    EXPECT_EQ(removed.item(panelEntryKey(3, 2, 2)).bounds.left(),
-              removed.item(panelEntryKey(1, 2, 2)).bounds.left());
+    EXPECT_DOUBLE_EQ(removed.item(panelEntryKey(3, 2, 2)).bounds.center().x(),
+                     removed.item(panelEntryKey(1, 2, 2)).bounds.center().x());
 
     const DrawnPanel later(drawLogs, lesson.endOf(6), kProjectorPanel);
     EXPECT_EQ(later.find(half), nullptr);
@@ -239,6 +239,7 @@ TEST(LogsPanel, MarksWhatADiffOrASnapshotBrought) {
         PanelRecording made(servers);
         made.add(servers, zk::trace::Logged{{1, 1}, "create", "/a", 0});
         made.add(servers, zk::trace::Logged{{1, 2}, "create", "/b", 0});
+        made.add(1, zk::trace::StateChanged{ServerState::Following, {}, 0, {}});
         made.send(servers, 1, PacketType::Snap, {1, 2});
         EXPECT_EQ(DrawnPanel(drawLogs, made.input(), kProjectorPanel).shows("to be replaced by SNAP"),
                   servers == 3);
@@ -361,6 +362,8 @@ TEST(TimelinePanel, CountsWhatDoesNotFitAndKeepsTheNamedMessage) {
     EXPECT_FALSE(DrawnPanel(drawTimeline, input, kProjectorPanel).shows("TRUNC"));
     input.messages = {"TRUNC"};
     const DrawnPanel panel(drawTimeline, input, kProjectorPanel);
+    EXPECT_TRUE(
+        panel.frame.description.startsWith(QStringLiteral("Server 3 sends TRUNC 1·1 to server 1. Server 3")));
     EXPECT_TRUE(panel.shows("TRUNC 1·1") && panel.shows("PROPOSAL 1·29") &&
                 panel.shows("messages not shown"));
 }
