@@ -55,7 +55,7 @@ QString ensemblePhaseText(const ElectionScene& scene) {
     case Phase::Broadcast: return DiagramStatusText::tr("Broadcast, epoch %1").arg(epoch());
     case Phase::Down: break;
     }
-    if (isolatedLeader) return DiagramStatusText::tr("Leader %1 has no quorum").arg(*isolatedLeader);
+    if (isolatedLeader) return DiagramStatusText::tr("Leader %1 cannot commit writes").arg(*isolatedLeader);
     return scene.running().empty() ? DiagramStatusText::tr("Stopped") : DiagramStatusText::tr("No leader");
 }
 
@@ -108,6 +108,10 @@ QSizeF leastDiagramSize(const DiagramInput& input, QSizeF available) {
     return usual.expandedTo(needed + margins);
 }
 
+Phase phaseOf(const SceneServer& server) {
+    return server.phase == Phase::Discovery && server.log.sync ? Phase::Synchronisation : server.phase;
+}
+
 Phase phaseOf(const ElectionScene& scene) {
     const Prediction prediction = scene.predict();
     const auto anyServer = [&scene](const auto& matches) {
@@ -121,7 +125,7 @@ Phase phaseOf(const ElectionScene& scene) {
     }
     const Phase phase = scene.servers.at(prediction.leader).phase;
     const bool catchingUp =
-        anyServer([](const SceneServer& server) { return server.phase == Phase::Synchronisation; });
+        anyServer([](const SceneServer& server) { return phaseOf(server) == Phase::Synchronisation; });
     return phase == Phase::Broadcast && catchingUp ? Phase::Synchronisation : phase;
 }
 

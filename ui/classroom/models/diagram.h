@@ -39,6 +39,8 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size);
 QSizeF leastDiagramSize(const DiagramInput& input, QSizeF available);
 // Returns a one-line summary, such as "Synchronisation, epoch 2 · quorum: 2 of 3".
 QString statusOf(const DiagramInput& input);
+// Returns the phase of a server. Its synchronisation starts as soon as the leader sends DIFF, TRUNC or SNAP.
+Phase phaseOf(const SceneServer& server);
 // Returns the phase of the whole ensemble. It is Down if there is neither a working leader nor an election.
 Phase phaseOf(const ElectionScene& scene);
 // Returns the tooltip of the summary.

@@ -53,6 +53,13 @@ std::vector<ShownMessage> messagesKeptByStep(const DiagramInput& input) {
     if (input.messages.empty()) return kept;
     const auto& all = input.recording.messages();
     std::set<std::tuple<Sid, Sid, std::string>> seen;
+    if (qEnvironmentVariableIsSet("VIV_DEBUG")) { // TEMPORARY
+        qWarning("%s %f..%f", input.messages[0].c_str(), double(input.since.time_since_epoch().count()) / 1e6,
+                 double(input.moment.time_since_epoch().count()) / 1e6);
+        for (std::size_t n = all.size() > 6 ? all.size() - 6 : 0; n < all.size(); ++n)
+            qWarning("  %s %f", messageName(input.recording.events()[all[n].sending]).c_str(),
+                     double(all[n].sent.time_since_epoch().count()) / 1e6);
+    } // END
     auto index =
         std::size_t(std::ranges::upper_bound(all, input.moment, {}, &Recording::Message::sent) - all.begin());
     while (index-- > 0 && all[index].sent >= input.since) {

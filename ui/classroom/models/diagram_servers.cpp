@@ -61,9 +61,13 @@ std::optional<RunningCountdown> countdownOf(const SceneServer& server, Instant m
     return {};
 }
 
-// Returns, for each server that has lost clients, the timeout of the session that expires first.
-std::map<Sid, Wait> expiringSessions(const ElectionScene& scene, Instant moment) {
+// Returns, for each server that has lost clients, the timeout of the session that expires first. Only a
+// leader expires sessions, so no timeout runs without one. The Logs view leaves clients out.
+std::map<Sid, Wait> expiringSessions(const DiagramInput& input, const ElectionScene& scene) {
+    const Instant moment = input.moment;
     std::map<Sid, Wait> first;
+    if (input.view == View::Logs || scene.sessions.empty() || scene.predict().kind != Prediction::Kind::Leads)
+        return first;
     for (const auto& [id, session] : scene.sessions) {
         if (!session.left.runsAt(moment) || !scene.servers.contains(session.server)) continue;
         const auto [found, isNew] = first.try_emplace(session.server, session.left);
@@ -79,15 +83,15 @@ void drawCountdown(Canvas& canvas, const RunningCountdown& countdown, Instant mo
                countdownLegend(countdown.kind).stroke);
 }
 
-std::vector<LegendEntry> serverLegend(const ElectionScene& scene, Instant moment) {
+std::vector<LegendEntry> serverLegend(const DiagramInput& input, const ElectionScene& scene) {
     std::set<Countdown> running;
     bool observers = false, polled = false;
     for (const auto& [sid, server] : scene.servers) {
-        if (const auto countdown = countdownOf(server, moment)) running.insert(countdown->kind);
+        if (const auto countdown = countdownOf(server, input.moment)) running.insert(countdown->kind);
         observers = observers || server.observer;
         polled = polled || server.inferred;
     }
-    if (!expiringSessions(scene, moment).empty()) running.insert(Countdown::Session);
+    if (!expiringSessions(input, scene).empty()) running.insert(Countdown::Session);
     std::vector<LegendEntry> entries;
     if (observers || polled)
         entries.push_back({.kind = Shape::Kind::Ellipse,
@@ -119,7 +123,7 @@ QString explainServer(Sid sid, const SceneServer& server, Instant moment) {
     // A remote server that does not respond may still be running, so its state is not explained.
     if (server.inferred && !zk::ensemble::isRunning(server.state)) return lines.join(QLatin1Char('\n'));
     lines += QString();
-    lines += isCatchingUp(server) ? Meanings::of(server.phase) : Meanings::of(server.state);
+    lines += isCatchingUp(server) ? Meanings::of(phaseOf(server)) : Meanings::of(server.state);
     if (const auto countdown = countdownOf(server, moment)) {
         lines += countdownLegend(countdown->kind).explanation;
         if (countdown->kind == Countdown::Resend)
@@ -205,10 +209,10 @@ std::optional<QRectF> placeNextToServer(LabelSpace& space, const Ring& ring, Sid
     return place;
 }
 
-void drawExpiringSessions(Canvas& canvas, const ElectionScene& scene, Instant moment, const Ring& ring,
-                          LabelSpace& space) {
+void drawExpiringSessions(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene,
+                          const Ring& ring, LabelSpace& space) {
     const LegendEntry look = countdownLegend(Countdown::Session);
-    for (const auto& [sid, wait] : expiringSessions(scene, moment)) {
+    for (const auto& [sid, wait] : expiringSessions(input, scene)) {
         const auto place = placeNextToServer(space, ring, sid, {26, 26}, 200);
         if (!place) continue;
         const QString lost = ServerText::tr("A client has lost its connection to server %1.").arg(sid);
@@ -216,7 +220,7 @@ void drawExpiringSessions(Canvas& canvas, const ElectionScene& scene, Instant mo
                      oneAfterTheOther({lost, look.explanation}));
         canvas.ellipse(*place, {Hue::Ground});
         canvas.ellipse(place->adjusted(8, 8, -8, -8), look.fill);
-        drawCountdown(canvas, {Countdown::Session, wait}, moment, place->adjusted(2, 2, -2, -2));
+        drawCountdown(canvas, {Countdown::Session, wait}, input.moment, place->adjusted(2, 2, -2, -2));
         canvas.describe(lost);
     }
 }
@@ -226,12 +230,13 @@ void drawServerPhases(Canvas& canvas, const ElectionScene& scene, const Ring& ri
     if (ring.form() != Ring::Form::Disc) return;
     for (const auto& [sid, server] : scene.servers) {
         if (!isCatchingUp(server) || server.inferred) continue;
-        const QString phase = Words::of(server.phase);
+        const QString phase = Words::of(phaseOf(server));
         const QSizeF size = measureText(phase, kServerDetailStyle);
         const auto place =
             placeNextToServer(space, ring, sid, size, (ring.bounds(sid).width() + size.width()) / 2 + 5);
         if (!place) continue;
-        canvas.begin(FrameItem::Role::Label, QStringLiteral("phase:%1").arg(sid), Meanings::of(server.phase))
+        canvas
+            .begin(FrameItem::Role::Label, QStringLiteral("phase:%1").arg(sid), Meanings::of(phaseOf(server)))
             .server = sid;
         canvas.text(phase, kServerDetailStyle, place->center(), Qt::AlignCenter);
     }
@@ -259,7 +264,7 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
     const std::vector<ShownMessage> messages = shownMessages(input, scene);
 
     std::vector<LegendEntry> legend = networkLegend(scene, partitions);
-    for (LegendEntry& entry : serverLegend(scene, input.moment))
+    for (LegendEntry& entry : serverLegend(input, scene))
         legend.push_back(std::move(entry));
     if (std::ranges::any_of(messages, &ShownMessage::lost)) legend.push_back(lostMessageLegend());
     // A longer legend takes room from the servers, but never so much that they overlap.
@@ -275,7 +280,7 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
     drawNetwork(canvas, scene, partitions, ring, space);
     for (const auto& [sid, server] : scene.servers)
         space.occupy(ring.bounds(sid));
-    drawExpiringSessions(canvas, scene, input.moment, ring, space);
+    drawExpiringSessions(canvas, input, scene, ring, space);
     drawServerPhases(canvas, scene, ring, space);
     drawMessages(canvas, input.recording, messages, ring, space);
     for (const auto& [sid, server] : scene.servers)

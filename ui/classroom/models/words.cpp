@@ -83,8 +83,13 @@ QString absent(const Prediction& prediction, const ElectionScene& scene) {
     for (const Sid sid : prediction.out)
         (scene.servers.at(sid).isUp() ? far : down).insert(sid);
     QStringList all;
-    if (!down.empty()) all += Words::tr("Servers down: %1.").arg(Words::list(down));
-    if (!far.empty()) all += Words::tr("Unreachable servers: %1.").arg(Words::list(far));
+    if (!down.empty())
+        all += (down.size() == 1 ? Words::tr("Server %1 is down.") : Words::tr("Servers %1 are down."))
+                   .arg(Words::list(down));
+    if (!far.empty())
+        all += (far.size() == 1 ? Words::tr("Server %1 is unreachable.")
+                                : Words::tr("Servers %1 are unreachable."))
+                   .arg(Words::list(far));
     return oneAfterTheOther(all);
 }
 

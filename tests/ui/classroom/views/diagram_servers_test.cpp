@@ -280,7 +280,7 @@ TEST(ServersDiagram, AnIsolatedLeaderLosesItsProposalsAndTheFrameIsConsistent) {
     for (const QSizeF size : {kVotesProjector, kVotesPhone, kVotesWindow}) {
         const VotesDiagram diagram(input, size);
         EXPECT_EQ(diagram.save("isolated").fault(), "");
-        EXPECT_EQ(diagram.status, "Leader 5 has no quorum · quorum: 3 of 5");
+        EXPECT_EQ(diagram.status, "Leader 5 cannot commit writes · quorum: 3 of 5");
         EXPECT_TRUE(diagram.shows("|PROPOSAL 1·3") && diagram.shows("|lost message|"));
         EXPECT_TRUE(diagram.shows("|LEADING|", "server:5"));
         EXPECT_TRUE(diagram.shows("|Leader 5 has 1 of 5 voters|quorum 3|", "tally"));
@@ -288,17 +288,21 @@ TEST(ServersDiagram, AnIsolatedLeaderLosesItsProposalsAndTheFrameIsConsistent) {
     }
 }
 
-TEST(ServersDiagram, AClientThatLostItsServerHasACountdown) {
+TEST(ServersDiagram, AClientThatLostItsServerHasACountdownWhileThereIsALeader) {
     Staging three(3);
+    startEveryServer(three);
+    three.go(1000);
     Recording recording;
     recording.begin(three.staged.kept());
-    recording.take({{{}, {}, 2, zk::trace::SessionOpened{7, 4000}},
-                    {{}, {}, 2, zk::trace::ClientConnected{7, {}}},
-                    {{}, {}, 2, zk::trace::ClientDisconnected{7, {}}}});
-    const VotesDiagram diagram({.recording = recording, .moment = Staging::at(1000)});
+    for (const Instant at : {Instant(), Staging::at(1000)})
+        recording.take({{at, {}, 2, zk::trace::SessionOpened{7, 4000}},
+                        {at, {}, 2, zk::trace::ClientConnected{7, {}}},
+                        {at, {}, 2, zk::trace::ClientDisconnected{7, {}}}});
+    const VotesDiagram diagram({.recording = recording, .moment = Staging::at(2000)});
     EXPECT_TRUE(diagram.save("client").shows("|session timeout|"));
     EXPECT_DOUBLE_EQ(diagram.item("session:2").shapes.back().amount, 0.75);
-    EXPECT_EQ(VotesDiagram({.recording = recording, .moment = Staging::at(4000)}).count("session:"), 0);
+    for (const int ms : {100, 5000}) // The election is in progress, or the session has expired.
+        EXPECT_EQ(VotesDiagram({.recording = recording, .moment = Staging::at(ms)}).count("session:"), 0);
 }
 
 TEST(VoteTable, RowsShowEachServersOwnNumbersAndTheReasonKeepsThoseOfTheVote) {
