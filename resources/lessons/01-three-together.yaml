@@ -50,7 +50,7 @@ steps:
         Two numbers show how recent a server's data is. Its epoch increases with each new leader. Its zxid is
         the ID of the last write that it stored, shown as epoch·counter. These servers are new, so each has
         epoch 0 and zxid 0·0.
-      zh: 数据的新旧由两个数表示。一是纪元 (epoch)，每选出一任新 Leader 就会增大。二是 zxid，即服务器保存的最后一次写入的编号，写作“纪元·计数”。这三台都是新服务器，所以纪元是 0，zxid 是 0·0。
+      zh: 数据的新旧由两个数表示。一是纪元 (epoch)，每选出一任新 Leader 就会增大。二是 zxid，即服务器保存的最后一次写入的编号，写作“纪元·计数器”。这三台都是新服务器，所以纪元是 0，zxid 是 0·0。
     show: votes
   - title: {en: How candidates are compared, zh: 如何比较候选者}
     text:

@@ -89,7 +89,7 @@ steps:
       zh: 服务器 2 恢复运行，处理积压的消息。所有服务器都按相同的顺序应用相同的事务，但不一定在同一时刻。
     show: logs
     do: resume 2
-    until: [all have committed /job, 3 has received ACK from 2]
+    until: [all have committed /job, 4 ms have passed]
     slower: 1000
   - title: {en: A write through a follower, zh: 通过 Follower 写入}
     text:
