@@ -1,10 +1,10 @@
 #include "host/run.h"
 
 #include "host/data_status.h"
+#include "host/log_prefetch.h"
 #include "host/process_status.h"
 #include "net/clock.h"
 #include "server/recovery.h"
-#include "storage/log_prefetch.h"
 
 #include <random>
 
@@ -66,8 +66,8 @@ Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig co
     std::unique_ptr<Run> run(new Run(loop, std::move(config), std::move(disk), sink));
     run->tracer_.setTime(net::now(), net::wallNow());
     const storage::StoreOptions options = storeOptions(run->config_);
-    const storage::LogPrefetch prefetch(options.prefillBytes > 0 ? storage::logsToReplay(run->disk_, options)
-                                                                 : std::vector<std::string>());
+    const LogPrefetch prefetch(options.prefillBytes > 0 ? logsToReplay(run->disk_, options)
+                                                        : std::vector<std::string>());
     auto store = storage::Store::open(run->disk_, options);
     if (!store) return storeProblem(store.error());
     run->store_ = std::move(*store);

@@ -5874,7 +5874,7 @@
     </message>
     <message>
         <source>Invalid YAML: this line is a Markdown code fence. Remove it.</source>
-        <translation type="unfinished"></translation>
+        <translation>YAML 无效：这一行是 Markdown 的代码块标记。请删除它。</translation>
     </message>
     <message>
         <source>Invalid YAML: this line is indented with a tab. Indent it with spaces only.</source>
@@ -5920,6 +5920,18 @@
         <source>Invalid YAML: %1. Check the colons, quotation marks, brackets and indentation on this line and the previous one.</source>
         <translation>YAML 无效：%1。请检查这一行和上一行的冒号、引号、括号和缩进。</translation>
     </message>
+    <message>
+        <source>The file is empty. A lesson needs the keys “title” and “steps”.</source>
+        <translation>文件是空的。课程需要有“title”和“steps”两个键。</translation>
+    </message>
+    <message>
+        <source>The file has more errors. Only the first %1 are listed.</source>
+        <translation>文件中还有更多错误，这里只列出前 %1 个。</translation>
+    </message>
+    <message>
+        <source>Invalid YAML: this line is neither a “key: value” pair nor a list item that starts with “- ”. If it continues a text, indent it further.</source>
+        <translation>YAML 无效：这一行既不是“键: 值”，也不是以“- ”开头的列表项。如果它是上一段文字的延续，请增加缩进。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -5948,10 +5960,6 @@
         <translation>广播，纪元 %1</translation>
     </message>
     <message>
-        <source>Leader %1 has no quorum</source>
-        <translation>Leader %1 已失去多数派</translation>
-    </message>
-    <message>
         <source>Stopped</source>
         <translation>已停止</translation>
     </message>
@@ -5974,6 +5982,10 @@
     <message>
         <source>%1 · %2 of %3 running, quorum %4</source>
         <translation>%1 · %3 台中 %2 台运行，法定人数 %4</translation>
+    </message>
+    <message>
+        <source>Leader %1 cannot commit writes</source>
+        <translation>Leader %1 无法提交写入</translation>
     </message>
 </context>
 <context>
@@ -7442,10 +7454,6 @@
         <translation>这条线表示服务器 %1 随时间的变化。颜色表示服务器的状态，点线表示服务器未运行。</translation>
     </message>
     <message>
-        <source>The timeline skips this period. The servers sent only heartbeats, or waited for a timeout.</source>
-        <translation>时间线跳过了这段时间。其间服务器只发送心跳，或者在等待超时。</translation>
-    </message>
-    <message>
         <source>%1 later</source>
         <translation>过了 %1</translation>
     </message>
@@ -7470,10 +7478,6 @@
         <translation>VOTE 投给 %1</translation>
     </message>
     <message>
-        <source>%1 without messages.</source>
-        <translation>%1 内没有消息。</translation>
-    </message>
-    <message>
         <source>Server %1 is now %2.</source>
         <translation>服务器 %1 进入 %2 状态。</translation>
     </message>
@@ -7488,6 +7492,14 @@
     <message>
         <source>%1 %2 messages. Senders: %3. Receivers: %4.</source>
         <translation>%1 条 %2 消息。发送方：%3。接收方：%4。</translation>
+    </message>
+    <message>
+        <source>The timeline skips this period, in which the servers sent at most heartbeats and repeated votes.</source>
+        <translation>时间线跳过了这段时间，其间服务器至多发送了心跳和重复的选票。</translation>
+    </message>
+    <message>
+        <source>The timeline skips %1.</source>
+        <translation>时间线跳过了 %1。</translation>
     </message>
 </context>
 <context>
@@ -7571,10 +7583,6 @@
         <translation>已失去多数派</translation>
     </message>
     <message>
-        <source>leader is lost</source>
-        <translation>与 Leader 失联</translation>
-    </message>
-    <message>
         <source>Server %1 is an observer and does not vote.</source>
         <translation>服务器 %1 是观察者，不参加投票。</translation>
     </message>
@@ -7647,8 +7655,12 @@
         <translation>选票</translation>
     </message>
     <message>
-        <source>%1.</source>
-        <translation>%1。</translation>
+        <source>lost its leader</source>
+        <translation>与 Leader 失联</translation>
+    </message>
+    <message>
+        <source>Election status. %1. %2</source>
+        <translation>选举状态。%1。%2</translation>
     </message>
 </context>
 <context>
@@ -7711,14 +7723,6 @@
     <message>
         <source>1 vote each</source>
         <translation>各得 1 票</translation>
-    </message>
-    <message>
-        <source>Servers down: %1.</source>
-        <translation>未运行的服务器：%1。</translation>
-    </message>
-    <message>
-        <source>Unreachable servers: %1.</source>
-        <translation>与服务器 %1 不连通。</translation>
     </message>
     <message>
         <source>A majority of the servers follow this leader.</source>
@@ -7987,6 +7991,22 @@
     <message>
         <source>The sender confirms that it is synchronised with the leader of epoch %1.</source>
         <translation>发送方确认已与纪元 %1 的 Leader 同步。</translation>
+    </message>
+    <message>
+        <source>Server %1 is down.</source>
+        <translation>服务器 %1 没有运行。</translation>
+    </message>
+    <message>
+        <source>Servers %1 are down.</source>
+        <translation>服务器 %1 没有运行。</translation>
+    </message>
+    <message>
+        <source>Server %1 is unreachable.</source>
+        <translation>与服务器 %1 不连通。</translation>
+    </message>
+    <message>
+        <source>Servers %1 are unreachable.</source>
+        <translation>与服务器 %1 不连通。</translation>
     </message>
 </context>
 <context>

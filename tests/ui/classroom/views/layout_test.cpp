@@ -137,8 +137,8 @@ class SlideLayout : public TheatreFixture, public testing::WithParamInterface<La
     }
 
     void checkLesson(const QString& name) {
-        for (bool finished = false; !finished;) {
-            lesson().goOn();
+        for (bool first = true, finished = false; !finished; first = false) {
+            if (!first) lesson().goOn();
             ASSERT_TRUE(wait([this] { return isReady(); }));
             if (!lesson().isOver()) continue;
             ASSERT_EQ(lesson().problem().english(), "") << name.toStdString();

@@ -1,19 +1,19 @@
-#include "storage/log_prefetch.h"
+#include "host/log_prefetch.h"
 
 #include "storage/txn_log.h"
 
 #include <algorithm>
 
-namespace zk::storage {
+namespace zk::host {
 
-std::vector<std::string> logsToReplay(Disk& disk, const StoreOptions& options) {
+std::vector<std::string> logsToReplay(storage::Disk& disk, const storage::StoreOptions& options) {
     const std::string& logDir = options.dataLogDir.empty() ? options.dataDir : options.dataLogDir;
-    const auto snapshots = filesNamed(disk, options.dataDir + "/version-2", "snapshot");
-    const auto logs = filesNamed(disk, logDir + "/version-2", "log");
+    const auto snapshots = storage::filesNamed(disk, options.dataDir + "/version-2", "snapshot");
+    const auto logs = storage::filesNamed(disk, logDir + "/version-2", "log");
     if (!snapshots || !logs) return {};
     const Zxid loaded = snapshots->empty() ? Zxid(0) : snapshots->back().zxid;
     std::vector<std::string> paths;
-    for (const NamedFile& log : *logs) {
+    for (const storage::NamedFile& log : *logs) {
         if (log.zxid <= loaded) paths.clear();
         paths.push_back(log.path);
     }
@@ -32,7 +32,7 @@ LogPrefetch::~LogPrefetch() {
 
 void LogPrefetch::read(const std::vector<std::string>& paths) {
     constexpr std::size_t kPiece = std::size_t{1} << 20;
-    const std::unique_ptr<Disk> disk = systemDisk();
+    const std::unique_ptr<storage::Disk> disk = storage::systemDisk();
     for (const std::string& path : paths) {
         const auto file = disk->openToRead(path);
         if (!file) continue;
@@ -45,4 +45,4 @@ void LogPrefetch::read(const std::vector<std::string>& paths) {
     }
 }
 
-} // namespace zk::storage
+} // namespace zk::host

@@ -1,5 +1,5 @@
-// The log is written with direct I/O, so it is not in the page cache when a server restarts. LogPrefetch reads
-// the logs that recovery will replay on a thread of its own, while the server loads its snapshot.
+// The log is written with direct I/O, so it is not in the page cache when a server restarts. LogPrefetch
+// reads the logs that recovery will replay on a thread of its own, while the server loads its snapshot.
 #pragma once
 
 #include "storage/store.h"
@@ -9,11 +9,11 @@
 #include <thread>
 #include <vector>
 
-namespace zk::storage {
+namespace zk::host {
 
 // Returns the paths of the logs that may have transactions after the newest snapshot, in the order in which
 // recovery first reads them: the last log, and then the others from the oldest. Errors give an empty list.
-std::vector<std::string> logsToReplay(Disk& disk, const StoreOptions& options);
+std::vector<std::string> logsToReplay(storage::Disk& disk, const storage::StoreOptions& options);
 
 class LogPrefetch {
   public:
@@ -38,4 +38,4 @@ class LogPrefetch {
     std::thread thread_;
 };
 
-} // namespace zk::storage
+} // namespace zk::host
