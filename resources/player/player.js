@@ -148,7 +148,11 @@ function render() {
   setText('subtitle', stepLabel(state.step));
   setText('forward', forwardLabel());
   byId('play').setAttribute('aria-pressed', String(state.animation !== 0));
-  for (const id of ['play', 'time']) byId(id).toggleAttribute('disabled', duration() === 0);
+  for (const control of [byId('play'), slider]) {
+    // Some browsers send no key events while a disabled control has the focus.
+    if (duration() === 0 && control === document.activeElement) byId('forward').focus({preventScroll: true});
+    control.toggleAttribute('disabled', duration() === 0);
+  }
   byId('index').hidden = !show.index;
   byId('index').setAttribute('href', linkTo(show.index || ''));
   viewList.replaceChildren(...show.views.map((name, index) => new Option(words()[name], name, false, index === state.view)));

@@ -265,6 +265,7 @@ class TeachersLesson(BrowserTest):
             self.open(self.page, "language=zh_CN", screen, motion="reduce", colours="dark")
             self.assertEqual(browser.evaluate("document.documentElement.dataset.theme"), "dark")
             self.assertEqual(self.seen()["caption"], "三台服务器启动。")
+            self.assertTrue(browser.evaluate("document.elementFromPoint({x}, {y}).id === 'caption'".format(**browser.centre("#caption"))))
             browser.tap("#diagram [data-explanation] ellipse")
             browser.wait_for(tooltip)
             self.picture(f"tooltip-{screen}")
