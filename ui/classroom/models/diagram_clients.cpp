@@ -163,7 +163,7 @@ void ClientsPanel::layOutSideBySide(const QRectF& area) {
     const double top = area.top() + kPanelHeadingHeight, height = area.bottom() - top;
     chooseCards(std::size_t(height / (2 * kClientCardLine + kClientCardPadding + 8)),
                 std::size_t(height / 36));
-    const double znodesWidth = std::clamp(area.width() * 0.29, 262.0, 440.0);
+    const double znodesWidth = std::clamp(area.width() * 0.29, 268.0, 440.0);
     const double between = std::clamp(area.width() * 0.34 - 50, 240.0, 520.0);
     const QRectF left(area.topLeft(), QSizeF(area.width() - znodesWidth - between, area.height()));
     const QRectF right(QPointF(area.right() - znodesWidth, area.top()), area.bottomRight());

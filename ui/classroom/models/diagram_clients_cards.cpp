@@ -124,7 +124,7 @@ std::vector<ClientCardPainter::Line> ClientCardPainter::exchange(double width, q
         for (qsizetype index = 0; index < std::min(most, wrapped.size()); ++index)
             lines.push_back({index + 1 < most ? wrapped[index] : wrapped.mid(index).join(u' '), style});
     };
-    const QString reply = response.isEmpty() ? QString() : QStringLiteral("→ ") + response;
+    const QString reply = response.isEmpty() ? QString() : QStringLiteral("→\u00a0") + response;
     const qsizetype replyLines = wrapText(reply, kQuietText, width).size();
     const qsizetype commandLines = wrapText(command, commandStyle, width).size();
     // A response that fits without the command is not shortened for its sake.
@@ -254,7 +254,7 @@ void ZnodeCardPainter::draw() {
 }
 
 void ZnodeCardPainter::drawTexts(const QString& value) {
-    const QRectF inner = card_.box.adjusted(14, 0, -12, 0);
+    const QRectF inner = card_.box.adjusted(14, 0, -8, 0);
     const bool twoLines = inner.height() >= 48;
     const Hue hue = card_.deleted ? Hue::Crashed : znode_.exists ? Hue::Text : Hue::Quiet;
     const TextStyle kindStyle{kSmallestText, {card_.deleted ? Hue::Crashed : Hue::Quiet}};

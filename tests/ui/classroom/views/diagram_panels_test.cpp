@@ -413,7 +413,7 @@ TEST(ClientsPanel, FitsFourClientsSixZnodesAndAHerd) {
     }
     const DrawnPanel wide(drawClients, input, kWideClients);
     EXPECT_EQ(wide.textOf("client:D"),
-              "D|on server 1|notified|create -e -s /lock/n- D|→ Created /lock/n-0000000003");
+              "D|on server 1|notified|create -e -s /lock/n- D|→\u00a0Created /lock/n-0000000003");
     EXPECT_TRUE(wide.frame.description.contains(QStringLiteral("Client A watches /lock (child watch).")));
 }
 
