@@ -21,6 +21,7 @@ class MessageText {
 
 constexpr std::size_t kMostMessageLabels = 7; // With more labels than this, messages are combined.
 constexpr std::size_t kMostBoldArrows = 12;   // With more arrows than this, they are drawn lighter.
+constexpr std::size_t kMostMessageDots = 24;  // With more messages than this, only their arrows are drawn.
 constexpr std::size_t kMostExplainedMessages = 6;
 constexpr double kLostArrowLength = 0.72; // The share of its link that a lost message's arrow covers.
 
@@ -53,13 +54,6 @@ std::vector<ShownMessage> messagesKeptByStep(const DiagramInput& input) {
     if (input.messages.empty()) return kept;
     const auto& all = input.recording.messages();
     std::set<std::tuple<Sid, Sid, std::string>> seen;
-    if (qEnvironmentVariableIsSet("VIV_DEBUG")) { // TEMPORARY
-        qWarning("%s %f..%f", input.messages[0].c_str(), double(input.since.time_since_epoch().count()) / 1e6,
-                 double(input.moment.time_since_epoch().count()) / 1e6);
-        for (std::size_t n = all.size() > 6 ? all.size() - 6 : 0; n < all.size(); ++n)
-            qWarning("  %s %f", messageName(input.recording.events()[all[n].sending]).c_str(),
-                     double(all[n].sent.time_since_epoch().count()) / 1e6);
-    } // END
     auto index =
         std::size_t(std::ranges::upper_bound(all, input.moment, {}, &Recording::Message::sent) - all.begin());
     while (index-- > 0 && all[index].sent >= input.since) {
@@ -196,6 +190,11 @@ std::vector<MessageTag> layOutTags(const std::vector<RoutedMessage>& messages, c
             return tags;
     }
     std::vector<MessageTag> tags = combineMessages(messages, Combining::SameName);
+    if (placeTags(tags, messages, space, kAnywhere)) return tags;
+    // The names alone are narrower.
+    tags = combineMessages(messages, Combining::SameName);
+    for (MessageTag& tag : tags)
+        tag.text = fromUtf8(messageName(*tag.messages.front()->sending));
     placeTags(tags, messages, space, kAnywhere);
     return tags;
 }
@@ -233,7 +232,10 @@ void drawMessageArrows(Canvas& canvas, const std::vector<RoutedMessage>& message
                                 .arg(message->to)
                                 .arg(int(message->shown.lost));
         canvas.begin(FrameItem::Role::Link, key, routeSentence(*message)).index = message->shown.index;
-        const Stroke stroke{{message->hue(), bold ? 100 : 50}, bold ? 3.0 : 2.0};
+        const Stroke stroke{{message->hue(), bold                                   ? 100
+                                             : arrows.size() <= 2 * kMostBoldArrows ? 60
+                                                                                    : 35},
+                            bold ? 3.0 : 2.0};
         if (message->shown.lost) {
             canvas.line(QPolygonF() << route.p1() << route.p2(),
                         {stroke.tint, stroke.width, Stroke::Dash::Dashed});
@@ -245,7 +247,7 @@ void drawMessageArrows(Canvas& canvas, const std::vector<RoutedMessage>& message
         if (bold) space.occupy(centredAt(route.pointAt(tip), {14, 14}));
     }
     for (const RoutedMessage& message : messages) {
-        if (!message.shown.progress) continue;
+        if (!message.shown.progress || messages.size() > kMostMessageDots) continue;
         canvas.begin(FrameItem::Role::Link, QStringLiteral("dot:%1").arg(message.shown.index));
         const double side = bold ? 16 : 10;
         // The dot stops before the arrowhead.

@@ -1,6 +1,6 @@
 // Selects and draws the messages between the servers of a diagram. Each message is an arrow with a label. The
-// label stays in place so that it can be read, and a dot travels along the arrow. Use these functions on the
-// GUI thread only.
+// label stays in place so that it can be read, and a dot travels along the arrow unless traffic is heavy. Use
+// these functions on the GUI thread only.
 #pragma once
 
 #include "ui/classroom/models/diagram.h"

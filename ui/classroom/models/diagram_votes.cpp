@@ -133,11 +133,16 @@ VoteTable::VoteTable(Canvas& canvas, const ElectionScene& scene, const QRectF& a
     if (area.width() < 600) gap_ = 12;
     if (area.width() >= 600 && rowHeight >= 32) textSize_ = 20;
     placeColumns();
-    if (area_.right() - left_[Reason] >= 140) return;
-    // The reasons are more important than the round.
-    showsRound_ = false;
-    textSize_ = kSmallestText;
-    gap_ = 10;
+    const double reasonWidth = area_.right() - left_[Reason];
+    if (reasonWidth >= 140) {
+        // Room that even the longest reason does not need is added to the gaps.
+        gap_ += std::clamp((reasonWidth - 230) / 5, 0.0, 24.0);
+    } else {
+        // The reasons are more important than the round.
+        showsRound_ = false;
+        textSize_ = kSmallestText;
+        gap_ = 10;
+    }
     placeColumns();
 }
 
@@ -150,6 +155,8 @@ void VoteTable::placeColumns() {
                                                 : QString();
         double width = std::max(measureText(title(column), kQuietText).width(),
                                 measureText(sample, style(column)).width());
+        if (column == Vote)
+            width = std::max(width, measureText(QStringLiteral("9 \u2192 9"), style(Server)).width());
         for (const auto& [sid, server] : scene_.servers)
             width = std::max(width, measureText(cell(column, sid), style(column)).width() +
                                         (column == Server ? 26 : 0));

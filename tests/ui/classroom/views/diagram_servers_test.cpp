@@ -8,38 +8,14 @@
 #include "ui/classroom/models/frame_painter.h"
 #include "ui/classroom/models/words.h"
 
-#include <QFile>
 #include <QImage>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QPainter>
-#include <QTranslator>
 
 #include <algorithm>
 #include <set>
 
 namespace viv::test {
 namespace {
-
-// TEMPORARY
-struct DraftTranslator : QTranslator {
-    QJsonObject all;
-    bool isEmpty() const override { return false; }
-    QString translate(const char*, const char* source, const char*, int) const override {
-        return all[QString::fromUtf8(source)].toObject()[QStringLiteral("zh")].toString();
-    }
-};
-struct DraftEnvironment : testing::Environment {
-    void SetUp() override {
-        QFile file(qEnvironmentVariable("VIV_DRAFT"));
-        if (file.fileName().isEmpty() || !file.open(QIODevice::ReadOnly)) return;
-        auto* const draft = new DraftTranslator;
-        draft->all = QJsonDocument::fromJson(file.readAll()).object();
-        QCoreApplication::installTranslator(draft);
-    }
-};
-const auto* const kDraft = testing::AddGlobalTestEnvironment(new DraftEnvironment);
-// END
 
 constexpr QSizeF kVotesProjector(1280, 506), kVotesPhone(540, 760), kVotesWindow(900, 480);
 
@@ -106,7 +82,7 @@ struct VotesDiagram {
         if (directory.isEmpty()) return *this;
         QImage image(frame.size.toSize(), QImage::Format_RGB32);
         QPainter painter(&image);
-        paintFrame(painter, frame, qEnvironmentVariableIsSet("VIV_DRAFT") ? darkTheme() : lightTheme());
+        paintFrame(painter, frame, lightTheme());
         painter.end();
         image.save(QStringLiteral("%1/servers-%2-%3.png").arg(directory, fromUtf8(name)).arg(image.width()));
         return *this;
@@ -153,7 +129,7 @@ TEST(ServersDiagram, NothingOverlapsAndEveryMessageIsLabelledAtAnySize) {
                 const std::string name =
                     std::to_string(voters) + "+" + std::to_string(observers) + "-" + std::to_string(ms);
                 EXPECT_EQ(diagram.save(name).fault(), "") << name << " " << size.width();
-                EXPECT_EQ(diagram.count("dot:") > 0, diagram.count("message:") > 0)
+                EXPECT_EQ(diagram.count("arrow:") > 0, diagram.count("message:") > 0)
                     << name << " " << size.width();
                 // The numbers and the reasons remain, however little room there is.
                 for (const auto& [sid, server] : input.recording.sceneAt(input.moment).servers) {
@@ -204,6 +180,16 @@ TEST(ServersDiagram, TheLegendListsOnlyTheMarksInUseAndDoesNotMoveTheServers) {
     EXPECT_FALSE(waiting.shows("resend timer"));
     EXPECT_FALSE(done.shows("resend timer") || done.shows("final wait") || done.shows("lost message"));
     EXPECT_EQ(alone.item("server:2").bounds, done.item("server:2").bounds);
+}
+
+TEST(ServersDiagram, NoMessageIsDrawnAsLostInAHealthyEnsemble) {
+    Staging five(5);
+    startEveryServer(five);
+    for (const int end : {3, 212, 2000}) { // The first two recordings end while messages are in flight.
+        five.go(end);
+        for (int ms = 1; ms <= std::min(end, 230); ms += ms < 10 || ms > 200 ? 2 : 64)
+            EXPECT_FALSE(VotesDiagram(votesInputAt(five, ms)).shows("lost message")) << ms << " of " << end;
+    }
 }
 
 TEST(ServersDiagram, ReducedMotionKeepsMessagesStill) {
