@@ -296,6 +296,6 @@ viewList.onchange = () => {
   renderDiagram();
 };
 isUpright.addEventListener('change', renderDiagram);
-document.body.classList.toggle('recording', show.views.length > 1);
+document.body.className = show.views.length > 1 ? 'recording' : 'lesson';
 startPage(render);
 openPosition();
