@@ -24,7 +24,7 @@ steps:
     show: votes
     messages: [VOTE]
     do: start all
-    until: [all are LOOKING, 1 votes for 1, 2 votes for 2, 3 votes for 3]
+    until: all are LOOKING
     slower: 1000
     question:
       ask: {en: "Which server will become the leader?", zh: 哪台服务器会成为 Leader？}

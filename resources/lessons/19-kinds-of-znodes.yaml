@@ -53,7 +53,7 @@ steps:
         the znode would have been deleted when the session timed out.
       zh: 客户端 A 关闭会话，ZooKeeper 随即删除 /work/worker。如果客户端是宕机而不是正常退出，这个节点要等到会话超时才会被删除。
     show: clients
-    do: ["A: quit", "B@2: ls /work"]
+    do: ["A: quit", "B@2: sync /work", "B: ls /work"]
     until: B receives [task-0000000000, task-0000000001]
     slower: 300
   - title: {en: Ephemeral znodes have no children, zh: 临时节点不能有子节点}

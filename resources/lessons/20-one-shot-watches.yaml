@@ -61,7 +61,7 @@ steps:
         gets blue and never sees green. Watches lead a client to the current value, not through every value.
       zh: 客户端 B 在同一次调用中读取 /config 并重新设置监听，所以不会漏掉此后的变化。它读到 blue，却从未见过 green。监听能让客户端得到当前的值，但不保证看到每一个值。
     show: clients
-    do: "B: get -w /config"
+    do: ["B: sync /config", "B: get -w /config"]
     until: B receives blue
     slower: 1000
     labels:

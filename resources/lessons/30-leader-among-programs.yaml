@@ -44,15 +44,26 @@ steps:
   - title: {en: The leader exits, zh: Leader 退出}
     text:
       en: >-
-        Client A exits, and client B receives NodeDeleted. It lists the children again, finds that its own
-        number is the lowest, and takes over as the leader.
-      zh: 客户端 A 退出，客户端 B 收到 NodeDeleted。它重新列出子节点，发现自己的序号最小，于是接任 Leader。
+        Client A exits, so its ephemeral znode is deleted. Only its successor, client B, receives NodeDeleted.
+      zh: 客户端 A 退出，它的临时节点随之被删除。只有排在它后面的客户端 B 收到 NodeDeleted。
     show: clients
-    do: ["A: quit", "B: sync /election", "B: ls /election"]
-    until: [B receives NodeDeleted /election/n-0000000000, "B receives [n-0000000001, n-0000000002]"]
+    do: "A: quit"
+    until: [B receives NodeDeleted /election/n-0000000000, C receives nothing]
     slower: 300
     labels:
       A: {en: has left, zh: 已退出}
+      B: {en: notified, zh: 收到通知}
+  - title: {en: The successor takes over, zh: 后继者接任}
+    text:
+      en: >-
+        Client B lists the children again, finds that its own number is now the lowest, and takes over as the
+        leader.
+      zh: 客户端 B 重新列出子节点，发现现在自己的序号最小，于是接任 Leader。
+    show: clients
+    do: "B: ls /election"
+    until: B receives [n-0000000001, n-0000000002]
+    slower: 1000
+    labels:
       B: {en: leader, zh: Leader}
     question:
       ask:
