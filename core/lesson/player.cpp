@@ -440,6 +440,8 @@ Sentence Player::await(const Step& step) {
 }
 
 Sentence Player::check(const std::vector<Condition>& conditions) {
+    // A check counts the whole lesson as one step, which would let earlier messages end the next step.
+    if (conditions.empty()) return {};
     std::string open;
     // Real servers keep running and a write may be in flight, so the check is retried for a while.
     for (const Instant since = now();; pass()) {

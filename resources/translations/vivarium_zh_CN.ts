@@ -178,7 +178,7 @@
     </message>
     <message>
         <source>Znodes</source>
-        <translation type="unfinished"></translation>
+        <translation>节点</translation>
     </message>
     <message>
         <source>No znodes yet</source>

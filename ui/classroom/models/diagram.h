@@ -24,7 +24,6 @@ struct DiagramInput {
     // True for the last frame of a step. It shows no messages in flight, except those named in `messages`.
     bool clean = false;
     std::vector<std::string> messages{}; // See Step::messages.
-    bool paused = false;                 // Playback is paused, so labels of messages must not overlap.
     bool reducedMotion = false;          // A message in flight stays in the middle of its path.
     bool predicts = true;                // False while the predicted leader would give away an answer.
     std::optional<Sid> selected{};

@@ -81,8 +81,7 @@ DiagramInput diagramInputOf(const StagedEnsemble& staged, const LessonPlay* less
     DiagramInput input{.recording = staged.recording(),
                        .moment = playback.moment(),
                        .since = staged.recording().start(),
-                       .shortest = playback.span(kLeastMessageScreenTime),
-                       .paused = !playback.plays()};
+                       .shortest = playback.span(kLeastMessageScreenTime)};
     if (lesson == nullptr) {
         input.caption = latestNoteOf(staged);
         return input;

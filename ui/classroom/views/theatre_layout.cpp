@@ -228,7 +228,8 @@ RecordMenu* Theatre::makeRecords(QWidget* head) {
     connect(records, &RecordMenu::compared, this, [this](const auto& other, const QString& name) {
         // Comparing keeps only the current ending of a simulation.
         const auto begin = [this, other, name] { compare(*other, name); };
-        staged() != nullptr&& staged() -> endings().hasNewNotes() ? records_->letGo(begin) : begin();
+        const bool losesNotes = staged() != nullptr && staged()->endings().hasNewNotes();
+        losesNotes ? records_->letGo(begin) : begin();
     });
     connect(records, &RecordMenu::written, this,
             [this](const QString& file) { done_->tell(tr("Saved to %1").arg(file)); });

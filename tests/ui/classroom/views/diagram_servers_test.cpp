@@ -95,8 +95,7 @@ struct VotesDiagram {
 DiagramInput votesInputAt(const Staging& staging, double ms) {
     return {.recording = staging.staged.recording(),
             .moment = Staging::at(ms),
-            .shortest = std::chrono::milliseconds(5),
-            .paused = true};
+            .shortest = std::chrono::milliseconds(5)};
 }
 
 DiagramInput cleanVotesInput(const Staging& staging, double since, double ms,
