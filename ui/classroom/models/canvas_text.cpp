@@ -7,6 +7,7 @@
 #include <QGuiApplication>
 #include <QHash>
 #include <QLocale>
+#include <QRegularExpression>
 #include <QTextBoundaryFinder>
 
 #include <algorithm>
@@ -84,9 +85,11 @@ qsizetype lastFittingBoundary(QTextBoundaryFinder& finder, const QString& text, 
 
 QStringList wrapParagraph(const QString& text, const QFontMetricsF& metrics, double width) {
     if (text.isEmpty()) return {QString()};
-    // Unicode allows a break after a slash or a hyphen, and none before it. In a path they count as letters.
+    // Unicode allows a break after a slash or a hyphen, and none before it. In a path they count as letters,
+    // and so does the space in "200 ms".
+    static const QRegularExpression kUnbroken(QStringLiteral("[/-]|(?<=\\d) (?=ms\\b)"));
     QTextBoundaryFinder words(QTextBoundaryFinder::Line,
-                              QString(text).replace(u'/', u'a').replace(u'-', u'a'));
+                              QString(text).replace(kUnbroken, QStringLiteral("a")));
     QTextBoundaryFinder characters(QTextBoundaryFinder::Grapheme, text);
     QStringList lines;
     for (qsizetype start = 0; start < text.size();) {

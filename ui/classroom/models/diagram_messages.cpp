@@ -21,7 +21,7 @@ class MessageText {
 
 constexpr std::size_t kMostMessageLabels = 7; // With more labels than this, messages are combined.
 constexpr std::size_t kMostBoldArrows = 12;   // With more arrows than this, they are drawn lighter.
-constexpr std::size_t kMostMessageDots = 24;  // With more messages than this, only their arrows are drawn.
+constexpr std::size_t kMostMessageDots = 60;  // With more messages than this, only their arrows are drawn.
 constexpr std::size_t kMostExplainedMessages = 6;
 constexpr double kLostArrowLength = 0.72; // The share of its link that a lost message's arrow covers.
 
@@ -186,7 +186,10 @@ std::vector<MessageTag> layOutTags(const std::vector<RoutedMessage>& messages, c
         const bool separate = combining == Combining::None;
         if (separate && mostCopies > 2) continue; // A broadcast to many servers is clearer with one label.
         std::vector<MessageTag> tags = combineMessages(messages, combining);
-        if (tags.size() <= kMostMessageLabels && placeTags(tags, messages, space, separate ? 40 : 110))
+        if (tags.size() <= kMostMessageLabels && placeTags(tags, messages, space,
+                                                           separate                             ? 40
+                                                           : combining == Combining::SameServer ? 110
+                                                                                                : 220))
             return tags;
     }
     std::vector<MessageTag> tags = combineMessages(messages, Combining::SameName);

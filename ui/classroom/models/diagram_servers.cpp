@@ -230,7 +230,7 @@ void drawServerPhases(Canvas& canvas, const ElectionScene& scene, const Ring& ri
     if (ring.form() != Ring::Form::Disc) return;
     for (const auto& [sid, server] : scene.servers) {
         if (!isCatchingUp(server) || server.inferred) continue;
-        const QString phase = Words::of(phaseOf(server));
+        const QString phase = QLatin1Char('(') + Words::of(phaseOf(server)) + QLatin1Char(')');
         const QSizeF size = measureText(phase, kServerDetailStyle);
         const auto place =
             placeNextToServer(space, ring, sid, size, (ring.bounds(sid).width() + size.width()) / 2 + 5);
@@ -281,7 +281,7 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
     for (const auto& [sid, server] : scene.servers)
         space.occupy(ring.bounds(sid));
     drawExpiringSessions(canvas, input, scene, ring, space);
-    drawServerPhases(canvas, scene, ring, space);
+    if (!input.clean) drawServerPhases(canvas, scene, ring, space);
     drawMessages(canvas, input.recording, messages, ring, space);
     for (const auto& [sid, server] : scene.servers)
         drawOneServer(canvas, input, sid, server, ring);

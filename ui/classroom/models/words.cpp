@@ -28,7 +28,9 @@ QString Words::list(const std::set<Sid>& servers) {
     QStringList all;
     for (const Sid sid : servers)
         all += QString::number(sid);
-    return listed(all);
+    if (all.size() < 2) return listed(all);
+    const QString last = all.takeLast();
+    return tr("%1 and %2").arg(listed(all), last);
 }
 
 QString Words::of(const zk::trace::Vote& vote) {
@@ -260,7 +262,7 @@ namespace {
 
 Letter letterOf(const VoteSent& sent) {
     if (sent.vote.leader < 0)
-        return {Words::tr("Vote?"), Words::tr("The sender asks for the receiver's vote.")};
+        return {Words::tr("Vote request"), Words::tr("The sender asks for the receiver's vote.")};
     return {Words::tr("Vote: %1").arg(sent.vote.leader), Words::of(sent.vote)};
 }
 

@@ -43,7 +43,7 @@ class Words {
     static QString front(const ElectionScene& scene);
     // Returns true if the server is LEADING but can no longer reach a quorum of followers.
     static bool lacksQuorum(const ElectionScene& scene, Sid sid);
-    // Formats server IDs as a list, such as "1, 2".
+    // Formats server IDs as a list, such as "1, 2 and 3".
     static QString list(const std::set<Sid>& servers);
     // Formats a duration, such as "742.0 ms" or "12.345 s".
     static QString time(Duration since);

@@ -374,7 +374,7 @@ TEST(VoteTable, TheOlderElectionHasNoRounds) {
     const VotesDiagram diagram({.recording = recording, .clean = true, .messages = {"VOTE"}});
     EXPECT_EQ(diagram.save("older").status, "Election · quorum: 2 of 3");
     EXPECT_FALSE(diagram.shows("Round"));
-    EXPECT_EQ(diagram.texts("message:"), "|Vote?|");
+    EXPECT_EQ(diagram.texts("message:"), "|Vote request|");
 }
 
 TEST(VoteTable, GroupsHaveABarEachAndRowsShowTheWeights) {
