@@ -33,9 +33,15 @@ struct RoutedMessage {
     QString label;
     QLineF route;
     bool twoWay = false; // True if another message uses the link in the opposite direction.
+    double share = 0.5;  // Where on the route its own label belongs, from 0 at the sender to 1.
 
     Hue hue() const { return shown.lost ? Hue::Crashed : messageHue(*sending); }
 };
+
+// Returns the unit vector that points to the side of a link on which this route runs.
+QPointF sideOfRoute(const QLineF& route) {
+    return QPointF(-route.dy(), route.dx()) / std::max(route.length(), 1.0);
+}
 
 // The label of one message, or of several.
 struct MessageTag {
@@ -67,22 +73,25 @@ std::vector<ShownMessage> messagesKeptByStep(const DiagramInput& input) {
 
 std::vector<RoutedMessage> routeMessages(const Recording& recording,
                                          const std::vector<ShownMessage>& messages, const Ring& ring) {
-    std::set<std::pair<Sid, Sid>> used;
+    std::map<std::pair<Sid, Sid>, int> used, earlier;
     for (const ShownMessage& shown : messages)
-        used.emplace(recording.messages()[shown.index].from, recording.messages()[shown.index].to);
+        ++used[{recording.messages()[shown.index].from, recording.messages()[shown.index].to}];
     std::vector<RoutedMessage> routed;
     for (const ShownMessage& shown : messages) {
         const Recording::Message& message = recording.messages()[shown.index];
         const zk::trace::Event& sending = recording.events()[message.sending];
         const bool twoWay = used.contains({message.to, message.from});
         QLineF route = ring.link(message.from, message.to);
-        if (twoWay && route.length() > 1)
-            route.translate(QPointF(-route.dy(), route.dx()) / route.length() * 7);
+        if (twoWay) route.translate(sideOfRoute(route) * 8);
         // An arrow ends outside the timers' rings.
         const double inset = ring.form() == Ring::Form::Disc ? 6 / std::max(route.length(), 30.0) : 0;
         route = {route.pointAt(inset), route.pointAt(1 - inset)};
         if (shown.lost) route.setP2(route.pointAt(kLostArrowLength));
-        routed.push_back({shown, message.from, message.to, &sending, messageLabel(sending), route, twoWay});
+        // Messages on the same route form a queue, with the earliest next to the receiver.
+        const std::pair ends(message.from, message.to);
+        const double share = std::clamp(0.5 + 0.25 * ((used.at(ends) - 1) / 2.0 - earlier[ends]++), 0.1, 0.9);
+        routed.push_back(
+            {shown, message.from, message.to, &sending, messageLabel(sending), route, twoWay, share});
     }
     return routed;
 }
@@ -115,21 +124,29 @@ std::vector<MessageTag> combineMessages(const std::vector<RoutedMessage>& messag
     return tags;
 }
 
-// Returns where a label belongs on its arrows, as a share of their length: near the server that they have in
-// common, near the sender on a link that is used in both directions, and otherwise in the middle.
+// Returns where a label belongs on its arrows, as a share of their length. The label of several arrows is
+// near the server that they have in common.
 double preferredShare(const MessageTag& tag) {
     const RoutedMessage& first = *tag.messages.front();
     const bool oneSender = std::ranges::all_of(
         tag.messages, [&](const RoutedMessage* each) { return each->from == first.from; });
     const bool oneReceiver =
         std::ranges::all_of(tag.messages, [&](const RoutedMessage* each) { return each->to == first.to; });
-    if (oneSender && oneReceiver) return first.twoWay ? 0.3 : 0.5;
+    if (oneSender && oneReceiver) return first.share;
     return oneSender ? 0.2 : oneReceiver ? 0.7 : 0.5;
 }
 
 bool routeCrosses(const QLineF& route, const QRectF& box) {
     return route.intersects({box.topLeft(), box.bottomRight()}, nullptr) == QLineF::BoundedIntersection ||
            route.intersects({box.bottomLeft(), box.topRight()}, nullptr) == QLineF::BoundedIntersection;
+}
+
+// Returns the box of a label at a share of a message's route. On a link that is used in both directions, the
+// label is on its arrow's side, so that it does not touch the opposite arrow.
+QRectF tagBoxOnRoute(const RoutedMessage& message, double share, QSizeF size) {
+    const QPointF side = sideOfRoute(message.route);
+    const double halfExtent = (std::abs(side.x()) * size.width() + std::abs(side.y()) * size.height()) / 2;
+    return centredAt(message.route.pointAt(share) + side * (message.twoWay ? halfExtent - 7 : 0), size);
 }
 
 // Returns the best free place for a label on one of its arrows. A good place is close to the preferred one,
@@ -142,7 +159,7 @@ std::optional<QRectF> placeOnRoute(const MessageTag& tag, const std::vector<Rout
     double lowestCost = 0;
     for (std::size_t each = 0; each < std::min<std::size_t>(tag.messages.size(), 8); ++each)
         for (int step = 2; step <= 18; ++step) {
-            const QRectF box = centredAt(tag.messages[each]->route.pointAt(step / 20.0), size);
+            const QRectF box = tagBoxOnRoute(*tag.messages[each], step / 20.0, size);
             if (!space.isFree(box)) continue;
             double cost = 5 * std::abs(step / 20.0 - preferred);
             if (all.size() <= 2 * kMostBoldArrows)
@@ -166,7 +183,8 @@ bool placeTags(std::vector<MessageTag>& tags, const std::vector<RoutedMessage>& 
             const RoutedMessage* const longest = std::ranges::max(
                 tag.messages, {}, [](const RoutedMessage* each) { return each->route.length(); });
             const QPointF wanted = longest->route.pointAt(preferredShare(tag));
-            box = space.nearestFree(centredAt(wanted, Canvas::tagSize(tag.text)), reach);
+            box = space.nearestFree(tagBoxOnRoute(*longest, preferredShare(tag), Canvas::tagSize(tag.text)),
+                                    reach);
             if (box && !box->contains(wanted)) tag.pointsTo = wanted;
         }
         if (!box) continue;
