@@ -165,6 +165,27 @@ TEST(ServersDiagram, MessagesHaveTheProtocolsNamesAndAreCombinedUnderHeavyTraffi
     EXPECT_EQ(VotesDiagram(cleanVotesInput(nine, 0, 100, {"VOTE"})).texts("message:"), "|Vote: 9 ×72|");
 }
 
+TEST(ServersDiagram, ALabelTouchesOnlyItsOwnArrowOnALinkThatIsUsedInBothDirections) {
+    Staging three(3);
+    three.start({2, 3});
+    three.go(1000);
+    three.start({1});
+    three.go(1100);
+    const VotesDiagram diagram(cleanVotesInput(three, 1000, 1100, {"LEADERINFO", "ACKEPOCH"}));
+    ASSERT_EQ(diagram.save("two-way").count("message:"), 2);
+    for (const FrameItem& label : diagram.frame.items) {
+        if (label.role != FrameItem::Role::Message) continue;
+        for (const char* const key : {"arrow:1:3:0", "arrow:3:1:0"}) {
+            const FrameItem& arrow = diagram.item(key);
+            const QLineF line(arrow.shapes.at(0).points.front(), arrow.shapes.at(0).points.back());
+            bool touches = false;
+            for (int step = 0; step <= 100; ++step)
+                touches = touches || label.bounds.contains(line.pointAt(step / 100.0));
+            EXPECT_EQ(touches, arrow.index == label.index) << key;
+        }
+    }
+}
+
 TEST(ServersDiagram, TheLegendListsOnlyTheMarksInUseAndDoesNotMoveTheServers) {
     Staging three(3);
     three.start({1});
