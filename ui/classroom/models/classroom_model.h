@@ -57,7 +57,7 @@ class ClassroomModel : public QObject {
     int observers() const { return observers_; }
     void setSize(int voters, int observers);
 
-    // Opens a simulation for the lesson and plays it from step `from`. `place` labels it ("Lesson 2 of 29").
+    // Opens a simulation for the lesson and plays it from step `from`. `place` labels it ("Lesson 2 of 32").
     void teach(const zk::lesson::Lesson& lesson, const QString& place, std::size_t from = 0);
     // Starts the first built-in lesson.
     void teachFirst();
