@@ -34,8 +34,8 @@ struct Message {
 // The state that conditions are evaluated against.
 struct Situation {
     const ensemble::ElectionScene& scene;
-    std::span<const Said> said; // Since the start of the step.
-    Duration passed{0};         // Since the step's last action finished.
+    std::span<const Said> said;          // Since the start of the step.
+    Duration passed{0};                  // Since the step's last action finished.
     std::span<const Message> messages{}; // Since the end of the previous step, without repetitions.
 };
 

@@ -231,7 +231,7 @@ class Player::Watch : public ensemble::Observer {
     std::mutex mutex_; // Guards the members below.
     std::condition_variable woken_;
     std::deque<std::variant<trace::Event, std::size_t>> unread_; // A number is a new size of said_.
-    ensemble::ElectionScene scene_; // The state after all events read so far.
+    ensemble::ElectionScene scene_;                              // The state after all events read so far.
     ClientTracker tracker_;
     std::vector<Message> allMessages_, stepMessages_;
     std::vector<Said> said_;

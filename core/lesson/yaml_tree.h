@@ -35,7 +35,7 @@ class YamlNode {
     bool isList() const;
     bool isFlow() const;  // True for a mapping in braces or a list in brackets.
     bool isPlain() const; // True for a scalar without quotation marks that is not a block of text.
-    int line() const; // Counted from 1. 0 if there is no node.
+    int line() const;     // Counted from 1. 0 if there is no node.
     bool spansLines() const;
     std::string scalar() const;
     std::optional<std::int64_t> number() const;

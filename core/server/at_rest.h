@@ -21,7 +21,7 @@ enum class AtRest {
 struct DataEnd {
     std::int64_t epoch = 0;
     Zxid zxid;
-    Sentence told; // Describes the change. Empty if nothing was changed.
+    Sentence told;                         // Describes the change. Empty if nothing was changed.
     std::optional<trace::Logged> logged{}; // The transaction that Advance appended.
 };
 

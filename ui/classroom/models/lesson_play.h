@@ -106,7 +106,7 @@ class LessonPlay : public QObject {
     std::vector<Answered> answered_;
     const std::size_t from_;
     std::size_t step_ = 0, done_ = 0;
-    bool stepRunning_ = false; // True while a step runs in the background.
+    bool stepRunning_ = false;  // True while a step runs in the background.
     std::deque<bool> deferred_; // The calls of goOn() (true) and goBack() that wait for that step.
     bool questionShown_ = false, countsHands_ = false;
     struct Shown { // The state at the last changed() signal.
