@@ -205,8 +205,8 @@ void ElectionScene::decide(Sid sid, const ElectionDecided& decided) {
         const Prediction expected = predict();
         outcome = {sid, expected, expected.leader == sid || server.heard.contains(expected.leader)};
     }
-    if (quorum_.isVoter(sid) && server.vote && server.vote->leader != decided.vote.leader) {
-        server.before = server.vote;
+    if (quorum_.isVoter(sid) && server.vote && *server.vote != decided.vote) {
+        if (server.vote->leader != decided.vote.leader) server.before = server.vote;
         server.joined = true;
     }
     server.vote = decided.vote;

@@ -18,7 +18,11 @@ class StoreQueue {
   public:
     using Consequence = std::function<void()>;
 
-    void push(StoreDuty duty) { items_.push_back({++queued_, std::move(duty)}); }
+    void push(StoreDuty duty) {
+        Item& item = items_.emplace_back();
+        item.number = ++queued_;
+        item.work = std::move(duty);
+    }
     // Runs `consequence` from stored(), or now where nothing is queued or on its way.
     void after(Consequence consequence);
     // A whole snapshot, ahead of whatever is queued later. The view's tree must live until it is on the disk.

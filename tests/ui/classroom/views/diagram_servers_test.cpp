@@ -337,6 +337,16 @@ TEST(VoteTable, RowsShowEachServersOwnNumbersAndTheReasonKeepsThoseOfTheVote) {
     EXPECT_EQ(after.status, "Broadcast, epoch 2 · quorum: 2 of 3");
 }
 
+TEST(VoteTable, AServerThatStartsLateFollowsTheExistingLeader) {
+    Staging three(3);
+    three.start({2, 3});
+    three.go(1000);
+    three.start({1});
+    three.go(2000);
+    const std::string row = VotesDiagram(votesInputAt(three, 2000)).texts("vote:1");
+    EXPECT_NE(row.find("|follows 3|existing leader|"), std::string::npos) << row;
+}
+
 TEST(VoteTable, ExplainsItsColumnsAndHidesThePredictionOnRequest) {
     Staging three(3);
     three.start({1, 2, 3});
