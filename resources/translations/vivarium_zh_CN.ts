@@ -7981,10 +7981,6 @@
         <translation>%3 台中有 %2 台支持 Leader %1</translation>
     </message>
     <message>
-        <source>Vote?</source>
-        <translation>投给谁？</translation>
-    </message>
-    <message>
         <source>Vote: %1</source>
         <translation>投给 %1</translation>
     </message>
@@ -8007,6 +8003,14 @@
     <message>
         <source>Servers %1 are unreachable.</source>
         <translation>与服务器 %1 不连通。</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>Vote request</source>
+        <translation>询问选票</translation>
     </message>
 </context>
 <context>
