@@ -1,5 +1,5 @@
 # The modules of the core, bottom layer first; each folder declares itself with zk_module().
-set(modules base jute trace config tree storage election zab admin client server ensemble)
+set(modules base sasl jute trace config tree storage election zab admin client server ensemble)
 if(NOT VIV_DECODERS_ONLY)
   list(APPEND modules lab net host control local vivarium)
   if(NOT VIV_LIBRARY_ONLY)

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "base/result.h"
+#include "base/sasl_options.h"
 #include "base/time.h"
 #include "base/tls_options.h"
 #include "base/tunnel_options.h"
@@ -78,9 +79,23 @@ struct Options {
     // A session counts as expired once no server was heard for 4/3 of its timeout, as with Apache's Java
     // client since 3.9.3 (ZOOKEEPER-4508). Else only a server tells that.
     bool expiresByItself = false;
+    std::optional<SaslOptions> sasl = {}; // If set, the client logs in with SASL on every connection.
 };
 
 inline constexpr std::size_t kEphemeralsKept = 10'000; // those beyond are not told of
+
+// The reason why a session's state is AuthFailed.
+enum class AuthProblem {
+    None,
+    IdentityRejected, // The server rejected one of Options::identities.
+    Required,         // The server requires an authentication that the client has not provided.
+    WrongPassword,
+    NoTicket,
+    WrongPrincipal,
+    ClockSkew,
+    ServerWithoutSasl,
+    Other, // Status::lastError has the cause.
+};
 
 struct Status {
     SessionState state = SessionState::Connecting;
@@ -101,6 +116,7 @@ struct Status {
     // Once Expired: the ephemerals that this session created and, as far as it knows, still had. At most
     // kEphemeralsKept.
     std::vector<std::string> lostEphemerals;
+    AuthProblem authProblem = AuthProblem::None;
 };
 
 struct WatchEvent {

@@ -8,6 +8,7 @@
 #include "base/tls_options.h"
 #include "config/limits.h"
 #include "config/properties.h"
+#include "config/security.h"
 
 #include <chrono>
 #include <functional>
@@ -156,6 +157,9 @@ struct ServerConfig : Members {
     std::string digestAlgorithm = "SHA1"; // of the digest scheme
     bool x509Logins = false;              // an x509 scheme; wherever TLS is spoken
     std::string x509SuperUser;            // the distinguished name of one; empty: none
+    ClientSasl sasl;
+    PeerSecurity peers;
+    Audit audit;
 
     bool standalone() const { return servers.empty(); }
     // Bytes of a transaction that servers take from one another: twice those of a request, as Apache's do.

@@ -70,6 +70,9 @@ struct EnsembleView {
     std::string connectString; // "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183"
     std::vector<ServerView> servers;
     Links cuts; // see Ensemble::actOnLink()
+    // What a client needs to connect to a secured lab. Both are empty for a plain lab.
+    std::optional<TlsOptions> clientTls = {};
+    std::optional<SaslOptions> clientSasl = {};
 
     bool operator==(const EnsembleView&) const = default;
 };
@@ -155,6 +158,9 @@ struct LabOptions {
     // Likewise those by which the servers of a new lab speak to one another; one that is taken gives way to a
     // free one. None: 2888 and 3888 on.
     std::optional<std::uint16_t> quorumPort, electionPort;
+    // These apply to a new lab. It gets its own certificates and users, and requires them of clients and
+    // between its servers.
+    bool tls = false, sasl = false;
 };
 
 // What a simulated ensemble is to be. The same options and the same acts at the same moments give the same

@@ -1,0 +1,31 @@
+// Maps Kerberos principals to the names that `sasl` ACLs use, as Apache's KerberosName and
+// SaslServerCallbackHandler do. The functions may be called on any thread.
+#pragma once
+
+#include "base/result.h"
+
+#include <string>
+#include <string_view>
+
+namespace zk::sasl {
+
+// NAME[/HOST][@REALM]
+struct Principal {
+    std::string name, host, realm;
+};
+Result<Principal> parsePrincipal(std::string_view text);
+
+struct NameMapping {
+    std::string rules = "DEFAULT"; // security.auth_to_local
+    bool removeHost = false;       // kerberos.removeHostFromPrincipal
+    bool removeRealm = false;      // kerberos.removeRealmFromPrincipal
+    bool operator==(const NameMapping&) const = default;
+};
+// Fails if the text is not a valid list of rules.
+Result<void> checkRules(std::string_view rules);
+// Returns the ACL identity of an authenticated name, or an error if no rule applies to it.
+Result<std::string> mapName(const NameMapping& mapping, std::string_view name, std::string_view defaultRealm);
+// Returns the default realm of the system's Kerberos configuration, or an empty string. It may read files.
+std::string defaultRealm();
+
+} // namespace zk::sasl
