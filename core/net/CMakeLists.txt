@@ -13,6 +13,7 @@ else()
 endif()
 zk_module(net
   SOURCES sockets.cpp stream.cpp tls.cpp tls_store.cpp tls_session.cpp tls_certificate.cpp ${of_system}
+          sasl_stepper.cpp
           transport.cpp sounding.cpp dialer.cpp http_server.cpp proxy.cpp resolver.cpp
-  DEPENDS ensemble
+  DEPENDS ensemble sasl
   EXTERNAL OpenSSL::SSL OpenSSL::Crypto ${libraries_of_system})

@@ -22,12 +22,18 @@ enum class Errc {
     NoTicket,        // The cache has no valid ticket, or the keytab does not yield one.
     WrongPrincipal,  // The KDC does not know the service principal, or the server has no key for it.
     ClockSkew,
-    KdcUnreachable, // Unlike the other errors, this one may be temporary.
+    KdcUnreachable, // The KDC did not respond. This may be temporary.
     Rejected,       // Kerberos reported another error.
+    Busy,           // Too many steps are waiting for a thread (net/sasl_stepper.h). This is temporary.
 };
 const boost::system::error_category& saslCategory();
 inline boost::system::error_code make_error_code(Errc code) {
     return {static_cast<int>(code), saslCategory()};
+}
+
+// Returns true if the same credentials may work in another attempt, without any action by the user.
+inline bool isTemporary(const boost::system::error_code& code) {
+    return code == make_error_code(Errc::KdcUnreachable) || code == make_error_code(Errc::Busy);
 }
 
 // A larger token is refused. Tickets from Active Directory can approach this size.
@@ -45,6 +51,8 @@ class Exchange {
     virtual bool isComplete() const = 0;
     // Returns true if step() can wait for a file or the network. It must then run on a background thread.
     virtual bool mayBlock() const = 0;
+    // Returns true if step() can wait for a KDC, which may take a minute.
+    virtual bool mayContactKdc() const { return false; }
     // These two are valid on the side that accepts, once the exchange is complete. The first returns the
     // peer's user name or full principal. The second returns the name that the peer asked to act as, which is
     // not authenticated and may be empty.
