@@ -212,9 +212,10 @@ void Console::open() {
     findBackgroundLabs();
     if (!choices_.connect.isEmpty()) {
         const Connection connection = saved_.recognised(newConnection(choices_.connect));
-        if (auto options = optionsOf(connection))
+        if (auto options = optionsOf(connection)) {
+            options->sasl = choices_.sasl;
             connectWithCare(*options, connection, saved_.careOf(connection));
-        else
+        } else
             window_
                 ->say(tr("Cannot connect to “%1”: %2")
                           .arg(choices_.connect, fromCore(options.error().sentence())))
@@ -318,7 +319,16 @@ void Console::opened(OpenLab& lab) {
 void Console::sayWhatDiffers(OpenLab& lab) {
     const auto& servers = lab.ensemble()->view().servers;
     const auto voters = std::ranges::count_if(servers, [](const ServerView& each) { return !each.observer; });
-    if (choices_.shaped && find(choices_.lab) == &lab && voters != choices_.lab.servers)
+    const zk::ensemble::EnsembleView& view = lab.ensemble()->view();
+    // The stage refuses such a lab, but one that kept running in the background is reopened without it.
+    if (((choices_.lab.tls && !view.clientTls) || (choices_.lab.sasl && !view.clientSasl)) &&
+        find(choices_.lab) == &lab)
+        window_->notices().say(
+            tr("Lab “%1” already exists without the protection that --tls or --sasl requests. "
+               "Create a secured lab under another name with --lab NAME.")
+                .arg(lab.name()),
+            lab.session());
+    else if (choices_.shaped && find(choices_.lab) == &lab && voters != choices_.lab.servers)
         window_->notices().say(
             tr("Lab “%1” already exists with a different number of servers (%2, not %3). Add or remove "
                "servers in the lab menu, or create another lab with --lab NAME.")

@@ -47,6 +47,8 @@ class Console : public QObject {
         QString settingsFile; // empty: the user's own
         QString labsFolder;   // the usual place of labs; empty: the user's data
         QString viv;          // the program that hosts labs without a window; empty: there is none
+        std::optional<zk::SaslOptions> sasl =
+            {}; // The login for `connect`, from the environment's JAAS file.
     };
 
     // Without ports: nothing is kept in a keychain, and nothing is diagnosed.

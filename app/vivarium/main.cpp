@@ -4,6 +4,7 @@
 #include "vivarium/export_command.h"
 #include "vivarium/home.h"
 
+#include "base/bytes.h"
 #include "config/client_settings.h"
 #include "config/environment.h"
 #include "examine/examination.h"
@@ -65,6 +66,9 @@ void addOptions(QCommandLineParser& parser) {
          QStringLiteral("HOST:PORT,...")},
         {QStringLiteral("lab"), QStringLiteral("Start the saved lab NAME, creating it if it does not exist."),
          QStringLiteral("NAME")},
+        {QStringLiteral("tls"), QStringLiteral("With --lab or --ensemble, create a lab that requires TLS.")},
+        {QStringLiteral("sasl"),
+         QStringLiteral("With --lab or --ensemble, create a lab that requires a SASL login.")},
         {QStringLiteral("dir"), QStringLiteral("Use the lab stored in DIR instead of a saved lab."),
          QStringLiteral("DIR")},
         {QStringLiteral("screenshot"),
@@ -122,10 +126,14 @@ int runWithoutDisplay(int argc, char** argv) {
                                    "desktop session, or run an ensemble without a window: viv ensemble up"));
 }
 
-// --connect opens a plain connection, so it is refused if the environment asks for protection.
-QString tlsRefusal() {
+// Applies the SASL login that the environment sets to --connect. Returns an error message if the settings are
+// invalid, or if they ask for TLS, which --connect does not support.
+QString applyClientEnvironment(viv::Console::Choices& choices) {
     const auto settings = zk::config::readClientSettings({}, {}, zk::config::clientEnvironment());
     if (!settings) return QString::fromStdString(settings.error().message());
+    for (const zk::Sentence& warning : settings->warnings)
+        std::fprintf(stderr, "vivarium: warning: %s\n", zk::withoutControls(warning.english()).c_str());
+    choices.sasl = settings->sasl;
     if (!settings->tls) return {};
     return QStringLiteral("%1 enables TLS, but --connect does not support TLS. Start without --connect and "
                           "set up TLS in the Connect dialog, or unset the variable.")
@@ -135,7 +143,8 @@ QString tlsRefusal() {
 // A sentence where the command line is wrong; in English, as --help is.
 QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
     choices.connect = parser.value(QStringLiteral("connect"));
-    if (const QString refusal = choices.connect.isEmpty() ? QString() : tlsRefusal(); !refusal.isEmpty())
+    if (const QString refusal = choices.connect.isEmpty() ? QString() : applyClientEnvironment(choices);
+        !refusal.isEmpty())
         return refusal;
     choices.screenshot = parser.value(QStringLiteral("screenshot"));
     choices.theme = parser.value(QStringLiteral("theme"));
@@ -158,6 +167,12 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
         if (choices.lab.directory.empty() && choices.lab.name.empty())
             choices.lab.name = "lab"; // whatever was open last
     }
+    choices.lab.tls = parser.isSet(QStringLiteral("tls"));
+    choices.lab.sasl = parser.isSet(QStringLiteral("sasl"));
+    if ((choices.lab.tls || choices.lab.sasl) && (!choices.startLab || !choices.connect.isEmpty()))
+        return QStringLiteral(
+            "--tls and --sasl secure a new lab, so they require --lab or --ensemble and cannot be "
+            "used with --connect; for other servers, set up TLS and SASL in the Connect dialog");
     const viv::Home home = viv::homeOf(viv::programFolder(), parser.isSet(QStringLiteral("portable")),
                                        parser.value(QStringLiteral("settings")));
     if (!home.problem.isEmpty()) return home.problem;

@@ -45,9 +45,12 @@ void ActivityFeed::poll() {
     session_->use([activity = activity_, back](zk::client::Client& client) { back(activity->take(client)); });
 }
 
-// Adopts the identities that the user adds, and the new addresses of a lab.
+// Adopts the identities that the user adds, and the new addresses and credentials of a lab. If the user
+// retries a failed login, the feed does too.
 void ActivityFeed::followConnection(const Session& connection) {
     const zk::client::Options& wanted = connection.options();
+    session_->setCredentials(wanted.tls, wanted.sasl);
+    if (session_->status().state == zk::client::SessionState::AuthFailed) session_->retry();
     if (wanted.connect.servers != session_->options().connect.servers) session_->goTo(wanted.connect.servers);
     for (const zk::client::Identity& identity : wanted.identities)
         if (std::ranges::count(session_->options().identities, identity) == 0)

@@ -21,7 +21,7 @@ constexpr int kPollEveryMs = 500, kStatusEveryMs = 100;
 static auto facts(const Status& of) {
     return std::tie(of.state, of.session, of.readOnlyServer, of.server, of.timeout, of.roundTrip, of.lastZxid,
                     of.watches, of.pending, of.lastError, of.trying, of.failedAttempts, of.nextAttemptIn,
-                    of.disconnectedFor, of.lostEphemerals);
+                    of.disconnectedFor, of.lostEphemerals, of.authProblem, of.loginStalled);
 }
 
 struct Session::Asking {
@@ -72,10 +72,23 @@ void Session::renew() {
 
 void Session::goTo(std::vector<zk::client::Address> servers) {
     options_.connect.servers = std::move(servers);
+    retry();
+}
+
+void Session::retry() {
     if (!connection_) return dial();
     status_ = {};
     renew();
     Q_EMIT statusChanged();
+}
+
+void Session::setCredentials(const std::optional<zk::TlsOptions>& tls,
+                             const std::optional<zk::SaslOptions>& sasl) {
+    if (tls == options_.tls && sasl == options_.sasl) return;
+    options_.tls = tls;
+    options_.sasl = sasl;
+    if (connection_) retry();
+    Q_EMIT identified();
 }
 
 QString Session::describe(const QString& path) const {

@@ -46,6 +46,10 @@ class Session : public QObject {
     QString describe(const QString& path) const;
     // The ensemble is to be found there now. Another session takes the place of the one that was.
     void goTo(std::vector<zk::client::Address> servers);
+    // Replaces the session with a new one. This is the only way out of the state AuthFailed.
+    void retry();
+    // Sets the TLS files and the SASL login. If they differ, a session that has started is replaced.
+    void setCredentials(const std::optional<zk::TlsOptions>& tls, const std::optional<zk::SaslOptions>& sasl);
 
     // Why nobody answers, where that is known, and what can be done about it: it is said instead of a lost
     // connection.

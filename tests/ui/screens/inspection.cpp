@@ -150,7 +150,7 @@ QRegularExpression namesInEveryLanguage() {
     for (const QByteArray& format : QImageReader::supportedImageFormats())
         names += QString::fromLatin1(format).toUpper();
     for (const char* name : {"English", "world", "anyone", "auth", "digest", "ip", "sasl", "x509", "cdrwa",
-                             "zookeeper", "quota", "config", "follower", "leader", "zxid"})
+                             "client", "admin", "zookeeper", "quota", "config", "follower", "leader", "zxid"})
         names += QString::fromLatin1(name);
     names += QStringLiteral("VOTE|FOLLOWERINFO|OBSERVERINFO|LEADERINFO|ACKEPOCH|DIFF|SNAP|TRUNC|NEWLEADER|"
                             "UPTODATE|REQUEST|PROPOSAL|ACK|COMMIT|INFORM");
@@ -177,6 +177,8 @@ QStringList paintedBy(QWidget& widget) {
     const QWidget* within = widget.parentWidget();
     if (within != nullptr && within->inherits("viv::HexView")) return {}; // bytes
     if (within != nullptr && within->objectName() == QLatin1String("zoo.cfg")) return {};
+    if (within != nullptr && within->objectName().startsWith(QLatin1String("clientSettings")))
+        return {}; // Code.
     // Whole documents and their titles, which are translated as files.
     if (within != nullptr && within->objectName().startsWith(QLatin1String("manual"))) return {};
     Canvas canvas(widget.size());

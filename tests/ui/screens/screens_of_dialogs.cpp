@@ -2,6 +2,7 @@
 // it.
 #include "tests/ui/screens/tour.h"
 
+#include "tests/ui/support/shown_child.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/views/acl_below_dialog.h"
 #include "ui/changes/views/commit_dialog.h"
@@ -16,6 +17,7 @@
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/diagnosis_dialog.h"
 #include "ui/connections/views/tunnel_dialog.h"
+#include "ui/labs/views/client_settings_dialog.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_dialog.h"
 #include "ui/labs/views/lab_menu.h"
@@ -64,14 +66,36 @@ void connecting(Tour& tour) {
     one.users = {tour.text("jo"), tour.text("ann")};
     one.tls = {true, tour.text("/etc/ssl/example.pem"), tour.text("/home/jo/jo.pem"), {}, false};
     one.tunnel = {true, tour.text("jump.example"), tour.text("jo"), {}, 2222};
+    one.sasl = {.method = Connection::Sasl::Method::Kerberos, .keyTab = tour.text("/etc/security/jo.keytab")};
     tour.window().askToConnectTo(one);
     auto* dialog = tour.dialog<ConnectDialog>();
     auto* pages = tour.child<QTabWidget>("pages", dialog);
-    const char* names[] = {"connect-general", "connect-identities", "connect-tls", "connect-tunnel"};
+    const char* names[] = {"connect-general", "connect-identities", "connect-kerberos", "connect-tls",
+                           "connect-tunnel"};
     for (int page = 0; page < pages->count(); ++page) {
         pages->setCurrentIndex(page);
-        tour.look(page < 4 ? names[page] : "connect-page", *dialog);
+        tour.look(page < 5 ? names[page] : "connect-page", *dialog);
     }
+}
+
+// The tour's lab has no SASL, so a login to it fails.
+void loggingIn(Tour& tour) {
+    zk::client::Options options;
+    options.connect = tour.session().options().connect;
+    options.sasl = zk::SaslOptions{.login = {.user = tour.word("jo"), .password = "secret"}};
+    Connection one;
+    one.name = tour.text("warehouse");
+    one.hosts = QString::fromStdString(zk::client::toString(options.connect.servers.front()));
+    Session* const before = &tour.session();
+    tour.console->connectTo(options, one);
+    ASSERT_TRUE(
+        tour.wait([&] { return tour.session().status().state == zk::client::SessionState::AuthFailed; }));
+    tour.look("login-failed", tour.window());
+    shownChild<QPushButton>(tour.window(), "changeLink")->click();
+    tour.look("connect-sasl", *tour.dialog<ConnectDialog>());
+    tour.closeDialogs();
+    tour.console->closeSession(&tour.session());
+    tour.window().connections().bringToFront(before);
 }
 
 void diagnosing(Tour& tour) {
@@ -254,6 +278,18 @@ void labs(Tour& tour) {
     tour.child<QLineEdit>("labName", lab)->setText(tour.text("five servers"));
     tour.look("lab-new", *lab);
     tour.closeDialogs();
+    zk::ensemble::EnsembleView secured = tour.console->ensemble()->view();
+    secured.clientTls = zk::TlsOptions();
+    secured.clientSasl = zk::SaslOptions();
+    secured.credentialsDirectory = tour.word("/home/jo/labs/lab/credentials");
+    (new ClientSettingsDialog(secured, &tour.window()))->open();
+    auto* settings = tour.dialog<ClientSettingsDialog>();
+    const char* const clients[] = {"lab-client-shell", "lab-client-java", "lab-client-python"};
+    for (int page = 0; page < int(std::size(clients)); ++page) {
+        settings->findChild<QTabWidget*>()->setCurrentIndex(page);
+        tour.look(clients[page], *settings);
+    }
+    tour.closeDialogs();
     Q_EMIT tour.window().labsAsked();
     auto* labs = tour.dialog<LabsDialog>();
     labs->list().setCurrentIndex(labs->list().model()->index(0, 0));
@@ -282,7 +318,7 @@ std::vector<Screen> screensOfDialogs() {
             {"tunnels", tunnels},       {"znodes", znodes},         {"moving", moving},
             {"values", values},         {"undoing", undoing},       {"committing", committing},
             {"access", access},         {"labServers", labServers}, {"labs", labs},
-            {"program", program}};
+            {"loggingIn", loggingIn},   {"program", program}};
 }
 
 } // namespace viv::test

@@ -51,6 +51,9 @@ void toOneSchema(QSettings& file) {
     file.remove(QStringLiteral("connectionsSchema"));
 }
 
+// Schema 4 only adds keys, so there is nothing to convert.
+void toSaslLogins(QSettings&) {}
+
 constexpr int kSettledAfterMs = 50;
 
 // Names of servers and users stand in it: nobody else on the machine reads them.
@@ -63,7 +66,8 @@ void makePrivate(const QString& path) {
     file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
 }
 
-constexpr std::array<void (*)(QSettings&), Settings::kSchema - 1> kSteps = {toSeveralIdentities, toOneSchema};
+constexpr std::array<void (*)(QSettings&), Settings::kSchema - 1> kSteps = {toSeveralIdentities, toOneSchema,
+                                                                            toSaslLogins};
 
 int schemaOf(const QSettings& file) {
     return std::max(1, file.value(kVersion, file.value(QStringLiteral("connectionsSchema"), 1)).toInt());

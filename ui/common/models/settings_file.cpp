@@ -19,7 +19,7 @@ namespace viv {
 namespace settings_file {
 namespace {
 
-enum class KeyType { Text, List, Number, Flag, Kind };
+enum class KeyType { Text, List, Number, Flag, Kind, SaslMethod };
 
 struct ConnectionKey {
     const char* name;
@@ -49,6 +49,14 @@ constexpr ConnectionKey kConnectionKeys[] = {
     {"tunnelUser", KeyType::Text},
     {"tunnelKey", KeyType::Text},
     {"tunnelPort", KeyType::Number},
+    {"sasl", KeyType::SaslMethod, "password"},
+    {"saslUser", KeyType::Text},
+    {"saslPrincipal", KeyType::Text},
+    {"saslKeytab", KeyType::Text},
+    {"saslTicketCache", KeyType::Text},
+    {"saslService", KeyType::Text},
+    {"saslServerRealm", KeyType::Text},
+    {"saslCanonicalizeHost", KeyType::Flag, "false"},
 };
 
 // Returns a name in lower case and without separators, so that read_only matches readOnly.
@@ -83,6 +91,9 @@ std::optional<QVariant> valueAs(KeyType type, const IniEntry& entry) {
         if (isOneOf(word, {"true", "yes", "on", "1"})) return QVariant(true);
         if (isOneOf(word, {"false", "no", "off", "0"})) return QVariant(false);
         break;
+    case KeyType::SaslMethod:
+        if (isOneOf(word, {"none", "password", "kerberos"})) return QVariant(word);
+        break;
     case KeyType::Kind:
         if (isOneOf(word, {"development", "test", "production"})) return QVariant(word);
     }
@@ -105,9 +116,10 @@ zk::Sentence invalidValue(const IniEntry& entry, KeyType type, const QStringList
     if (const auto character = zk::lookAlike(text)) return *character;
     const std::string key = entry.key.section(u'/', -1).toStdString();
     if (type == KeyType::Number) return zk::Core::tr("%1 is \"%2\", but must be a whole number", key, text);
-    const std::string valid = type == KeyType::Flag   ? "true, false"
-                              : type == KeyType::Kind ? "development, test, production"
-                                                      : words.join(QStringLiteral(", ")).toStdString();
+    const std::string valid = type == KeyType::Flag         ? "true, false"
+                              : type == KeyType::SaslMethod ? "none, password, kerberos"
+                              : type == KeyType::Kind       ? "development, test, production"
+                                                            : words.join(QStringLiteral(", ")).toStdString();
     return zk::Core::tr("%1 is \"%2\", but must be one of: %3", key, text, valid);
 }
 
@@ -133,6 +145,7 @@ class Reader {
         int line = 0;
         QVariantMap values;
         QStringList forced; // Flags that are turned on because an entry is not understood.
+        bool mayWantSasl = false; // An unknown key appears to configure SASL.
     };
 
     void readText(std::string_view text) {
@@ -185,7 +198,8 @@ class Reader {
         const int number = parts.size() == 3 ? parts[1].toInt(&numbered) : 0;
         if (section == u"connections" && numbered) return readConnectionEntry(connections_[number], entry);
         if (section == u"connections" && name == u"size") return;
-        if (section == u"connections" || isOneOf(name, {"hosts", "host", "readonly", "tls", "ssl", "tunnel"}))
+        if (section == u"connections" ||
+            isOneOf(name, {"hosts", "host", "readonly", "tls", "ssl", "tunnel", "sasl"}))
             return reportIncomplete(entry.line,
                                     zk::Core::tr("connection keys must be in the [connections] section and "
                                                  "start with the connection's number, as in %1",
@@ -228,6 +242,8 @@ class Reader {
                 saved.forced += QStringLiteral("tls");
             if (mentions(name, {"tunel", "tunnel", "ssh", "jump", "bastion"}))
                 saved.forced += QStringLiteral("tunnel");
+            if (mentions(name, {"sasl", "jaas", "kerb", "krb", "gssapi", "keytab", "principal"}))
+                saved.mayWantSasl = true;
             return;
         }
         const QString known = QLatin1String(key->name);
@@ -263,6 +279,14 @@ class Reader {
         if (!has("tls") && (has("tlsTrust") || has("tlsCertificate") || has("tlsKey")))
             saved.forced += QStringLiteral("tls");
         if (!has("tunnel") && has("tunnelHost")) saved.forced += QStringLiteral("tunnel");
+        const QString method = values.value(QStringLiteral("sasl")).toString();
+        const bool hasKerberosKeys = has("saslPrincipal") || has("saslKeytab") || has("saslTicketCache") ||
+                                     has("saslService") || has("saslServerRealm");
+        // A password login without a user name opens the Connect dialog, instead of connecting without SASL.
+        if ((method.isEmpty() && (hasKerberosKeys || has("saslUser"))) ||
+            (saved.mayWantSasl && (method.isEmpty() || method == u"none")))
+            values[QStringLiteral("sasl")] =
+                hasKerberosKeys ? QStringLiteral("kerberos") : QStringLiteral("password");
         if (has("user") && !values.contains(QStringLiteral("users")))
             values[QStringLiteral("users")] = QStringList(values.value(QStringLiteral("user")).toString());
         if (incomplete_) saved.forced += QStringLiteral("readOnly");

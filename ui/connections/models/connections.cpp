@@ -24,6 +24,41 @@ bool comesBefore(const Connection& a, const Connection& b) {
     return a.name.localeAwareCompare(b.name) < 0;
 }
 
+Connection::Sasl readSaslKeys(const QSettings& settings) {
+    using Method = Connection::Sasl::Method;
+    const auto text = [&](const char* key) { return settings.value(QLatin1String(key)).toString(); };
+    if (text("sasl").isEmpty() || text("sasl") == u"none") return {};
+    if (text("sasl") != u"kerberos") return {.method = Method::Password, .user = text("saslUser")};
+    return {.method = Method::Kerberos,
+            .principal = text("saslPrincipal"),
+            .keyTab = text("saslKeytab"),
+            .ticketCache = text("saslTicketCache"),
+            .service = text("saslService"),
+            .serverRealm = text("saslServerRealm"),
+            .canonicalizeHost = settings.value(QStringLiteral("saslCanonicalizeHost"), true).toBool()};
+}
+
+void writeSaslKeys(QSettings& settings, const Connection::Sasl& sasl) {
+    const auto put = [&](const char* key, const QVariant& value) {
+        settings.setValue(QLatin1String(key), value);
+    };
+    switch (sasl.method) {
+    case Connection::Sasl::Method::None: return;
+    case Connection::Sasl::Method::Password:
+        put("sasl", QStringLiteral("password"));
+        put("saslUser", sasl.user);
+        return;
+    case Connection::Sasl::Method::Kerberos:
+        put("sasl", QStringLiteral("kerberos"));
+        put("saslPrincipal", sasl.principal);
+        put("saslKeytab", sasl.keyTab);
+        put("saslTicketCache", sasl.ticketCache);
+        put("saslService", sasl.service);
+        put("saslServerRealm", sasl.serverRealm);
+        put("saslCanonicalizeHost", sasl.canonicalizeHost);
+    }
+}
+
 Connection read(const QSettings& settings) {
     const auto text = [&](const char* key) { return settings.value(QLatin1String(key)).toString(); };
     Connection one;
@@ -48,6 +83,7 @@ Connection read(const QSettings& settings) {
                flag("tlsVerifyHost", true)};
     one.tunnel = {flag("tunnel", false), text("tunnelHost"), text("tunnelUser"), text("tunnelKey"),
                   std::clamp(settings.value(QStringLiteral("tunnelPort")).toInt(), 0, 65535)};
+    one.sasl = readSaslKeys(settings);
     return one;
 }
 
@@ -76,6 +112,7 @@ void write(QSettings& settings, const Connection& one) {
     put("tunnelUser", one.tunnel.user);
     put("tunnelKey", one.tunnel.keyFile);
     put("tunnelPort", one.tunnel.port);
+    writeSaslKeys(settings, one.sasl);
 }
 
 std::vector<Connection> readAll(QSettings& settings) {

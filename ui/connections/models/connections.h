@@ -27,7 +27,7 @@ struct Connection {
     bool keepSecrets = false; // its passwords, in the system's keychain
     bool keepHistory = true;  // If false, the undo history is not written to disk.
 
-    // Files are PEM, or PKCS12.
+    // The files may be in PEM, PKCS12 or JKS format.
     struct Tls {
         bool on = false;
         QString trust;            // empty: the authorities that the system trusts
@@ -44,6 +44,20 @@ struct Connection {
         bool operator==(const Tunnel&) const = default;
     };
     Tunnel tunnel;
+    // The SASL login. Only the fields of the chosen method are used, and the password is in Secrets.
+    struct Sasl {
+        enum class Method { None, Password, Kerberos };
+        Method method = Method::None;
+        QString user = {};
+        QString principal = {};   // If it is empty, the default principal is used.
+        QString keyTab = {};      // If it is empty, the ticket cache is used.
+        QString ticketCache = {}; // If it is empty, the default cache is used.
+        QString service = {};     // The servers' service name, or a principal if it contains "/" or "@".
+        QString serverRealm = {};
+        bool canonicalizeHost = true;
+        bool operator==(const Sasl&) const = default;
+    };
+    Sasl sasl = {};
 
     bool operator==(const Connection&) const = default;
 };

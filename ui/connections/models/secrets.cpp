@@ -1,8 +1,11 @@
 #include "ui/connections/models/secrets.h"
 
 #include "base/text_file.h"
+#include "ui/bridge/text.h"
 #include "ui/connections/models/ssh_secrets.h"
 
+#include <QFile>
+#include <QFileInfo>
 #include <QRandomGenerator>
 
 namespace viv {
@@ -13,13 +16,34 @@ zk::Error wrong(const QString& sentence) {
     return {make_error_code(zk::Errc::Malformed), zk::Sentence::data(sentence.toStdString())};
 }
 
-zk::TlsOptions tlsOf(const Connection::Tls& tls, const QString& password) {
+zk::TlsOptions tlsOf(const Connection::Tls& tls, const Secrets& secrets) {
     zk::TlsOptions options;
     options.trustStore.location = tls.trust.toStdString();
+    options.trustStore.password = secrets.of(trustStorePassword()).toStdString();
     options.keyStore.location = tls.certificate.toStdString();
     options.keyStore.keyLocation = tls.key.toStdString();
-    options.keyStore.password = password.toStdString();
+    options.keyStore.password = secrets.of(keyPassword()).toStdString();
     options.hostnameVerification = tls.verifyHost;
+    return options;
+}
+
+zk::SaslOptions saslOptionsOf(const Connection::Sasl& sasl, const Secrets& secrets) {
+    zk::SaslOptions options;
+    if (sasl.method == Connection::Sasl::Method::Password) {
+        options.login.user = sasl.user.toStdString();
+        options.login.password = secrets.of(saslPasswordOf(sasl.user)).toStdString();
+        return options;
+    }
+    options.login.mechanism = zk::SaslLogin::Mechanism::Kerberos;
+    options.login.principal = sasl.principal.toStdString();
+    options.login.keyTab = sasl.keyTab.toStdString();
+    options.login.ticketCache = sasl.ticketCache.toStdString();
+    if (sasl.service.contains(u'/') || sasl.service.contains(u'@'))
+        options.serverPrincipal = sasl.service.toStdString();
+    else if (!sasl.service.isEmpty())
+        options.service = sasl.service.toStdString();
+    options.serverRealm = sasl.serverRealm.toStdString();
+    options.canonicalizeHost = sasl.canonicalizeHost;
     return options;
 }
 
@@ -31,6 +55,12 @@ QString passwordOf(const QString& user) {
 QString keyPassword() {
     return QStringLiteral("tls-key");
 }
+QString trustStorePassword() {
+    return QStringLiteral("tls-trust");
+}
+QString saslPasswordOf(const QString& user) {
+    return QStringLiteral("sasl/") + user;
+}
 bool isOfTunnel(const QString& name) {
     return name == kSshSecretsItem || name == kOldSshPassphraseItem || name == kOldSshPasswordItem;
 }
@@ -39,7 +69,10 @@ QStringList secretNames(const Connection& connection) {
     QStringList all;
     for (const QString& user : connection.users)
         all += passwordOf(user);
+    if (connection.sasl.method == Connection::Sasl::Method::Password)
+        all += saslPasswordOf(connection.sasl.user);
     if (connection.tls.on) all += keyPassword();
+    if (connection.tls.on && !connection.tls.trust.isEmpty()) all += trustStorePassword();
     if (connection.tunnel.on) all << kSshSecretsItem << kOldSshPassphraseItem << kOldSshPasswordItem;
     return all;
 }
@@ -59,15 +92,43 @@ QString formerlyInKeychain(const Connection& connection, const QString& name) {
 
 bool isEncrypted(const QString& file) {
     const auto text = zk::readTextFile(file.toStdString(), zk::kSmallFileLimit);
-    return text && text->find("ENCRYPTED") != std::string::npos;
+    if (text && text->find("ENCRYPTED") != std::string::npos) return true;
+    QFile store(file);
+    return QFileInfo(file).isFile() && store.open(QIODevice::ReadOnly) && store.read(4) == "\xFE\xED\xFE\xED";
 }
 
 bool Secrets::suffice(const Connection& connection) const {
     for (const QString& user : connection.users)
         if (of(passwordOf(user)).isEmpty()) return false;
+    if (connection.sasl.method == Connection::Sasl::Method::Password &&
+        of(saslPasswordOf(connection.sasl.user)).isEmpty())
+        return false;
     const Connection::Tls& tls = connection.tls;
     return !tls.on || !of(keyPassword()).isEmpty() ||
            !isEncrypted(tls.key.isEmpty() ? tls.certificate : tls.key);
+}
+
+Connection::Sasl saslSettingsOf(const zk::SaslOptions& options) {
+    using Method = Connection::Sasl::Method;
+    const zk::SaslLogin& login = options.login;
+    if (login.mechanism == zk::SaslLogin::Mechanism::Digest)
+        return {.method = Method::Password, .user = fromUtf8(login.user)};
+    const std::string& service = options.serverPrincipal.empty() ? options.service : options.serverPrincipal;
+    return {.method = Method::Kerberos,
+            .principal = fromUtf8(login.principal),
+            .keyTab = fromUtf8(login.keyTab),
+            .ticketCache = fromUtf8(login.ticketCache),
+            .service = service == zk::SaslOptions().service ? QString() : fromUtf8(service),
+            .serverRealm = fromUtf8(options.serverRealm),
+            .canonicalizeHost = options.canonicalizeHost};
+}
+
+Connection withCredentialsOf(Connection connection, const zk::client::Options& options) {
+    if (options.sasl) connection.sasl = saslSettingsOf(*options.sasl);
+    if (const auto& tls = options.tls)
+        connection.tls = {true, fromUtf8(tls->trustStore.location), fromUtf8(tls->keyStore.location),
+                          fromUtf8(tls->keyStore.keyLocation), tls->hostnameVerification};
+    return connection;
 }
 
 zk::Result<zk::client::Options> optionsOf(const Connection& connection, const Secrets& secrets) {
@@ -81,10 +142,14 @@ zk::Result<zk::client::Options> optionsOf(const Connection& connection, const Se
     for (const QString& user : connection.users)
         options.identities.push_back(
             {"digest", (user + QLatin1Char(':') + secrets.of(passwordOf(user))).toStdString()});
+    if (connection.sasl.method == Connection::Sasl::Method::Password && connection.sasl.user.isEmpty())
+        return wrong(Connections::tr("Enter the user name on the SASL/Kerberos tab."));
+    if (connection.sasl.method != Connection::Sasl::Method::None)
+        options.sasl = saslOptionsOf(connection.sasl, secrets);
     if (connection.tls.on) {
         if (connection.tls.certificate.isEmpty() && !connection.tls.key.isEmpty())
             return wrong(Connections::tr("Choose the client certificate that belongs to this key."));
-        options.tls = tlsOf(connection.tls, secrets.of(keyPassword()));
+        options.tls = tlsOf(connection.tls, secrets);
     }
     if (connection.tunnel.on) {
         if (connection.tunnel.host.isEmpty())

@@ -20,6 +20,8 @@ struct Secrets {
 // Names of secrets, which begin with the connection's own name in the keychain.
 QString passwordOf(const QString& user); // of a digest identity
 QString keyPassword();                   // of the key of our certificate
+QString trustStorePassword();
+QString saslPasswordOf(const QString& user);
 // All that this connection may have.
 QStringList secretNames(const Connection& connection);
 bool isOfTunnel(const QString& name);
@@ -29,8 +31,14 @@ QString inKeychain(const Connection& connection, const QString& name);
 // As it was until 0.1, without the machines.
 QString formerlyInKeychain(const Connection& connection, const QString& name);
 
-// Is the key in this PEM file encrypted?
+// Returns true if the file is a JKS store, or a PEM file with an encrypted key.
 bool isEncrypted(const QString& file);
+
+// Returns the settings that optionsOf() turns into this login. The password is not among them.
+Connection::Sasl saslSettingsOf(const zk::SaslOptions& options);
+// Returns the connection with the TLS files and the SASL login that a session uses. For a lab, and for
+// --connect, they do not come from the connection's own settings.
+Connection withCredentialsOf(Connection connection, const zk::client::Options& options);
 
 // Who is asked on the way is for the caller to add (Options::tunnel). Error: a sentence that says what is
 // wrong with it.

@@ -7,6 +7,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/identities_page.h"
+#include "ui/connections/views/sasl_page.h"
 #include "ui/connections/views/tls_page.h"
 #include "ui/connections/views/tunnel_page.h"
 
@@ -52,8 +53,8 @@ class ScrollingPage : public QScrollArea {
     QSize sizeHint() const override { return minimumSizeHint(); }
 };
 
-// Lets the page scroll, so that many identities do not make the dialog taller than the screen.
-QScrollArea* scrolling(IdentitiesPage* page) {
+// Lets the page scroll, so that many identities or warnings do not make the dialog taller than the screen.
+QScrollArea* scrolling(QWidget* page) {
     auto* area = new ScrollingPage;
     area->setWidget(page);
     area->setWidgetResizable(true);
@@ -102,10 +103,10 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
       keep_(new QCheckBox(tr("&Keep passwords in the system keychain"), this)),
       keepHistory_(new QCheckBox(tr("Keep histor&y on disk"), this)), care_(new QLabel(this)),
       note_(new QLabel(this)), problem_(new QLabel(this)), connect_(nullptr), diagnose_(nullptr),
-      pages_(new QTabWidget(this)), identities_(new IdentitiesPage(this)), tls_(new TlsPage(this)),
-      tunnel_(new TunnelPage(this)) {
+      pages_(new QTabWidget(this)), identities_(new IdentitiesPage(this)), sasl_(new SaslPage(this)),
+      tls_(new TlsPage(this)), tunnel_(new TunnelPage(this)) {
     setWindowTitle(tr("Connect to ZooKeeper"));
-    setMinimumWidth(560);
+    setMinimumWidth(620);
     pages_->setObjectName(QStringLiteral("pages"));
     pages_->setDocumentMode(true);
     pages_->tabBar()->setDrawBase(false);
@@ -113,6 +114,7 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     pages_->tabBar()->setAccessibleName(pages_->accessibleName());
     pages_->addTab(makeGeneral(recent), tr("&General"));
     pages_->addTab(scrolling(identities_), tr("&Identities"));
+    pages_->addTab(scrolling(sasl_), tr("SASL/Ker&beros"));
     pages_->addTab(tls_, tr("&TLS"));
     pages_->addTab(tunnel_, tr("SSH &tunnel"));
     keep_->setObjectName(QStringLiteral("keepSecrets"));
@@ -274,6 +276,7 @@ void ConnectDialog::listen() {
         judge();
     });
     connect(identities_, &IdentitiesPage::changed, this, &ConnectDialog::judge);
+    connect(sasl_, &SaslPage::changed, this, &ConnectDialog::judge);
     connect(tls_, &TlsPage::changed, this, &ConnectDialog::judge);
     connect(tunnel_, &TunnelPage::changed, this, &ConnectDialog::judge);
 }
@@ -293,6 +296,7 @@ Connection ConnectDialog::connection() const {
     one.timeoutSeconds = timeout_->value();
     one.readOnly = readOnly_->isChecked();
     one.keepHistory = keepHistory_->isChecked();
+    one.sasl = sasl_->login();
     one.tls = tls_->tls();
     one.tunnel = tunnel_->tunnel();
     one.keepSecrets = keep_->isChecked() && !one.name.isEmpty() && !secretNames(one).isEmpty();
@@ -302,6 +306,7 @@ Connection ConnectDialog::connection() const {
 Secrets ConnectDialog::secrets() const {
     Secrets secrets;
     identities_->into(secrets);
+    sasl_->addPasswordTo(secrets);
     if (tls_->tls().on) tls_->into(secrets);
     return secrets;
 }
@@ -313,6 +318,7 @@ void ConnectDialog::setConnection(const Connection& connection, const Secrets& s
     group_->setCurrentText(connection.group);
     notes_->setText(connection.notes);
     identities_->show(connection.users, secrets);
+    sasl_->setLogin(connection.sasl, secrets);
     tls_->show(connection.tls, secrets);
     tunnel_->show(connection.tunnel);
     timeout_->setValue(connection.timeoutSeconds);
@@ -322,13 +328,22 @@ void ConnectDialog::setConnection(const Connection& connection, const Secrets& s
     if (connection.name.isEmpty()) known_ = {}; // a saved one is treated as it is saved
     hosts_->lineEdit()->selectAll();
     if (QWidget* empty = identities_->firstEmpty()) {
-        pages_->setCurrentIndex(1);
+        pages_->setCurrentIndex(IdentitiesTab);
         empty->setFocus();
+    } else if (sasl_->lacksPassword()) {
+        pages_->setCurrentIndex(SaslTab);
+        sasl_->focusLogin();
     } else if (!secrets.suffice(connection)) {
         pages_->setCurrentWidget(tls_);
         tls_->passwordField()->setFocus();
     }
     judge();
+}
+
+void ConnectDialog::showLogin(zk::client::AuthProblem problem) {
+    if (problem == zk::client::AuthProblem::IdentityRejected) return pages_->setCurrentIndex(IdentitiesTab);
+    pages_->setCurrentIndex(SaslTab);
+    sasl_->focusLogin();
 }
 
 // While the hosts are half typed, what was known of them stands.
@@ -389,6 +404,8 @@ QString ConnectDialog::problemOf(const Connection& entered) {
     if (const zk::Sentence fault = chroot.empty() ? zk::Sentence() : zk::tree::pathFault(chroot); fault)
         return tr("The chroot is not a valid path: %1").arg(fromCore(fault));
     if (const QString problem = identities_->problem(); !problem.isEmpty()) return problem;
+    if (sasl_->lacksPassword()) return tr("Enter the user name and the password on the SASL/Kerberos tab.");
+    if (sasl_->lacksKeyTab()) return tr("Choose the keytab file on the SASL/Kerberos tab.");
     const Secrets given = secrets();
     if (!given.suffice(entered)) return tr("The key is encrypted. Enter its password on the TLS tab.");
     auto options = optionsOf(entered, given);
@@ -415,15 +432,19 @@ void ConnectDialog::judge() {
     for (QWidget* each : {group_->parentWidget(), static_cast<QWidget*>(notes_)})
         form_->setRowVisible(each, !entered.name.isEmpty());
     keep_->setVisible(!entered.name.isEmpty() && !secretNames(entered).isEmpty());
-    pages_->setTabText(1, entered.users.isEmpty() ? tr("&Identities")
-                                                  : tr("&Identities (%1)").arg(entered.users.size()));
-    pages_->setTabText(2, entered.tls.on ? tr("&TLS (on)") : tr("&TLS"));
-    pages_->setTabText(3, entered.tunnel.on ? tr("SSH t&unnel (on)") : tr("SSH t&unnel"));
+    pages_->setTabText(IdentitiesTab, entered.users.isEmpty()
+                                          ? tr("&Identities")
+                                          : tr("&Identities (%1)").arg(entered.users.size()));
+    const bool usesSasl = entered.sasl.method != Connection::Sasl::Method::None;
+    pages_->setTabText(SaslTab, usesSasl ? tr("SASL/Ker&beros (on)") : tr("SASL/Ker&beros"));
+    pages_->setTabText(TlsTab, entered.tls.on ? tr("&TLS (on)") : tr("&TLS"));
+    pages_->setTabText(TunnelTab, entered.tunnel.on ? tr("SSH t&unnel (on)") : tr("SSH t&unnel"));
     problem_->setText(problem);
     problem_->setVisible(!problem.isEmpty());
     connect_->setEnabled(problem.isEmpty());
     // Passwords may be given when it is opened.
-    save_->setEnabled(!entered.name.isEmpty() && zk::client::parseConnectString(entered.hosts.toStdString()));
+    save_->setEnabled(!entered.name.isEmpty() && !sasl_->lacksKeyTab() &&
+                      zk::client::parseConnectString(entered.hosts.toStdString()));
     diagnose_->setEnabled(problem.isEmpty());
 }
 

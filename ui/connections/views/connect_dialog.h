@@ -24,6 +24,7 @@ class QTabWidget;
 namespace viv {
 
 class IdentitiesPage;
+class SaslPage;
 class TlsPage;
 class TunnelPage;
 
@@ -41,6 +42,8 @@ class ConnectDialog : public QDialog {
     Secrets secrets() const;
     // As if typed. The first password that is missing is asked for.
     void setConnection(const Connection& connection, const Secrets& secrets = {});
+    // Shows the tab on which the user can correct this problem.
+    void showLogin(zk::client::AuthProblem problem);
     // It is to be saved under its name, and not opened now.
     bool savesOnly() const { return savesOnly_; }
     // A sentence above the buttons: why it is asked for, say.
@@ -52,6 +55,8 @@ class ConnectDialog : public QDialog {
     void serverAsked(); // and of the server
 
   private:
+    enum Page { GeneralTab, IdentitiesTab, SaslTab, TlsTab, TunnelTab };
+
     QWidget* makeGeneral(const QStringList& recent);
     void makeFields(const QStringList& recent);
     void makeButtons();
@@ -74,6 +79,7 @@ class ConnectDialog : public QDialog {
     bool savesOnly_ = false;
     QTabWidget* pages_;
     IdentitiesPage* identities_;
+    SaslPage* sasl_;
     TlsPage* tls_;
     TunnelPage* tunnel_;
     bool readOnlyChosen_ = false; // by the user: only production changes it any more

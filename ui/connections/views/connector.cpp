@@ -1,6 +1,7 @@
 #include "ui/connections/views/connector.h"
 
 #include "ui/bridge/guarded.h"
+#include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
 #include "ui/connections/models/ssh_secrets.h"
 #include "ui/connections/views/certificate_dialog.h"
@@ -97,6 +98,31 @@ void Connector::edit(const Connection& saved) {
     });
 }
 
+void Connector::change(const Connection& connection, const Session& session, std::function<void()> replaced) {
+    const auto open = [this, status = session.status(),
+                       replaced = std::move(replaced)](const Connection& shown, Secrets secrets,
+                                                       const QString& note, const QString& replaces) {
+        if (status.authProblem == zk::client::AuthProblem::WrongPassword)
+            secrets.byName.remove(saslPasswordOf(shown.sasl.user));
+        ConnectDialog* dialog = ask(shown, secrets, note, replaces);
+        if (status.state == zk::client::SessionState::AuthFailed) dialog->showLogin(status.authProblem);
+        connect(dialog, &QDialog::accepted, this, [dialog, replaced] {
+            if (!dialog->savesOnly()) replaced();
+        });
+    };
+    // A tab can have the name of a saved connection without its login, so the saved settings are edited.
+    if (const int row = saved_ != nullptr ? saved_->rowOf(connection.name) : -1; row >= 0)
+        return withSecrets(saved_->at(row),
+                           [open, saved = saved_->at(row)](const Secrets& secrets, const QString& note) {
+                               open(saved, secrets, note, saved.name);
+                           });
+    const Connection unsaved = withCredentialsOf(connection, session.options());
+    Secrets secrets;
+    if (const auto& sasl = session.options().sasl)
+        secrets.byName[saslPasswordOf(unsaved.sasl.user)] = fromUtf8(sasl->login.password);
+    open(unsaved, secrets, {}, {});
+}
+
 ConnectDialog* Connector::ask(const Connection& connection, const Secrets& secrets, const QString& note,
                               const QString& replaces) {
     auto* dialog = new ConnectDialog(recent_, saved_, &window_);
@@ -105,6 +131,7 @@ ConnectDialog* Connector::ask(const Connection& connection, const Secrets& secre
     dialog->say(note);
     connect(dialog, &QDialog::accepted, this, [this, dialog, replaces] {
         const Connection entered = dialog->connection();
+        forgetUnused(entered, dialog->secrets());
         keep(entered, dialog->secrets());
         if (!entered.name.isEmpty()) Q_EMIT this->entered(entered, replaces);
         if (!dialog->savesOnly()) finish(dialog->options(), entered);
@@ -155,6 +182,20 @@ void Connector::keep(const Connection& connection, const Secrets& secrets) {
     }
 }
 
+// Deletes the stored passwords that an edited connection no longer uses, such as that of a former SASL user.
+void Connector::forgetUnused(const Connection& connection, const Secrets& secrets) {
+    const int row = saved_ != nullptr ? saved_->rowOf(connection.name) : -1;
+    if (ports_.keychain == nullptr || row < 0 || !saved_->at(row).keepSecrets) return;
+    const Connection& before = saved_->at(row);
+    const QStringList used = secretNames(connection);
+    for (const QString& name : secretNames(before)) {
+        // A JKS trust store needs no password, but rejects a wrong one, so the user must be able to clear it.
+        const bool isCleared = name == trustStorePassword() && secrets.of(name).isEmpty();
+        if (!isOfTunnel(name) && (!used.contains(name) || isCleared))
+            ports_.keychain->erase(inKeychain(before, name));
+    }
+}
+
 void Connector::forget(const Connection& connection) {
     if (ports_.keychain == nullptr || saved_ == nullptr || connection.name.isEmpty()) return;
     const int row = saved_->rowOf(connection.name);
@@ -191,7 +232,8 @@ void Connector::showFiles(const Connection& connection, const Secrets& secrets, 
         zk::KeyStore store;
         store.location = file.toStdString();
         store.keyLocation = connection.tls.key.toStdString();
-        store.password = secrets.of(keyPassword()).toStdString();
+        store.password = secrets.of(file == connection.tls.certificate ? keyPassword() : trustStorePassword())
+                             .toStdString();
         if (file == connection.tls.trust) store.keyLocation.clear();
         const auto read = ports_.examiner->certificatesIn(store);
         if (!read) {

@@ -23,6 +23,7 @@ class MonitorService;
 namespace viv {
 
 class ConnectDialog;
+class Session;
 
 class Connector : public QObject {
     Q_OBJECT
@@ -49,6 +50,9 @@ class Connector : public QObject {
                        const QString& replaces = {});
     // One that is saved, with its passwords.
     void edit(const Connection& saved);
+    // Opens the dialog for the connection of an open tab, at the login if its authentication has failed.
+    // `replaced` is called if the user then connects, which opens another tab.
+    void change(const Connection& connection, const Session& session, std::function<void()> replaced);
     // Of a saved connection, which may need passwords first; and of one whose Options are known.
     void diagnose(const Connection& connection);
     void diagnose(const zk::client::Options& options, const QString& name);
@@ -69,6 +73,7 @@ class Connector : public QObject {
 
     void withSecrets(const Connection& connection, Then then);
     void keep(const Connection& connection, const Secrets& secrets);
+    void forgetUnused(const Connection& connection, const Secrets& secrets);
     void finish(zk::client::Options options, const Connection& connection);
     void letAsk(zk::client::Options& options, const Connection& connection);
     void answerSsh(const Connection& connection, const std::shared_ptr<SshMemory>& memory, SshUser user,

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/icons.h"
+#include "ui/connections/models/login_text.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -38,7 +39,7 @@ QString spanText(zk::Duration span) {
 
 LinkStrip::LinkStrip(Session* session, QWidget* parent)
     : QFrame(parent), session_(session), text_(new QLabel(this)), remedy_(new QPushButton(this)),
-      change_(new QPushButton(tr("C&hange\u2026"), this)),
+      retry_(new QPushButton(tr("Tr&y again"), this)), change_(new QPushButton(this)),
       diagnose_(new QPushButton(tr("&Diagnose\u2026"), this)), close_(new QToolButton(this)) {
     setObjectName(QStringLiteral("notice"));
     setAccessibleName(tr("Connection status"));
@@ -53,6 +54,8 @@ LinkStrip::LinkStrip(Session* session, QWidget* parent)
     remedy_->hide();
     connect(diagnose_, &QPushButton::clicked, this, &LinkStrip::diagnosisAsked);
     connect(remedy_, &QPushButton::clicked, session, &Session::remedyAsked);
+    retry_->setObjectName(QStringLiteral("retryLogin"));
+    connect(retry_, &QPushButton::clicked, session, &Session::retry);
     change_->setObjectName(QStringLiteral("changeLink"));
     connect(change_, &QPushButton::clicked, this, &LinkStrip::changeAsked);
     connect(close_, &QToolButton::clicked, this, [this] {
@@ -67,6 +70,7 @@ LinkStrip::LinkStrip(Session* session, QWidget* parent)
     row->addWidget(sign);
     row->addWidget(text_, 1);
     row->addWidget(remedy_);
+    row->addWidget(retry_);
     row->addWidget(change_);
     row->addWidget(diagnose_);
     row->addWidget(close_);
@@ -83,7 +87,9 @@ void LinkStrip::say(const QString& sentence, bool offersDiagnosis, bool stays) {
     text_->setText(sentence);
     setAccessibleDescription(sentence);
     remedy_->hide();
+    retry_->hide();
     diagnose_->setVisible(offersDiagnosis);
+    change_->setText(tr("C&hange\u2026"));
     change_->setVisible(offersDiagnosis && !wasConnected_);
     close_->setVisible(stays);
     show();
@@ -97,10 +103,7 @@ void LinkStrip::refresh() {
         wasConnected_ = true;
         if (!told_) hide();
         return;
-    case SessionState::AuthFailed:
-        return say(tr("Authentication failed: %1. Reconnect with different credentials.")
-                       .arg(fromCore(status.lastError)),
-                   true, false);
+    case SessionState::AuthFailed: return showAuthFailure(status);
     case SessionState::Connecting: break;
     default: return;
     }
@@ -111,6 +114,9 @@ void LinkStrip::refresh() {
         remedy_->setText(known.remedy);
         return remedy_->show();
     }
+    if (status.loginStalled)
+        return say(tr("Waiting for the SASL login.") + QLatin1Char('\n') + fromCore(status.lastError), true,
+                   false);
     if (!wasConnected_ && status.failedAttempts == 0) return hide();
     const QString since = wasConnected_
                               ? tr("Disconnected for %1.").arg(spanText(status.disconnectedFor))
@@ -124,6 +130,15 @@ void LinkStrip::refresh() {
                       : tr("The session may have expired. The console will check after it reconnects."));
     if (!status.lastError.empty()) whole += QLatin1Char('\n') + fromCore(status.lastError);
     say(whole, true, false);
+}
+
+// The client does not reconnect after this failure, so only the user can start another attempt.
+void LinkStrip::showAuthFailure(const Status& status) {
+    told_ = false;
+    wasConnected_ = false; // The next attempt starts a new session.
+    say(authProblemTitle(status.authProblem) + QLatin1Char('\n') + fromCore(status.lastError), true, false);
+    change_->setText(authProblemAction(status.authProblem));
+    retry_->setVisible(isWorthRetrying(status.authProblem));
 }
 
 void LinkStrip::expired() {

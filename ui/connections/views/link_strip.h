@@ -31,12 +31,13 @@ class LinkStrip : public QFrame {
 
   private:
     void refresh();
+    void showAuthFailure(const zk::client::Status& status);
     void expired();
     void say(const QString& sentence, bool offersDiagnosis, bool stays);
 
     QPointer<Session> session_;
     QLabel* text_;
-    QPushButton *remedy_, *change_, *diagnose_;
+    QPushButton *remedy_, *retry_, *change_, *diagnose_;
     QToolButton* close_;
     bool wasConnected_ = false;
     bool told_ = false; // of an expired session: it stays until it is closed

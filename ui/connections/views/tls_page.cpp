@@ -5,6 +5,7 @@
 
 #include <QCheckBox>
 #include <QFormLayout>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -15,13 +16,15 @@ namespace viv {
 TlsPage::TlsPage(QWidget* parent)
     : QWidget(parent), on_(new QCheckBox(tr("Use T&LS"), this)),
       verifyHost_(new QCheckBox(tr("Verify that the certificate matches the &host name"), this)),
-      trust_(new FileField(tr("Trusted CA certificates"), tr("default: the system's trusted CAs"),
-                           tr("Certificates (*.pem *.crt *.cer *.p12)"), this)),
-      certificate_(new FileField(tr("Client certificate"), tr("only if the server requires one"),
-                                 tr("Certificates (*.pem *.crt *.cer *.p12)"), this)),
+      trust_(new FileField(
+          tr("Trusted CA certificates"), tr("default: the system's trusted CAs"),
+          tr("Certificates and stores (*.pem *.crt *.cer *.p12 *.pfx *.jks *.keystore *.truststore)"), this)),
+      certificate_(new FileField(
+          tr("Client certificate"), tr("only if the server requires one"),
+          tr("Certificates and stores (*.pem *.crt *.cer *.p12 *.pfx *.jks *.keystore *.truststore)"), this)),
       key_(new FileField(tr("Client key"), tr("default: read from the certificate file"),
                          tr("Keys (*.pem *.key)"), this)),
-      password_(new QLineEdit(this)), warning_(new QLabel(this)),
+      password_(new QLineEdit(this)), trustPassword_(new QLineEdit(this)), warning_(new QLabel(this)),
       files_(new QPushButton(tr("View certificate &files\u2026"), this)),
       server_(new QPushButton(tr("View ser&ver certificate\u2026"), this)) {
     on_->setObjectName(QStringLiteral("tlsOn"));
@@ -30,6 +33,10 @@ TlsPage::TlsPage(QWidget* parent)
     password_->setEchoMode(QLineEdit::Password);
     password_->setPlaceholderText(tr("only if the key is encrypted"));
     password_->setAccessibleName(tr("Key password"));
+    trustPassword_->setObjectName(QStringLiteral("trustPassword"));
+    trustPassword_->setEchoMode(QLineEdit::Password);
+    trustPassword_->setPlaceholderText(tr("only for PKCS12"));
+    trustPassword_->setAccessibleName(tr("Trust store password"));
     files_->setObjectName(QStringLiteral("filesCertificates"));
     server_->setObjectName(QStringLiteral("serverCertificate"));
     warning_->setObjectName(QStringLiteral("verifyWarning"));
@@ -38,14 +45,6 @@ TlsPage::TlsPage(QWidget* parent)
     warning_->setWordWrap(true);
     warning_->setProperty("problem", true);
     verifyHost_->setChecked(true);
-    auto* form = new QFormLayout;
-    form->setHorizontalSpacing(12);
-    form->setVerticalSpacing(8);
-    form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
-    form->addRow(tr("T&rusted CAs (PEM)"), trust_);
-    form->addRow(tr("C&ertificate (PEM)"), certificate_);
-    form->addRow(tr("&Key (PEM)"), key_);
-    form->addRow(tr("Key &password"), password_);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
     buttons->addWidget(files_);
@@ -55,7 +54,7 @@ TlsPage::TlsPage(QWidget* parent)
     column->setContentsMargins(0, 12, 0, 0);
     column->setSpacing(12);
     column->addWidget(on_);
-    column->addLayout(form);
+    column->addLayout(makeForm());
     column->addWidget(verifyHost_);
     column->addWidget(warning_);
     column->addLayout(buttons);
@@ -64,14 +63,39 @@ TlsPage::TlsPage(QWidget* parent)
         connect(box, &QCheckBox::toggled, this, &TlsPage::judge);
     for (FileField* field : {trust_, certificate_, key_})
         connect(field, &FileField::changed, this, &TlsPage::judge);
-    connect(password_, &QLineEdit::textChanged, this, &TlsPage::judge);
+    for (QLineEdit* field : {password_, trustPassword_})
+        connect(field, &QLineEdit::textChanged, this, &TlsPage::judge);
     connect(files_, &QPushButton::clicked, this, &TlsPage::filesAsked);
     connect(server_, &QPushButton::clicked, this, &TlsPage::serverAsked);
     judge();
 }
 
+QFormLayout* TlsPage::makeForm() {
+    auto* form = new QFormLayout;
+    form->setHorizontalSpacing(12);
+    form->setVerticalSpacing(8);
+    form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
+    form->addRow(tr("T&rusted CAs"), trust_);
+    form->addRow(tr("C&ertificate"), certificate_);
+    form->addRow(tr("&Key (PEM)"), key_);
+    for (FileField* field : {trust_, certificate_})
+        field->setToolTip(tr("A file in PEM, PKCS12 or JKS format"));
+    // Both passwords share a row, so that the dialog fits a small screen.
+    auto* label = new QLabel(tr("Trust store pass&word"), this);
+    label->setBuddy(trustPassword_);
+    auto* passwords = new QHBoxLayout;
+    passwords->setSpacing(12);
+    passwords->addWidget(password_, 3);
+    passwords->addWidget(label);
+    passwords->addWidget(trustPassword_, 2);
+    form->addRow(tr("Key &password"), passwords);
+    static_cast<QLabel*>(form->labelForField(passwords))->setBuddy(password_);
+    return form;
+}
+
 void TlsPage::judge() {
     const bool on = on_->isChecked();
+    trustPassword_->setEnabled(on && !trust_->path().isEmpty());
     for (QWidget* each : {static_cast<QWidget*>(trust_), static_cast<QWidget*>(certificate_),
                           static_cast<QWidget*>(key_), static_cast<QWidget*>(password_),
                           static_cast<QWidget*>(verifyHost_), static_cast<QWidget*>(server_)})
@@ -88,6 +112,7 @@ void TlsPage::show(const Connection::Tls& tls, const Secrets& secrets) {
     key_->setPath(tls.key);
     verifyHost_->setChecked(tls.verifyHost);
     password_->setText(secrets.of(keyPassword()));
+    trustPassword_->setText(secrets.of(trustStorePassword()));
 }
 
 Connection::Tls TlsPage::tls() const {
@@ -96,6 +121,7 @@ Connection::Tls TlsPage::tls() const {
 
 void TlsPage::into(Secrets& secrets) const {
     if (!password_->text().isEmpty()) secrets.byName[keyPassword()] = password_->text();
+    if (!trust_->path().isEmpty()) secrets.byName[trustStorePassword()] = trustPassword_->text();
 }
 
 QWidget* TlsPage::passwordField() const {

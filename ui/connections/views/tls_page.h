@@ -6,6 +6,7 @@
 #include <QWidget>
 
 class QCheckBox;
+class QFormLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -31,11 +32,12 @@ class TlsPage : public QWidget {
     void serverAsked(); // to look at those that the server shows
 
   private:
+    QFormLayout* makeForm();
     void judge();
 
     QCheckBox *on_, *verifyHost_;
     FileField *trust_, *certificate_, *key_;
-    QLineEdit* password_;
+    QLineEdit *password_, *trustPassword_;
     QLabel* warning_;
     QPushButton *files_, *server_;
 };

@@ -52,6 +52,7 @@ QVariant LabsModel::data(const QModelIndex& index, int role) const {
     switch (index.column()) {
     case Name: return fromUtf8(lab.name);
     case Servers: return known ? serversText(lab.servers, lab.observers) : QString();
+    case Security: return protectionText(lab.tls, lab.sasl);
     case Ports: return portsText(lab.clientPorts);
     case Data: return !known ? QString() : lab.dataBytes == 0 ? tr("empty") : sizeText(qint64(lab.dataBytes));
     case Written:
@@ -66,6 +67,7 @@ QVariant LabsModel::headerData(int section, Qt::Orientation orientation, int rol
     switch (section) {
     case Name: return tr("Name");
     case Servers: return tr("Servers");
+    case Security: return tr("Security");
     case Ports: return tr("Client ports");
     case Data: return tr("Data");
     case Written: return tr("Last write");
@@ -77,6 +79,11 @@ QVariant LabsModel::headerData(int section, Qt::Orientation orientation, int rol
 QString serversText(int servers, int observers) {
     if (observers == 0) return QLocale().toString(servers);
     return LabsModel::tr("%1 + %Ln observers", nullptr, observers).arg(servers);
+}
+
+QString protectionText(bool tls, bool sasl) {
+    if (tls && sasl) return LabsModel::tr("TLS and SASL");
+    return tls ? LabsModel::tr("TLS") : sasl ? LabsModel::tr("SASL") : QString();
 }
 
 QString portsText(const std::vector<std::uint16_t>& ports) {

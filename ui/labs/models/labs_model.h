@@ -14,7 +14,7 @@ class LabsModel : public QAbstractTableModel {
     Q_OBJECT
 
   public:
-    enum Column { Name, Servers, Ports, Data, Written, State, ColumnCount };
+    enum Column { Name, Servers, Security, Ports, Data, Written, State, ColumnCount };
 
     using QAbstractTableModel::QAbstractTableModel;
 
@@ -41,6 +41,8 @@ class LabsModel : public QAbstractTableModel {
 
 // "3", or "3 and 1 observer".
 QString serversText(int servers, int observers);
+// Returns "TLS", "SASL" or "TLS and SASL", or an empty string for a lab that is not secured.
+QString protectionText(bool tls, bool sasl);
 // "2181\u20132183" where they follow one another, otherwise all of them.
 QString portsText(const std::vector<std::uint16_t>& ports);
 QString portsInRow(int first, int count);

@@ -136,6 +136,8 @@ zk::client::ConnectString OpenLab::addresses() const {
 // why the lab is unavailable.
 void OpenLab::updateSession() {
     if (!session_ || !ensemble_) return;
+    // Renaming a lab moves its certificates, so they can change while the tab is open.
+    session_->setCredentials(ensemble_->view().clientTls, ensemble_->view().clientSasl);
     const QString trouble = standing_.trouble();
     const bool starts =
         standing_.state() == Standing::State::Stopped || standing_.state() == Standing::State::Lacking;

@@ -13,7 +13,9 @@
 
 namespace viv {
 
-EmptyLabBar::EmptyLabBar(QWidget* parent) : QFrame(parent), connectString_(new CutLabel(this)) {
+EmptyLabBar::EmptyLabBar(QWidget* parent)
+    : QFrame(parent), connectString_(new CutLabel(this)),
+      settings_(new QPushButton(tr("Client settings\u2026"), this)) {
     setObjectName(QStringLiteral("labHint"));
     connectString_->setObjectName(QStringLiteral("labConnectString"));
     connectString_->setFont(fixedFont());
@@ -27,6 +29,7 @@ EmptyLabBar::EmptyLabBar(QWidget* parent) : QFrame(parent), connectString_(new C
     auto* samples = new QPushButton(tr("Add sample znodes"), this);
     samples->setObjectName(QStringLiteral("addSamples"));
     connect(samples, &QPushButton::clicked, this, &EmptyLabBar::samplesRequested);
+    connect(settings_, &QPushButton::clicked, this, &EmptyLabBar::clientSettingsRequested);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 4, 12, 4);
     row->setSpacing(6);
@@ -34,6 +37,7 @@ EmptyLabBar::EmptyLabBar(QWidget* parent) : QFrame(parent), connectString_(new C
     row->addWidget(connectString_);
     row->addWidget(copy);
     row->addStretch(1);
+    row->addWidget(settings_);
     row->addWidget(samples);
     hide();
 }
@@ -53,7 +57,11 @@ void EmptyLabBar::follow(OpenLab* lab, TreeModel& tree) {
 void EmptyLabBar::refresh() {
     const bool empty = lab_ && lab_->ensemble() != nullptr && tree_ && tree_->isListed("/") &&
                        tree_->childrenOf(tree_->index(0, 0)) <= 1;
-    if (empty) connectString_->setText(fromUtf8(lab_->ensemble()->view().connectString));
+    if (empty) {
+        const zk::ensemble::EnsembleView& view = lab_->ensemble()->view();
+        connectString_->setText(fromUtf8(view.connectString));
+        settings_->setVisible(view.clientTls || view.clientSasl); // The connect string is then not enough.
+    }
     if (empty == isHidden()) setVisible(empty);
 }
 

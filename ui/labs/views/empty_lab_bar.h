@@ -9,6 +9,7 @@
 #include <QPointer>
 
 class QLabel;
+class QPushButton;
 
 namespace viv {
 
@@ -23,6 +24,7 @@ class EmptyLabBar : public QFrame {
 
   Q_SIGNALS:
     void samplesRequested();
+    void clientSettingsRequested();
 
   private:
     void refresh();
@@ -30,6 +32,7 @@ class EmptyLabBar : public QFrame {
     QPointer<OpenLab> lab_;
     QPointer<TreeModel> tree_;
     QLabel* connectString_;
+    QPushButton* settings_;
 };
 
 } // namespace viv

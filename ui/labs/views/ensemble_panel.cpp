@@ -6,6 +6,7 @@
 #include "ui/common/views/question.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/models/labs_model.h"
+#include "ui/labs/views/client_settings_dialog.h"
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/server_card.h"
 
@@ -51,6 +52,9 @@ EnsemblePanel::EnsemblePanel(QWidget* parent)
     whole->addWidget(scroll_, 1);
     connect(menu_, &LabMenu::addAsked, this, &EnsemblePanel::askToAdd);
     connect(menu_, &LabMenu::removeAsked, this, &EnsemblePanel::askToRemove);
+    connect(menu_, &LabMenu::clientSettingsRequested, this, [this] {
+        if (lab() != nullptr) (new ClientSettingsDialog(lab_->ensemble()->view(), window()))->open();
+    });
     connect(menu_, &LabMenu::browseAsked, this, [this] {
         if (lab_) Q_EMIT browseAsked(lab_);
     });
@@ -68,6 +72,11 @@ QWidget* EnsemblePanel::makeHead() {
     leader_->setWordWrap(true);
     makeQuiet(*leader_);
     leader_->setAlignment(Qt::AlignTop);
+    security_ = new QPushButton(icon(QStringLiteral("padlock")), QString(), head);
+    security_->setObjectName(QStringLiteral("labSecurity"));
+    security_->setToolTip(tr("Show the settings that other programs need to connect to this lab"));
+    makeLink(*security_);
+    connect(security_, &QPushButton::clicked, menu_, &LabMenu::clientSettingsRequested);
     startAll_ = new QPushButton(icon(QStringLiteral("play")), tr("Start all"), head);
     startAll_->setObjectName(QStringLiteral("startAll"));
     connect(startAll_, &QPushButton::clicked, this, [this] {
@@ -88,6 +97,7 @@ QWidget* EnsemblePanel::makeHead() {
     column->setContentsMargins(12, 8, 12, 8);
     column->setSpacing(2);
     column->addLayout(row);
+    column->addWidget(security_, 0, Qt::AlignLeft);
     column->addWidget(standing_);
     column->addWidget(leader_);
     column->addWidget(startAll_, 0, Qt::AlignLeft);
@@ -221,6 +231,11 @@ void EnsemblePanel::refreshCards() {
 void EnsemblePanel::refreshHead() {
     const bool shown = lab_ && lab_->ensemble() != nullptr;
     standing_->setVisible(shown);
+    const QString protection = shown ? protectionText(lab_->ensemble()->view().clientTls.has_value(),
+                                                      lab_->ensemble()->view().clientSasl.has_value())
+                                     : QString();
+    security_->setText(tr("Secured with %1").arg(protection));
+    security_->setVisible(!protection.isEmpty());
     title_->setText(!shown                         ? tr("LABS")
                     : lab_->ensemble()->attached() ? tr("ATTACHED LAB \u00b7 %1").arg(lab_->name())
                                                    : tr("LAB \u00b7 %1").arg(lab_->name()));

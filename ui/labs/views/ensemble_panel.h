@@ -66,7 +66,7 @@ class EnsemblePanel : public QFrame {
     QPointer<OpenLab> lab_;
     LabMenu* menu_;
     QLabel *title_, *standing_, *leader_;
-    QPushButton *startAll_, *startLab_, *savedLabs_;
+    QPushButton *security_, *startAll_, *startLab_, *savedLabs_;
     QToolButton* menuButton_;
     Question* question_;
     QScrollArea* scroll_;

@@ -76,7 +76,7 @@ LabDialog::LabDialog(For what, std::vector<SavedLab> labs, const SavedLab& of, Q
     form_->setHorizontalSpacing(12);
     form_->setVerticalSpacing(8);
     form_->addRow(tr("&Name"), name_);
-    QWidget* const parts[] = {makeData(), makeServers(), makePorts()};
+    QWidget* const parts[] = {makeData(), makeServers(), makePorts(), makeSecurity()};
     tick_->setSuffix(tr(" ms"));
     tick_->setToolTip(
         tr("ZooKeeper's basic time unit (tickTime). Session timeouts range from 2 to 20 ticks."));
@@ -86,6 +86,7 @@ LabDialog::LabDialog(For what, std::vector<SavedLab> labs, const SavedLab& of, Q
     }
     if (what != For::Name) form_->addRow(tr("Client ports"), parts[2]);
     if (what == For::New) {
+        form_->addRow(tr("Security"), parts[3]);
         form_->addRow(tr("&Tick time"), tick_);
         form_->addRow(tr("Contents"), samples_);
     }
@@ -175,6 +176,24 @@ QWidget* LabDialog::makePorts() {
     return place;
 }
 
+QWidget* LabDialog::makeSecurity() {
+    auto* place = new QWidget(this);
+    tls_ = new QCheckBox(tr("Require T&LS"), place);
+    tls_->setObjectName(QStringLiteral("labTls"));
+    tls_->setToolTip(
+        tr("Generates certificates, and encrypts the connections of clients and between servers"));
+    sasl_ = new QCheckBox(tr("Require a S&ASL login"), place);
+    sasl_->setObjectName(QStringLiteral("labSasl"));
+    sasl_->setToolTip(tr("Generates users with passwords (DIGEST-MD5) for clients and for the servers"));
+    auto* row = new QHBoxLayout(place);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(16);
+    row->addWidget(tls_);
+    row->addWidget(sasl_);
+    row->addStretch(1);
+    return place;
+}
+
 void LabDialog::makeButtons() {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     make_ = buttons->addButton(what_ == For::New    ? tr("&Start the lab")
@@ -205,7 +224,8 @@ void LabDialog::orderKeys() {
     for (QWidget* each :
          {static_cast<QWidget*>(servers_), static_cast<QWidget*>(observers_),
           static_cast<QWidget*>(fixedPorts_), static_cast<QWidget*>(port_), static_cast<QWidget*>(freePorts_),
-          static_cast<QWidget*>(tick_), static_cast<QWidget*>(samples_), static_cast<QWidget*>(make_)})
+          static_cast<QWidget*>(tls_), static_cast<QWidget*>(sasl_), static_cast<QWidget*>(tick_),
+          static_cast<QWidget*>(samples_), static_cast<QWidget*>(make_)})
         next(each);
 }
 
@@ -263,6 +283,8 @@ LabOptions LabDialog::options() const {
     options.servers = servers_->value();
     options.observers = observers_->value();
     options.tickTimeMs = tick_->value();
+    options.tls = tls_->isChecked();
+    options.sasl = sasl_->isChecked();
     options.clientPort = fixedPorts_->isChecked() ? std::uint16_t(port_->value()) : std::uint16_t{0};
     return options;
 }

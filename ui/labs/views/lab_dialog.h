@@ -47,6 +47,7 @@ class LabDialog : public QDialog {
     QWidget* makeServers();
     QWidget* makePorts();
     QWidget* makeData();
+    QWidget* makeSecurity();
     void makeButtons();
     void orderKeys();
     void judge();
@@ -59,7 +60,7 @@ class LabDialog : public QDialog {
     QLineEdit* name_;
     QSpinBox *servers_, *observers_, *port_, *tick_;
     QRadioButton *fixedPorts_, *freePorts_;
-    QCheckBox* samples_;
+    QCheckBox *samples_, *tls_ = nullptr, *sasl_ = nullptr;
     QButtonGroup* data_;
     QLabel *quorum_, *ports_, *note_, *problem_;
     QPushButton* make_ = nullptr;

@@ -39,6 +39,7 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
     addAction(viv::icon(QStringLiteral("copy")), tr("Copy the connect string"), this, [this] {
         if (lab_) QGuiApplication::clipboard()->setText(fromUtf8(lab_->ensemble()->view().connectString));
     });
+    addAction(tr("Client settings\u2026"), this, &LabMenu::clientSettingsRequested);
     openFolder_ = addAction(viv::icon(QStringLiteral("folder")), tr("Open lab directory"), this, [this] {
         if (lab_) openFolder(lab_->ensemble()->view().directory);
     });

@@ -25,6 +25,7 @@ class LabMenu : public QMenu {
     void removeAsked(zk::Sid sid);
     void samplesAsked();
     void browseAsked();
+    void clientSettingsRequested();
     void newLabAsked();
     void labsAsked(); // Requests the list of saved labs.
     void wipeAsked();

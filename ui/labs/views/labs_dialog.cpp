@@ -30,13 +30,13 @@ LabsDialog::LabsDialog(LabsModel& model, QWidget* parent)
           add("deleteLab", tr("&Delete\u2026"), &LabsDialog::deleteAsked, keysOf(Shortcut::Delete).front())) {
     setWindowTitle(tr("Saved labs"));
     setAttribute(Qt::WA_DeleteOnClose);
-    resize(760, 380);
+    resize(880, 380);
     new_->setObjectName(QStringLiteral("newLab"));
     new_->setAutoDefault(false);
     connect(new_, &QPushButton::clicked, this, &LabsDialog::newAsked);
     list_->setObjectName(QStringLiteral("labs"));
     list_->setModel(&model);
-    const int widths[] = {150, 150, 110, 80, 120};
+    const int widths[] = {150, 130, 110, 110, 80, 120};
     for (int column = 0; column < int(std::size(widths)); ++column)
         list_->header()->resizeSection(column, widths[column]);
     connect(list_, &QTreeView::activated, open_, &QPushButton::click);

@@ -30,6 +30,10 @@ EnsembleHealth::EnsembleHealth(zk::health::MonitorService& service, Session& ses
     shared_->users.push_back(this);
     shared_->settings = readMonitorSettings(directory_, shared_->settingsProblem);
     connect(&session_, &Session::identified, this, &EnsembleHealth::configure);
+    // If the user retries a failed login, the monitor does too.
+    connect(&session_, &Session::renewed, this, [this] {
+        if (session_.options().sasl) configure();
+    });
     configure();
 }
 

@@ -195,13 +195,17 @@ void NodeTree::onStatus() {
         stack_->setCurrentWidget(view_);
         view_->setFocus();
     } else if (status.state == SessionState::AuthFailed)
-        setEmptyText(tr("Authentication failed. Reconnect with a different user or password."));
+        setEmptyText(tr("The znodes cannot be shown because authentication failed."));
+    else if (status.loginStalled)
+        setEmptyText(tr("Logging in\u2026"));
     else if (!session_->absence().sentence.isEmpty())
         setEmptyText(session_->absence().sentence);
     else if (!status.lastError.empty())
         setEmptyText(tr("No server has responded yet. %1\n\nCheck the hosts and ports, and make sure that a "
                         "server is running. The console keeps trying to connect.")
                          .arg(fromCore(status.lastError)));
+    else
+        setEmptyText(tr("Connecting\u2026"));
 }
 
 QTreeView& NodeTree::view() {

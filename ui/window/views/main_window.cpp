@@ -176,6 +176,8 @@ void MainWindow::makeWork() {
     across_ = new WorkSplitter(servers, savedPanel_, work_, this);
     place_->addWidget(across_);
     connect(emptyLab_, &EmptyLabBar::samplesRequested, &ensemble_->menu(), &LabMenu::samplesAsked);
+    connect(emptyLab_, &EmptyLabBar::clientSettingsRequested, &ensemble_->menu(),
+            &LabMenu::clientSettingsRequested);
     connect(work_, &DockArea::focusLost, this, [this] { tree().view().setFocus(); });
     connect(ensemble_, &EnsemblePanel::startLabAsked, this, &MainWindow::startLabAsked);
     connect(ensemble_, &EnsemblePanel::browseAsked, this, &MainWindow::browseLabAsked);
@@ -404,11 +406,11 @@ void MainWindow::diagnose(Session* session) {
 void MainWindow::change(Session* session) {
     connections_->bringToFront(session);
     const Connection& one = connections_->current().connection();
-    if (saved_ != nullptr && saved_->rowOf(one.name) >= 0) return connector_->edit(one);
-    const QPointer<Session> former(session);
-    ConnectDialog* dialog = connector_->ask(one);
-    connect(dialog, &QDialog::accepted, this, [this, former, dialog] {
-        if (former && !former->connected() && !dialog->savesOnly()) Q_EMIT closeSessionAsked(former);
+    const bool isSaved = saved_ != nullptr && saved_->rowOf(one.name) >= 0;
+    connector_->change(one, *session, [this, isSaved, former = QPointer<Session>(session)] {
+        if (!former || former->connected() || connections_->unsaved(former) > 0) return;
+        if (!isSaved || former->status().state == zk::client::SessionState::AuthFailed)
+            Q_EMIT closeSessionAsked(former);
     });
 }
 

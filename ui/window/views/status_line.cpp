@@ -5,6 +5,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/quiet_message.h"
 #include "ui/common/views/style.h"
+#include "ui/connections/models/login_text.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/operate/models/health_summary.h"
@@ -102,6 +103,7 @@ void StatusLine::refresh() {
         setTextColour(*problems_, healthColour(health.level, theme));
     }
     QColor colour = theme.stopped;
+    state_->setToolTip({});
     if (!any)
         state_->setText(tr("not connected"));
     else {
@@ -115,6 +117,7 @@ void StatusLine::refresh() {
         case SessionState::Connecting:
             colour = theme.looking;
             state_->setText(!session_->absence().sentence.isEmpty() ? tr("no server to connect to")
+                            : status.loginStalled                   ? tr("logging in\u2026")
                             : status.failedAttempts == 0 && status.lastError.empty()
                                 ? tr("connecting\u2026")
                                 : tr("disconnected for %1 (attempt %2)")
@@ -123,10 +126,12 @@ void StatusLine::refresh() {
             break;
         case SessionState::AuthFailed:
             colour = theme.crashed;
-            state_->setText(tr("authentication failed: reconnect with different credentials"));
+            state_->setText(tr("authentication failed"));
             break;
         default: colour = theme.crashed; state_->setText(fromCore(zk::client::name(status.state)));
         }
+        const QString user = session_->connected() ? saslNameOf(session_->options()) : QString();
+        if (!user.isEmpty()) state_->setToolTip(tr("Logged in with SASL as %1").arg(user));
         const double ms = status.roundTrip ? double(status.roundTrip->count()) / 1e6 : 0;
         roundTrip_->setText(tr("%1 ms").arg(ms, 0, 'f', ms < 10 ? 1 : 0));
         timeout_->setText(tr("timeout %1").arg(spanText(status.timeout)));

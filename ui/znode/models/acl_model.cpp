@@ -107,9 +107,30 @@ std::vector<AclPreset> aclPresets() {
              {{kPermRead, {"world", "anyone"}}, {kPermAll, {"auth", ""}}}}};
 }
 
+std::vector<AclScheme> aclSchemes() {
+    return {{QStringLiteral("world"), AclModel::tr("Every client"), QStringLiteral("anyone")},
+            {QStringLiteral("auth"), AclModel::tr("All identities of the connection that sets the ACL"),
+             AclModel::tr("no id is needed")},
+            {QStringLiteral("digest"), AclModel::tr("A user with a password, sent with addauth"),
+             AclModel::tr("user:hash")},
+            {QStringLiteral("sasl"), AclModel::tr("A user who logs in with SASL, by password or Kerberos"),
+             AclModel::tr("user name or Kerberos principal")},
+            {QStringLiteral("ip"), AclModel::tr("Clients at an address or in a network"),
+             QStringLiteral("10.0.0.0/8")},
+            {QStringLiteral("x509"), AclModel::tr("The subject of a client's TLS certificate"),
+             AclModel::tr("CN=name,O=organisation")}};
+}
+
 QString aclFault(const zk::jute::Acl& entry) {
     const std::string& id = entry.id.id;
-    if (entry.id.scheme.empty()) return AclModel::tr("Enter a scheme: world, auth, digest, ip or x509.");
+    if (entry.id.scheme.empty())
+        return AclModel::tr("Enter a scheme: world, auth, digest, sasl, ip or x509.");
+    if (entry.id.scheme == "sasl" &&
+        (id.empty() || zk::tree::fixAcl({entry}, {}, zk::tree::Schemes().with(zk::tree::Scheme::Sasl)).err !=
+                           zk::jute::ErrorCode::Ok))
+        return AclModel::tr(
+            "For the sasl scheme, the id must be a user name, or a Kerberos principal such as "
+            "“hbase/host@EXAMPLE.COM”.");
     if (entry.id.scheme == "world" && id != "anyone")
         return AclModel::tr("For the world scheme, the id must be “anyone”.");
     const auto colons = std::count(id.begin(), id.end(), ':');
@@ -146,6 +167,20 @@ std::int32_t permissionsOf(const std::vector<zk::jute::Acl>& acl,
     for (const Permission& permission : kPermissions)
         if (zk::tree::permits(acl, permission.bit, known)) may |= permission.bit;
     return may;
+}
+
+std::optional<zk::jute::Id> ownIdentity(const std::vector<zk::jute::Id>& identities) {
+    for (const char* scheme : {"sasl", "digest", "x509"})
+        for (const zk::jute::Id& identity : identities)
+            if (identity.scheme == scheme) return identity;
+    return std::nullopt;
+}
+
+bool locksOut(std::vector<zk::jute::Acl> acl, const std::vector<zk::jute::Id>& identities) {
+    if (const auto own = ownIdentity(identities))
+        for (zk::jute::Acl& entry : acl)
+            if (entry.id.scheme == "auth") entry.id = *own;
+    return !zk::tree::permits(acl, zk::jute::kPermAdmin, identities);
 }
 
 int AclModel::rowCount(const QModelIndex& parent) const {

@@ -6,6 +6,7 @@
 
 #include "jute/client_records.h"
 
+#include <optional>
 #include <vector>
 
 namespace viv {
@@ -49,6 +50,12 @@ struct AclPreset {
     std::vector<zk::jute::Acl> acl;
 };
 std::vector<AclPreset> aclPresets();
+// A scheme that the ACL editor offers.
+struct AclScheme {
+    QString name, description;
+    QString idHint; // Describes the form of an id, in a few words.
+};
+std::vector<AclScheme> aclSchemes();
 // Why an entry cannot be right; empty where it can. The server has the last word.
 QString aclFault(const zk::jute::Acl& entry);
 
@@ -59,5 +66,10 @@ std::vector<zk::jute::Id> identitiesOf(const std::vector<zk::jute::ClientInfo>& 
 // counts by its user's name.
 std::int32_t permissionsOf(const std::vector<zk::jute::Acl>& acl,
                            const std::vector<zk::jute::Id>& identities);
+// Returns the identity that best names the user in an ACL entry: that of SASL, or else of a digest or a
+// certificate. Returns nothing if the connection has not authenticated.
+std::optional<zk::jute::Id> ownIdentity(const std::vector<zk::jute::Id>& identities);
+// Returns true if a connection with these identities could not change the ACL again after applying it.
+bool locksOut(std::vector<zk::jute::Acl> acl, const std::vector<zk::jute::Id>& identities);
 
 } // namespace viv

@@ -8,6 +8,7 @@
 #include "ui/changes/views/acl_below_dialog.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
+#include "ui/connections/models/login_text.h"
 #include "ui/value/models/znode_edits.h"
 #include "ui/znode/views/page_layout.h"
 #include "ui/znode/views/write_confirmation.h"
@@ -26,6 +27,8 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace viv {
 
 using zk::jute::Acl;
@@ -38,7 +41,7 @@ static bool isSameAcl(const zk::jute::Stat& one, const zk::jute::Stat& other) {
 AclPage::AclPage(QWidget* parent)
     : QWidget(parent), model_(new AclModel(this)),
       table_(new Table(tr("ACL"), {AclModel::Id, AclModel::Letters}, this)), mine_(new QLabel(this)),
-      problem_(new QLabel(this)) {
+      problem_(new QLabel(this)), lockOut_(new QLabel(this)) {
     table_->setModel(model_);
     table_->header()->setSectionResizeMode(AclModel::Scheme, QHeaderView::ResizeToContents);
     table_->header()->resizeSection(AclModel::Id, 160);
@@ -50,6 +53,11 @@ AclPage::AclPage(QWidget* parent)
     problem_->setWordWrap(true);
     problem_->setProperty("problem", true);
     problem_->hide();
+    lockOut_->setObjectName(QStringLiteral("aclLockOut"));
+    lockOut_->setText(tr("This ACL does not grant this connection the admin permission. After you apply it, "
+                         "you cannot change or undo it from here."));
+    lockOut_->setWordWrap(true);
+    lockOut_->setProperty("problem", true);
     auto* column = makeScrollingColumn(*this);
     column->setContentsMargins(12, 8, 12, 12);
     column->setSpacing(8);
@@ -57,6 +65,7 @@ AclPage::AclPage(QWidget* parent)
     column->addWidget(table_, 1);
     column->addWidget(makeForm());
     column->addWidget(problem_);
+    column->addWidget(lockOut_);
     column->addWidget(makeButtons());
     connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this,
             [this](const QModelIndex& now) {
@@ -67,23 +76,43 @@ AclPage::AclPage(QWidget* parent)
     enable();
 }
 
-QWidget* AclPage::makeForm() {
-    auto* place = new QWidget(this);
+QLayout* AclPage::makeIdRow(QWidget* place) {
     scheme_ = new QComboBox(place);
     scheme_->setEditable(true);
-    scheme_->addItems({QStringLiteral("world"), QStringLiteral("auth"), QStringLiteral("digest"),
-                       QStringLiteral("ip"), QStringLiteral("x509")});
     scheme_->setAccessibleName(tr("Scheme"));
     scheme_->setObjectName(QStringLiteral("aclScheme"));
     id_ = new QLineEdit(place);
     id_->setFont(fixedFont());
     id_->setAccessibleName(tr("Id"));
-    id_->setPlaceholderText(tr("anyone, user:hash, 10.0.0.0/8"));
     id_->setObjectName(QStringLiteral("aclId"));
+    connect(scheme_, &QComboBox::currentTextChanged, this, [this](const QString& name) {
+        const std::vector<AclScheme> schemes = aclSchemes();
+        const auto known = std::ranges::find(schemes, name.trimmed(), &AclScheme::name);
+        scheme_->setToolTip(known != schemes.end() ? known->description : QString());
+        id_->setPlaceholderText(known != schemes.end() ? known->idHint : QString());
+    });
+    for (const AclScheme& scheme : aclSchemes()) {
+        scheme_->addItem(scheme.name);
+        scheme_->setItemData(scheme_->count() - 1, scheme.description, Qt::ToolTipRole);
+    }
+    me_ = new QPushButton(tr("&Me"), place);
+    me_->setObjectName(QStringLiteral("aclMe"));
+    me_->setAutoDefault(false);
+    me_->setToolTip(tr("Use the identity of this connection"));
+    connect(me_, &QPushButton::clicked, this, [this] {
+        if (const auto own = ownIdentity(identities())) setEntry({entry().perms, *own});
+    });
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(scheme_);
     row->addWidget(id_, 1);
+    row->addWidget(me_);
+    return row;
+}
+
+QWidget* AclPage::makeForm() {
+    auto* place = new QWidget(this);
+    QLayout* row = makeIdRow(place);
     auto* boxes = new PageRow;
     boxes->setSpacing(12);
     for (const std::int32_t bit : {zk::jute::kPermCreate, zk::jute::kPermDelete, zk::jute::kPermRead,
@@ -190,6 +219,7 @@ void AclPage::setSession(Session* session) {
     if (session == nullptr) return;
     askWho();
     connect(session, &Session::identified, this, &AclPage::askWho);
+    connect(session, &Session::renewed, this, &AclPage::askWho);
     connect(session, &Session::lockChanged, this, &AclPage::enable);
 }
 
@@ -251,17 +281,32 @@ void AclPage::enable() {
     discard_->setEnabled(!locked && modified());
     below_->setEnabled(!locked && !model_->acl().empty() && !path_.empty());
     Q_EMIT unsavedChanged();
-    if (!session_ || path_.empty()) return mine_->clear();
+    showPermissions();
+}
+
+std::vector<zk::jute::Id> AclPage::identities() const {
+    if (!session_) return {};
     std::vector<std::pair<std::string, std::string>> given;
     for (const auto& identity : session_->options().identities)
         given.emplace_back(identity.scheme, identity.auth);
-    const auto identities = identitiesOf(told_, given);
+    std::vector<zk::jute::Id> all = identitiesOf(told_, given);
+    // Servers before 3.7 do not report a connection's identities.
+    if (const QString name = saslNameOf(session_->options()); told_.empty() && !name.isEmpty())
+        all.push_back({"sasl", name.toStdString()});
+    return all;
+}
+
+void AclPage::showPermissions() {
+    const std::vector<zk::jute::Id> all = identities();
+    me_->setVisible(ownIdentity(all).has_value());
+    lockOut_->setVisible(!path_.empty() && modified() && locksOut(model_->acl(), all));
+    if (!session_ || path_.empty()) return mine_->clear();
     QStringList who;
-    for (const zk::jute::Id& identity : identities)
+    for (const zk::jute::Id& identity : all)
         who += fromUtf8(identity.scheme + ":" + zk::tree::userName(identity));
     mine_->setText(tr("Current permissions of this connection (%1): %2.")
                        .arg(who.isEmpty() ? tr("not authenticated") : who.join(QStringLiteral(", ")),
-                            permissionWords(permissionsOf(read_.acl, identities))));
+                            permissionWords(permissionsOf(read_.acl, all))));
 }
 
 void AclPage::apply() {

@@ -57,7 +57,10 @@ class AclPage : public QWidget {
 
   private:
     QWidget* makeForm();
+    QLayout* makeIdRow(QWidget* place);
     QWidget* makeButtons();
+    std::vector<zk::jute::Id> identities() const;
+    void showPermissions();
     void askWho();
     void enable();
     void take(const QString& refusal, const std::function<void()>& change);
@@ -72,12 +75,12 @@ class AclPage : public QWidget {
     std::vector<zk::jute::ClientInfo> told_;
     AclModel* model_;
     Table* table_;
-    QLabel *mine_, *problem_;
+    QLabel *mine_, *problem_, *lockOut_;
     QComboBox* scheme_;
     QLineEdit* id_;
     std::vector<std::pair<QCheckBox*, std::int32_t>> permissions_;
     QToolButton* presets_;
-    QPushButton *add_, *replace_, *remove_, *generate_, *apply_, *below_, *discard_;
+    QPushButton *add_, *replace_, *remove_, *generate_, *apply_, *below_, *discard_, *me_;
 };
 
 } // namespace viv

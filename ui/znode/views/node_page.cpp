@@ -5,6 +5,7 @@
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
+#include "ui/connections/models/login_text.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/znode/models/stat_model.h"
@@ -278,6 +279,11 @@ QString NodePage::protectedSentence(const std::string& path) const {
     QStringList users;
     for (const auto& identity : session_->options().identities)
         users += fromUtf8(identity.auth).section(QLatin1Char(':'), 0, 0);
+    const QString saslName = saslNameOf(session_->options());
+    // A SASL login with a wrong password has no session, so only a digest password can be wrong here.
+    if (users.isEmpty() && !saslName.isEmpty())
+        return tr("%1 is protected: its ACL does not grant read access to %2.").arg(fromUtf8(path), saslName);
+    if (!saslName.isEmpty()) users.prepend(saslName);
     return users.isEmpty()
                ? tr("%1 is protected: its ACL allows only certain users to read it.").arg(fromUtf8(path))
                : tr("%1 is protected: either its ACL does not grant read access to %2, or the password is "

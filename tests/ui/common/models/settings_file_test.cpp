@@ -61,7 +61,7 @@ class EditedSettings : public testing::Test {
         return testing::AssertionResult(problem.find(part) != std::string::npos) << problem;
     }
 
-    const QByteArray head = "[General]\nschema=3\n[connections]\n";
+    const QByteArray head = "[General]\nschema=4\n[connections]\n";
     const QByteArray shop = head + "1\\name=shop\n1\\hosts=zk1:2181\n1\\kind=production\nsize=1\n";
     QTemporaryDir folder;
     QString file;
@@ -162,7 +162,7 @@ TEST_F(EditedSettings, AFileThatMayHideAConnectionLocksAllAndIsNotOverwritten) {
         {"[connections\n", "line 1: expected a section name"},
         {shop + "1\\hosts=zk2:2181\n", "line 8: hosts is set twice"},
         {"schema=three\n", "line 1: schema is \"three\""},
-        {"schema=4\n", "newer version"},
+        {"schema=5\n", "newer version"},
         {QByteArray(100, '\0'), "is not a text file"},
     };
     for (const auto& [text, message] : cases) {
@@ -211,7 +211,7 @@ TEST_F(EditedSettings, UnknownKeysAndValuesGetTheProtectionThatTheyMayAskFor) {
 }
 
 TEST_F(EditedSettings, AnInvalidPreferenceIsReportedAndKept) {
-    open("schema=3\n[choices]\ntheme=pink\n");
+    open("schema=4\n[choices]\ntheme=pink\n");
     EXPECT_TRUE(reports("line 3: theme is \"pink\", but must be one of: light, dark, contrast."));
     EXPECT_FALSE(isLocked("zk1:2181"));
     changeAndClose();

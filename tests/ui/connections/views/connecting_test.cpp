@@ -289,7 +289,7 @@ TEST_F(Connecting, ThereIsALargestNumberOfIdentities) {
 TEST_F(Connecting, TlsAndATunnelAreEnteredAndTheHostCheckIsWarnedOf) {
     ConnectDialog at({});
     at.show();
-    child<QTabWidget>(&at, "pages")->setCurrentIndex(2);
+    child<QTabWidget>(&at, "pages")->setCurrentIndex(3);
     child<QCheckBox>(&at, "tlsOn")->click();
     ASSERT_TRUE(at.options().tls);
     EXPECT_TRUE(at.options().tls->hostnameVerification);

@@ -358,6 +358,7 @@ TEST_F(Production, TheFullestConnectDialogFitsASmallScreen) {
     full.name = QStringLiteral("copy");
     full.tls.on = full.tunnel.on = true;
     full.tls.verifyHost = false;
+    full.sasl.method = Connection::Sasl::Method::Kerberos;
     for (int each = 0; each < 16; ++each)
         full.users += QStringLiteral("user%1").arg(each);
     ConnectDialog at({}, &console->saved(), &console->window());
@@ -365,7 +366,7 @@ TEST_F(Production, TheFullestConnectDialogFitsASmallScreen) {
     at.say(QStringLiteral("Enter the passwords: this system has no keychain service."));
     at.show();
     ASSERT_TRUE(QTest::qWaitForWindowExposed(&at));
-    for (int page = 0; page < 4; ++page) {
+    for (int page = 0; page < 5; ++page) {
         child<QTabWidget>("pages", &at)->setCurrentIndex(page);
         QCoreApplication::processEvents();
         EXPECT_LE(at.width(), 940);

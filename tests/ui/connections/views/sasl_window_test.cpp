@@ -1,0 +1,315 @@
+// SASL logins and secured labs in the window, against real servers in this process.
+#include "tests/core/host/fixture.h"
+#include "tests/ui/support/fake_keychain.h"
+#include "tests/ui/support/lab_window.h"
+#include "tests/ui/support/shown_child.h"
+
+#include "ui/bridge/activity.h"
+#include "ui/connections/views/connect_dialog.h"
+#include "ui/connections/views/link_strip.h"
+#include "ui/connections/views/sasl_page.h"
+#include "ui/labs/views/client_settings_dialog.h"
+#include "ui/labs/views/lab_dialog.h"
+#include "ui/labs/views/labs_dialog.h"
+#include "ui/value/views/value_editor.h"
+
+#include <QCheckBox>
+#include <QClipboard>
+#include <QComboBox>
+#include <QDir>
+#include <QDirIterator>
+#include <QFile>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QRadioButton>
+#include <QSpinBox>
+#include <QTabWidget>
+
+#include <algorithm>
+
+namespace viv::test {
+namespace {
+
+class SaslWindow : public LabWindow {
+  protected:
+    using Problem = zk::client::AuthProblem;
+
+    void SetUp() override {
+        Console::Choices choices;
+        choices.theme = QStringLiteral("light");
+        choices.settingsFile = folder.filePath(QStringLiteral("vivarium.ini"));
+        choices.labsFolder = folder.filePath(QStringLiteral("labs"));
+        console = std::make_unique<Console>(*stage, *dialer, choices,
+                                            Connector::Ports{&keychain, examiner.get(), monitors.get()});
+        console->open();
+    }
+    void TearDown() override {
+        LabWindow::TearDown();
+        console.reset(); // It uses the keychain.
+    }
+    // Starts a standalone server, or restarts it on the same port. With SASL, it admits only the user "jo".
+    void startServer(bool withSasl = true) {
+        zk::config::ServerConfig config;
+        config.dataDir = folder.filePath(QStringLiteral("data")).toStdString();
+        config.preallocateKilobytes = 64;
+        config.tickTime = std::chrono::milliseconds(500);
+        config.client = {"127.0.0.1", port};
+        if (withSasl) {
+            config.sasl.login = zk::SaslLogin{.users = {{"jo", secret.toStdString()}}};
+            config.sasl.aclScheme = true;
+            config.sasl.enforcedSchemes = {"sasl"};
+        }
+        host.reset();
+        host = std::make_unique<zk::host::Host>(1, record);
+        ASSERT_EQ(zk::host::outcome([&](auto done) { host->start(config, done); }), "");
+    }
+    Connection plain() const {
+        Connection one;
+        one.hosts = QStringLiteral("127.0.0.1:%1").arg(port);
+        return one;
+    }
+    template <class T>
+    T* field(const char* name) {
+        return child<T>(name, shown<ConnectDialog>());
+    }
+    void typeLogin(const QString& password) {
+        field<QComboBox>("saslMethod")->setCurrentText(QStringLiteral("Password (DIGEST-MD5)"));
+        field<QLineEdit>("saslUser")->setText(QStringLiteral("jo"));
+        field<QLineEdit>("saslPassword")->setText(password);
+    }
+    void logIn(const QString& password, const char* saveAs = "") {
+        console->window().askToConnectTo(plain());
+        typeLogin(password);
+        field<QLineEdit>("saveAs")->setText(QLatin1String(saveAs));
+        field<QCheckBox>("keepSecrets")->setChecked(true);
+        press("connect");
+    }
+    bool failsWith(Problem problem) {
+        return wait([&] {
+            return console->session() != nullptr && console->session()->status().authProblem == problem;
+        });
+    }
+    template <class T>
+    T* visible(const char* name) {
+        return shownChild<T>(console->window(), name);
+    }
+    std::string textOf(const char* label) {
+        return visible<QLabel>(label) != nullptr ? visible<QLabel>(label)->text().toStdString() : "";
+    }
+    // The monitor reads the znodes with its own session.
+    bool monitorHasNoSession() {
+        return std::ranges::any_of(health().report()->gaps, [](const zk::health::Gap& gap) {
+            return gap.what.english().find("has no session") != std::string::npos;
+        });
+    }
+    // Waits until a feed, which has its own session, is connected.
+    bool activityConnects(zk::ensemble::Dialer& with) {
+        Session& session = *console->session();
+        const ActivityFeed feed(session, with, session.options(), "/");
+        return wait([&] { return session.findChild<Session*>()->connected(); });
+    }
+    // If VIV_PICTURES names a directory, writes a screenshot into it.
+    static void savePicture(QWidget& widget, const char* name) {
+        if (const QString into = qEnvironmentVariable("VIV_PICTURES"); !into.isEmpty()) {
+            QTest::qWait(0);
+            widget.grab().save(QDir(into).filePath(QLatin1String(name) + QStringLiteral(".png")));
+        }
+    }
+
+    const QString secret = QStringLiteral("corr3ct-sasl-horse");
+    const std::uint16_t port = zk::host::freePort();
+    FakeKeychain keychain;
+    zk::host::Record record;
+    std::unique_ptr<zk::host::Host> host;
+};
+
+TEST_F(SaslWindow, AServerThatRequiresSaslIsNamedAndTheLoginIsOffered) {
+    startServer();
+    console->window().connector().open(plain());
+    ASSERT_TRUE(failsWith(Problem::Required));
+    EXPECT_TRUE(textOf("linkState").starts_with("The server requires a login.\n")) << textOf("linkState");
+    EXPECT_EQ(visible<QPushButton>("retryLogin"), nullptr);
+    EXPECT_NE(visible<QPushButton>("diagnoseLink"), nullptr);
+    savePicture(console->window(), "sasl-required");
+    press("changeLink");
+    EXPECT_TRUE(field<QComboBox>("saslMethod")->isVisible());
+    savePicture(*shown<ConnectDialog>(), "sasl-none");
+    typeLogin({});
+    EXPECT_FALSE(field<QPushButton>("connect")->isEnabled());
+    typeLogin(secret);
+    press("connect");
+    ASSERT_TRUE(connected()) << whyNot();
+    EXPECT_EQ(console->sessions().size(), 1U) << "the new tab replaces the one that failed";
+    EXPECT_TRUE(go("/zookeeper"));
+    EXPECT_TRUE(activityConnects(*dialer));
+}
+
+TEST_F(SaslWindow, AWrongPasswordIsAskedForAgainAndOnlyTheKeychainStoresIt) {
+    startServer();
+    logIn(QStringLiteral("wrong"), "shop");
+    ASSERT_TRUE(failsWith(Problem::WrongPassword));
+    EXPECT_EQ(visible<QPushButton>("retryLogin"), nullptr);
+    press("changeLink");
+    EXPECT_EQ(field<QLineEdit>("saslUser")->text(), QStringLiteral("jo"));
+    EXPECT_TRUE(field<QLineEdit>("saslPassword")->isVisible());
+    EXPECT_TRUE(field<QLineEdit>("saslPassword")->text().isEmpty());
+    typeLogin(secret);
+    press("connect");
+    ASSERT_TRUE(connected()) << whyNot();
+    EXPECT_EQ(console->sessions().size(), 1U);
+    const Connection saved = console->saved().at(0);
+    EXPECT_EQ(keychain.secrets.values(), QStringList{secret});
+    console->closeSession(console->session());
+    console->window().connector().open(saved);
+    ASSERT_TRUE(connected()) << "the password comes from the keychain";
+
+    for (QDirIterator files(folder.path(), QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
+        QFile file(files.next());
+        EXPECT_FALSE(file.open(QIODevice::ReadOnly) && file.readAll().contains(secret.toUtf8()))
+            << file.fileName().toStdString();
+    }
+    Connection moved = saved;
+    moved.hosts = QStringLiteral("127.0.0.1:%1").arg(zk::host::freePort());
+    console->window().connector().open(moved);
+    EXPECT_TRUE(field<QLineEdit>("saslPassword")->text().isEmpty()) << "it was stored for other hosts";
+    shown<ConnectDialog>()->reject();
+
+    console->window().connector().edit(saved);
+    field<QComboBox>("saslMethod")->setCurrentText(QStringLiteral("Kerberos with the ticket cache"));
+    press("saveOnly");
+    EXPECT_TRUE(keychain.secrets.isEmpty()) << "the connection no longer uses the password";
+}
+
+TEST_F(SaslWindow, TryAgainRepeatsTheLoginOfTheTabAndOfItsMonitor) {
+    startServer(false);
+    logIn(secret);
+    ASSERT_TRUE(failsWith(Problem::ServerWithoutSasl));
+    ASSERT_TRUE(wait([this] { return monitorHasNoSession(); }));
+    console->window().resize(952, 500);
+    savePicture(console->window(), "sasl-retry");
+    Session* const session = console->session();
+    startServer();
+    EXPECT_EQ(session->status().state, zk::client::SessionState::AuthFailed);
+    press("retryLogin");
+    ASSERT_TRUE(connected()) << whyNot();
+    EXPECT_EQ(console->session(), session);
+    EXPECT_EQ(textOf("linkState"), "");
+    EXPECT_TRUE(go("/zookeeper"));
+    EXPECT_TRUE(wait([this] { return !monitorHasNoSession(); }));
+}
+
+TEST_F(SaslWindow, AJaasFileIsImportedByItsSections) {
+    startServer();
+    QFile file(folder.filePath(QStringLiteral("kafka_jaas.conf")));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.write("Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_x=\"y\"; };\n"
+               "Tool { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true\n"
+               "    keyTab=\"/etc/tool.keytab\" principal=\"tool@EXAMPLE.COM\" colour=blue; };\n"
+               "Client { org.apache.zookeeper.server.auth.DigestLoginModule required\n"
+               "    username=\"jo\" password=\"" +
+               secret.toUtf8() + "\"; };\n");
+    file.close();
+    console->window().askToConnectTo(plain());
+    ConnectDialog& dialog = *shown<ConnectDialog>();
+    dialog.showLogin(Problem::Required);
+    const auto reports = [this](const char* part) {
+        return wait([&] { return textOf("jaasResult").find(part) != std::string::npos; });
+    };
+    dialog.findChild<SaslPage*>()->importFile(folder.filePath(QStringLiteral("missing.conf")));
+    ASSERT_TRUE(reports("Nothing was imported"));
+    dialog.findChild<SaslPage*>()->importFile(file.fileName());
+    ASSERT_TRUE(reports("“Client” from kafka_jaas.conf")) << textOf("jaasResult");
+    savePicture(dialog, "sasl-imported");
+    visible<QComboBox>("jaasSection")->setCurrentText(QStringLiteral("Tool"));
+    EXPECT_TRUE(reports("Warning:")) << textOf("jaasResult");
+    EXPECT_EQ(dialog.options().sasl->login.keyTab, "/etc/tool.keytab");
+    EXPECT_EQ(dialog.options().sasl->login.password, "");
+    savePicture(dialog, "sasl-kerberos");
+    EXPECT_LE(dialog.height(), 500);
+    visible<QComboBox>("jaasSection")->setCurrentText(QStringLiteral("Server"));
+    EXPECT_TRUE(reports("not for a client")) << textOf("jaasResult");
+    visible<QComboBox>("jaasSection")->setCurrentText(QStringLiteral("Client"));
+    field<QTabWidget>("pages")->setCurrentIndex(3);
+    savePicture(dialog, "sasl-tls");
+    press("connect");
+    EXPECT_TRUE(connected()) << whyNot();
+}
+
+TEST_F(SaslWindow, TheAclEditorOffersTheSaslNameAndWarnsOfALockOut) {
+    startServer();
+    logIn(secret);
+    ASSERT_TRUE(connected()) << whyNot();
+    bool created = false;
+    console->session()->create("/mine", "x", zk::jute::CreateMode::Persistent, console.get(),
+                               [&](const auto& made) { created = bool(made); });
+    ASSERT_TRUE(wait([&] { return created; }));
+    ASSERT_TRUE(go("/mine"));
+    AclPage& acl = page().aclPage();
+    page().tabs().setCurrentIndex(2);
+    EXPECT_NE(textOf("mayDo").find("sasl:jo"), std::string::npos) << textOf("mayDo");
+    acl.findChild<QTreeView*>()->setCurrentIndex(acl.model().index(0, 0));
+    acl.setEntry({zk::jute::kPermAll, {"sasl", "ann"}});
+    press("aclReplace");
+    EXPECT_NE(textOf("aclLockOut"), "");
+    savePicture(console->window(), "sasl-acl");
+    press("aclMe");
+    press("aclReplace");
+    EXPECT_EQ(textOf("aclLockOut"), "");
+    press("aclApply");
+    const std::vector<zk::jute::Acl> mine{{zk::jute::kPermAll, {"sasl", "jo"}}};
+    EXPECT_TRUE(wait([&] { return acl.readAcl() == mine; })) << notice().toStdString();
+}
+
+TEST_F(SaslWindow, ASecuredLabConnectsByItselfAndOffersClientSettings) {
+    Q_EMIT console->window().newLabAsked();
+    LabDialog* const dialog = shown<LabDialog>();
+    ASSERT_NE(dialog, nullptr);
+    child<QSpinBox>("servers", dialog)->setValue(1);
+    for (const char* option : {"freePorts", "labTls", "labSasl"})
+        press(option);
+    savePicture(*dialog, "lab-new");
+    EXPECT_LE(dialog->height(), 500);
+    press("makeLab");
+    ASSERT_TRUE(connected()) << whyNot();
+    Session* const session = console->session();
+    EXPECT_TRUE(session->options().tls && session->options().sasl);
+    ASSERT_TRUE(go("/zookeeper"));
+    EXPECT_TRUE(activityConnects(console->lab()->dialer()));
+    EXPECT_TRUE(wait([this] { return health().report()->surveyed && health().report()->quorum.exists; }));
+    EXPECT_FALSE(monitorHasNoSession());
+    EXPECT_EQ(visible<QPushButton>("labSecurity")->text(), QStringLiteral("Secured with TLS and SASL"));
+    savePicture(console->window(), "lab-secured");
+
+    press("labSecurity");
+    ClientSettingsDialog* const settings = shown<ClientSettingsDialog>();
+    const zk::ensemble::EnsembleView view = console->ensemble()->view();
+    const auto copied = [&](const char* button) {
+        child<QPushButton>(button, settings)->click();
+        return QGuiApplication::clipboard()->text().toStdString();
+    };
+    EXPECT_EQ(copied("copyShell"), zk::ensemble::clientSettings(view).shell);
+    EXPECT_EQ(copied("copyJava"), zk::ensemble::clientSettings(view).java);
+    child<QComboBox>("labUser", settings)->setCurrentIndex(1);
+    EXPECT_EQ(copied("copyPython"), zk::ensemble::clientSettings(view, zk::ensemble::kLabSuperUser).python);
+    settings->findChild<QTabWidget*>()->setCurrentIndex(2);
+    savePicture(*settings, "lab-client-settings");
+    settings->reject();
+
+    // Renaming the lab moves its certificates.
+    Q_EMIT console->window().labsAsked();
+    LabsDialog* const labs = shown<LabsDialog>();
+    labs->list().setCurrentIndex(labs->list().model()->index(0, 0));
+    savePicture(*labs, "lab-list");
+    press("renameLab");
+    child<QLineEdit>("labName", shown<LabDialog>())->setText(QStringLiteral("renamed"));
+    press("makeLab");
+    ASSERT_TRUE(wait([&] { return session->options().tls != view.clientTls && session->connected(); }))
+        << whyNot();
+    EXPECT_TRUE(activityConnects(console->lab()->dialer()));
+    labs->reject();
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,42 @@
+#include "ui/connections/models/login_text.h"
+
+#include "ui/bridge/text.h"
+#include "ui/connections/models/connections.h"
+
+namespace viv {
+
+using zk::client::AuthProblem;
+
+QString saslNameOf(const zk::client::Options& options) {
+    if (!options.sasl) return {};
+    const zk::SaslLogin& login = options.sasl->login;
+    return fromUtf8(login.mechanism == zk::SaslLogin::Mechanism::Digest ? login.user : login.principal);
+}
+
+QString authProblemTitle(AuthProblem problem) {
+    switch (problem) {
+    case AuthProblem::IdentityRejected: return Connections::tr("The server rejected an identity.");
+    case AuthProblem::Required: return Connections::tr("The server requires a login.");
+    case AuthProblem::WrongPassword: return Connections::tr("The user name or the password is wrong.");
+    case AuthProblem::NoTicket: return Connections::tr("There is no valid Kerberos ticket.");
+    case AuthProblem::WrongPrincipal: return Connections::tr("The server's Kerberos principal is wrong.");
+    case AuthProblem::ClockSkew: return Connections::tr("The clocks differ too much for Kerberos.");
+    case AuthProblem::ServerWithoutSasl: return Connections::tr("The server does not offer SASL.");
+    case AuthProblem::None:
+    case AuthProblem::Other: break;
+    }
+    return Connections::tr("Authentication failed.");
+}
+
+QString authProblemAction(AuthProblem problem) {
+    if (problem == AuthProblem::Required) return Connections::tr("&Log in\u2026");
+    if (problem == AuthProblem::WrongPassword) return Connections::tr("Enter pass&word\u2026");
+    return Connections::tr("Edit &login\u2026");
+}
+
+bool isWorthRetrying(AuthProblem problem) {
+    return problem != AuthProblem::IdentityRejected && problem != AuthProblem::Required &&
+           problem != AuthProblem::WrongPassword;
+}
+
+} // namespace viv

@@ -1,0 +1,33 @@
+// ClientSettingsDialog shows how other programs connect to a lab: a `viv shell` command, JVM options and a
+// Python program, each with a Copy button. The texts name the lab's files and contain no secrets.
+#pragma once
+
+#include "ensemble/lab_clients.h"
+
+#include <QDialog>
+
+class QComboBox;
+class QPlainTextEdit;
+class QTabWidget;
+
+namespace viv {
+
+class ClientSettingsDialog : public QDialog {
+    Q_OBJECT
+
+  public:
+    // The dialog deletes itself when it closes.
+    explicit ClientSettingsDialog(zk::ensemble::EnsembleView lab, QWidget* parent = nullptr);
+
+  private:
+    QLayout* makeForm();
+    QPlainTextEdit* addPage(const QString& title, const char* name, const QString& instructions);
+    void refresh();
+
+    const zk::ensemble::EnsembleView lab_;
+    QComboBox* user_;
+    QTabWidget* pages_;
+    QPlainTextEdit *shell_ = nullptr, *java_ = nullptr, *python_ = nullptr;
+};
+
+} // namespace viv
