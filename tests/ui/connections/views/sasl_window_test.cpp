@@ -5,13 +5,12 @@
 #include "tests/ui/support/shown_child.h"
 
 #include "ui/bridge/activity.h"
+#include "ui/common/views/table.h"
 #include "ui/connections/views/connect_dialog.h"
-#include "ui/connections/views/link_strip.h"
 #include "ui/connections/views/sasl_page.h"
 #include "ui/labs/views/client_settings_dialog.h"
 #include "ui/labs/views/lab_dialog.h"
 #include "ui/labs/views/labs_dialog.h"
-#include "ui/value/views/value_editor.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -23,7 +22,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QRadioButton>
 #include <QSpinBox>
 #include <QTabWidget>
 
@@ -101,7 +99,7 @@ class SaslWindow : public LabWindow {
     // The monitor reads the znodes with its own session.
     bool monitorHasNoSession() {
         return std::ranges::any_of(health().report()->gaps, [](const zk::health::Gap& gap) {
-            return gap.what.english().find("has no session") != std::string::npos;
+            return gap.missing.english().find("has no session") != std::string::npos;
         });
     }
     // Waits until a feed, which has its own session, is connected.
