@@ -160,7 +160,12 @@ struct ServerConfig : Members {
     ClientSasl sasl;
     PeerSecurity peers;
     Audit audit;
+    std::string jaasFile;  // java.security.auth.login.config. The parser reads the logins from this file.
+    bool fipsMode = false; // fips-mode. The parser then refuses logins that use DIGEST-MD5.
 
+    std::string auditFile() const {
+        return audit.file.empty() ? dataDir + "/zookeeper_audit.log" : audit.file;
+    }
     bool standalone() const { return servers.empty(); }
     // Bytes of a transaction that servers take from one another: twice those of a request, as Apache's do.
     std::size_t largestTxn() const { return 2 * jutemaxbuffer; }
@@ -185,14 +190,16 @@ struct Outside {
     // Settings in places that only other launchers read. They are not applied, but they are reported.
     std::vector<Property> unread = {};
     // False if the configuration is needed only to find a running server. A request for protection that
-    // cannot be honoured is then a warning instead of an error.
+    // cannot be honoured is then a warning instead of an error, and the JAAS file is not read.
     bool starts = true;
+    // The system properties of Java and of other products. A JAAS file can refer to them as ${name}.
+    std::map<std::string, std::string> javaProperties = {};
 };
 
 // Parses the text of a zoo.cfg; `file` is its name in messages. `read` gives the text of the other files that
-// it speaks of, null where there is none: the dynamicConfigFile, and <dataDir>/myid, asked for only where
-// servers are listed. `exists` says whether there is such a directory, and so tells a name from a slip;
-// without it the names of directories are taken as they stand.
+// it speaks of, null where there is none: the dynamicConfigFile, the JAAS file, and <dataDir>/myid, asked for
+// only where servers are listed. `exists` says whether there is such a directory, and so tells a name from a
+// slip; without it the names of directories are taken as they stand.
 Result<Parsed> parse(std::string_view text, const std::string& file,
                      const std::function<std::optional<std::string>(const std::string& path)>& read,
                      const Outside& outside = {},

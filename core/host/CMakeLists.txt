@@ -9,5 +9,6 @@ else()
 endif()
 zk_module(host
   SOURCES admin_server.cpp client_links.cpp config_file.cpp data_status.cpp disk_queue.cpp election_links.cpp gated_disk.cpp log_prefetch.cpp
+          audit_log.cpp
           host.cpp quit.cpp quorum_links.cpp run.cpp running_servers.cpp volatile_disk.cpp ${of_system}
   DEPENDS net lab)

@@ -122,6 +122,11 @@ Result<std::unique_ptr<storage::File>> GatedDisk::create(const std::string& path
     return gated(disk_->create(path), path);
 }
 
+Result<std::unique_ptr<storage::File>> GatedDisk::createPrivate(const std::string& path) {
+    if (*shut_) return refused();
+    return gated(disk_->createPrivate(path), path);
+}
+
 Result<std::unique_ptr<storage::File>> GatedDisk::createInPlaceOf(const std::string& path,
                                                                   const std::string& other) {
     if (*shut_) return refused();

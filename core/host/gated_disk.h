@@ -29,6 +29,7 @@ class GatedDisk : public storage::Disk {
     Result<std::unique_ptr<storage::File>> open(const std::string& path) override;
     Result<std::unique_ptr<storage::File>> openToRead(const std::string& path) override;
     Result<std::unique_ptr<storage::File>> create(const std::string& path) override;
+    Result<std::unique_ptr<storage::File>> createPrivate(const std::string& path) override;
     Result<std::unique_ptr<storage::File>> createInPlaceOf(const std::string& path,
                                                            const std::string& other) override;
     Result<void> makeDirectories(const std::string& path) override;

@@ -61,7 +61,7 @@ struct Host::Impl {
     void endOfTurn() {
         if (!run) return;
         run->finishTurn();
-        if (run->peek().state() == ServerState::Crashed)
+        if (run->hasCrashed())
             crash(run->fault().empty() ? Core::tr("the server stopped after a fatal error; see its log")
                                        : Core::tr("disk error: %1", run->fault()));
         else

@@ -63,6 +63,7 @@ Run::~Run() {
 
 Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig config,
                                         std::unique_ptr<storage::Disk> disk, trace::Sink& sink) {
+    if (config.audit.enabled) config.audit.user = auditUser(config);
     std::unique_ptr<Run> run(new Run(loop, std::move(config), std::move(disk), sink));
     run->tracer_.setTime(net::now(), net::wallNow());
     const storage::StoreOptions options = storeOptions(run->config_);
@@ -71,8 +72,11 @@ Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig co
     auto store = storage::Store::open(run->disk_, options);
     if (!store) return storeProblem(store.error());
     run->store_ = std::move(*store);
+    if (const auto opened = run->openAuditLog(); !opened) return opened.error();
     if (const auto bound = run->bind(); !bound) return bound.error();
     if (const auto recovered = run->recover(); !recovered) return recovered.error();
+    if (run->audit_)
+        if (const auto logged = run->audit_->started(); !logged) return logged.error();
     run->inTurn_ = true;
     run->node_->start(net::now(), net::wallNow());
     run->clients_->open();
@@ -172,6 +176,22 @@ Result<void> Run::recover() {
     return {};
 }
 
+Result<void> Run::openAuditLog() {
+    if (!config_.audit.enabled) return {};
+    auto opened = AuditLog::open(
+        disk_, config_, [this](Sentence warning) { log(trace::Severity::Warning, std::move(warning)); });
+    if (!opened) return opened.error();
+    audit_ = std::move(*opened);
+    return {};
+}
+
+bool Run::writeAuditLog(std::string_view lines) {
+    const auto written = audit_->append(lines);
+    auditFailed_ = !written;
+    if (!written) fault_ = written.error().sentence();
+    return !auditFailed_;
+}
+
 bool Run::collect() {
     std::vector<DiskQueue::Done> finished = queue_->takeDone();
     if (!finished.empty())
@@ -206,6 +226,7 @@ void Run::finishTurn() {
     if (!inTurn_ && !anotherTurn_) return;
     anotherTurn_ = false;
     server::Ready ready = node_->take();
+    if (audit_ && !writeAuditLog(ready.audit)) return;
     if (!ready.store.empty()) {
         queue_->submit(ready.storeBatch, std::move(ready.store));
         sync_.await(net::now());
@@ -246,6 +267,9 @@ void Run::stop() {
         finishTurn();
         queue_->drain();
     } while (collect()); // the node gives one batch at a time
+    if (!audit_) return;
+    if (const auto logged = audit_->stopped(); !logged)
+        log(trace::Severity::Error, logged.error().sentence());
 }
 
 void Run::kill() {

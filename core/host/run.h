@@ -3,6 +3,7 @@
 #pragma once
 
 #include "host/admin_server.h"
+#include "host/audit_log.h"
 #include "host/client_links.h"
 #include "host/disk_queue.h"
 #include "host/election_links.h"
@@ -37,6 +38,8 @@ class Run : public Turn {
     const Sentence& fault() const {
         return fault_;
     } // what the disk said when it failed; empty while it works
+    // Returns true if the run cannot continue. It must then be killed and destroyed.
+    bool hasCrashed() const { return auditFailed_ || node_->state() == trace::ServerState::Crashed; }
 
     // --- Turn ---
     server::Node& node() override;
@@ -53,6 +56,9 @@ class Run : public Turn {
     // An observer that has got a vote may have to lead.
     void listenAsVoter(const std::map<Sid, config::Server>& members);
     Result<void> recover();
+    Result<void> openAuditLog();
+    // Returns false if the audit log has failed. Nothing may then be sent or stored.
+    bool writeAuditLog(std::string_view lines);
     // Tells the node what has become durable. Was there anything?
     bool collect();
     void wake(Instant at);
@@ -62,6 +68,8 @@ class Run : public Turn {
     trace::Tracer tracer_;
     trace::Sink& sink_;
     GatedDisk disk_;
+    std::unique_ptr<AuditLog> audit_; // Null unless the audit log is enabled.
+    bool auditFailed_ = false;
     std::unique_ptr<storage::Store> store_; // until the disk queue has it
     std::unique_ptr<ClientLinks> clients_;
     std::unique_ptr<ElectionLinks> elections_; // both null: standalone

@@ -177,6 +177,7 @@ void Clients::dropAll() {
     turnsAwayAt_ = common_.now + kAwaitsLeader;
     early_.clear();
     watches_.clear();
+    if (common_.audit) common_.audit->abandon();
     common_.ready.dropClients = !connections_.empty();
     for (auto& [id, connection] : connections_)
         close(connection);

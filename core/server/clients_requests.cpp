@@ -153,6 +153,7 @@ Pending& Clients::enqueue(Connection& connection, std::int32_t xid, OpCode op, P
 void Clients::submit(Connection& connection, std::int32_t xid, OpCode op, std::string_view body) {
     Pending& pending = enqueue(connection, xid, op, Pending::Kind::OnItsWay, kHeaderSize + body.size());
     if (op == OpCode::Multi) pending.bytes = create2sOf(body);
+    if (common_.audit) common_.audit->submitted(connection, pending.number, op, body);
     requests_.write({connection.session, xid, op, body, &connection.identities, kOwnerSelf},
                     {connection.link.id, pending.number});
 }
@@ -331,6 +332,7 @@ void Clients::synced(const Origin& origin) {
 }
 
 void Clients::committed(const Origin& origin, const jute::TxnHeader& header, const tree::Applied& applied) {
+    if (common_.audit) common_.audit->committed(origin, header, applied);
     notifyWatchers(applied.changes, header.zxid);
     const auto type = static_cast<OpCode>(header.type);
     if (type == OpCode::CreateSession) return sessionOpened(origin, header.clientId);

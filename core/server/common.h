@@ -4,6 +4,7 @@
 #pragma once
 
 #include "base/rng.h"
+#include "server/audit.h"
 #include "server/measures.h"
 #include "server/membership.h"
 #include "server/store_queue.h"
@@ -13,7 +14,9 @@ namespace zk::server {
 struct Common {
     Common(config::ServerConfig itsConfig, std::uint64_t seed, trace::Sink& sink)
         : config(std::move(itsConfig)), sid(config.self.value_or(1)), members(config), tracer(sid, sink),
-          rng(seed) {}
+          rng(seed) {
+        if (config.audit.enabled) audit = std::make_unique<AuditTrail>(config.audit.user, wall, ready.audit);
+    }
 
     void setTime(Instant newNow, WallTime newWall) {
         now = newNow, wall = newWall;
@@ -30,6 +33,7 @@ struct Common {
     WallTime wall{};
     StoreQueue store;
     Ready ready; // The work for the driver after this turn.
+    std::unique_ptr<AuditTrail> audit; // Null unless the audit log is enabled.
     Measures measures;
     admin::Counters counters;
 };

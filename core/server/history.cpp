@@ -149,6 +149,7 @@ const jute::Txn& History::decode(const Waiting& waiting) {
 
 History::Committed History::apply(const Waiting& committed, bool watched) {
     const jute::Txn& txn = decode(committed);
+    if (common_.audit) common_.audit->applying(txn.header, *tree_);
     tree::Applied result = tree_->apply(txn, watched);
     ++commits_;
     remember(committed);
@@ -167,7 +168,9 @@ void History::remember(const Waiting& applied) {
 
 void History::settle() {
     for (; !waiting_.empty() && waiting_.front().zxid <= lastLogged_; waiting_.pop_front()) {
-        tree_->apply(decode(waiting_.front()), false);
+        const jute::Txn& txn = decode(waiting_.front());
+        if (common_.audit) common_.audit->applying(txn.header, *tree_);
+        tree_->apply(txn, false);
         remember(waiting_.front());
     }
     waiting_.clear();

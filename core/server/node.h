@@ -139,6 +139,7 @@ struct Ready {
     std::vector<StoreDuty>
         store; // one batch; its number is storeBatch. Report stored(storeBatch, ...) when durable
     std::uint64_t storeBatch = 0;
+    std::string audit; // Lines for the audit log. Write them before any response is sent.
     std::vector<ElectionMessage> election;
     bool connectElectionPeers = false;
     std::vector<DialQuorum> dial;
