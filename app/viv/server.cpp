@@ -13,6 +13,7 @@
 #include "host/process_status.h"
 #include "host/quit.h"
 #include "host/running_servers.h"
+#include "sasl/jaas.h"
 #include "storage/disk.h"
 
 #include <csignal>
@@ -222,6 +223,10 @@ int installServer(const ServerArguments& arguments) {
                     {file},
                     {config.dataDir}};
     if (!config.dataLogDir.empty()) service.writes.push_back(config.dataLogDir);
+    if (config.audit.enabled && !config.audit.file.empty())
+        service.writes.push_back(pathOf(wholePath(config.audit.file)).parent_path().string());
+    if (const auto jaas = sasl::jaasPath(config.jaasFile); jaas && !config.jaasFile.empty())
+        service.reads.push_back(wholePath(*jaas));
     for (const config::Property& definition : outsideOf(arguments, config.file).definitions) {
         if (const std::string& name = definition.key; config::isSecret(name))
             return fail("-D" + name + " is a secret, and all users can read a service's command line. " +
@@ -287,6 +292,10 @@ void addServerCommand(CLI::App& program, Action& chosen) {
                 "Set a system property, such as -Dzookeeper.snapCount=1000; settings in zoo.cfg override it")
             ->type_name("NAME=VALUE")
             ->allow_extra_args(false);
+        command
+            ->add_option("--jaas", arguments->jaas,
+                         "Read the credentials for SASL from this JAAS file; stop and status ignore it")
+            ->type_name("FILE");
         return command;
     };
     const auto addWithLog = [&](const char* name, const char* what, int (*work)(const ServerArguments&)) {

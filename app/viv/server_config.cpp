@@ -2,6 +2,7 @@
 #include "base/path.h"
 
 #include "config/environment.h"
+#include "config/keys.h"
 #include "host/config_file.h"
 
 #include <filesystem>
@@ -48,13 +49,21 @@ config::Outside outsideOf(const ServerArguments& arguments, const std::string& f
     config::Outside outside = config::serverEnvironment(file);
     for (const std::string& text : arguments.definitions)
         outside.definitions.push_back(config::definition(text));
+    if (!arguments.jaas.empty())
+        outside.definitions.push_back({std::string(config::kJaasProperty), arguments.jaas, 0, "--jaas"});
     return outside;
 }
 
 Result<config::Parsed> readConfig(const ServerArguments& arguments) {
     const auto file = chooseConfig(arguments);
     if (!file) return file.error();
-    return host::loadConfig(*file, outsideOf(arguments, *file));
+    auto parsed = host::loadConfig(*file, outsideOf(arguments, *file));
+    if (parsed && !arguments.jaas.empty() && parsed->config.jaasFile != arguments.jaas)
+        return Error{
+            config::Errc::Contradiction,
+            Core::tr("--jaas %1 conflicts with java.security.auth.login.config in %2. Remove one of them.",
+                     arguments.jaas, *file)};
+    return parsed;
 }
 
 Result<config::Parsed> readConfigToFindServer(const ServerArguments& arguments) {

@@ -14,6 +14,7 @@ struct ServerArguments {
     // If empty, the log goes to standard output, or to <dataDir>/viv-server.log in the background.
     std::string logFile;
     std::vector<std::string> definitions; // "zookeeper.x=y"
+    std::string jaas;                     // The JAAS file, if it was given with --jaas.
     std::string service = "main";         // The Windows service's name, without "vivarium-".
     std::string folder;                   // The Windows service's working directory.
     bool json = false;
@@ -22,7 +23,8 @@ struct ServerArguments {
 // Returns the settings from the environment and the command line, which overrides it. `file` is the zoo.cfg.
 config::Outside outsideOf(const ServerArguments& arguments, const std::string& file);
 // Reads the zoo.cfg. If the file was found by searching, prints its path on standard error. Fails with the
-// file's errors, or with invalid_argument if no file was given or found.
+// file's errors, or with invalid_argument if no file was given or found. It also fails if the zoo.cfg names
+// another JAAS file than --jaas.
 Result<config::Parsed> readConfig(const ServerArguments& arguments);
 // Like readConfig(), for a command that only has to find a running server. Settings that would prevent a
 // start are accepted, and nothing in the environment makes it fail.

@@ -4,6 +4,7 @@
 #include "examine/ask.h"
 #include "host/config_file.h"
 #include "host/running_servers.h"
+#include "sasl/exchange.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -88,7 +89,7 @@ std::string whyLooking(const config::ServerConfig& config) {
 std::string stateOf(const host::RunningServer& server) {
     StatusEndpoint endpoint{nearby(server.client), std::nullopt};
     if (server.client.port == 0) {
-        const auto parsed = host::loadConfig(server.configFile);
+        const auto parsed = host::loadConfig(server.configFile, {.starts = false});
         if (!parsed || !server.secureClient) return "running";
         endpoint = statusEndpointOf(parsed->config);
         endpoint.address.port = server.secureClient->port;
@@ -99,6 +100,22 @@ std::string stateOf(const host::RunningServer& server) {
 
 std::uint16_t portOf(const host::RunningServer& server) {
     return server.client.port != 0 || !server.secureClient ? server.client.port : server.secureClient->port;
+}
+
+// Opens the key stores and keytabs that the server would open at startup.
+Result<void> checkCredentials(const config::ServerConfig& config) {
+    const bool peersUseTls = !config.standalone() && (config.peers.useTls || config.peers.portUnification);
+    for (const auto& [isUsed, options] :
+         {std::pair(config.secureClient || config.portUnification, &config.tls),
+          std::pair(peersUseTls, &config.peers.tls)}) {
+        if (!isUsed) continue;
+        if (const auto tls = net::TlsContext::make(*options, net::TlsContext::Side::Server); !tls)
+            return tls.error();
+    }
+    for (const auto* const login : {&config.sasl.login, &config.peers.serverLogin})
+        if (login->has_value())
+            if (auto usable = sasl::checkAcceptor(**login); !usable) return usable;
+    return {};
 }
 
 } // namespace
@@ -147,19 +164,18 @@ int checkConfig(const ServerArguments& arguments) {
     auto parsed = readConfig(arguments);
     if (!parsed) return noConfig(parsed.error());
     config::ServerConfig& config = parsed->config;
-    std::string problem;
-    if (config.secureClient || config.portUnification)
-        if (const auto tls = net::TlsContext::make(config.tls, net::TlsContext::Side::Server); !tls)
-            problem = tls.error().message();
-    for (KeyStore* const store : {&config.tls.keyStore, &config.tls.trustStore})
-        if (!store->password.empty()) store->password = "***";
+    const Result<void> credentials = checkCredentials(config);
+    for (std::string* const password :
+         {&config.tls.keyStore.password, &config.tls.trustStore.password, &config.peers.tls.keyStore.password,
+          &config.peers.tls.trustStore.password, &config.sasl.superPassword})
+        if (!password->empty()) *password = "***";
     if (const auto colon = config.superDigest.find(':'); colon != std::string::npos)
         config.superDigest = config.superDigest.substr(0, colon + 1) + "***";
     std::cout << config::write(config) << std::flush;
     for (const Sentence& warning : parsed->warnings)
         std::cerr << "warning: " << warning.english() << "\n";
-    if (problem.empty()) return 0;
-    std::cerr << problem << "\n";
+    if (credentials) return 0;
+    std::cerr << credentials.error().message() << "\n";
     return 1;
 }
 

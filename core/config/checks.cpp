@@ -166,7 +166,7 @@ Parser::Done Parser::checkTls() {
     const char* const why = config.secureClient ? "secureClientPort" : "client.portUnification";
     if (config.tls.keyStore.location.empty())
         return contradiction(why, Core::tr("TLS requires a private key and a certificate; set "
-                                           "ssl.keyStore.location to a PEM or PKCS12 file"));
+                                           "ssl.keyStore.location to a PEM, PKCS12 or JKS file"));
     if (config.tls.clientAuth != ClientAuth::None && config.tls.trustStore.location.empty())
         return contradiction(
             why,
@@ -223,7 +223,10 @@ Parser::Done Parser::checkProtection() {
         if (part == Protects::Admin && !config.admin.enabled) return Core::tr("the AdminServer is disabled");
         if (part == Protects::Metrics && !config.prometheus.enabled)
             return Core::tr("the Prometheus metrics provider is disabled");
-        if (part == Protects::Ensemble && config.standalone()) return Core::tr("this server runs standalone");
+        if ((part == Protects::Ensemble || part == Protects::QuorumTls) && config.standalone())
+            return Core::tr("this server runs standalone");
+        if (part == Protects::QuorumTls && !config.peers.useTls && !config.peers.portUnification)
+            return Core::tr("the servers do not use TLS");
         return {};
     };
     for (const auto& [part, what] : unhonoured_) {
@@ -238,7 +241,7 @@ Parser::Done Parser::checkProtection() {
     return {};
 }
 
-Result<Parsed> Parser::finish(bool starts) {
+Result<Parsed> Parser::finish(const Outside& outside) {
     for (const auto check :
          {&Parser::checkServers, &Parser::checkRequired, &Parser::checkTimeouts, &Parser::checkGroups})
         if (auto done = (this->*check)(); !done) return done.error();
@@ -246,11 +249,14 @@ Result<Parsed> Parser::finish(bool starts) {
         if (auto done = findSelf(); !done) return done.error();
         if (auto done = checkSelf(); !done) return done.error();
     }
-    for (const auto check : {&Parser::checkProtection, &Parser::checkTls, &Parser::checkPorts}) {
+    for (const auto check : {&Parser::checkProtection, &Parser::checkTls, &Parser::checkPorts,
+                             &Parser::checkEnforcement, &Parser::checkQuorumSwitches}) {
         const Done done = (this->*check)();
-        if (!done && starts) return done.error();
+        if (!done && outside.starts) return done.error();
         if (!done) parsed_.warnings.push_back(done.error().sentence());
     }
+    if (outside.starts)
+        if (auto done = readLogins(outside.javaProperties); !done) return done.error();
     return std::move(parsed_);
 }
 

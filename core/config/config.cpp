@@ -51,7 +51,7 @@ Result<Parsed> parse(std::string_view text, const std::string& file,
     parser.define(outside.definitions);
     parser.reportUnread(outside.unread);
     if (auto done = parser.takeDynamicFile(); !done) return done.error();
-    auto parsed = parser.finish(outside.starts);
+    auto parsed = parser.finish(outside);
     if (parsed) parsed->config.text = decodeText(text);
     return parsed;
 }

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <sstream>
 
 namespace zk::config {
@@ -20,7 +21,7 @@ struct ImageVariable {
 constexpr ImageVariable kServerVariables[] = {
     {"ZOO_TLS_CLIENT_ENABLE", "secureClientPort"},
     {"ZOO_TLS_QUORUM_ENABLE", "sslQuorum"},
-    {"ZOO_ENABLE_AUTH", "sessionRequireClientSASLAuth"},
+    {"ZOO_ENABLE_AUTH", "java.security.auth.login.config"},
     {"ZOO_ENABLE_QUORUM_AUTH", "quorum.auth.enableSasl"},
     {"ZOOKEEPER_SECURE_CLIENT_PORT", "secureClientPort"},
     {"ZOOKEEPER_SSL_QUORUM", "sslQuorum"},
@@ -94,15 +95,50 @@ void addScript(std::vector<Property>& to, const std::string& file, std::string_v
     }
 }
 
+// Returns the properties that Java derives from the user and the process.
+std::map<std::string, std::string> userProperties(const Environment& variable) {
+    std::map<std::string, std::string> properties;
+    for (const auto& [name, key] :
+         {ImageVariable{"USERPROFILE", "user.home"}, ImageVariable{"HOME", "user.home"},
+          ImageVariable{"USERNAME", "user.name"}, ImageVariable{"USER", "user.name"}})
+        if (std::string value = variable(name); !value.empty()) properties[key] = std::move(value);
+    std::error_code unknown;
+    const std::u8string folder = std::filesystem::current_path(unknown).u8string();
+    if (!unknown) properties["user.dir"].assign(folder.begin(), folder.end());
+    return properties;
+}
+
 // Collects the -D options from the environment. `own` names the variable that only zkServer.sh or only
 // zkCli.sh reads. Later options override earlier ones, as in a JVM.
 Outside fromVariables(const char* own, const Environment& variable) {
-    Outside outside;
-    for (const char* name : {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", own, "JVMFLAGS", "_JAVA_OPTIONS"})
-        addOptions(outside.definitions, variable(name), name);
+    Outside outside{.javaProperties = userProperties(variable)};
+    const auto add = [&](std::vector<Property>& to, const char* name) {
+        const std::string options = variable(name);
+        addOptions(to, options, name);
+        for (const Property& property : definitionsIn(options, name))
+            outside.javaProperties[property.key] = property.value;
+    };
     for (const char* name : kOtherLaunchers)
-        addOptions(outside.unread, variable(name), name);
+        add(outside.unread, name);
+    for (const char* name : {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", own, "JVMFLAGS", "_JAVA_OPTIONS"})
+        add(outside.definitions, name);
+    const std::string krb5 = variable("KRB5_CONFIG");
+    std::erase_if(outside.javaProperties, [&](const auto& property) {
+        return property.first == kKrb5Property && property.second == (krb5.empty() ? "/etc/krb5.conf" : krb5);
+    });
     return outside;
+}
+
+// Applies the JAAS file that another launcher would use, with the lowest precedence. If the sources disagree,
+// or only a shell could expand the name, the setting remains unread.
+void adoptJaasFile(Outside& outside) {
+    const auto namesJaas = [](const Property& each) { return each.key == kJaasProperty; };
+    const auto first = std::ranges::find_if(outside.unread, namesJaas);
+    if (first == outside.unread.end() || first->value.find_first_of("$`") != std::string::npos) return;
+    for (const Property& other : outside.unread)
+        if (namesJaas(other) && other.value != first->value) return;
+    outside.definitions.insert(outside.definitions.begin(), *first);
+    std::erase_if(outside.unread, namesJaas);
 }
 
 void addScripts(Outside& outside, const std::string& folder, std::string_view others) {
@@ -129,19 +165,22 @@ Outside serverEnvironment(const std::string& configFile, const Environment& vari
     // Drop the client properties, which users often put in JVMFLAGS together with the server's.
     std::erase_if(outside.definitions, [](const Property& each) {
         const std::string_view name = withoutPrefix(each.key);
-        return each.file != "SERVER_JVMFLAGS" && (name.starts_with("javax.") || name == "client.secure" ||
-                                                  name == "ssl.client.enable" || name == "clientCnxnSocket");
+        return each.file != "SERVER_JVMFLAGS" &&
+               (name.starts_with("javax.") || name == "client.secure" || name == "ssl.client.enable" ||
+                name == "clientCnxnSocket" || name.starts_with("sasl.client") || name == "server.principal" ||
+                name == "server.realm");
     });
     if (!variable("ZOO_DATADIR_AUTOCREATE_DISABLE").empty())
         outside.definitions.insert(
             outside.definitions.begin(),
             definition("zookeeper.datadir.autocreate=false", "ZOO_DATADIR_AUTOCREATE_DISABLE"));
+    const std::size_t slash = configFile.find_last_of("/\\");
+    addScripts(outside, slash == std::string::npos ? "." : configFile.substr(0, slash), "CLIENT_JVMFLAGS");
+    adoptJaasFile(outside);
     for (const auto& [name, key] : kServerVariables)
         outside.unread.push_back({key, variable(name), 0, name});
     for (const std::string& word : optionWords(variable("ZOO_CFG_EXTRA")))
         outside.unread.push_back(definition(word, "ZOO_CFG_EXTRA"));
-    const std::size_t slash = configFile.find_last_of("/\\");
-    addScripts(outside, slash == std::string::npos ? "." : configFile.substr(0, slash), "CLIENT_JVMFLAGS");
     return outside;
 }
 
@@ -151,6 +190,7 @@ Outside clientEnvironment(const Environment& variable) {
         outside.unread.push_back({key, variable(name), 0, name});
     if (const std::string folder = variable("ZOOCFGDIR"); !folder.empty())
         addScripts(outside, folder, "SERVER_JVMFLAGS");
+    adoptJaasFile(outside);
     return outside;
 }
 

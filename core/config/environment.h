@@ -16,6 +16,7 @@ std::string processVariable(const char* name);
 std::vector<Property> definitionsIn(std::string_view options, const std::string& origin);
 
 // Returns what the environment sets for a server. Properties that are meant for Java itself are left out.
+// The JAAS file is also taken from the variables and scripts whose other settings are only reported.
 // `configFile` is the zoo.cfg, whose folder may contain java.env and similar scripts.
 Outside serverEnvironment(const std::string& configFile, const Environment& variable = processVariable);
 // Returns what the environment sets for a command-line client.

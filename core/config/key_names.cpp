@@ -38,6 +38,8 @@ bool isStrict(std::string_view name) {
                                             "autopurge.snapRetainCount",
                                             "autopurge.purgeInterval",
                                             "standaloneEnabled",
+                                            "portUnification",
+                                            "sslQuorumReloadCertFiles",
                                             "version"};
     return isOfMembers(name) || std::ranges::find(kStrict, name) != std::end(kStrict);
 }

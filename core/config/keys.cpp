@@ -1,4 +1,5 @@
 // The keys that have an effect, in the order in which write() writes them; unused_keys.cpp has the others.
+// The keys for SASL, TLS between servers and the audit log are in security_keys.cpp.
 #include "config/keys.h"
 
 #include "config/fields.h"
@@ -54,8 +55,8 @@ std::vector<Key> tlsKeys() {
         {"ssl.keyStore.passwordPath", "", words<readText>(ZK_AT(tls.keyStore.passwordPath)),
          Core::tr("File that contains the password of the key store. Overrides ssl.keyStore.password.")},
         {"ssl.keyStore.type", "", words<readStoreType>(ZK_AT(tls.keyStore.type)),
-         Core::tr("Format of the store: PEM or PKCS12. If unset, the format is detected from the file's name "
-                  "or content.")},
+         Core::tr("Format of the store: PEM, PKCS12 or JKS. If unset, the format is detected from the file's "
+                  "name or content.")},
         {"ssl.trustStore.location", "", words<readText>(ZK_AT(tls.trustStore.location)),
          Core::tr("File that contains the CA certificates used to verify client certificates.")},
         {"ssl.trustStore.password", "", words<readText>(ZK_AT(tls.trustStore.password)),
@@ -63,8 +64,8 @@ std::vector<Key> tlsKeys() {
         {"ssl.trustStore.passwordPath", "", words<readText>(ZK_AT(tls.trustStore.passwordPath)),
          Core::tr("File that contains the password of the trust store. Overrides ssl.trustStore.password.")},
         {"ssl.trustStore.type", "", words<readStoreType>(ZK_AT(tls.trustStore.type)),
-         Core::tr("Format of the store: PEM or PKCS12. If unset, the format is detected from the file's name "
-                  "or content.")},
+         Core::tr("Format of the store: PEM, PKCS12 or JKS. If unset, the format is detected from the file's "
+                  "name or content.")},
         {"ssl.enabledProtocols", "TLSv1.2,TLSv1.3", words<readProtocols>(ZK_AT(tls.protocols)),
          Core::tr("Comma-separated list of the allowed TLS versions: TLSv1.2, TLSv1.3 or both.")},
         {"ssl.protocol", "TLSv1.3",
@@ -465,9 +466,9 @@ bool matches(const Key& key, std::string_view name) {
 const std::vector<Key>& keys() {
     static const std::vector<Key> all = [] {
         std::vector<Key> rows;
-        for (const auto& part :
-             {serverKeys(), tlsKeys(), limitKeys(), throttleKeys(), sessionKeys(), dataKeys(), accessKeys(),
-              quorumKeys(), pipelineKeys(), habitKeys(), adminKeys(), memberKeys(), unusedKeys()})
+        for (const auto& part : {serverKeys(), tlsKeys(), limitKeys(), throttleKeys(), sessionKeys(),
+                                 dataKeys(), accessKeys(), securityKeys(), quorumKeys(), pipelineKeys(),
+                                 habitKeys(), adminKeys(), memberKeys(), unusedKeys()})
             rows.insert(rows.end(), part.begin(), part.end());
         return rows;
     }();

@@ -18,6 +18,8 @@ class Parser;
 
 // The system property that names a JAAS file, which configures SASL.
 inline constexpr std::string_view kJaasProperty = "java.security.auth.login.config";
+// The system property that names Java's Kerberos configuration.
+inline constexpr std::string_view kKrb5Property = "java.security.krb5.conf";
 
 // Which numbers a key takes. Apache reads some with Integer.parseInt, where 010 is ten, and those that are
 // system properties with Integer.decode, which knows 0x1F, #1F and 037 too.
@@ -44,11 +46,12 @@ struct Number {
 
 struct Switch {
     enum class Words {
-        TrueOrFalse, // no other word is taken
-        True,        // true turns it on, every other word off
-        False,       // false turns it off, every other word on
-        Yes,         // yes turns it on, every other word off
-        No,          // no turns it off, every other word on
+        TrueOrFalse,   // no other word is taken
+        True,          // true turns it on, every other word off
+        LowerCaseTrue, // The same, but Apache ZooKeeper treats TRUE as false.
+        False,         // false turns it off, every other word on
+        Yes,           // yes turns it on, every other word off
+        No,            // no turns it off, every other word on
     };
 
     Words words = Words::True;
@@ -81,6 +84,12 @@ struct Numbered {
     std::map<std::int64_t, std::string> (*write)(const Members& from);
 };
 
+// Any number of lines whose keys differ only in a suffix that has no meaning. write() numbers them from 1.
+struct Family {
+    Result<void> (*read)(Parser& parser, const Property& line);
+    std::vector<std::string> (*write)(const ServerConfig& from);
+};
+
 // Apache's server has it, and here it has no effect. None is passed over in silence, but where it says what
 // this server does anyway.
 struct Unused {
@@ -91,12 +100,13 @@ struct Unused {
 struct Key {
     std::string_view name;  // without "zookeeper."; one that ends in "*" stands for every key that begins so
     std::string_view usual; // Apache's default, and behind a semicolon ours where it is another; empty: unset
-    std::variant<Number, Switch, Text, Only, Line, Numbered, Unused> value;
+    std::variant<Number, Switch, Text, Only, Line, Numbered, Family, Unused> value;
     Sentence help; // what it does; of one without effect: why, and what to do
 };
 
 // Those with an effect in the order in which write() writes them, then unusedKeys().
 const std::vector<Key>& keys();
+std::vector<Key> securityKeys();
 std::vector<Key> unusedKeys();
 
 // `name` without "zookeeper." in front of it. Null where Apache has no such key.

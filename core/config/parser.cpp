@@ -43,14 +43,6 @@ Protects requestedBy(const Property& property, std::string_view name, const Key*
     return isDefault ? Protects::Nothing : weakenedWithout(meant->name);
 }
 
-// Returns true if a name in a family of keys, such as quorum.auth.*, is a misspelt request for protection.
-bool isMisspeltRequest(const Key& family, std::string_view name) {
-    const Key* const meant = family.name.ends_with('*') && std::holds_alternative<Unused>(family.value)
-                                 ? findNearest(name)
-                                 : nullptr;
-    return meant != nullptr && meant->name.starts_with("quorum.auth.");
-}
-
 } // namespace
 
 Error Parser::bad(const Property& property, const Sentence& rest) const {
@@ -89,8 +81,13 @@ Result<bool> Parser::onOrOff(const Property& property, Switch::Words words) {
     const bool other =
         words == Switch::Words::No || words == Switch::Words::False; // what every other word counts as
     const std::string on = yesOrNo ? "yes" : "true", off = yesOrNo ? "no" : "false";
-    const std::string value = yesOrNo ? property.value : lowered(property.value);
+    const bool isExact = yesOrNo || words == Switch::Words::LowerCaseTrue;
+    const std::string value = isExact ? property.value : lowered(property.value);
     if (value == on || value == off) return value == on;
+    // A word such as "no" does not ask for protection, so there is nothing to refuse.
+    if (words == Switch::Words::TrueOrFalse && meansOff(value) &&
+        protectedBy(withoutPrefix(property.key)) != Protects::Nothing)
+        return false;
     if (words == Switch::Words::TrueOrFalse)
         return bad(property, Core::tr("the value must be true or false"));
     warn(property, other ? Core::tr("%1=%2 is treated as %3, because only the value %4 disables this setting",
@@ -133,6 +130,10 @@ Parser::Done Parser::read(const Key& key, const Numbered& row, const Property& p
     const auto id = wholeNumber(withoutPrefix(property.key).substr(key.name.size() - 1));
     if (!id || *id < 0) return bad(property, row.noId);
     return row.read(*this, property, *id);
+}
+
+Parser::Done Parser::read(const Key&, const Family& row, const Property& property) {
+    return row.read(*this, property);
 }
 
 Parser::Done Parser::read(const Key& key, const Unused& row, const Property& property) {
@@ -185,8 +186,7 @@ Parser::Done Parser::handleInvalid(const Key& key, const Property& property, con
 }
 
 Parser::Done Parser::read(Property property, std::string_view name) {
-    const Key* key = findKey(name);
-    if (key != nullptr && isMisspeltRequest(*key, name)) key = nullptr;
+    const Key* const key = findKey(name);
     const bool namesTlsFile = name.starts_with("ssl.") && disk_.exists && !isSecret(name);
     if (key != nullptr && !isUtf8(property.value) && !(namesTlsFile && disk_.exists(property.value))) {
         property.notUtf8 = std::exchange(property.value, readAsLatin1(property.value));
@@ -249,7 +249,7 @@ void Parser::define(const std::vector<Property>& definitions) {
         const auto [before, isNew] = lines_.emplace(key, property);
         if (!isNew) {
             const std::string given = "-D" + property.key, there = where(before->second);
-            if (key.ends_with(".password") || key.ends_with(".superDigest"))
+            if (isSecret(key))
                 parsed_.warnings.push_back(Core::tr("%1 is ignored, because %2 overrides it", given, there));
             else if (before->second.value != property.value)
                 parsed_.warnings.push_back(Core::tr("%1=%2 is ignored, because %3 sets the value to %4",

@@ -6,11 +6,13 @@
 #include "config/keys.h"
 #include "config/protection.h"
 #include "config/server_line.h"
+#include "sasl/jaas.h"
 
 namespace zk::config {
 
 inline constexpr const char* kPrometheusProvider =
     "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
+inline constexpr const char* kSaslProvider = "org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
 
 // Is it a line about the members? Where there is a dynamic file, Apache's server keeps them there and nowhere
 // else.
@@ -36,8 +38,8 @@ class Parser {
     void define(const std::vector<Property>& definitions);
     // Reports the known settings among Outside::unread that are not set in any other way.
     void reportUnread(const std::vector<Property>& unread);
-    // Checks the whole configuration. `starts` is Outside::starts.
-    Result<Parsed> finish(bool starts);
+    // Checks the whole configuration, and reads the JAAS file if the server is to start.
+    Result<Parsed> finish(const Outside& outside);
     // As far as lines have been taken.
     const Members& members() const { return parsed_.config; }
 
@@ -52,6 +54,11 @@ class Parser {
     Done readServer(const Property& property, std::int64_t id);
     Done readGroup(const Property& property, std::int64_t id);
     Done readWeight(const Property& property, std::int64_t id);
+    // These four are in security_checks.cpp.
+    Done readAuthProvider(const Property& property);
+    Done readSuperUser(const Property& property);
+    Done readRequireSasl(const Property& property);
+    Done readEnforceAuth(const Property& property);
 
   private:
     void note(const Property& property);
@@ -64,6 +71,7 @@ class Parser {
     Done read(const Key& key, const Only& row, const Property& property);
     Done read(const Key& key, const Line& row, const Property& property);
     Done read(const Key& key, const Numbered& row, const Property& property);
+    Done read(const Key& key, const Family& row, const Property& property);
     Done read(const Key& key, const Unused& row, const Property& property);
     void reportUnknown(const Property& property, const std::string& name);
     // Records a request for protection that is not honoured. checkProtection() decides what follows from it.
@@ -82,6 +90,18 @@ class Parser {
     Done checkPorts();
     Done findSelf();
     Done checkSelf();
+
+    // --- security_checks.cpp ---
+    Done checkEnforcement();
+    Done checkQuorumSwitches();
+    Done readLogins(const std::map<std::string, std::string>& javaProperties);
+    Done readJaasFile(const std::map<std::string, std::string>& javaProperties);
+    Done readQuorumLogins();
+    Done readClientLogin();
+    // Returns the JAAS section `name`, which the setting `key` needs. `accepts` is true if the section is
+    // used to authenticate others, and false if it is used to log in.
+    Result<SaslLogin> loginFor(const std::string& key, const std::string& name, bool accepts);
+    void reportIdleSaslKeys();
 
     // "zoo.cfg:12"; "zoo.cfg" where no line has the key; "-D" for one of the command line.
     std::string where(const std::string& key) const {
@@ -118,6 +138,8 @@ class Parser {
     std::optional<Error> repeatedServer_, misspeltDataDir_;
     bool standaloneEnabled_ = true;
     std::optional<Role> peerType_;
+    bool requiresSasl_ = false, enforcesAuth_ = false;
+    std::vector<sasl::JaasSection> jaas_;
 };
 
 } // namespace zk::config

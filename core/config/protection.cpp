@@ -20,13 +20,19 @@ constexpr std::pair<std::string_view, Protects> kProtections[] = {
     {"sessionRequireClientSASLAuth", Protects::Server},
     {"requireClientAuthScheme", Protects::Server},
     {"enforce.auth.enabled", Protects::Server},
+    {"java.security.auth.login.config", Protects::Server},
+    {"sasl.serverconfig", Protects::Server},
+    {"security.auth_to_local", Protects::Server},
+    {"fips-mode", Protects::Server},
+    {"audit.enable", Protects::Server},
     {"DigestAuthenticationProvider.digestAlg", Protects::Server},
     {"sslQuorumReloadCertFiles", Protects::Nothing},
     {"sslQuorum", Protects::Ensemble},
     {"quorum.auth.enableSasl", Protects::Ensemble},
     {"quorum.auth.serverRequireSasl", Protects::Ensemble},
     {"quorum.auth.learnerRequireSasl", Protects::Ensemble},
-    {"ssl.quorum.", Protects::Nothing},
+    {"ssl.quorum.handshakeDetectionTimeoutMillis", Protects::Nothing},
+    {"ssl.quorum.", Protects::QuorumTls},
     {"ssl.handshakeDetectionTimeoutMillis", Protects::Nothing},
     {"ssl.", Protects::Tls},
     {"authProvider.x509", Protects::Tls},
@@ -99,7 +105,8 @@ Protects weakenedWithout(std::string_view name) {
     const Protects part = protectedBy(name);
     const bool restricts = containsAny(
         lettersAndDigits(name), {"cipher", "protocol", "crl", "ocsp", "revo", "location", "clienthostname"});
-    return part == Protects::Tls && !restricts ? Protects::Nothing : part;
+    const bool isOfTls = part == Protects::Tls || part == Protects::QuorumTls;
+    return isOfTls && !restricts ? Protects::Nothing : part;
 }
 
 Protects suggestedProtection(std::string_view name) {

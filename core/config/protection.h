@@ -11,7 +11,7 @@ namespace zk::config {
 
 // The part of a server that a setting protects. The setting matters only if that part is in use. Plaintext
 // stands for a request for TLS in general, which matters only if no port uses TLS.
-enum class Protects { Nothing, Server, Tls, Plaintext, Admin, Metrics, Ensemble };
+enum class Protects { Nothing, Server, Tls, Plaintext, Admin, Metrics, Ensemble, QuorumTls };
 
 // Returns what a known key protects. `name` has no "zookeeper." prefix.
 Protects protectedBy(std::string_view name);

@@ -22,7 +22,9 @@ bool isSecret(std::string_view key) {
     std::string lower(key);
     std::transform(lower.begin(), lower.end(), lower.begin(),
                    [](unsigned char letter) { return static_cast<char>(std::tolower(letter)); });
-    return lower.ends_with("password") || lower.ends_with("passwd") || lower.ends_with("superdigest");
+    // Kafka's sasl.jaas.config contains a whole JAAS section.
+    return lower.ends_with("jaas.config") || lower.ends_with("password") || lower.ends_with("passwd") ||
+           lower.ends_with("superdigest");
 }
 
 std::string withoutSecrets(std::string_view text) {

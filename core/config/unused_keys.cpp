@@ -9,10 +9,6 @@ constexpr Unused kWarned, kRefused{.refused = true};
 constexpr Unused kWarnedIfTrue{.onlyTrue = true}, kRefusedIfTrue{.refused = true, .onlyTrue = true};
 
 const Sentence kNoTls = Core::tr("TLS is supported only on client ports");
-const Sentence kNoQuorumTls = Core::tr("TLS between servers is not supported");
-const Sentence kNoSasl =
-    Core::tr("SASL is not supported, and ignoring this setting would admit unauthenticated connections");
-const Sentence kNoSaslHere = Core::tr("SASL is not supported");
 const Sentence kOneThread =
     Core::tr("the server has no thread pools; it uses one thread for requests and one for disk I/O");
 const Sentence kNoCache =
@@ -21,8 +17,10 @@ const Sentence kNoReconfig = Core::tr(
     "dynamic reconfiguration is not supported; edit each server's configuration and restart the servers");
 const Sentence kNoLogback =
     Core::tr("the server logs to standard output, or to the file given with --log-file");
-const Sentence kSaslClientsFail =
-    Core::tr("SASL is not supported, so clients that use it will fail to authenticate");
+const Sentence kNoRevocation = Core::tr("certificate revocation checks are not supported; use a dedicated "
+                                        "certificate authority that you can replace");
+const Sentence kOwnRenewal =
+    Core::tr("the server obtains new Kerberos tickets from its keytab before the old ones expire");
 const Sentence kNoJvm = Core::tr("the server does not run on a JVM");
 const Sentence kNoMulti = Core::tr("multiple addresses per server are not supported");
 const Sentence kNoLocal = Core::tr("local sessions are not supported; every session is global");
@@ -39,16 +37,9 @@ std::vector<Key> unusedServerKeys() {
         {"observerMaster.sizeLimit", "33554432", kWarned, kNoObserverMaster},
         {"reconfigEnabled", "false", kWarned, kNoReconfig},
         {"localSessionsUpgradingEnabled", "false", kWarned, kNoLocal},
-        {"sslQuorum", "false", kRefused, kNoQuorumTls},
-        {"sslQuorumReloadCertFiles", "false", kWarned, kNoQuorumTls},
-        {"portUnification", "false", kWarned, kNoQuorumTls},
         {"multiAddress.enabled", "false", kWarned, kNoMulti},
         {"multiAddress.reachabilityCheckEnabled", "true", kWarned, kNoMulti},
         {"multiAddress.reachabilityCheckTimeoutMs", "1000", kWarned, kNoMulti},
-        {"quorum.auth.enableSasl", "false", kRefused, kNoSasl},
-        {"quorum.auth.serverRequireSasl", "false", kRefused, kNoSasl},
-        {"quorum.auth.learnerRequireSasl", "false", kRefused, kNoSasl},
-        {"quorum.auth.*", "", kWarned, kNoSaslHere},
         {"quorum.cnxn.threads.size", "20", kWarned, kOneThread},
         {"jvm.pause.*", "false", kWarned, kNoJvm},
         {"jmx.*", "", kWarned, kNoJvm},
@@ -166,40 +157,12 @@ std::vector<Key> unusedAccessKeys() {
          Core::tr("ACLs are always checked when a request is converted into a transaction")},
         {"IPAuthenticationProvider.usexforwardedfor", "false", kWarnedIfTrue,
          Core::tr("the ip scheme always uses the connection's source address")},
-        {"superUser*", "", kWarned, kNoSaslHere},
-        {"authProvider.*", "", kWarned,
-         Core::tr("only the schemes world, auth, digest, ip and x509 are supported; clients that use SASL or "
-                  "another scheme will fail to authenticate")},
-        {kJaasProperty, "", kWarned, kSaslClientsFail},
-        {"jaasLoginRenew", "", kWarned, kSaslClientsFail},
-        {"requireClientAuthScheme", "", kRefused, kNoSasl},
-        {"sessionRequireClientSASLAuth", "false", kRefusedIfTrue, kNoSasl},
-        {"enforce.auth.enabled", "false", kRefusedIfTrue,
-         Core::tr("enforced authentication is not supported, and ignoring this setting would admit "
-                  "unauthenticated clients")},
-        {"enforce.auth.schemes", "", kWarned, Core::tr("enforced authentication is not supported")},
-        {"allowSaslFailedClients", "false", kWarnedIfTrue, kNoSaslHere},
         {"ensembleAuthName", "", kWarned, Core::tr("the ensemble authentication scheme is not supported")},
-        {"kerberos.*", "", kWarned, kNoSaslHere},
-        {"sasl.*", "", kWarned, kNoSaslHere},
-        {"SASLAuthenticationProvider.*", "", kWarned, kNoSaslHere},
-        {"letAnySaslUserDoX", "", kWarned, kNoSaslHere},
-        {"requireKerberosConfig", "", kWarned, kNoSaslHere},
-        {"security.auth_to_local", "", kWarned, kNoSaslHere},
-        {"kinit", "", kWarned, kNoSaslHere},
-        {"fips-mode", "false", kWarned, Core::tr("this setting applies only to Java's TLS implementation")},
-        {"audit.enable", "false", kWarnedIfTrue, Core::tr("audit logging is not supported")},
-        {"audit.impl.class", "", kWarned, Core::tr("audit logging is not supported")},
-        {"ssl.crl", "false", kRefusedIfTrue,
-         Core::tr("certificate revocation checks are not supported; use a dedicated certificate authority "
-                  "that you can replace")},
-        {"ssl.ocsp", "false", kRefusedIfTrue,
-         Core::tr("certificate revocation checks are not supported; use a dedicated certificate authority "
-                  "that you can replace")},
+        {"ssl.crl", "false", kRefusedIfTrue, kNoRevocation},
+        {"ssl.ocsp", "false", kRefusedIfTrue, kNoRevocation},
         {"ssl.clientHostnameVerification", "false", kRefusedIfTrue,
          Core::tr("host name verification of client certificates is not supported")},
         {"ssl.context.supplier.class", "", kRefused, Core::tr("custom Java classes cannot be loaded")},
-        {"ssl.quorum.*", "", kWarned, Core::tr("TLS between servers is not supported")},
         {"ssl.sslProvider", "", kWarned, Core::tr("TLS always uses OpenSSL")},
         {"ssl.tcnative.*", "", kWarned, Core::tr("TLS always uses OpenSSL")},
         {"ssl.allowReverseDnsLookup", "false", kWarnedIfTrue,
@@ -218,12 +181,33 @@ std::vector<Key> unusedAccessKeys() {
     };
 }
 
+std::vector<Key> unusedSecurityKeys() {
+    return {
+        {"jaasLoginRenew", "", kWarned, kOwnRenewal},
+        {"kinit", "", kWarned, kOwnRenewal},
+        {"kerberos.minReLoginTimeMs", "60000", kWarned, kOwnRenewal},
+        {"kerberos.canonicalizeHostNames", "false", kWarnedIfTrue,
+         Core::tr("Kerberos uses the host names in the server.N lines as they are written")},
+        {"requireKerberosConfig", "false", kWarnedIfTrue,
+         Core::tr("the Kerberos configuration is needed only if a JAAS section uses Kerberos")},
+        {"letAnySaslUserDoX", "", kWarned, Core::tr("a sasl ACL matches only the user that it names")},
+        {"sasl.client*", "", kWarned, Core::tr("this setting applies only to clients")},
+        {"audit.impl.class", "", kWarned,
+         Core::tr("custom Java classes cannot be loaded; the audit log is written to audit.file")},
+        {"ssl.quorum.crl", "false", kRefusedIfTrue, kNoRevocation},
+        {"ssl.quorum.ocsp", "false", kRefusedIfTrue, kNoRevocation},
+        {"ssl.quorum.context.supplier.class", "", kRefused, Core::tr("custom Java classes cannot be loaded")},
+        {"ssl.quorum.sslProvider", "", kWarned, Core::tr("TLS always uses OpenSSL")},
+    };
+}
+
 } // namespace
 
 std::vector<Key> unusedKeys() {
     std::vector<Key> rows;
-    for (const auto& part : {unusedServerKeys(), unusedAdminKeys(), unusedStorageKeys(), unusedPipelineKeys(),
-                             unusedQuorumKeys(), unusedNetworkKeys(), unusedAccessKeys()})
+    for (const auto& part :
+         {unusedServerKeys(), unusedAdminKeys(), unusedStorageKeys(), unusedPipelineKeys(),
+          unusedQuorumKeys(), unusedNetworkKeys(), unusedAccessKeys(), unusedSecurityKeys()})
         rows.insert(rows.end(), part.begin(), part.end());
     return rows;
 }

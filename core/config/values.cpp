@@ -127,7 +127,8 @@ std::string intervalText(std::chrono::milliseconds interval) {
 
 std::optional<Sentence> obsoleteProtocolWarning(std::string_view key, const std::string& value) {
     std::vector<std::string> names;
-    if (key == "ssl.protocol" || key == "ssl.enabledProtocols") (void)readNames(value, names);
+    if (key.starts_with("ssl.") && (key.ends_with(".protocol") || key.ends_with(".enabledProtocols")))
+        (void)readNames(value, names);
     std::erase_if(names, [](const std::string& name) { return !isObsoleteProtocol(name); });
     if (names.empty()) return std::nullopt;
     return Core::tr("obsolete protocols are not offered (%1); only TLSv1.2 and TLSv1.3 are supported",
@@ -155,14 +156,12 @@ Wrong readDigestAlgorithm(const std::string& value, std::string& to) {
 
 Wrong readStoreType(const std::string& value, std::string& to) {
     std::string type = uppered(value);
-    // keytool writes PKCS12 even into files named .jks, so the format is detected from the content.
-    if (type == "JKS") type.clear();
     if (type == "BCFKS")
         return Core::tr(
             "this Java-specific format is not supported; convert the file with keytool -importkeystore "
             "-srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12, and use the converted file");
-    if (type != "PEM" && type != "PKCS12" && !type.empty())
-        return Core::tr("unknown key store format; use PEM or PKCS12");
+    if (type != "PEM" && type != "PKCS12" && type != "JKS" && !type.empty())
+        return Core::tr("unknown key store format; use PEM, PKCS12 or JKS");
     to = type;
     return std::nullopt;
 }

@@ -37,6 +37,11 @@ class Writer {
         for (const auto& [id, value] : row.write(config_))
             line(keyOf(key, id), value);
     }
+    void write(const Key& key, const Family& row) {
+        std::int64_t number = 0;
+        for (const std::string& value : row.write(config_))
+            line(keyOf(key, ++number), value);
+    }
     // Only where it differs from what the server does anyway.
     template <class Row>
     void write(const Key& key, const Row& row) {

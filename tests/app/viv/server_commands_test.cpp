@@ -151,8 +151,9 @@ TEST_F(ServerCommands, PropertiesOfTheEnvironmentCount) {
 TEST_F(ServerCommands, StatusAndStopWorkWhateverTheJvmOptionsAre) {
     const std::string file = alone("a");
     for (const char* options :
-         {"-Dzookeeper.sessionRequireClientSASLAuth=true", "-Dzookeeper.secureClientPort=1",
-          "-Dzookeeper.dynamicConfigFile=/none", "-Dzookeeper.server.1=a -Dzookeeper.dataDir=/none",
+         {"-Dzookeeper.sessionRequireClientSASLAuth=true", "-Djava.security.auth.login.config=/",
+          "-Dzookeeper.secureClientPort=1", "-Dzookeeper.dynamicConfigFile=/none",
+          "-Dzookeeper.server.1=a -Dzookeeper.dataDir=/none",
           "-Dzookeeper.minSessionTimeout=999999999 -D -D= \""}) {
         ASSERT_EQ(start(file).status, 0);
         const Variable flags("JVMFLAGS", options);
@@ -160,6 +161,30 @@ TEST_F(ServerCommands, StatusAndStopWorkWhateverTheJvmOptionsAre) {
         EXPECT_TRUE(has(status.out, "Mode: standalone\n")) << options << status.err;
         EXPECT_EQ(runViv({"server", "stop", file}).out, "STOPPED\n") << options;
     }
+}
+
+TEST_F(ServerCommands, AJaasFileIsNeededOnlyToStartAndNoPasswordIsPrinted) {
+    const std::string jaas = write("jaas.conf", "Server { org.apache.zookeeper.server.auth.DigestLoginModule "
+                                                "required user_super=\"hush1\"; };");
+    const std::string file =
+        alone("a", "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n"
+                   "sessionRequireClientSASLAuth=true\nSASLAuthenticationProvider.superPassword=hush2\n"
+                   "ssl.quorum.keyStore.password=hush3\nssl.quorum.trustStore.password=hush4\n");
+    EXPECT_TRUE(has(runViv({"server", "check", file}).err, "pass the file with --jaas"));
+    const Ran check = runViv({"server", "check", "--jaas", jaas, file});
+    EXPECT_EQ(check.status, 0) << check.err;
+    EXPECT_TRUE(has(check.out, "java.security.auth.login.config=" + jaas + "\n")) << check.out;
+    EXPECT_FALSE(has(check.out + check.err, "hush")) << check.out;
+    const Ran twoFiles = runViv({"server", "check", "--jaas", "other.conf", write("b.cfg", check.out)});
+    EXPECT_TRUE(twoFiles.err.starts_with("--jaas other.conf conflicts with")) << twoFiles.err;
+
+    started.push_back(file);
+    const Ran running = runViv({"server", "start", "--jaas", jaas, file});
+    ASSERT_EQ(running.status, 0) << running.err;
+    fs::remove(jaas);
+    EXPECT_EQ(runViv({"server", "restart", "--jaas", jaas, file}).status, 1);
+    EXPECT_EQ(runViv({"server", "status", "--jaas", jaas, file}).status, 0);
+    EXPECT_EQ(runViv({"server", "stop", file}).out, "STOPPED\n");
 }
 
 TEST_F(ServerCommands, RestartLeavesAServerRunningThatCouldNotStartAgain) {

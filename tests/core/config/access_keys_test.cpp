@@ -166,11 +166,10 @@ TEST(AccessKeys, InvalidLimitsKeepTheirDefaults) {
     }
 }
 
-// keytool of Java 9 and later writes PKCS12 into it; what the file is, its bytes say.
-TEST(AccessKeys, AStoreThatIsCalledJksIsLookedAt) {
+TEST(AccessKeys, JksIsAStoreType) {
     const auto result = parsed(kAlone + "ssl.keyStore.type=JKS\nssl.keyStore.location=/k.jks\n");
     ASSERT_TRUE(result) << result.error().message();
-    EXPECT_EQ(result->config.tls.keyStore, (KeyStore{"/k.jks", "", "", ""}));
+    EXPECT_EQ(result->config.tls.keyStore, (KeyStore{"/k.jks", "", "", "JKS"}));
 }
 
 } // namespace

@@ -107,6 +107,13 @@ TEST_F(ServerEnvironment, SettingsInScriptsAreReportedButNotApplied) {
     EXPECT_NE(refusal({}).find("zookeeper-env.sh sets secureClientPort"), std::string::npos);
 }
 
+TEST_F(ServerEnvironment, TheJaasFileOfAScriptAppliesUnlessItNeedsAShell) {
+    std::ofstream(folder / "java.env") << "export JVMFLAGS=\"-Djava.security.auth.login.config=/jaas\"\n";
+    EXPECT_TRUE(refusal({}).ends_with("java.env: the JAAS file /jaas does not exist")) << refusal({});
+    std::ofstream(folder / "java.env") << "JVMFLAGS=-Djava.security.auth.login.config=$ZOOCFGDIR/jaas\n";
+    EXPECT_NE(refusal({}).find("java.env sets java.security.auth.login.config"), std::string::npos);
+}
+
 TEST(JvmOptions, QuotationMarksGroupOnlyAWholeWordOrValue) {
     std::vector<std::string> found;
     for (const Property& each :

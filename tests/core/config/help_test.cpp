@@ -33,6 +33,7 @@ std::string valueOf(const Number& row) {
 std::string valueOf(const Switch& row) {
     switch (row.words) {
     case Switch::Words::TrueOrFalse: return "`true` or `false`";
+    case Switch::Words::LowerCaseTrue:
     case Switch::Words::True: return "`true` to enable";
     case Switch::Words::False: return "`false` to disable";
     case Switch::Words::Yes: return "`yes` to enable";

@@ -4,6 +4,7 @@
 #include "config/protection.h"
 #include "tests/sentences.h"
 
+#include <algorithm>
 #include <gtest/gtest.h>
 
 namespace zk::config {
@@ -128,6 +129,12 @@ void comesBack(const std::string& name, const std::string& value, const std::str
     EXPECT_EQ(write(second->config), written);
 }
 
+// These keys depend on each other and on a JAAS file, so security_keys_test.cpp checks their values.
+bool isSecurityKey(const Key& key) {
+    static const std::vector<Key> kKeys = securityKeys();
+    return std::ranges::any_of(kKeys, [&](const Key& each) { return each.name == key.name; });
+}
+
 template <class Row>
 std::vector<Key> rowsOf() {
     std::vector<Key> rows;
@@ -176,6 +183,7 @@ TEST(Keys, ANumberIsAcceptedInRangeAndReportedOutOfRange) {
 
 TEST(Keys, ASwitchAcceptsItsOwnValues) {
     for (const Key& key : rowsOf<Switch>()) {
+        if (isSecurityKey(key)) continue;
         const std::string name(key.name);
         SCOPED_TRACE(name);
         const Switch& row = std::get<Switch>(key.value);
@@ -204,7 +212,8 @@ TEST(Keys, TextValuesAreReadRefusedAndWritten) {
     std::size_t tried = 0;
     for (const Key& key : keys()) {
         if (std::holds_alternative<Number>(key.value) || std::holds_alternative<Switch>(key.value) ||
-            std::holds_alternative<Unused>(key.value) || key.name == "dynamicConfigFile")
+            std::holds_alternative<Unused>(key.value) || key.name == "dynamicConfigFile" ||
+            isSecurityKey(key))
             continue;
         const std::string name = nameOf(key);
         SCOPED_TRACE(name);
@@ -261,9 +270,9 @@ TEST(Keys, AKeyThatIsUnsafeToIgnoreIsRefused) {
         const Unused& row = std::get<Unused>(key.value);
         if (!row.refused) continue;
         const std::string name = "zookeeper." + nameOf(key), value = row.onlyTrue ? "TRUE" : "17";
-        const auto result =
-            parsed(fileWith(name, value) + "admin.enableServer=true\nmetricsProvider.className=" +
-                   kExamples.at("metricsProvider.className").good + "\n");
+        const auto result = parsed(fileWith(name, value) +
+                                   "sslQuorum=true\nadmin.enableServer=true\nmetricsProvider.className=" +
+                                   kExamples.at("metricsProvider.className").good + "\n");
         ASSERT_FALSE(result) << name;
         EXPECT_EQ(result.error().message(),
                   "zoo.cfg:1: " + name + "=" + value + ": " + key.help.english() + kUnprotected);

@@ -40,7 +40,7 @@ TEST(Protection, AMisspeltRequestIsRefused) {
          {"secureclientport=2281", "secureClientProt=2281", "secure_client_port=2281",
           "secureClientPort＝2281", "Zookeeper.secureClientPort=2281", "clientportaddress=127.0.0.1",
           "client.portunification=true", "sessionRequireClientSaslAuth=true", "enforce.auth.enable=true",
-          "enforce.auth.enabled=yes", "requireClientAuthScheme=sasl"})
+          "enforce.auth.enabled=yes", "audit.enabled=true"})
         expectRefused(kAlone, line);
     EXPECT_NE(
         parsed(kAlone + "secureclientport=2281\n").error().message().find("did you mean secureClientPort?"),
@@ -61,7 +61,7 @@ TEST(Protection, ARequestIsRefusedOnlyIfItsPartIsInUse) {
     const std::string admin = kAlone + "admin.enableServer=true\n";
     const std::string metrics = kAlone + "metricsProvider.className=PrometheusMetricsProvider\n";
     for (const auto& [base, line] : std::initializer_list<std::pair<std::string, std::string>>{
-             {kThree, "sslQuorum=true"},
+             {kThree, "sslQuorum=yes"},
              {kThree, "sslquorum=true"},
              {kThree, "quorum.auth.enablesasl=true"},
              {kThree, "quorum.tls.enabled=true"},
@@ -85,8 +85,7 @@ TEST(Protection, LinesThatAskForNothingOnlyGiveAWarning) {
     for (const char* line : {"ssl.clientauth=need", "ssl.key.password=a", "ssl.keystore.type=PEM",
                              "ssl.x509.clientCertIdType=SAN", "ssl.keystore.location=/other"})
         expectWarning(kTls, line);
-    for (const char* line : {"ssl.quorum.crl=true", "ssl.quorum.enabledProtocols=TLSv1.2"})
-        expectWarning(kThree, line);
+    expectWarning(kThree, "ssl.quorum.crl=true");
 }
 
 TEST(Protection, APasswordAfterAFullWidthEqualsSignIsNotKept) {

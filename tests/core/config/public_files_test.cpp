@@ -86,8 +86,8 @@ TEST(PublicFiles, KubeBlocks) {
     EXPECT_EQ(parsed.config.role(), Role::Observer);
     EXPECT_TRUE(parsed.config.quorumListenOnAllIPs);
     EXPECT_EQ(parsed.config.snapCount, 3000000U);
-    EXPECT_EQ(parsed.warnings.size(), 2U);
-    EXPECT_TRUE(says(parsed, 1, "audit.enable has no effect"));
+    EXPECT_EQ(parsed.warnings.size(), 1U);
+    EXPECT_TRUE(parsed.config.audit.enabled);
 }
 
 TEST(PublicFiles, ClickHousesOperator) {
