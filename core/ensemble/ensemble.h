@@ -73,6 +73,7 @@ struct EnsembleView {
     // What a client needs to connect to a secured lab. Both are empty for a plain lab.
     std::optional<TlsOptions> clientTls = {};
     std::optional<SaslOptions> clientSasl = {};
+    std::string credentialsDirectory = {}; // Holds the files of a secured lab. See ensemble/lab_clients.h.
 
     bool operator==(const EnsembleView&) const = default;
 };
@@ -159,7 +160,7 @@ struct LabOptions {
     // free one. None: 2888 and 3888 on.
     std::optional<std::uint16_t> quorumPort, electionPort;
     // These apply to a new lab. It gets its own certificates and users, and requires them of clients and
-    // between its servers.
+    // between its servers. An existing lab that lacks the requested protection is not opened or cloned.
     bool tls = false, sasl = false;
 };
 
@@ -183,6 +184,7 @@ struct SavedLab {
     int process = 0;             // the one that has it open; 0: none
     std::vector<std::string> foreign; // paths in its directory that no lab has made: they are never removed
     Sentence problem;                 // a plain sentence where it cannot be read or opened
+    bool tls = false, sasl = false;   // The lab is secured, as LabOptions describes.
 };
 
 // What clients have written to a lab. /zookeeper is not counted.

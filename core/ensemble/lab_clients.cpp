@@ -1,0 +1,105 @@
+#include "ensemble/lab_clients.h"
+
+#include "base/bytes.h"
+
+#include <algorithm>
+#include <filesystem>
+
+namespace zk::ensemble {
+
+namespace {
+
+// Returns the text as one word of a command line.
+std::string commandWord(const std::string& text) {
+    const auto isSafe = [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+               std::string_view("-_./:,=").find(c) != std::string_view::npos;
+    };
+    if (std::ranges::all_of(text, isSafe)) return text;
+    // Double quotes also work in cmd.exe and in an IDE. A path on Windows cannot contain one.
+    constexpr bool kOnWindows = std::filesystem::path::preferred_separator == '\\';
+    if (kOnWindows || text.find_first_of("\"$`\\!") == std::string::npos) return '"' + text + '"';
+    std::string word = "'";
+    for (const char c : text)
+        word += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    return word + "'";
+}
+
+std::string pythonString(std::string_view text) {
+    std::string literal = "\"";
+    for (const char c : text) {
+        if (c == '"' || c == '\\') literal += '\\';
+        if (static_cast<unsigned char>(c) < ' ')
+            literal += "\\x" + toHex(std::string_view(&c, 1));
+        else
+            literal += c;
+    }
+    return literal + '"';
+}
+
+std::string shellCommand(const EnsembleView& lab, const LabUserFiles& files) {
+    std::string command = "viv shell -server " + commandWord(lab.connectString);
+    if (lab.clientTls)
+        command += " --trust " + commandWord(files.trustStore) + " --cert " + commandWord(files.keyStore);
+    if (lab.clientSasl) command += " --jaas " + commandWord(files.jaas);
+    return command;
+}
+
+std::string jvmOptions(const EnsembleView& lab, const LabUserFiles& files) {
+    std::string options;
+    const auto define = [&](const std::string& name, const std::string& value) {
+        options += (options.empty() ? "" : " ") + commandWord("-D" + name + "=" + value);
+    };
+    if (lab.clientTls) {
+        define("zookeeper.client.secure", "true");
+        define("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
+        define("zookeeper.ssl.trustStore.location", files.trustStore);
+        define("zookeeper.ssl.keyStore.location", files.keyStore);
+    }
+    if (lab.clientSasl) {
+        define("java.security.auth.login.config", files.jaas);
+        define("zookeeper.fips-mode", "false"); // Otherwise clients from 3.9.4 on refuse DIGEST-MD5.
+    }
+    return options;
+}
+
+std::string kazooProgram(const EnsembleView& lab, const LabUserFiles& files, std::string_view user) {
+    std::string program = lab.clientSasl ? "from pathlib import Path\n" : "";
+    program += "from kazoo.client import KazooClient\n";
+    program += "zk = KazooClient(\n    hosts=" + pythonString(lab.connectString) + ",\n";
+    if (lab.clientTls) {
+        program += "    use_ssl=True,\n";
+        program += "    ca=" + pythonString(files.trustStore) + ",\n";
+        program += "    certfile=" + pythonString(files.keyStore) + ",\n";
+        program += "    keyfile=" + pythonString(files.keyStore) + ",\n";
+    }
+    if (lab.clientSasl) {
+        program += "    sasl_options={  # Requires the package pure-sasl.\n";
+        program += "        \"mechanism\": \"DIGEST-MD5\",\n";
+        program += "        \"username\": " + pythonString(user) + ",\n";
+        program += "        \"password\": Path(" + pythonString(files.password) + ").read_text().strip(),\n";
+        program += "    },\n";
+    }
+    return program + ")\nzk.start()";
+}
+
+} // namespace
+
+LabUserFiles userFilesIn(const std::string& directory, std::string_view user) {
+    const std::string stem = directory + "/" + std::string(user);
+    return {directory + "/ca.pem", stem + ".pem", stem + ".jaas", stem + ".password"};
+}
+
+LabUserFiles userFiles(const EnsembleView& lab, std::string_view user) {
+    LabUserFiles files = userFilesIn(lab.credentialsDirectory, user);
+    if (!lab.clientTls) files.trustStore = files.keyStore = "";
+    if (!lab.clientSasl) files.jaas = files.password = "";
+    return files;
+}
+
+LabClientSettings clientSettings(const EnsembleView& lab, std::string_view user) {
+    const LabUserFiles files = userFiles(lab, user);
+    return {shellCommand(lab, files), jvmOptions(lab, files), kazooProgram(lab, files, user)};
+}
+
+} // namespace zk::ensemble
