@@ -12,7 +12,8 @@ else()
   endif()
 endif()
 zk_module(net
-  SOURCES sockets.cpp stream.cpp tls.cpp tls_store.cpp tls_session.cpp tls_certificate.cpp ${of_system}
+  SOURCES jks.cpp
+          sockets.cpp stream.cpp tls.cpp tls_store.cpp tls_session.cpp tls_certificate.cpp ${of_system}
           sasl_stepper.cpp
           transport.cpp sounding.cpp dialer.cpp http_server.cpp proxy.cpp resolver.cpp
   DEPENDS ensemble sasl

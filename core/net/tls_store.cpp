@@ -1,12 +1,14 @@
 #include "net/tls_store.h"
 
+#include "base/bytes.h"
 #include "base/text_file.h"
-#include "net/tls.h"
+#include "net/jks.h"
 
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/pkcs12.h>
 #include <openssl/provider.h>
+#include <openssl/x509v3.h>
 
 #include <algorithm>
 #include <array>
@@ -44,14 +46,52 @@ Result<std::string> passwordOf(const KeyStore& store, const std::string& purpose
     return text;
 }
 
-enum class Format { Pem, Pkcs12, Java };
+enum class Format { Pem, Pkcs12, Jks, Jceks, Bcfks };
 
+// Returns true for Bouncy Castle's format. It starts with three nested sequences and the identifier of PBES2.
+bool isBcfks(std::string_view bytes) {
+    const auto* const start = reinterpret_cast<const unsigned char*>(bytes.data());
+    const unsigned char* at = start;
+    for (int depth = 0; depth < 3; ++depth) {
+        long length = 0;
+        int tag = 0, tagClass = 0;
+        const long left = static_cast<long>(bytes.size()) - static_cast<long>(at - start);
+        const int kind = ASN1_get_object(&at, &length, &tag, &tagClass, left);
+        ERR_clear_error();
+        if (kind != V_ASN1_CONSTRUCTED || tag != V_ASN1_SEQUENCE) return false;
+    }
+    return bytes.substr(static_cast<std::size_t>(at - start))
+        .starts_with("\x06\x09\x2A\x86\x48\x86\xF7\x0D\x01\x05\x0D");
+}
+
+// Like Java, this reads JKS and PKCS12 files under each other's type and file name extension.
 Format formatOf(const KeyStore& store, std::string_view bytes) {
-    constexpr std::string_view kJks = "\xFE\xED\xFE\xED", kJceks = "\xCE\xCE\xCE\xCE";
-    if (bytes.starts_with(kJks) || bytes.starts_with(kJceks)) return Format::Java;
+    if (bytes.starts_with(kJksMagic)) return Format::Jks;
+    if (bytes.starts_with("\xCE\xCE\xCE\xCE")) return Format::Jceks;
+    if (isBcfks(bytes)) return Format::Bcfks;
     if (store.type == "PEM") return Format::Pem;
     if (store.type == "PKCS12") return Format::Pkcs12;
     return decodeText(bytes).find("-----BEGIN ") != std::string::npos ? Format::Pem : Format::Pkcs12;
+}
+
+// Explains why a file is in none of the formats. Build tools and Kubernetes secrets cause the first two.
+Sentence unknownStoreFormat(std::string_view bytes) {
+    // U+FFFD replaces the bytes that are not valid UTF-8, at the start of a JKS or a PKCS12 file.
+    if (bytes.starts_with("\xEF\xBF\xBD") || bytes.starts_with("0\xEF\xBF\xBD"))
+        return Core::tr("the file was damaged by a program that treated it as text; copy it again in binary "
+                        "mode");
+    if (bytes.starts_with("/u3+7Q") || bytes.starts_with("MII"))
+        return Core::tr("the file is encoded in Base64; decode it with \"base64 -d\"");
+    return Core::tr("the file is not in PEM, PKCS12 or JKS format");
+}
+
+Sentence wrongStorePassword(const std::string& password, const std::string& purpose) {
+    if (password.empty())
+        return purpose.empty()
+                   ? Core::tr("the file requires a password")
+                   : Core::tr("the file requires a password; set %1.password or %1.passwordPath", purpose);
+    return purpose.empty() ? Core::tr("the password is wrong")
+                           : Core::tr("the password is wrong; check %1.password or %1.passwordPath", purpose);
 }
 
 int givePassword(char* to, int room, int, void* password) {
@@ -126,24 +166,102 @@ Result<Store> readPkcs12(const KeyStore& from, const std::string& bytes, const s
                                                                &PKCS12_free);
     if (!file) {
         ERR_clear_error();
-        return refusal(purpose, from.location, Core::tr("the file is not in PEM or PKCS12 format"));
+        return refusal(purpose, from.location, unknownStoreFormat(bytes));
     }
-    if (PKCS12_verify_mac(file.get(), password.c_str(), static_cast<int>(password.size())) != 1) {
+    // The cacerts file of newer JDKs has no password. Java ignores one that is given for such a file.
+    const bool hasPassword = PKCS12_mac_present(file.get()) == 1;
+    if (hasPassword &&
+        PKCS12_verify_mac(file.get(), password.c_str(), static_cast<int>(password.size())) != 1) {
         ERR_clear_error();
-        return refusal(
-            purpose, from.location,
-            purpose.empty()
-                ? Core::tr("the password is wrong")
-                : Core::tr("the password is wrong; check %1.password or %1.passwordPath", purpose));
+        return refusal(purpose, from.location, wrongStorePassword(password, purpose));
     }
     Store store;
     if (parsePkcs12(file.get(), password, store)) return store;
+    if (!hasPassword && parsePkcs12(file.get(), "", store)) return store;
     // Files of Java 8 and older have their certificates under RC2.
     OSSL_PROVIDER_try_load(nullptr, "legacy", 1);
     ERR_clear_error();
     if (parsePkcs12(file.get(), password, store)) return store;
     return refusal(purpose, from.location,
                    Core::tr("the PKCS12 file cannot be parsed: %1", takeOpensslError()));
+}
+
+// Appends the first `most` certificates of an entry.
+Result<void> addJksCertificates(const JksEntry& entry, std::size_t most, Store& store) {
+    for (std::size_t index = 0; index < std::min(most, entry.certificates.size()); ++index) {
+        const std::string_view der = entry.certificates[index];
+        const auto* start = reinterpret_cast<const unsigned char*>(der.data());
+        Owned<X509> certificate(d2i_X509(nullptr, &start, static_cast<long>(der.size())));
+        if (!certificate)
+            return Error{Errc::Malformed,
+                         Core::tr("a certificate of the entry \"%1\" cannot be parsed: %2",
+                                  withoutControls(shortened(entry.alias, 100)), takeOpensslError())};
+        store.certificates.push_back(std::move(certificate));
+    }
+    return {};
+}
+
+// Returns whether the certificate is valid now, allows use on this side, and was issued by an authority.
+std::array<bool, 3> suitabilityOf(X509* certificate, TlsContext::Side side) {
+    const int use = side == TlsContext::Side::Server ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT;
+    return {X509_cmp_current_time(X509_get0_notBefore(certificate)) < 0 &&
+                X509_cmp_current_time(X509_get0_notAfter(certificate)) > 0,
+            X509_check_purpose(certificate, use, 0) == 1,
+            X509_NAME_cmp(X509_get_subject_name(certificate), X509_get_issuer_name(certificate)) != 0};
+}
+
+// Returns the most suitable key that has the store's password. The result is empty if there are no keys.
+Result<Store> chooseJksKey(const JksFile& file, const std::string& password, TlsContext::Side side) {
+    Store best;
+    const JksEntry* unreadable = nullptr;
+    for (const JksEntry& entry : file.entries) {
+        if (!entry.encryptedKey || entry.certificates.empty()) continue;
+        Store store;
+        if (auto added = addJksCertificates(entry, entry.certificates.size(), store); !added)
+            return added.error();
+        if (best.key && suitabilityOf(store.certificates[0].get(), side) <=
+                            suitabilityOf(best.certificates[0].get(), side))
+            continue;
+        auto der = decryptJksKey(*entry.encryptedKey, password);
+        if (!der) {
+            unreadable = &entry;
+            continue;
+        }
+        const auto* start = reinterpret_cast<const unsigned char*>(der->data());
+        store.key.reset(d2i_AutoPrivateKey(nullptr, &start, static_cast<long>(der->size())));
+        OPENSSL_cleanse(der->data(), der->size());
+        if (!store.key) return Error{Errc::Malformed, unreadableKey("")};
+        best = std::move(store);
+    }
+    if (best.key || unreadable == nullptr) return best;
+    return Error{Errc::Malformed,
+                 Core::tr("the key \"%1\" has a different password than the store; change it to the store's "
+                          "password with \"keytool -keypasswd\"",
+                          withoutControls(shortened(unreadable->alias, 100)))};
+}
+
+Result<Store> readJks(const std::string& bytes, const std::string& password, const std::string& purpose,
+                      TlsContext::Side side) {
+    const auto file = parseJks(bytes);
+    if (!file) return file.error();
+    const bool needsKey = purpose.ends_with("keyStore");
+    // Certificates are not encrypted. Like keytool, this reads them unchecked if there is no password.
+    if ((needsKey || !password.empty()) && !jksChecksumMatches(*file, password))
+        return Error{Errc::Malformed, wrongStorePassword(password, purpose)};
+    if (needsKey) return chooseJksKey(*file, password, side);
+    Store store;
+    // Java trusts a key's own certificate, but not the authorities in its chain.
+    for (const JksEntry& entry : file->entries)
+        if (auto added = addJksCertificates(entry, purpose.empty() ? kJksItemLimit : 1, store); !added)
+            return added.error();
+    return store;
+}
+
+Sentence unsupportedStoreFormat(std::string_view format, const std::string& file) {
+    return Core::tr("%1 files are not supported; convert the file with \"keytool -importkeystore "
+                    "-srckeystore %2 -srcstoretype %1 -destkeystore %2.p12 -deststoretype PKCS12\" and use "
+                    "%2.p12",
+                    format, file);
 }
 
 // The names of RFC 2253's table; every other type is written as its number, and its value as it is encoded.
@@ -260,7 +378,7 @@ std::string issuerName(const X509* certificate) {
     return written(X509_get_issuer_name(certificate));
 }
 
-Result<Store> readStore(const KeyStore& from, const std::string& purpose) {
+Result<Store> readStore(const KeyStore& from, const std::string& purpose, TlsContext::Side side) {
     auto bytes = content(from.location, purpose, ".location");
     if (!bytes) return bytes.error();
     auto password = passwordOf(from, purpose);
@@ -269,13 +387,13 @@ Result<Store> readStore(const KeyStore& from, const std::string& purpose) {
         switch (formatOf(from, *bytes)) {
         case Format::Pem: return readPem(from, pemText(*bytes), *password, purpose);
         case Format::Pkcs12: return readPkcs12(from, *bytes, *password, purpose);
-        case Format::Java: break;
+        case Format::Jceks: return refusal(purpose, from.location, unsupportedStoreFormat("JCEKS", from.location));
+        case Format::Bcfks: return refusal(purpose, from.location, unsupportedStoreFormat("BCFKS", from.location));
+        case Format::Jks: break;
         }
-        return refusal(
-            purpose, from.location,
-            Core::tr("JKS files are not supported; convert the file with \"keytool -importkeystore "
-                     "-srckeystore %1 -destkeystore %1.p12 -deststoretype PKCS12\" and use %1.p12",
-                     from.location));
+        auto read = readJks(*bytes, *password, purpose, side);
+        if (!read) return refusal(purpose, from.location, read.error().sentence());
+        return read;
     }();
     if (store) ownFirst(*store);
     return store;

@@ -1,9 +1,10 @@
-// Key stores: what stands in a PEM or PKCS12 file, and names as Java writes them. For tls.cpp and its tests.
+// Reads key stores in PEM, PKCS12 and JKS format, and writes names as Java does. For tls.cpp and its tests.
 #pragma once
 
 #include "base/certificate.h"
 #include "base/result.h"
 #include "base/tls_options.h"
+#include "net/tls.h"
 
 #include <openssl/ssl.h>
 
@@ -31,7 +32,12 @@ struct Store {
 
 // Reads the store. `purpose` is the configuration key that errors name, such as "ssl.keyStore". It is empty
 // if the file does not come from a configuration.
-Result<Store> readStore(const KeyStore& store, const std::string& purpose);
+//
+// The purpose also selects entries from a JKS file. A key that ends in "keyStore" gets the private key that
+// is most suitable for `side`, with its chain. Any other key gets the certificates that Java would trust. An
+// empty purpose gets all certificates. Only the first of these needs a password.
+Result<Store> readStore(const KeyStore& store, const std::string& purpose,
+                        TlsContext::Side side = TlsContext::Side::Server);
 
 // "CN=a,OU=x+O=b": RFC 2253 as Java's X500Principal.getName() writes it, which is what x509 ACLs hold.
 std::string subjectName(const X509* certificate);

@@ -171,7 +171,7 @@ class Files(unittest.TestCase):
     def test_a_gzip_bomb_is_refused(self):
         bomb = self.write("bomb.gz", "", lambda _: gzip.compress(bytes(16 << 20)) * 192)  # It expands to 3 GiB.
         self.expect_refusals(bomb, r"is larger than the limit|is not (a )?text|zero byte|only this server's id"
-                                   r"|^--(trust|cert)\b.*not in PEM or PKCS12 format")
+                                   r"|^--(trust|cert)\b.*not in PEM, PKCS12 or JKS format")
 
 
 if __name__ == "__main__":

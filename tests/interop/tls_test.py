@@ -14,6 +14,7 @@ import unittest
 from kazoo.client import KazooClient
 
 import peers
+import stores
 from certificates import Authority
 from raw import Stream, text
 
@@ -63,10 +64,10 @@ class Tls(unittest.TestCase):
     def tearDownClass(cls):
         shutil.rmtree(cls.folder, ignore_errors=True)
 
-    def server(self, kind, extra="", own=None):
+    def server(self, kind, extra="", own=None, trust=None):
         port = peers.free_ports(1)[0]
         config = (f"secureClientPort={port}\nsecureClientPortAddress=127.0.0.1\nssl.keyStore.location={own or self.own}\n"
-                  f"ssl.trustStore.location={self.authority.certificate}\n{extra}")
+                  f"ssl.trustStore.location={trust or self.authority.certificate}\n{extra}")
         ensemble = peers.Ensemble([kind], extra=config, java=NETTY)
         self.addCleanup(ensemble.__exit__, None)
         ensemble.start()
@@ -169,6 +170,24 @@ class Tls(unittest.TestCase):
                  "org.apache.zookeeper.ZooKeeperMain", "-server", f"localhost:{port}", "create", "/by-java", "value"],
                 capture_output=True, text=True, timeout=60)
             self.assertIn("Created /by-java", shell.stdout + shell.stderr)
+
+    def test_jks_stores_in_both_directions(self):
+        own = stores.key_store(self.own, self.folder / "server.jks")
+        client = stores.key_store(self.client, self.folder / "client.jks", password="another")
+        trust = stores.trust_store(self.authority.certificate, self.folder / "trust.jks")
+        extra = f"ssl.keyStore.password={stores.PASSWORD}\nssl.trustStore.password={stores.PASSWORD}\n"
+        properties = self.configuration(ssl_keyStore_location=client, ssl_keyStore_password="another",
+                                        ssl_trustStore_location=trust, ssl_trustStore_password=stores.PASSWORD)
+        _, port = self.server("apache", extra, own, trust)
+        self.assertIn("x509: CN=jo,O=Acme", self.shell(port, "whoami", configuration=properties).stdout)
+        _, port = self.server("vivarium", extra, own, trust)
+        shell = subprocess.run(
+            [*peers.JAVA, "-cp", peers.JAVA_CLASSPATH, *(f"-Dzookeeper.{key}={value}" for key, value in properties.items()),
+             "org.apache.zookeeper.ZooKeeperMain", "-server", f"localhost:{port}", "whoami"],
+            capture_output=True, text=True, timeout=60)
+        self.assertIn("x509: CN=jo,O=Acme", shell.stdout + shell.stderr)
+        stranger = self.configuration(ssl_keyStore_location=self.stranger.issue("unknown"), ssl_trustStore_location=trust)
+        self.assertIn("rejected our certificate", self.shell(port, "ls", "/", configuration=stranger).stderr)
 
     def test_both_servers_make_the_same_name_of_a_certificate(self):
         identities = {}

@@ -200,9 +200,9 @@ TEST_F(Tls, AStoreThatCannotBeUsedKeepsTheServerDownAndSaysWhy) {
     };
     fails({files / "none.pem", "", "", ""}, "Check the path");
     fails({file("a.jks", std::string("\xFE\xED\xFE\xED\0\0\0\2", 8)), "", "", ""},
-          "keytool -importkeystore -srckeystore");
+          "the JKS file is incomplete or damaged");
     fails({file("a.p12", pkcs12(own, "secret")), "wrong", "", ""}, "the password is wrong");
-    fails({file("b.p12", "no store"), "", "", ""}, "not in PEM or PKCS12 format");
+    fails({file("b.p12", "no store"), "", "", ""}, "not in PEM, PKCS12 or JKS format");
     fails({file("c.pem", encryptedPem(own, "pass")), "wrong", "", ""}, "the private key cannot be read");
     fails({file("d.pem", own.certificate), "", "", ""}, "contains no private key");
     fails({file("e.pem", own.key), "", "", ""}, "contains no certificate that matches its private key");
