@@ -4,6 +4,7 @@
 #include "commands.h"
 
 #include "background.h"
+#include "ensemble_clients.h"
 #include "ensemble_record.h"
 #include "ensemble_text.h"
 #include "ensemble_watch.h"
@@ -49,6 +50,7 @@ struct EnsembleArguments {
     ensemble::Link link;
     std::string file; // of a recording
     int seconds = 0;  // that it is to last
+    std::string user{ensemble::kLabUser}, client; // These select the client settings to print.
 };
 
 // A lab that is there keeps its servers: who asked for others is told. Empty: it is as asked.
@@ -72,6 +74,11 @@ std::string movedNotice(const EnsembleArguments& arguments, const ensemble::Ense
     return "The default client ports, starting at " + std::to_string(lab::kClientPort) +
            ", are in use, so this lab uses " + view.connectString +
            " instead. Use --client-port to choose the ports.\n";
+}
+
+// Returns the client settings of a secured lab, or an empty text for a plain lab.
+std::string settingsNotice(const ensemble::EnsembleView& view) {
+    return view.credentialsDirectory.empty() ? std::string() : clientSettingsText(view);
 }
 
 bool isNewLab(const ensemble::LabOptions& options) {
@@ -113,7 +120,8 @@ int upInForeground(const EnsembleArguments& arguments) {
                 std::cout << boost::json::serialize(viewJson(view)) << "\n" << std::flush;
                 return {};
             }
-            std::cout << viewText(view) << "Connect to " << view.connectString << ". Data directory: "
+            std::cout << viewText(view) << settingsNotice(view) << "Connect to " << view.connectString
+                      << ". Data directory: "
                       << (view.directory.empty() ? "none (in memory)" : view.directory)
                       << ". Press Ctrl+C to stop.\n"
                       << std::flush;
@@ -162,7 +170,7 @@ int hostDetached(const EnsembleArguments& arguments, const Report& report) {
     return hosted && !failed ? 0 : 1;
 }
 
-int printStatus(const EnsembleArguments& arguments) {
+int printStatus(const EnsembleArguments& arguments, bool withSettings = false) {
     const auto attached = local::attachLab(arguments.lab.directory);
     if (!attached) return fail(attached.error().message());
     const ensemble::EnsembleView view = (*attached)->view();
@@ -170,7 +178,8 @@ int printStatus(const EnsembleArguments& arguments) {
     if (arguments.json)
         std::cout << boost::json::serialize(viewJson(view)) << "\n";
     else
-        std::cout << viewText(view) << "Connect to " << view.connectString << "\n";
+        std::cout << viewText(view) << (withSettings ? settingsNotice(view) : securityLine(view))
+                  << "Connect to " << view.connectString << "\n";
     return 0;
 }
 
@@ -200,6 +209,8 @@ int printLabs(const EnsembleArguments& arguments) {
 int up(EnsembleArguments arguments) {
     using Data = ensemble::LabOptions::Data;
     arguments.lab.data = arguments.memory ? Data::Memory : arguments.temporary ? Data::Temporary : Data::Kept;
+    if (const std::string refused = refusedSecurityFlag(arguments.lab); !refused.empty())
+        return fail(refused);
     arguments.expectsUsualPorts = !arguments.lab.clientPort && isNewLab(arguments.lab);
     if (!arguments.detach) return upInForeground(arguments);
     if (!arguments.lab.directory
@@ -210,7 +221,7 @@ int up(EnsembleArguments arguments) {
     if (!process) return fail("Cannot start the ensemble: " + process.error().message());
     if (!arguments.json) std::cout << "Started as process " << *process << "\n" << std::flush;
     waitUntilServing(arguments);
-    return printStatus(arguments);
+    return printStatus(arguments, true);
 }
 
 int down(const EnsembleArguments& arguments) {
@@ -276,10 +287,16 @@ void addUpOptions(CLI::App& command, EnsembleArguments& arguments) {
     command.add_option("--tick-time", arguments.lab.tickTimeMs, "The servers' tickTime, in milliseconds")
         ->check(CLI::Range(10, 60000))
         ->capture_default_str();
+    command.add_flag("--tls", arguments.lab.tls,
+                     "Generate certificates for a new lab, and require TLS of clients and between servers");
+    command.add_flag(
+        "--sasl", arguments.lab.sasl,
+        "Generate users for a new lab, and require SASL (DIGEST-MD5) of clients and between servers");
     CLI::Option* const detach =
         command.add_flag("--detach", arguments.detach, "Run the ensemble in the background");
-    CLI::Option* const memory =
-        command.add_flag("--memory", arguments.memory, "Keep all data in memory and write nothing to disk");
+    CLI::Option* const memory = command.add_flag(
+        "--memory", arguments.memory,
+        "Keep all data in memory and write nothing to disk, except for the credentials of a secured lab");
     command
         .add_flag("--temporary", arguments.temporary,
                   "Keep the data in a temporary directory that is deleted when the ensemble stops")
@@ -325,6 +342,22 @@ void addActs(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments
     addLinkVerb("cut", "Block messages from one server to another (one direction only)",
                 ensemble::LinkVerb::Cut);
     addLinkVerb("heal", "Restore a link that was blocked with viv ensemble cut", ensemble::LinkVerb::Heal);
+}
+
+void addClientSettings(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments) {
+    CLI::App* const command =
+        add("client-settings", "Print the settings with which viv shell, Java and Python connect to a lab",
+            [arguments] {
+                return printClientSettings(arguments->lab.directory, arguments->user, arguments->client,
+                                           arguments->json);
+            });
+    CLI::Option* const client =
+        command->add_option("--for", arguments->client, "Print only the settings for this kind of client")
+            ->check(CLI::IsMember({"shell", "java", "python"}));
+    command->add_option("--user", arguments->user, "User of a secured lab; ACLs do not apply to admin")
+        ->check(CLI::IsMember({std::string(ensemble::kLabUser), std::string(ensemble::kLabSuperUser)}))
+        ->capture_default_str();
+    command->add_flag("--json", arguments->json, "Print the result as one line of JSON")->excludes(client);
 }
 
 void addRecording(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments) {
@@ -406,6 +439,7 @@ void addEnsembleCommand(CLI::App& program, Action& chosen) {
     list->callback([arguments, &chosen] { chosen = [arguments] { return printLabs(*arguments); }; });
     for (CLI::App* command : {upCommand, status, list})
         command->add_flag("--json", arguments->json, "Print the result as one line of JSON");
+    addClientSettings(add, arguments);
     add("down", "Shut down all servers cleanly and stop the process that runs them",
         [arguments] { return down(*arguments); });
     addActs(add, arguments);

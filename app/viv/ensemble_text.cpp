@@ -9,6 +9,14 @@
 
 namespace zk::viv {
 
+namespace {
+
+std::string_view securityFeatures(bool tls, bool sasl) {
+    return tls && sasl ? "TLS and SASL" : tls ? "TLS" : sasl ? "SASL" : "";
+}
+
+} // namespace
+
 std::string viewText(const ensemble::EnsembleView& view) {
     std::string text;
     for (const ensemble::ServerView& server : view.servers) {
@@ -40,7 +48,45 @@ boost::json::object viewJson(const ensemble::EnsembleView& view) {
                                               {"problem", server.problem.english()}});
     return {{"directory", view.directory},
             {"connectString", view.connectString},
-            {"servers", std::move(servers)}};
+            {"servers", std::move(servers)},
+            {"client", clientJson(view)}};
+}
+
+std::string securityLine(const ensemble::EnsembleView& view) {
+    const std::string_view features =
+        securityFeatures(view.clientTls.has_value(), view.clientSasl.has_value());
+    if (features.empty()) return {};
+    return fmt::format("Clients must use {}. To print their settings, use viv ensemble client-settings.\n",
+                       features);
+}
+
+std::string clientSettingsText(const ensemble::EnsembleView& view, std::string_view user) {
+    const ensemble::LabClientSettings settings = ensemble::clientSettings(view, user);
+    const std::string_view features =
+        securityFeatures(view.clientTls.has_value(), view.clientSasl.has_value());
+    std::string text;
+    if (!features.empty())
+        text =
+            fmt::format("Clients must use {}. These settings are for the user \"{}\".\n\n", features, user);
+    text += "# Shell\n" + settings.shell + "\n\n";
+    if (!settings.java.empty()) text += "# Java (JVM options)\n" + settings.java + "\n\n";
+    return text + "# Python (kazoo)\n" + settings.python + "\n\n";
+}
+
+boost::json::object clientJson(const ensemble::EnsembleView& view, std::string_view user) {
+    const ensemble::LabUserFiles files = ensemble::userFiles(view, user);
+    const ensemble::LabClientSettings settings = ensemble::clientSettings(view, user);
+    return {{"connectString", view.connectString},
+            {"tls", view.clientTls.has_value()},
+            {"sasl", view.clientSasl.has_value()},
+            {"user", view.credentialsDirectory.empty() ? std::string() : std::string(user)},
+            {"trustStore", files.trustStore},
+            {"keyStore", files.keyStore},
+            {"jaasFile", files.jaas},
+            {"passwordFile", files.password},
+            {"shell", settings.shell},
+            {"java", settings.java},
+            {"python", settings.python}};
 }
 
 std::string labsText(const std::vector<ensemble::SavedLab>& labs) {
@@ -51,6 +97,7 @@ std::string labsText(const std::vector<ensemble::SavedLab>& labs) {
     for (const ensemble::SavedLab& lab : labs) {
         text += fmt::format("{:<{}}  voting servers: {}; observers: {}; client ports: {}", lab.name, width,
                             lab.servers, lab.observers, fmt::join(lab.clientPorts, ", "));
+        if (lab.tls || lab.sasl) text += fmt::format("; requires {}", securityFeatures(lab.tls, lab.sasl));
         if (lab.process != 0) text += fmt::format("; in use by process {}", lab.process);
         text += '\n';
         if (!lab.problem.empty()) text += fmt::format("{:<{}}  {}\n", "", width, lab.problem.english());
@@ -68,6 +115,8 @@ boost::json::array labsJson(const std::vector<ensemble::SavedLab>& labs) {
             {"observers", lab.observers},
             {"clientPorts", boost::json::array(lab.clientPorts.begin(), lab.clientPorts.end())},
             {"tickTime", lab.tickTimeMs},
+            {"tls", lab.tls},
+            {"sasl", lab.sasl},
             {"dataBytes", lab.dataBytes},
             {"process", lab.process},
             {"problem", lab.problem.english()}});

@@ -1,7 +1,7 @@
 // An ensemble as viv ensemble prints it.
 #pragma once
 
-#include "ensemble/ensemble.h"
+#include "ensemble/lab_clients.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -15,6 +15,15 @@ namespace zk::viv {
 // has one.
 std::string viewText(const ensemble::EnsembleView& view);
 boost::json::object viewJson(const ensemble::EnsembleView& view);
+
+// Returns a line that says what a secured lab requires of clients, or an empty text for a plain lab.
+std::string securityLine(const ensemble::EnsembleView& view);
+// Returns a user's settings for each kind of client, under headings.
+std::string clientSettingsText(const ensemble::EnsembleView& view,
+                               std::string_view user = ensemble::kLabUser);
+// Returns the same settings, with the paths of the user's files.
+boost::json::object clientJson(const ensemble::EnsembleView& view,
+                               std::string_view user = ensemble::kLabUser);
 
 // Returns one line per lab, followed by the lab's problem if it has one:
 // "lab  voting servers: 1; observers: 0; client ports: 2181; in use by process 4711".

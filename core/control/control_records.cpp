@@ -23,8 +23,8 @@ struct ServerRecord {
 };
 
 // The servers' problems stand in it in English, for programs of every version, and once more behind it, in a
-// vector, with their data apart. Then come the links that are cut, and the servers' seats. Older programs
-// leave unread what is behind.
+// vector, with their data apart. Then come the links that are cut, the servers' seats, and for a secured lab
+// an AccessRecord. Older programs leave unread what is behind.
 struct ViewRecord {
     std::string name, directory, connectString;
     std::vector<ServerRecord> servers;
@@ -42,6 +42,38 @@ struct SeatRecord {
     std::int64_t silenceMs = 0;
     ZK_FIELDS(SeatRecord, weight, group, inGroup, silenceMs);
 };
+
+// What a client needs for a secured lab. It is sent only to a program that has shown the token, and the
+// token's file is as private as the password's.
+struct AccessRecord {
+    std::string directory;
+    bool tls = false;
+    std::string keyStore, trustStore;
+    bool sasl = false;
+    std::string user, password;
+    ZK_FIELDS(AccessRecord, directory, tls, keyStore, trustStore, sasl, user, password);
+};
+
+AccessRecord accessOf(const ensemble::EnsembleView& view) {
+    const TlsOptions tls = view.clientTls.value_or(TlsOptions());
+    const SaslLogin login = view.clientSasl.value_or(SaslOptions()).login;
+    return {view.credentialsDirectory,
+            view.clientTls.has_value(),
+            tls.keyStore.location,
+            tls.trustStore.location,
+            view.clientSasl.has_value(),
+            login.user,
+            login.password};
+}
+
+void takeAccess(ensemble::EnsembleView& view, const AccessRecord& record) {
+    view.credentialsDirectory = record.directory;
+    if (record.tls) {
+        view.clientTls.emplace().keyStore.location = record.keyStore;
+        view.clientTls->trustStore.location = record.trustStore;
+    }
+    if (record.sasl) view.clientSasl.emplace().login = {.user = record.user, .password = record.password};
+}
 
 SeatRecord recordOf(const ensemble::Seat& seat) {
     using namespace std::chrono;
@@ -218,7 +250,8 @@ std::string encodeView(const ensemble::EnsembleView& view) {
     const bool isPlain = std::ranges::all_of(view.servers, [](const ensemble::ServerView& server) {
         return server.problem.empty() && server.weight == 1 && !server.group && server.silence == Duration(0);
     });
-    if (view.cuts.empty() && isPlain) return bytes;
+    const bool isSecured = view.clientTls || view.clientSasl;
+    if (view.cuts.empty() && isPlain && !isSecured) return bytes;
     jute::Writer out(bytes);
     jute::write(out, problems);
     std::vector<LinkRecord> cuts;
@@ -228,6 +261,7 @@ std::string encodeView(const ensemble::EnsembleView& view) {
     std::vector<SeatRecord> seats;
     std::ranges::transform(view.servers, std::back_inserter(seats), recordOf);
     jute::write(out, seats);
+    if (isSecured) jute::write(out, accessOf(view));
     return bytes;
 }
 
@@ -241,6 +275,8 @@ Result<ensemble::EnsembleView> decodeView(std::string_view bytes) {
     std::vector<SeatRecord> seats;
     if (in.left() > 0) jute::read(in, cuts);
     if (in.left() > 0) jute::read(in, seats);
+    AccessRecord access;
+    if (in.left() > 0) jute::read(in, access);
     if (!in.ok()) return jute::malformed(ViewRecord::kName, in.offset());
     problems.resize(record.servers.size());
     seats.resize(record.servers.size());
@@ -248,6 +284,7 @@ Result<ensemble::EnsembleView> decodeView(std::string_view bytes) {
     view.name = std::move(record.name);
     view.directory = std::move(record.directory);
     view.connectString = std::move(record.connectString);
+    takeAccess(view, access);
     for (const LinkRecord& cut : cuts)
         view.cuts.insert({cut.from, cut.to});
     for (ServerRecord& one : record.servers) {

@@ -1,3 +1,5 @@
 zk_module(lab
-  SOURCES files.cpp layout.cpp members.cpp pass.cpp ports.cpp saved_labs.cpp temporary.cpp user_folder.cpp
-  DEPENDS ensemble)
+  SOURCES authority.cpp credentials.cpp files.cpp layout.cpp members.cpp pass.cpp ports.cpp saved_labs.cpp secured.cpp
+          temporary.cpp user_folder.cpp
+  DEPENDS ensemble sasl
+  EXTERNAL OpenSSL::Crypto)

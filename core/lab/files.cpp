@@ -1,6 +1,7 @@
 #include "lab/files.h"
 
 #include "base/path.h"
+#include "lab/credentials.h"
 #include "lab/layout.h"
 #include "storage/snapshot_file.h"
 #include "storage/txn_log.h"
@@ -20,8 +21,9 @@ enum class Place {
     Lab,
     Server,
     Data,
-    Version
-}; // DIR, DIR/server1, DIR/server1/data, DIR/server1/data/version-2
+    Version,
+    Credentials
+}; // DIR, DIR/server1, DIR/server1/data, DIR/server1/data/version-2, DIR/viv-credentials
 
 bool isOneOf(std::string_view name, std::initializer_list<std::string_view> names) {
     return std::find(names.begin(), names.end(), name) != names.end();
@@ -51,16 +53,18 @@ bool isOwnFile(Place place, std::string_view name) {
     case Place::Server: return without(name, ".tmp") == "zoo.cfg";
     case Place::Data: return isOneOf(name, {"myid", "myid.tmp", kLock});
     case Place::Version: return isData(name);
+    case Place::Credentials: return isCredentialsName(without(name, ".tmp"));
     }
     return false;
 }
 
 bool isOwnDirectory(Place place, std::string_view name) {
     switch (place) {
-    case Place::Lab: return sidOfDirectory(name).has_value();
+    case Place::Lab: return sidOfDirectory(name).has_value() || name == kCredentialsName;
     case Place::Server: return name == "data";
     case Place::Data: return name == "version-2";
-    case Place::Version: return false;
+    case Place::Version:
+    case Place::Credentials: return false;
     }
     return false;
 }
@@ -74,7 +78,8 @@ Result<void> look(const fs::path& directory, Place place, Files& found) {
         const fs::file_status status = each->symlink_status(error);
         if (error) break;
         if (fs::is_directory(status) && isOwnDirectory(place, name)) {
-            const auto next = static_cast<Place>(static_cast<int>(place) + 1);
+            const auto next = name == kCredentialsName ? Place::Credentials
+                                                       : static_cast<Place>(static_cast<int>(place) + 1);
             if (auto looked = look(each->path(), next, found); !looked) return looked;
         } else if (!fs::is_regular_file(status) || !isOwnFile(place, name)) {
             found.foreign.push_back(path);

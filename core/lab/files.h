@@ -18,7 +18,7 @@ inline constexpr std::string_view kTemporaryMark = "vivarium.temporary";
 
 struct Files {
     std::vector<std::string> data;        // logs, snapshots and epochs
-    std::vector<std::string> rest;        // configurations, ids, locks, what `viv ensemble` logs
+    std::vector<std::string> rest;        // configurations, credentials, ids, locks, what `viv ensemble` logs
     std::vector<std::string> directories; // the innermost first
     std::vector<std::string> foreign;     // not gone into where it is a directory
     std::uint64_t dataBytes = 0;

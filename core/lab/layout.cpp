@@ -1,5 +1,7 @@
 #include "lab/layout.h"
 
+#include "lab/secured.h"
+
 #include <algorithm>
 #include <charconv>
 
@@ -30,18 +32,24 @@ Result<Server> readServer(storage::Disk& disk, const std::string& directory, Sid
     Server server{directory, directory + "/zoo.cfg", {}};
     const auto text = storage::readFile(disk, server.configFile);
     if (!text) return text.error();
-    const auto myid = [&](const std::string& path) -> std::optional<std::string> {
+    const std::string lab = storage::parentOf(directory);
+    const auto named = [&](const std::string& path) -> std::optional<std::string> {
         const bool moved = isMoved(disk, directory, path.substr(0, path.rfind('/')));
         auto read = storage::readFile(disk, moved ? dataDirectory(directory) + "/myid" : path);
+        if (!read && isCredentialsPath(path)) read = storage::readFile(disk, credentialsPathIn(lab, path));
         if (!read) return std::nullopt;
         return std::move(*read);
     };
-    auto parsed = config::parse(*text, server.configFile, myid);
+    // Parse as for a start. Otherwise a security setting that cannot be applied would be lost in a rewrite.
+    auto parsed = config::parse(*text, server.configFile, named);
     if (!parsed) return parsed.error();
     server.config = std::move(parsed->config);
     server.config.self = server.config.self.value_or(sid);
     server.moved = isMoved(disk, directory, server.config.dataDir);
-    if (server.moved) server.config.dataDir = dataDirectory(directory);
+    if (server.moved) {
+        server.config.dataDir = dataDirectory(directory);
+        relocateCredentials(server.config, lab);
+    }
     return server;
 }
 
@@ -50,7 +58,6 @@ std::vector<Server> made(const std::string& lab, const ensemble::LabOptions& opt
     const int count = std::max(1, options.servers) + options.observers;
     for (Sid sid = 1; sid <= count; ++sid)
         servers.push_back(newServer(lab, sid, options.tickTimeMs));
-    if (count == 1) return servers;
     std::map<Sid, config::Server> all;
     for (const Server& server : servers) {
         config::Server& one = all[server.sid()];
@@ -58,8 +65,10 @@ std::vector<Server> made(const std::string& lab, const ensemble::LabOptions& opt
         one.quorum.host = one.election.host = kHost;
         if (server.sid() > options.servers) one.role = config::Role::Observer;
     }
-    for (Server& server : servers)
-        server.config.servers = all;
+    for (Server& server : servers) {
+        if (count > 1) server.config.servers = all;
+        protect(server.config, lab, {options.tls, options.sasl});
+    }
     return servers;
 }
 
@@ -74,7 +83,7 @@ void choosePorts(std::vector<Server>& servers, std::optional<std::uint16_t> clie
                  const ensemble::LabOptions& options, const PortIsFree& isFree) {
     Ports ports(isFree);
     for (std::size_t index = 0; index < servers.size(); ++index) {
-        std::uint16_t& port = servers[index].config.client.port;
+        std::uint16_t& port = clientEndpoint(servers[index].config).port;
         if (clientPort == 0 || (!clientPort && port == 0))
             port = ports.take(port);
         else
@@ -129,8 +138,8 @@ ensemble::ServerView viewOf(const Server& server) {
     if (const auto group = config.groups.find(view.sid); group != config.groups.end())
         view.group = group->second;
     if (!config.standalone()) view.silence = config.tickTime * config.syncLimit;
-    view.host = server.config.client.host;
-    view.clientPort = server.config.client.port;
+    view.host = clientEndpoint(config).host;
+    view.clientPort = clientEndpoint(config).port;
     if (const auto self = server.config.servers.find(view.sid); self != server.config.servers.end()) {
         view.quorumPort = self->second.quorum.port;
         view.electionPort = self->second.election.port;
@@ -183,7 +192,8 @@ Result<void> moveLayout(storage::Disk& disk, const std::string& at, const std::s
     if (!servers) return servers.error();
     for (Server& server : *servers) {
         server.config.dataDir = dataDirectory(directory + server.directory.substr(at.size()));
-        if (otherPorts) server.config.client.port = 0;
+        relocateCredentials(server.config, directory);
+        if (otherPorts) clientEndpoint(server.config).port = 0;
         if (auto saved = storage::replaceFile(disk, server.configFile, config::write(server.config)); !saved)
             return saved;
     }
@@ -197,6 +207,9 @@ Result<std::vector<Server>> openLayout(storage::Disk& disk, const std::string& d
     const bool isNew = found->empty();
     if (isNew && options.mustExist)
         return Error{storage::Errc::Missing, Core::tr("The lab in %1 no longer exists.", directory)};
+    const Protection wanted{options.tls, options.sasl};
+    if (!isNew)
+        if (auto secured = checkProtection(directory, *found, wanted); !secured) return secured.error();
     const auto clientPort = isNew ? options.clientPort.value_or(kClientPort) : options.clientPort;
     std::vector<Server> servers = isNew ? made(directory, options) : std::move(*found);
     if (servers.size() > kMostServers)
@@ -217,6 +230,8 @@ Result<std::vector<Server>> openLayout(storage::Disk& disk, const std::string& d
     if (!isNew &&
         std::any_of(servers.begin(), servers.end(), [&](const auto& one) { return isUsed(disk, one); }))
         return servers;
+    if (isNew)
+        if (auto created = createCredentials(disk, directory, wanted); !created) return created.error();
     std::vector<std::string> before;
     for (const Server& server : servers)
         before.push_back(config::write(server.config));

@@ -3,6 +3,8 @@
 // by hand.
 //
 //     DIR/server1/zoo.cfg  DIR/server1/data/myid  DIR/server1/data/version-2/...  DIR/server2/...
+//
+// A secured lab also has the files of lab/credentials.h.
 #pragma once
 
 #include "config/config.h"
@@ -22,6 +24,18 @@ struct Server {
     bool observer() const { return !config.standalone() && config.role() == config::Role::Observer; }
 };
 
+// Returns true if the server accepts clients only over TLS.
+inline bool hasOnlySecurePort(const config::ServerConfig& config) {
+    return !config.plainClients && config.secureClient.has_value();
+}
+// Returns the address that the lab gives to clients. It is the secure port if there is no other.
+inline config::Endpoint& clientEndpoint(config::ServerConfig& config) {
+    return hasOnlySecurePort(config) ? *config.secureClient : config.client;
+}
+inline const config::Endpoint& clientEndpoint(const config::ServerConfig& config) {
+    return hasOnlySecurePort(config) ? *config.secureClient : config.client;
+}
+
 // The N of "serverN"; null where this is not the name of a server's directory.
 std::optional<Sid> sidOfDirectory(std::string_view name);
 std::string dataDirectory(const std::string& serverDirectory);
@@ -38,7 +52,7 @@ Result<void> moveLayout(storage::Disk& disk, const std::string& at, const std::s
 // Reads the servers that the directory holds, or makes those that the options ask for. What it holds wins
 // over `servers` and `observers`. Quorum and election ports that another program holds are replaced by free
 // ones; client ports are those asked for, free ones where that is 0. Errors: Missing, where there must be one
-// and is none.
+// and is none. It also fails like checkProtection().
 Result<std::vector<Server>> openLayout(storage::Disk& disk, const std::string& directory,
                                        const ensemble::LabOptions& options, const PortIsFree& isFree);
 

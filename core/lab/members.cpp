@@ -1,5 +1,6 @@
 #include "lab/members.h"
 
+#include "lab/secured.h"
 #include "storage/store.h"
 
 #include <algorithm>
@@ -36,10 +37,19 @@ Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Serv
     Ports ports(isFree);
     for (const auto& [each, member] : members)
         ports.keep(member.quorum.port), ports.keep(member.election.port);
-    for (const Server& server : servers)
+    for (const Server& server : servers) {
         ports.keep(server.config.client.port);
+        if (server.config.secureClient) ports.keep(server.config.secureClient->port);
+    }
     Server added = newServer(lab, sid, static_cast<int>(first.tickTime.count()));
-    added.config.client.port = ports.take(static_cast<std::uint16_t>(servers.back().config.client.port + 1));
+    const config::ServerConfig& previous = servers.back().config;
+    const bool wasStandalone = previous.standalone();
+    inheritProtection(added.config, previous);
+    if (added.config.plainClients)
+        added.config.client.port = ports.take(static_cast<std::uint16_t>(previous.client.port + 1));
+    if (added.config.secureClient)
+        added.config.secureClient->port =
+            ports.take(static_cast<std::uint16_t>(previous.secureClient->port + 1));
     const config::Server& last = members.at(servers.back().sid());
     std::uint16_t quorum = last.quorum.port == 0 ? kQuorumPort - 1 : last.quorum.port,
                   election = last.election.port == 0 ? kElectionPort - 1 : last.election.port;
@@ -51,6 +61,7 @@ Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Serv
     for (Server& server : servers) {
         server.config.self = server.sid();
         server.config.servers = members;
+        if (wasStandalone) updatePeerProtection(server.config);
     }
     return servers;
 }
@@ -72,7 +83,9 @@ Result<std::vector<Server>> withoutServer(std::vector<Server> servers, Sid sid) 
         server.config.servers.erase(sid);
         server.config.groups.erase(sid);
         server.config.weights.erase(sid);
-        if (servers.size() == 1) server.config.servers.clear();
+        if (servers.size() > 1) continue;
+        server.config.servers.clear();
+        updatePeerProtection(server.config);
     }
     return servers;
 }
@@ -85,7 +98,7 @@ Result<std::vector<Server>> withClientPorts(std::vector<Server> servers, std::ui
     for (std::size_t index = 0; index < servers.size(); ++index)
         given[servers[index].sid()] = static_cast<std::uint16_t>(first + index);
     for (Server& server : servers) {
-        server.config.client.port = given.at(server.sid());
+        clientEndpoint(server.config).port = given.at(server.sid());
         for (auto& [sid, member] : server.config.servers)
             if (member.client && given.contains(sid)) member.client->port = given.at(sid);
     }

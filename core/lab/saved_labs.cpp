@@ -4,6 +4,7 @@
 #include "lab/files.h"
 #include "lab/layout.h"
 #include "lab/pass.h"
+#include "lab/secured.h"
 #include "lab/user_folder.h"
 #include "server/recovery.h"
 
@@ -181,9 +182,12 @@ ensemble::SavedLab SavedLabs::look(const std::string& name, const std::string& d
     }
     for (const Server& server : *servers) {
         ++(server.observer() ? lab.observers : lab.servers);
-        lab.clientPorts.push_back(server.config.client.port);
+        lab.clientPorts.push_back(clientEndpoint(server.config).port);
         lab.tickTimeMs = static_cast<int>(server.config.tickTime.count());
     }
+    const Protection protection = protectionOf(*servers);
+    lab.tls = protection.tls;
+    lab.sasl = protection.sasl;
     if (const auto place = checkPlace(*servers); !place) lab.problem = place.error().sentence();
     if (const auto pass = readPass(*disk_, directory)) { // by a process that lives?
         const auto lock = disk_->lock(directory);
@@ -306,6 +310,8 @@ Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOption
     const auto servers = readLayout(*disk_, held->directory);
     if (!servers) return servers.error();
     if (auto place = checkPlace(*servers); !place) return place;
+    if (auto secured = checkProtection(held->directory, *servers, {copy.tls, copy.sasl}); !secured)
+        return secured;
     const auto to = newPlace(copy.name);
     if (!to) return to.error();
     const std::string draft = home_ + "/labs/.copy"; // one at a time; what a crash has left there is replaced
@@ -313,9 +319,12 @@ Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOption
     auto lock = disk_->lock(draft);
     if (!lock) return lock.error();
     const auto fill = [&]() -> Result<void> {
-        const auto old = filesOf(draft);
+        auto old = filesOf(draft);
         if (!old) return old.error();
-        if (auto removed = removeEach(old->data); !removed) return removed;
+        // An interrupted copy may have left the servers and credentials of another lab.
+        std::erase_if(old->rest, [](const std::string& file) { return fileName(file) == "vivarium.lock"; });
+        for (const auto& files : {old->data, old->rest})
+            if (auto removed = removeEach(files); !removed) return removed;
         if (const auto room = disk_->freeBytes(draft); room && *room < held->files.dataBytes)
             return Error{storage::Errc::Io, Core::tr("The copy needs %1 MB, but the disk that holds %2 has "
                                                      "only %3 MB free. Free some space and try again.",
@@ -328,6 +337,7 @@ Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOption
             if (auto made = disk_->makeDirectories(target.substr(0, target.rfind('/'))); !made) return made;
             if (auto copied = copyFile(*disk_, file, target); !copied) return copied;
         }
+        if (auto copied = copyCredentials(*disk_, held->directory, *disk_, draft); !copied) return copied;
         return moveLayout(*disk_, draft, *to, copy.clientPort == 0);
     };
     if (auto filled = fill(); !filled) {

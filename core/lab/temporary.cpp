@@ -1,5 +1,6 @@
 #include "lab/temporary.h"
 
+#include "lab/credentials.h"
 #include "lab/files.h"
 #include "lab/pass.h"
 
@@ -13,7 +14,8 @@ namespace {
 
 constexpr std::string_view kTemporaryPrefix = "vivarium-lab-";
 
-// Deletes the labs of killed processes: directories with the marker file, an ensemble.json and a free lock.
+// Deletes the labs of killed processes: directories with the marker file, a free lock, and an ensemble.json
+// or credentials. Those two are written only after the lock has been taken.
 void removeAbandoned(storage::Disk& disk, const fs::path& where) {
     std::error_code error;
     for (auto each = fs::directory_iterator(where, error); !error && each != fs::directory_iterator();
@@ -24,8 +26,8 @@ void removeAbandoned(storage::Disk& disk, const fs::path& where) {
             const auto there = disk.exists(file);
             return there && *there;
         };
-        if (!isThere(directory + "/" + std::string(kTemporaryMark)) || !isThere(passFile(directory)))
-            continue;
+        if (!isThere(directory + "/" + std::string(kTemporaryMark))) continue;
+        if (!isThere(passFile(directory)) && !isThere(credentialsDirectory(directory))) continue;
         auto lock = disk.lock(directory);
         if (lock) (void)removeLab(directory, std::move(*lock));
     }

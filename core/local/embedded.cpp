@@ -26,7 +26,7 @@ std::set<Sid> sidsOf(const std::vector<lab::Server>& servers) {
 
 // Why nobody can listen there; empty where a server could.
 Sentence portProblem(const lab::Server& server) {
-    const config::Endpoint& client = server.config.client;
+    const config::Endpoint& client = lab::clientEndpoint(server.config);
     net::Loop loop;
     const auto opened = net::Listener::open(loop, client.host, client.port, 1,
                                             Core::tr("client port of server %1", server.sid()));
@@ -35,12 +35,12 @@ Sentence portProblem(const lab::Server& server) {
 
 } // namespace
 
-EmbeddedEnsemble::EmbeddedEnsemble(std::string directory, const Servers& servers,
+EmbeddedEnsemble::EmbeddedEnsemble(std::string directory, const Servers& servers, lab::ClientAccess access,
                                    std::unique_ptr<HeldPorts> ports, MakeMember makeMember,
                                    std::optional<host::VolatileDisk> memory)
-    : Group(pathOf(directory).filename().string(), memory ? std::string() : directory),
-      directory_(std::move(directory)), ports_(std::move(ports)), memory_(std::move(memory)),
-      disk_(openDisk(memory_)), makeMember_(std::move(makeMember)) {
+    : Group(memory ? "memory" : pathOf(directory).filename().string(), memory ? std::string() : directory),
+      directory_(std::move(directory)), access_(std::move(access)), ports_(std::move(ports)),
+      memory_(std::move(memory)), disk_(openDisk(memory_)), makeMember_(std::move(makeMember)) {
     take(servers);
 }
 
@@ -49,6 +49,12 @@ EmbeddedEnsemble::~EmbeddedEnsemble() {
     changes_.finish();
     worker_.finish();
     end();
+}
+
+ensemble::EnsembleView EmbeddedEnsemble::view() const {
+    ensemble::EnsembleView whole = Group::view();
+    access_.addTo(whole);
+    return whole;
 }
 
 void EmbeddedEnsemble::change(std::function<Sentence()> work, std::function<void(Sentence)> done) {
@@ -187,7 +193,7 @@ Sentence EmbeddedEnsemble::move(std::uint16_t first) {
     std::set<Sid> moved;
     bool crossing = false; // one gets the port that another has now
     for (const lab::Server& server : *after) {
-        const std::uint16_t port = server.config.client.port;
+        const std::uint16_t port = lab::clientEndpoint(server.config).port;
         const auto has = bound.find(port);
         if (has != bound.end() && has->second == server.sid()) continue;
         moved.insert(server.sid());

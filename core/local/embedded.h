@@ -2,6 +2,7 @@
 // how it grows, shrinks and moves to other ports while it serves on.
 #pragma once
 
+#include "lab/secured.h"
 #include "local/hosted_server.h"
 #include "local/rollout.h"
 #include "net/loop_thread.h"
@@ -14,12 +15,13 @@ class EmbeddedEnsemble : public ensemble::Group {
   public:
     // `ports`: those that were found free for the servers. `makeMember`: without it the servers run in this
     // process. `memory`: their files are there, and the view names no directories.
-    EmbeddedEnsemble(std::string directory, const std::vector<lab::Server>& servers,
+    EmbeddedEnsemble(std::string directory, const std::vector<lab::Server>& servers, lab::ClientAccess access,
                      std::unique_ptr<HeldPorts> ports, MakeMember makeMember = {},
                      std::optional<host::VolatileDisk> memory = {});
     // Stops the servers that run.
     ~EmbeddedEnsemble() override;
 
+    ensemble::EnsembleView view() const override;
     void addServer(bool observer, std::function<void(Sentence)> done) override;
     void removeServer(Sid sid, std::function<void(Sentence)> done) override;
     void moveClientPorts(std::uint16_t first, std::function<void(Sentence)> done) override;
@@ -39,6 +41,7 @@ class EmbeddedEnsemble : public ensemble::Group {
     Result<void> removeFiles(const lab::Server& server) const;
 
     const std::string directory_;
+    const lab::ClientAccess access_;
     const std::unique_ptr<HeldPorts> ports_;
     const std::optional<host::VolatileDisk> memory_;
     const std::unique_ptr<storage::Disk> disk_;

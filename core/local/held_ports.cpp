@@ -38,6 +38,7 @@ bool HeldPorts::hold(const std::string& host, std::uint16_t port) {
 void HeldPorts::release(const config::ServerConfig& server) {
     const std::lock_guard lock(mutex_);
     held_.erase(server.client.port);
+    if (server.secureClient) held_.erase(server.secureClient->port);
     if (!server.self || !server.servers.contains(*server.self)) return;
     const config::Server& own = server.servers.at(*server.self);
     held_.erase(own.quorum.port);

@@ -44,7 +44,8 @@ ensemble::ServerView HostedServer::view() const {
     ensemble::ServerView view = lab::viewOf(configured());
     view.state = host.state;
     view.serving = host.serving;
-    if (host.clientPort != 0) view.clientPort = host.clientPort;
+    if (const auto bound = host.clientPort != 0 ? host.clientPort : host.secureClientPort; bound != 0)
+        view.clientPort = bound;
     if (memory_) view.directory.clear();
     view.epoch = host.epoch;
     view.zxid = host.zxid;

@@ -8,6 +8,7 @@
 #include "lab/layout.h"
 #include "lab/pass.h"
 #include "lab/saved_labs.h"
+#include "lab/secured.h"
 #include "lab/temporary.h"
 #include "local/ask_and_wait.h"
 #include "local/embedded.h"
@@ -100,8 +101,10 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
     auto servers =
         lab::openLayout(*hosted->disk, directory, others.withPorts(options, directory), ports->finder());
     if (!servers) return servers.error();
-    hosted->ensemble =
-        std::make_unique<EmbeddedEnsemble>(directory, std::move(*servers), std::move(ports), makeMember);
+    auto access = lab::readClientAccess(*hosted->disk, *servers);
+    if (!access) return access.error();
+    hosted->ensemble = std::make_unique<EmbeddedEnsemble>(directory, *servers, std::move(*access),
+                                                          std::move(ports), makeMember);
     lab::Pass pass{host::processId(), 0, lab::newToken()};
     auto control = control::ControlServer::open(*hosted->ensemble, pass.token);
     if (!control) return control.error();
@@ -112,23 +115,50 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
     return OpenedLab{std::shared_ptr<ensemble::Ensemble>(hosted, hosted->ensemble.get()), nullptr};
 }
 
-// No directory, so nothing to lock and no control port to leave word of.
+// The lab has no control port. If it is secured, a temporary directory holds its credentials, which OpenSSL
+// and other programs must be able to read. The lab then has the same path on its disk in memory.
 Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::SavedLabs& others,
                                config::ElectionWay election = config::ElectionWay::Prompt) {
-    const std::string directory = "/memory";
+    auto hosted = std::make_shared<Hosted>();
+    hosted->directory = "/memory";
+    if (options.tls || options.sasl) {
+        hosted->disk = storage::privateDisk();
+        const auto made = lab::makeTemporary(*hosted->disk);
+        if (!made) return made.error();
+        hosted->directory = *made;
+        hosted->temporary = true;
+        auto lock = hosted->disk->lock(*made);
+        if (!lock) return lock.error();
+        hosted->lock = std::move(*lock);
+    }
+    const std::string& directory = hosted->directory;
     host::VolatileDisk disk;
     if (auto fits = checkFits(disk, directory, options, false); !fits) return fits.error();
     auto ports = std::make_unique<HeldPorts>();
     auto servers = lab::openLayout(disk, directory, others.withPorts(options, directory), ports->finder());
     if (!servers) return servers.error();
+    if (hosted->temporary)
+        if (auto copied = lab::copyCredentials(disk, directory, *hosted->disk, directory); !copied)
+            return copied.error();
+    auto access = lab::readClientAccess(disk, *servers);
+    if (!access) return access.error();
     const auto makeMember = [disk, election](lab::Server server, HeldPorts& held,
                                              ensemble::Observers& observers, std::function<void()> changed) {
         return std::make_shared<HostedServer>(std::move(server), held, disk, observers, std::move(changed),
                                               election);
     };
-    return OpenedLab{std::make_shared<EmbeddedEnsemble>(directory, std::move(*servers), std::move(ports),
-                                                        makeMember, disk),
-                     nullptr};
+    hosted->ensemble = std::make_unique<EmbeddedEnsemble>(directory, *servers, std::move(*access),
+                                                          std::move(ports), makeMember, disk);
+    return OpenedLab{std::shared_ptr<ensemble::Ensemble>(hosted, hosted->ensemble.get()), nullptr};
+}
+
+// Fails if a lab that another process runs lacks a feature that the options ask for.
+Result<void> checkAttachable(storage::Disk& disk, const std::string& directory,
+                             const ensemble::LabOptions& options) {
+    if (!options.tls && !options.sasl) return {};
+    const auto servers = lab::readLayout(disk, directory);
+    if (!servers) return servers.error();
+    return lab::checkProtection(directory, *servers, {options.tls, options.sasl});
 }
 
 // `others`: the saved labs, whose client ports a new one leaves alone.
@@ -154,6 +184,7 @@ Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOpt
         if (lock.error().code != storage::Errc::Locked) return lock.error();
         auto attached = attachTo(*disk, *directory);
         if (!attached) return attached.error();
+        if (auto secured = checkAttachable(*disk, *directory, options); !secured) return secured.error();
         return OpenedLab{*attached, *attached};
     });
 }

@@ -2,5 +2,5 @@ if(NOT WIN32)
   set(of_system saved_labs_posix_test.cpp)
 endif()
 zk_test(lab
-  SOURCES layout_test.cpp saved_labs_test.cpp ${of_system}
+  SOURCES layout_test.cpp saved_labs_test.cpp secured_test.cpp ${of_system}
   DEPENDS local)

@@ -37,7 +37,11 @@ class SavedLabsTest : public testing::Test {
         return lab->ensemble;
     }
     static client::Options clientOf(const ensemble::Ensemble& ensemble) {
-        return optionsFor({ensemble.view().servers.front().clientPort});
+        const ensemble::EnsembleView view = ensemble.view();
+        client::Options options = optionsFor({view.servers.front().clientPort});
+        options.tls = view.clientTls;
+        options.sasl = view.clientSasl;
+        return options;
     }
     void write(const std::string& name, const std::string& path, const std::string& bytes) {
         const auto ensemble = start(name);

@@ -70,6 +70,8 @@ inline client::Options clientOf(const ensemble::Ensemble& ensemble, Sid only = -
         if (only < 0 || server.sid == only)
             options.connect.servers.push_back({server.host, server.clientPort});
     options.sessionTimeout = 10s;
+    options.tls = ensemble.view().clientTls;
+    options.sasl = ensemble.view().clientSasl;
     return options;
 }
 

@@ -1,0 +1,19 @@
+// The parts of viv ensemble that deal with the security of a lab and with the settings of its clients.
+#pragma once
+
+#include "ensemble/ensemble.h"
+
+#include <string>
+
+namespace zk::viv {
+
+// Returns an error that names the flag if --tls or --sasl was given for an existing lab that lacks it.
+// Otherwise returns an empty text.
+std::string refusedSecurityFlag(const ensemble::LabOptions& options);
+
+// Prints a user's settings for the lab in `directory`, which need not be running. `client` is "shell", "java"
+// or "python", or empty for all of them. Returns the exit status.
+int printClientSettings(const std::string& directory, const std::string& user, const std::string& client,
+                        bool json);
+
+} // namespace zk::viv
