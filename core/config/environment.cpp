@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <filesystem>
 #include <sstream>
 
 namespace zk::config {
@@ -95,23 +94,10 @@ void addScript(std::vector<Property>& to, const std::string& file, std::string_v
     }
 }
 
-// Returns the properties that Java derives from the user and the process.
-std::map<std::string, std::string> userProperties(const Environment& variable) {
-    std::map<std::string, std::string> properties;
-    for (const auto& [name, key] :
-         {ImageVariable{"USERPROFILE", "user.home"}, ImageVariable{"HOME", "user.home"},
-          ImageVariable{"USERNAME", "user.name"}, ImageVariable{"USER", "user.name"}})
-        if (std::string value = variable(name); !value.empty()) properties[key] = std::move(value);
-    std::error_code unknown;
-    const std::u8string folder = std::filesystem::current_path(unknown).u8string();
-    if (!unknown) properties["user.dir"].assign(folder.begin(), folder.end());
-    return properties;
-}
-
 // Collects the -D options from the environment. `own` names the variable that only zkServer.sh or only
 // zkCli.sh reads. Later options override earlier ones, as in a JVM.
 Outside fromVariables(const char* own, const Environment& variable) {
-    Outside outside{.javaProperties = userProperties(variable)};
+    Outside outside;
     const auto add = [&](std::vector<Property>& to, const char* name) {
         const std::string options = variable(name);
         addOptions(to, options, name);

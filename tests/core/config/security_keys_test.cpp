@@ -297,13 +297,12 @@ TEST(SecurityKeys, TheJaasFileComesFromTheVariablesOfEveryLauncher) {
 }
 
 TEST(SecurityKeys, AJaasFileCanReferToSystemProperties) {
-    const std::string base = kAlone + kJaas + kProvider,
-                      jaas = kerberosSection("Server", "${user.home}/${key.name}");
-    const std::string options = "-Dkey.name=k -Djava.security.krb5.conf=/krb5";
-    const ServerConfig config = accepted(
-        base, jaas, environmentWith({{"HOME", "/h"}, {"JVMFLAGS", options}, {"KRB5_CONFIG", "/krb5"}}));
+    const std::string base = kAlone + kJaas + kProvider, jaas = kerberosSection("Server", "${conf.dir}/k");
+    const std::string options = "-Dconf.dir=/h -Djava.security.krb5.conf=/krb5";
+    const ServerConfig config =
+        accepted(base, jaas, environmentWith({{"JVMFLAGS", options}, {"KRB5_CONFIG", "/krb5"}}));
     EXPECT_EQ(config.sasl.login.value_or(SaslLogin()).keyTab, "/h/k");
-    warned(base, "KRB5_CONFIG=/krb5", jaas, environmentWith({{"HOME", "/h"}, {"JVMFLAGS", options}}));
+    warned(base, "KRB5_CONFIG=/krb5", jaas, environmentWith({{"JVMFLAGS", options}}));
 }
 
 } // namespace
