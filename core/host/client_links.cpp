@@ -1,5 +1,7 @@
 #include "host/client_links.h"
 
+#include "net/sasl_stepper.h"
+
 namespace zk::host {
 
 namespace {
@@ -78,14 +80,15 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
 
     ClientLinks& owner;
     std::unique_ptr<net::Stream> stream;
+    std::unique_ptr<net::SaslStepper> stepper; // Null unless a SASL step is in progress.
     std::string in;              // the start of a frame, or frames that wait for the node
     net::Promptness next{net::kNextAwake}; // of a request behind our answer
     bool outputPaused = false;   // not read from, because it does not read
     bool gone = false;
 };
 
-ClientLinks::ClientLinks(Turn& turn, Doors doors, std::size_t frameLimit)
-    : turn_(turn), frameLimit_(frameLimit), doors_(std::move(doors)) {}
+ClientLinks::ClientLinks(Turn& turn, net::Loop& loop, Doors doors, std::size_t frameLimit)
+    : turn_(turn), loop_(loop), frameLimit_(frameLimit), doors_(std::move(doors)) {}
 
 ClientLinks::~ClientLinks() = default;
 
@@ -137,8 +140,21 @@ void ClientLinks::finish(const server::Ready& ready) {
         auto& connection = static_cast<Connection&>(*link);
         if (!connection.gone) written(connection);
     }
+    for (const server::SaslStep& step : ready.saslSteps)
+        startSaslStep(step);
     if (ready.dropClients) dropAll();
     gone_.clear();
+}
+
+void ClientLinks::startSaslStep(const server::SaslStep& step) {
+    const auto found = connections_.find(step.connection);
+    if (found == connections_.end() || found->second->closing) return;
+    Connection& connection = *found->second;
+    connection.stepper = std::make_unique<net::SaslStepper>(loop_, step.exchange);
+    connection.stepper->step(step.token, [this, &connection](const auto& result) {
+        connection.stepper.reset();
+        turn_.node().saslStepped(connection.id, result);
+    });
 }
 
 void ClientLinks::written(Connection& connection) {
@@ -160,6 +176,7 @@ void ClientLinks::written(Connection& connection) {
 void ClientLinks::remove(Connection& connection) {
     if (std::exchange(connection.gone, true)) return;
     connection.stream->close();
+    connection.stepper.reset();
     turn_.node().closed(connection);
     const auto found = connections_.find(connection.id);
     gone_.push_back(std::move(found->second));

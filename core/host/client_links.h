@@ -19,7 +19,7 @@ class ClientLinks {
         std::unique_ptr<net::TlsSource> tls;     // where TLS is spoken
     };
     // `frameLimit`: the largest frame that the node takes; a connection that owes more than that is closed.
-    ClientLinks(Turn& turn, Doors doors, std::size_t frameLimit);
+    ClientLinks(Turn& turn, net::Loop& loop, Doors doors, std::size_t frameLimit);
     ~ClientLinks();
 
     void open();
@@ -38,11 +38,13 @@ class ClientLinks {
     void open(net::Listener& door, bool secure);
     void accepted(std::unique_ptr<net::Stream> stream, bool secure);
     std::shared_ptr<const net::TlsContext> tlsContext();
+    void startSaslStep(const server::SaslStep& step);
     void written(Connection& connection);
     void remove(Connection& connection);
     void dropAll();
 
     Turn& turn_;
+    net::Loop& loop_;
     const std::size_t frameLimit_;
     const Doors doors_;
     bool keepAlive_ = false;

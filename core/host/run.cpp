@@ -4,6 +4,7 @@
 #include "host/log_prefetch.h"
 #include "host/process_status.h"
 #include "net/clock.h"
+#include "sasl/exchange.h"
 #include "server/recovery.h"
 
 #include <random>
@@ -27,6 +28,15 @@ Error storeProblem(Error problem) {
     if (problem.code == storage::Errc::Locked)
         problem.detail = Core::tr("%1. Each server needs its own dataDir", problem);
     return problem;
+}
+
+// Fails if no client could log in, for example because the keytab lacks the server's key.
+Result<void> checkClientLogin(const config::ClientSasl& clients) {
+    if (!clients.login) return {};
+    const auto usable = sasl::checkAcceptor(*clients.login);
+    if (usable) return {};
+    return Error{usable.error().code, Core::tr("Clients cannot be authenticated with the JAAS section %1. %2",
+                                               clients.section, usable.error())};
 }
 
 std::uint64_t seed() {
@@ -63,6 +73,7 @@ Run::~Run() {
 
 Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig config,
                                         std::unique_ptr<storage::Disk> disk, trace::Sink& sink) {
+    if (const auto usable = checkClientLogin(config.sasl); !usable) return usable.error();
     if (config.audit.enabled) config.audit.user = auditUser(config);
     std::unique_ptr<Run> run(new Run(loop, std::move(config), std::move(disk), sink));
     run->tracer_.setTime(net::now(), net::wallNow());
@@ -116,7 +127,7 @@ Result<void> Run::bindClients() {
         if (auto bound = open(*config_.secureClient, Core::tr("secure client port"), doors.secure); !bound)
             return bound;
     doors.unified = config_.portUnification;
-    clients_ = std::make_unique<ClientLinks>(*this, std::move(doors), config_.jutemaxbuffer);
+    clients_ = std::make_unique<ClientLinks>(*this, loop_, std::move(doors), config_.jutemaxbuffer);
     clients_->keepAlive(config_.clientTcpKeepAlive);
     return {};
 }
@@ -162,6 +173,7 @@ Result<void> Run::recover() {
     auto recovered = server::recover(*store_, config_, net::now);
     if (!recovered) return recovered.error();
     node_ = std::make_unique<server::Node>(config_, std::move(*recovered), seed(), sink_);
+    if (config_.sasl.login) node_->setDefaultRealm(sasl::defaultRealm());
     node_->onStatus([this](admin::NodeStatus& status, admin::Parts parts) {
         if (parts.has(admin::Part::Process)) fillProcessStatus(status);
         if (parts.has(admin::Part::Files)) fillDataStatus(status, config_.dataDir, config_.dataLogDir);

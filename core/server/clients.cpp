@@ -1,14 +1,12 @@
-// Opens and closes connections and sessions, and authenticates clients.
+// Opens and closes connections and sessions.
 #include "server/clients.h"
 
-#include "tree/acl.h"
+#include "server/identities.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace zk::server {
-
-using jute::ErrorCode;
 
 Clients::Clients(Common& common, const History& history, Requests& requests, Word word)
     : common_(common), history_(history), requests_(requests), word_(std::move(word)),
@@ -20,12 +18,14 @@ void Clients::start() {
 
 void Clients::tick() {
     closeSessionless();
+    if (!loginDeadlines_.empty()) closeUnauthenticated();
     if (turnsAwayAt_ <= common_.now) admitEarly();
 }
 
 Instant Clients::wakeAt() const {
-    const Instant sessionless = sessionless_.empty() ? kNever : sessionless_.front().first;
-    return early_.empty() ? sessionless : std::min(sessionless, turnsAwayAt_);
+    Instant next = sessionless_.empty() ? kNever : sessionless_.front().first;
+    if (!loginDeadlines_.empty()) next = std::min(next, loginDeadlines_.begin()->first);
+    return early_.empty() ? next : std::min(next, turnsAwayAt_);
 }
 
 void Clients::serve(Service service) {
@@ -68,7 +68,7 @@ void Clients::pause(Connection& connection) {
 }
 
 void Clients::resume(Connection& connection) {
-    if (!connection.link.paused) return;
+    if (!connection.link.paused || connection.saslState == Connection::SaslState::Stepping) return;
     connection.link.paused = false;
     common_.ready.resumed.push_back(&connection.link);
 }
@@ -80,6 +80,7 @@ void Clients::accepted(ClientLink& link) {
     const int fromThere = ++perAddress_[link.address];
     if (link.greeting) ++handshakes_;
     Connection& connection = connections_.try_emplace(link.id, link).first->second;
+    connection.mustAuthenticate = !meetsEnforcement(common_.config, connection.identities);
     connection.establishedMs = common_.wall.ms;
     connection.lastHeard = common_.now;
     sessionless_.emplace_back(common_.now + common_.config.sessionlessTimeout, link.id);
@@ -111,10 +112,8 @@ void Clients::secured(ClientLink& link, const std::string* subject) {
     handshakeEnded(link);
     link.secure = true;
     Connection* const connection = find(link.id);
-    if (connection == nullptr || subject == nullptr || !common_.config.x509Logins) return;
-    const std::string& super = common_.config.x509SuperUser;
-    if (!super.empty() && *subject == super) connection->identities.push_back({"super", *subject});
-    connection->identities.push_back({"x509", *subject});
+    if (connection != nullptr && subject != nullptr)
+        addIdentities(*connection, certificateIdentities(common_.config, *subject));
 }
 
 void Clients::closeSessionless() {
@@ -156,6 +155,7 @@ void Clients::close(Connection& connection) {
         pipeline_.leave(pending.size);
     connection.pending.clear();
     connection.listing.reset();
+    connection.exchange.reset();
     connection.link.listing = false;
     if (std::exchange(connection.throttledSince, {}) && std::erase(throttled_, connection.link.id) == 0)
         pipeline_.giveBackPlace(); // readOn() had reserved a slot for it.
@@ -177,6 +177,7 @@ void Clients::dropAll() {
     turnsAwayAt_ = common_.now + kAwaitsLeader;
     early_.clear();
     watches_.clear();
+    renewedBeforeLogin_.clear();
     if (common_.audit) common_.audit->abandon();
     common_.ready.dropClients = !connections_.empty();
     for (auto& [id, connection] : connections_)
@@ -226,6 +227,11 @@ std::size_t Clients::received(ClientLink& link, std::string_view bytes) {
             break;
         }
         const auto size = static_cast<std::size_t>(length);
+        if (connection.mustAuthenticate &&
+            (size > kUnauthenticatedPacketBytes || connection.received >= kUnauthenticatedPackets)) {
+            refuse(connection, Core::tr("the client sent too much data before it authenticated"));
+            break;
+        }
         if (pipeline_.tooMuch(size)) {
             ++common_.counters[Counter::LargeRequestsRejected];
             const Sentence why =
@@ -316,15 +322,29 @@ void Clients::reopenSession(Connection& connection, const jute::ConnectRequest& 
                                                               hex(session), connection.link.address));
         return finishOpen(connection, false);
     }
-    if (Connection* const older = connectionOf(session)) close(*older);
     connection.session = session;
-    bySession_[session] = connection.link.id;
-    requests_.reopenSession(session, connection.timeoutMs, connection.link.id);
+    const bool exists = history_.tree().sessions().contains(session) || bySession_.contains(session);
+    if (connection.mustAuthenticate && exists)
+        deferSession(connection);
+    else
+        takeOverSession(connection);
+}
+
+// Moves the session to this connection. Precondition: the connection is paused, in Stage::Opening.
+void Clients::takeOverSession(Connection& connection) {
+    if (Connection* const older = connectionOf(connection.session)) close(*older);
+    bySession_[connection.session] = connection.link.id;
+    renewedBeforeLogin_.erase(connection.session);
+    requests_.reopenSession(connection.session, connection.timeoutMs, connection.link.id);
 }
 
 void Clients::opened(std::uint64_t connection, bool valid) {
     Connection* const waiting = find(connection);
-    if (waiting != nullptr && waiting->stage == Connection::Stage::Opening) finishOpen(*waiting, valid);
+    if (waiting == nullptr || waiting->stage != Connection::Stage::Opening) return;
+    if (waiting->sessionDeferred)
+        finishDeferred(*waiting, valid);
+    else
+        finishOpen(*waiting, valid);
 }
 
 // Responds to the ConnectRequest. For an invalid session it sends zeros and closes the connection.
@@ -340,6 +360,9 @@ void Clients::finishOpen(Connection& connection, bool valid) {
     dirty(connection.link);
     if (!valid) return close(connection);
     connection.stage = Connection::Stage::Open;
+    if (connection.mustAuthenticate)
+        loginDeadlines_.emplace(common_.now + std::chrono::milliseconds(connection.timeoutMs),
+                                connection.link.id);
     resume(connection);
     common_.tracer.tell(trace::ClientConnected{connection.session, addressOf(connection.link)});
 }
@@ -347,52 +370,6 @@ void Clients::finishOpen(Connection& connection, bool valid) {
 void Clients::expired(SessionId session) {
     if (Connection* const connection = connectionOf(session))
         refuse(*connection, Core::tr("the client's session has expired"));
-}
-
-// --- Identities ---
-
-// As in Apache, an auth packet takes effect at once, and its response overtakes pending requests. An
-// unsupported scheme closes the connection.
-void Clients::authenticate(Connection& connection, std::int32_t xid, std::string_view body) {
-    const auto packet = jute::decode<jute::AuthPacket>(body);
-    ErrorCode err = ErrorCode::Ok;
-    std::size_t bytes = body.size();
-    for (const jute::Id& identity : connection.identities)
-        bytes += identity.id.size();
-    if (!packet || connection.identities.size() >= kIdentitiesMax || bytes > kIdentityBytes) {
-        err = ErrorCode::AuthFailed;
-    } else if (packet->scheme == "digest" && packet->auth && common_.config.digestScheme) {
-        const std::string id = tree::digestId(*packet->auth, common_.config.digestAlgorithm);
-        const auto prove = [&](const jute::Id& identity) {
-            std::vector<jute::Id>& proved = connection.identities;
-            if (std::find(proved.begin(), proved.end(), identity) == proved.end()) proved.push_back(identity);
-        };
-        if (!common_.config.superDigest.empty() && id == common_.config.superDigest) prove({"super", ""});
-        prove({"digest", id});
-    } else if (packet->scheme != "ip") { // Every connection already has its address as an identity.
-        err = ErrorCode::AuthFailed;
-    }
-    Reply reply(connection.output(), xid, Zxid(), err);
-    reply.finish();
-    ++packetsSent_;
-    ++connection.sent;
-    dirty(connection.link);
-    if (err == ErrorCode::Ok) return;
-    ++authFailures_;
-    refuse(connection, Core::tr("authentication with the scheme \"%1\" failed",
-                                packet ? shortened(packet->scheme, trace::kForeignLimit) : std::string()));
-}
-
-// Responds at once with a null token, as Apache does when it has no login configuration.
-void Clients::sasl(Connection& connection, std::int32_t xid, std::string_view body) {
-    jute::Reader in(body);
-    if (!in.buffer()) return refuse(connection, Core::tr("the SASL request has no token"));
-    Reply reply(connection.link.out, xid, Zxid());
-    jute::Writer(connection.link.out).i32(-1);
-    reply.finish();
-    ++packetsSent_;
-    ++connection.sent;
-    dirty(connection.link);
 }
 
 } // namespace zk::server

@@ -3,7 +3,7 @@
 // any response that shows the change.
 //
 // The behaviour follows Apache's NIOServerCnxn, ZooKeeperServer, FinalRequestProcessor and CommitProcessor.
-// See also "Handshake", "ACL schemes" and "Requests and responses" in protocol.md.
+// See also "Handshake", "SASL", "ACL schemes" and "Requests and responses" in protocol.md.
 #pragma once
 
 #include "server/admission.h"
@@ -13,7 +13,9 @@
 #include "tree/watches.h"
 
 #include <functional>
+#include <map>
 #include <unordered_map>
+#include <unordered_set>
 
 namespace zk::server {
 
@@ -71,6 +73,8 @@ class Clients {
     void accepted(ClientLink& link);
     void secured(ClientLink& link, const std::string* subject);
     std::size_t received(ClientLink& link, std::string_view bytes);
+    void saslStepped(std::uint64_t id, const Result<std::optional<std::string>>& result);
+    void setDefaultRealm(std::string realm) { defaultRealm_ = std::move(realm); }
     void closed(ClientLink& link);
 
     // --- Calls from the Role ---
@@ -102,9 +106,8 @@ class Clients {
     void connect(Connection& connection, std::string_view payload);
     void openSession(Connection& connection);
     void reopenSession(Connection& connection, const jute::ConnectRequest& request);
+    void takeOverSession(Connection& connection);
     void finishOpen(Connection& connection, bool valid);
-    void authenticate(Connection& connection, std::int32_t xid, std::string_view body);
-    void sasl(Connection& connection, std::int32_t xid, std::string_view body);
     void refuse(Connection& connection, const Sentence& why); // Logs the reason and closes the connection.
     void close(Connection& connection);
     void pause(Connection& connection);
@@ -112,6 +115,19 @@ class Clients {
     void dirty(ClientLink& link);
     Connection* find(std::uint64_t connection);
     Connection* connectionOf(SessionId session);
+
+    // --- clients_auth.cpp: authentication and its enforcement ---
+    void authenticate(Connection& connection, std::int32_t xid, std::string_view body);
+    void saslRequest(Connection& connection, std::int32_t xid, std::string_view body);
+    void saslSucceeded(Connection& connection, const std::optional<std::string>& token);
+    void saslFailed(Connection& connection, const Error& error);
+    void addIdentities(Connection& connection, const std::vector<jute::Id>& identities);
+    void respondAtOnce(Connection& connection, std::int32_t xid, jute::ErrorCode err,
+                       std::string_view body = {});
+    void refuseUnauthenticated(Connection& connection, std::int32_t xid);
+    void closeUnauthenticated();
+    void deferSession(Connection& connection);
+    void finishDeferred(Connection& connection, bool valid);
 
     // --- clients_requests.cpp: requests and responses ---
     void request(Connection& connection, std::string_view payload);
@@ -171,6 +187,10 @@ class Clients {
     std::deque<std::uint64_t> throttled_; // Connections that wait for room in the pipeline, oldest first.
     std::vector<std::uint64_t> listings_; // Connections with a listing in progress.
     tree::Watches watches_;
+
+    std::string defaultRealm_;
+    std::multimap<Instant, std::uint64_t> loginDeadlines_; // Of connections that must authenticate.
+    std::unordered_set<SessionId> renewedBeforeLogin_;     // See deferSession().
 
     std::int64_t authFailures_ = 0; // Not reset by srst.
     Latency latency_;

@@ -105,7 +105,8 @@ void Clients::request(Connection& connection, std::string_view payload) {
     const std::string_view body = in.rest();
     const Way way = wayOf(op);
     if (way == Way::Auth) return authenticate(connection, xid, body);
-    if (way == Way::Sasl) return sasl(connection, xid, body);
+    if (way == Way::Sasl) return saslRequest(connection, xid, body);
+    if (connection.mustAuthenticate) return refuseUnauthenticated(connection, xid);
     const ErrorCode session = requests_.touch(connection.session, connection.timeoutMs);
     if (session == ErrorCode::SessionExpired) return;
     // For a write, a moved session is detected while the transaction is prepared.
@@ -369,6 +370,7 @@ void Clients::sessionOpened(const Origin& origin, SessionId session) {
 
 void Clients::sessionClosed(const Origin& origin, SessionId session) {
     common_.tracer.tell(trace::SessionClosed{session, origin.connection != 0});
+    renewedBeforeLogin_.erase(session);
     Connection* const connection = connectionOf(session);
     if (connection == nullptr) return;
     // The client's closeSession may have overtaken a sync. In that case, send the pending responses first.

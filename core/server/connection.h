@@ -4,6 +4,7 @@
 #pragma once
 
 #include "server/node.h"
+#include "tree/acl.h"
 #include "tree/data_tree.h"
 
 #include <deque>
@@ -83,6 +84,11 @@ inline constexpr std::size_t kPauseAt = 1000, kResumeAt = 500;
 // with each write.
 inline constexpr std::size_t kIdentitiesMax = 1000, kIdentityBytes = 256 * 1024;
 
+// While authentication is enforced, a client that has not authenticated may send this many packets, each of
+// at most this many bytes. The size leaves room for the largest SASL token.
+inline constexpr std::int64_t kUnauthenticatedPackets = 64;
+inline constexpr std::size_t kUnauthenticatedPacketBytes = 65 * 1024;
+
 struct Connection {
     enum class Stage {
         New,     // nothing but a four-letter word or a ConnectRequest may come
@@ -91,7 +97,15 @@ struct Connection {
         Closed, // nothing more is read or written
     };
 
-    explicit Connection(ClientLink& ofLink) : link(ofLink), identities{{"ip", ofLink.address}} {}
+    // A connection has at most one SASL exchange.
+    enum class SaslState {
+        AwaitsToken,
+        Stepping, // The driver is using the exchange, and the connection is paused.
+        Ended,
+    };
+
+    explicit Connection(ClientLink& ofLink)
+        : link(ofLink), identities{tree::makeId(tree::Scheme::Ip, ofLink.address)} {}
 
     ClientLink& link;
     Stage stage = Stage::New;
@@ -104,6 +118,12 @@ struct Connection {
     // transaction does: no answer tells less.
     Zxid seen;
     std::vector<jute::Id> identities;
+    bool mustAuthenticate = false; // It has no identity of an enforced scheme, so it can only authenticate.
+    bool sessionDeferred = false;  // It takes over its session only after it has authenticated.
+    SaslState saslState = SaslState::AwaitsToken;
+    std::int32_t saslXid = 0; // Of the last SASL request.
+    std::shared_ptr<sasl::Exchange>
+        exchange; // Null before the first token, and after the exchange has ended.
     std::deque<Pending> pending;
     std::unique_ptr<Listing> listing;
     // Where the next answer or event is written.

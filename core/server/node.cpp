@@ -91,6 +91,12 @@ void Node::secured(ClientLink& link, const std::string* subject) {
 std::size_t Node::received(ClientLink& link, std::string_view bytes) {
     return impl_->clients.received(link, bytes);
 }
+void Node::saslStepped(std::uint64_t connection, const Result<std::optional<std::string>>& result) {
+    impl_->clients.saslStepped(connection, result);
+}
+void Node::setDefaultRealm(std::string realm) {
+    impl_->clients.setDefaultRealm(std::move(realm));
+}
 void Node::closed(ClientLink& link) {
     impl_->clients.closed(link);
 }

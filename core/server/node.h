@@ -34,6 +34,10 @@
 #include <variant>
 #include <vector>
 
+namespace zk::sasl {
+class Exchange;
+}
+
 namespace zk::server {
 
 using zab::LinkId;
@@ -135,11 +139,21 @@ struct QuorumBytes {
     std::string bytes;
 };
 
+// One step of a client's SASL login. It may block and it needs random numbers, so the driver performs it: it
+// calls exchange->step(token) on any thread, and passes the result to Node::saslStepped(). A connection has
+// at most one step in progress. The driver may drop the step if the connection has been closed.
+struct SaslStep {
+    std::uint64_t connection = 0; // ClientLink::id
+    std::shared_ptr<sasl::Exchange> exchange;
+    std::string token;
+};
+
 struct Ready {
     std::vector<StoreDuty>
         store; // one batch; its number is storeBatch. Report stored(storeBatch, ...) when durable
     std::uint64_t storeBatch = 0;
     std::string audit; // Lines for the audit log. Write them before any response is sent.
+    std::vector<SaslStep> saslSteps;
     std::vector<ElectionMessage> election;
     bool connectElectionPeers = false;
     std::vector<DialQuorum> dial;
@@ -179,6 +193,10 @@ class Node {
     // early when the link is paused or closing, and while more than kOutputLimit bytes wait in `out`: offer
     // the rest again once the link is resumed, or `out` has been written.
     std::size_t received(ClientLink& link, std::string_view bytes);
+    // Completes a step from Ready::saslSteps. It does nothing if the connection has been closed.
+    void saslStepped(std::uint64_t connection, const Result<std::optional<std::string>>& result);
+    // Sets the default Kerberos realm, which the rules for user names refer to. Call it before start().
+    void setDefaultRealm(std::string realm);
     void closed(ClientLink& link);
 
     // --- Election port: whole messages without their length ---

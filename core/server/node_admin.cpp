@@ -2,7 +2,7 @@
 // Rules: Apache's Commands, FourLetterCommands and SnapshotCommand.
 #include "server/node_impl.h"
 
-#include "tree/acl.h"
+#include "server/identities.h"
 
 #include <algorithm>
 
@@ -19,15 +19,12 @@ constexpr std::size_t kWordBytes = 4, kTraceMaskBytes = 8;
 std::vector<jute::Id> identitiesOf(const admin::CommandRequest& request, const config::ServerConfig& config) {
     const std::string& header = *request.authorization;
     const auto blank = header.find(' ');
-    const std::string scheme = header.substr(0, blank);
+    const tree::Scheme scheme = tree::schemeOf(header.substr(0, blank));
     const std::string secret = blank == std::string::npos ? std::string() : header.substr(blank + 1);
     if (secret.find(' ') != std::string::npos) return {};
-    if (scheme == "ip") return {{"ip", request.address}};
-    if (scheme != "digest" || secret.empty()) return {};
-    const std::string id = tree::digestId(secret, config.digestAlgorithm);
-    std::vector<jute::Id> identities{{"digest", id}};
-    if (!config.superDigest.empty() && id == config.superDigest) identities.push_back({"super", ""});
-    return identities;
+    if (scheme == tree::Scheme::Ip) return {tree::makeId(scheme, request.address)};
+    if (scheme != tree::Scheme::Digest || secret.empty()) return {};
+    return digestIdentities(config, secret);
 }
 
 } // namespace
@@ -80,7 +77,7 @@ std::optional<admin::CommandResponse> Node::Impl::refusal(const admin::CommandRo
             return admin::failed(request.name, 403, "Not authorized");
     if (row.effect != Effect::Snapshot) return {};
     // It holds what the ACLs of single znodes keep from everybody else.
-    if (std::find(identities.begin(), identities.end(), jute::Id{"super", ""}) == identities.end())
+    if (std::ranges::find(identities, tree::makeId(tree::Scheme::Super)) == identities.end())
         return admin::failed(request.name, 403, "Not authorized: only the super user can take snapshots");
     if (!common.config.admin.snapshotEnabled) return admin::plain(name, 503);
     if (common.now < snapshotsAllowedFrom) {

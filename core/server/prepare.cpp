@@ -1,5 +1,6 @@
 #include "server/prepare.h"
 
+#include "server/identities.h"
 #include "tree/acl.h"
 #include "tree/path.h"
 
@@ -172,10 +173,9 @@ ErrorCode Preparer::fixAcl(const Context& context, std::string_view asked) {
     jute::Reader in(asked);
     std::vector<jute::Acl> acl;
     jute::read(in, acl);
-    const bool isOfCaller =
-        std::ranges::any_of(acl, [](const jute::Acl& entry) { return entry.id.scheme == "auth"; });
-    auto fixed =
-        tree::fixAcl(std::move(acl), *context.request.identities, {config_.digestScheme, config_.x509Logins});
+    const bool isOfCaller = std::ranges::any_of(
+        acl, [](const jute::Acl& entry) { return tree::schemeOf(entry.id.scheme) == tree::Scheme::Auth; });
+    auto fixed = tree::fixAcl(std::move(acl), *context.request.identities, enabledSchemes(config_));
     if (fixed.err != ErrorCode::Ok) return fixed.err;
     acl_ = {isOfCaller ? std::string() : std::string(asked),
             std::make_shared<const std::vector<jute::Acl>>(std::move(fixed.acl)),

@@ -1,6 +1,8 @@
 // The World's client side: connections from simulated clients to the servers' client ports.
 #include "sim/machine.h"
 
+#include "sasl/exchange.h"
+
 #include <algorithm>
 
 namespace zk::sim {
@@ -154,6 +156,12 @@ void World::performClients(Machine& at, server::Ready& ready) {
     }
     for (server::ClientLink* link : ready.resumed)
         scheduler_.after(Duration(0), [this, id = link->id] { offerClientBytes(id); });
+    for (const server::SaslStep& step : ready.saslSteps)
+        scheduler_.after(Duration(0), [this, sid = at.sid, step] {
+            turn(sid, [step](server::Node& node) {
+                node.saslStepped(step.connection, step.exchange->step(step.token));
+            });
+        });
     if (ready.dropClients) dropClients(at.sid);
 }
 

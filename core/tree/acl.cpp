@@ -100,11 +100,6 @@ std::optional<Network> parseNetwork(std::string_view expression) {
     return Network{std::move(*address), *bits};
 }
 
-// Schemes of identities that were proved, unlike an address or "anyone". A super user is named by its digest.
-bool authenticates(std::string_view scheme, Schemes schemes) {
-    return (scheme == "digest" && schemes.digest) || (scheme == "x509" && schemes.x509);
-}
-
 // What "auth" may become, in bytes: each such entry of a request is replaced by all identities of the caller,
 // of whom there may be many with long names.
 constexpr std::size_t kMostOfAuth = 512 * 1024;
@@ -115,28 +110,84 @@ bool isDigestId(std::string_view id) {
     return std::count(id.begin(), id.end(), ':') == 1;
 }
 
-bool isKnownId(const jute::Id& id, Schemes schemes) {
-    if (id.scheme == "world") return id.id == "anyone";
-    if (id.scheme == "ip") return parseNetwork(id.id).has_value();
-    if (id.scheme == "x509") return schemes.x509 && isDistinguishedName(id.id);
-    return id.scheme == "digest" && schemes.digest && isDigestId(id.id);
+// Apache's KerberosName accepts NAME[/HOST]@REALM, and any text without an "@".
+bool isSaslId(std::string_view id) {
+    const std::size_t at = id.find('@');
+    return at == std::string_view::npos || (id.find_first_of("/@", at + 1) == std::string_view::npos &&
+                                            std::count(id.begin(), id.end(), '/') <= 1);
 }
 
-bool matches(const jute::Id& expression, const jute::Id& identity) {
-    if (expression.scheme != identity.scheme) return false;
-    if (expression.scheme == "ip") return ipMatches(identity.id, expression.id);
-    return expression.id == identity.id;
+// As in Apache's SASLAuthenticationProvider, the user "super" matches every entry.
+bool saslMatches(std::string_view identity, std::string_view entry) {
+    return identity == entry || identity == "super";
+}
+
+bool rejectsEveryId(std::string_view) {
+    return false;
+}
+
+bool isSameId(std::string_view identity, std::string_view entry) {
+    return identity == entry;
+}
+
+struct SchemeRules {
+    std::string_view name;
+    // Returns true if an ACL entry may have this ID.
+    bool (*isValidId)(std::string_view id) = rejectsEveryId;
+    // Returns true if an ACL entry of this scheme applies to an identity of this scheme.
+    bool (*matches)(std::string_view identity, std::string_view entry) = isSameId;
+    bool authenticates = false; // The client has proved the identity, so "auth" expands to it.
+    bool hasHash = false;       // The ID has the form "user:hash".
+};
+
+// The rows are in the order of the enum Scheme.
+constexpr std::array<SchemeRules, 8> kSchemeRules{{
+    {.name = "world", .isValidId = [](std::string_view id) { return id == "anyone"; }},
+    {.name = "auth", .isValidId = [](std::string_view) { return true; }},
+    {.name = "digest", .isValidId = isDigestId, .authenticates = true, .hasHash = true},
+    {.name = "ip",
+     .isValidId = [](std::string_view id) { return parseNetwork(id).has_value(); },
+     .matches = ipMatches},
+    {.name = "x509", .isValidId = isDistinguishedName, .authenticates = true},
+    {.name = "sasl", .isValidId = isSaslId, .matches = saslMatches, .authenticates = true},
+    {.name = "super"},
+    {.name = ""},
+}};
+static_assert(kSchemeRules.size() == static_cast<std::size_t>(Scheme::Unknown) + 1);
+
+constexpr const SchemeRules& rulesOf(Scheme scheme) {
+    return kSchemeRules[static_cast<std::size_t>(scheme)];
+}
+
+// This is faster than schemeOf(), which matters because every read checks an ACL.
+template <Scheme Wanted>
+bool hasScheme(const jute::Id& id) {
+    constexpr std::string_view wanted = rulesOf(Wanted).name;
+    return id.scheme == wanted;
+}
+
+bool matches(const jute::Id& entry, const jute::Id& identity) {
+    return entry.scheme == identity.scheme && rulesOf(schemeOf(entry.scheme)).matches(identity.id, entry.id);
 }
 
 } // namespace
 
+Scheme schemeOf(std::string_view name) {
+    const auto found = std::ranges::find(kSchemeRules, name, &SchemeRules::name);
+    return found == kSchemeRules.end() ? Scheme::Unknown : static_cast<Scheme>(found - kSchemeRules.begin());
+}
+
+jute::Id makeId(Scheme scheme, std::string id) {
+    return {std::string(rulesOf(scheme).name), std::move(id)};
+}
+
 bool permits(const std::vector<jute::Acl>& acl, std::int32_t perms, const std::vector<jute::Id>& identities) {
     if (acl.empty()) return true;
     for (const jute::Id& identity : identities)
-        if (identity.scheme == "super") return true;
+        if (hasScheme<Scheme::Super>(identity)) return true;
     for (const jute::Acl& entry : acl) {
         if ((entry.perms & perms) == 0) continue;
-        if (entry.id.scheme == "world" && entry.id.id == "anyone") return true;
+        if (hasScheme<Scheme::World>(entry.id) && entry.id.id == "anyone") return true;
         for (const jute::Id& identity : identities)
             if (matches(entry.id, identity)) return true;
     }
@@ -144,9 +195,10 @@ bool permits(const std::vector<jute::Acl>& acl, std::int32_t perms, const std::v
 }
 
 FixedAcl fixAcl(std::vector<jute::Acl> acl, const std::vector<jute::Id>& identities, Schemes schemes) {
-    const auto isAuth = [](const jute::Acl& entry) { return entry.id.scheme == "auth"; };
+    const auto isAuth = [](const jute::Acl& entry) { return hasScheme<Scheme::Auth>(entry.id); };
     const auto isKnown = [&](const jute::Acl& entry) {
-        return isAuth(entry) || isKnownId(entry.id, schemes);
+        const Scheme scheme = schemeOf(entry.id.scheme);
+        return schemes.has(scheme) && rulesOf(scheme).isValidId(entry.id.id);
     };
     std::set<jute::Acl> seen; // a request may bring tens of thousands
     std::erase_if(acl, [&](const jute::Acl& entry) { return !seen.insert(entry).second; });
@@ -155,7 +207,8 @@ FixedAcl fixAcl(std::vector<jute::Acl> acl, const std::vector<jute::Id>& identit
     std::vector<jute::Id> proved;
     std::size_t bytes = 0; // of what an entry becomes
     for (const jute::Id& identity : identities) {
-        if (!authenticates(identity.scheme, schemes)) continue;
+        const Scheme scheme = schemeOf(identity.scheme);
+        if (!schemes.has(scheme) || !rulesOf(scheme).authenticates) continue;
         proved.push_back(identity);
         bytes += sizeof(jute::Acl) + identity.id.size();
     }
@@ -175,15 +228,16 @@ FixedAcl fixAcl(std::vector<jute::Acl> acl, const std::vector<jute::Id>& identit
 std::vector<jute::Acl> masked(const std::vector<jute::Acl>& acl) {
     std::vector<jute::Acl> shown = acl;
     for (jute::Acl& entry : shown) {
-        if (entry.id.scheme != "digest") continue;
+        if (!rulesOf(schemeOf(entry.id.scheme)).hasHash) continue;
         entry.id.id = entry.id.id.substr(0, entry.id.id.find(':')) + ":x";
     }
     return shown;
 }
 
 std::string userName(const jute::Id& identity) {
-    if (identity.scheme == "super") return {};
-    return identity.scheme == "digest" ? identity.id.substr(0, identity.id.find(':')) : identity.id;
+    const Scheme scheme = schemeOf(identity.scheme);
+    if (scheme == Scheme::Super) return {};
+    return rulesOf(scheme).hasHash ? identity.id.substr(0, identity.id.find(':')) : identity.id;
 }
 
 std::string digestId(std::string_view userAndPassword, std::string_view algorithm) {

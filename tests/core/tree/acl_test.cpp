@@ -94,7 +94,7 @@ TEST(Acl, X509IdsAreTakenWhereThereIsSuchAScheme) {
     const std::vector<jute::Acl> nobody{{jute::kPermAll, {"x509", "jo"}}};
     const std::vector<jute::Acl> caller{{jute::kPermAll, {"auth", ""}}};
     const std::vector<jute::Id> jo{{"ip", "127.0.0.1"}, {"x509", "CN=jo,O=Acme"}};
-    const Schemes x509{true, true}, none{false, false};
+    const Schemes x509 = Schemes().with(Scheme::X509), none = Schemes().with(Scheme::Digest, false);
     EXPECT_EQ(fixAcl(named, {}).err, jute::ErrorCode::InvalidAcl);
     EXPECT_EQ(fixAcl(named, {}, x509).acl, named);
     EXPECT_EQ(fixAcl(nobody, {}, x509).err, jute::ErrorCode::InvalidAcl);
@@ -103,6 +103,40 @@ TEST(Acl, X509IdsAreTakenWhereThereIsSuchAScheme) {
     EXPECT_EQ(fixAcl({{jute::kPermAll, {"digest", "bob:x"}}}, {}, none).err, jute::ErrorCode::InvalidAcl);
     EXPECT_TRUE(permits(named, jute::kPermRead, jo));
     EXPECT_FALSE(permits(named, jute::kPermRead, {{"x509", "CN=jo"}}));
+}
+
+TEST(Acl, EachSchemeHasItsName) {
+    const std::pair<Scheme, std::string> names[] = {
+        {Scheme::World, "world"}, {Scheme::Auth, "auth"}, {Scheme::Digest, "digest"}, {Scheme::Ip, "ip"},
+        {Scheme::X509, "x509"},   {Scheme::Sasl, "sasl"}, {Scheme::Super, "super"}};
+    for (const auto& [scheme, text] : names) {
+        EXPECT_EQ(schemeOf(text), scheme);
+        EXPECT_EQ(makeId(scheme, "a"), (Id{text, "a"}));
+    }
+    for (const char* const text : {"", "SASL", "ensemble"})
+        EXPECT_EQ(schemeOf(text), Scheme::Unknown);
+}
+
+TEST(Acl, SaslEntriesNeedTheSchemeAndAValidName) {
+    const Schemes enabled = Schemes().with(Scheme::Sasl);
+    for (const char* const id : {"", "ann", "a/b/c", "ann@REALM", "hbase/host@REALM", "@", "a:b"}) {
+        EXPECT_EQ(fixAcl({{31, {"sasl", id}}}, {}, enabled).err, ErrorCode::Ok) << id;
+        EXPECT_EQ(fixAcl({{31, {"sasl", id}}}, {}).err, ErrorCode::InvalidAcl) << id;
+    }
+    for (const char* const id : {"a@b@c", "a/b/c@REALM", "a@b/c"})
+        EXPECT_EQ(fixAcl({{31, {"sasl", id}}}, {}, enabled).err, ErrorCode::InvalidAcl) << id;
+    const std::vector<Id> ann{{"sasl", "ann"}};
+    EXPECT_EQ(fixAcl({{31, {"auth", ""}}}, ann, enabled).acl, (std::vector<Acl>{{31, ann[0]}}));
+    EXPECT_EQ(fixAcl({{31, {"auth", ""}}}, ann).err, ErrorCode::InvalidAcl);
+}
+
+TEST(Acl, TheSaslUserSuperMatchesEverySaslEntry) {
+    const std::vector<Acl> ann{{jute::kPermRead, {"sasl", "ann"}}};
+    EXPECT_TRUE(permits(ann, jute::kPermRead, {{"sasl", "ann"}}));
+    EXPECT_FALSE(permits(ann, jute::kPermRead, {{"sasl", "ann@REALM"}, {"digest", "ann"}}));
+    EXPECT_TRUE(permits(ann, jute::kPermRead, {{"sasl", "super"}}));
+    EXPECT_FALSE(permits(ann, jute::kPermWrite, {{"sasl", "super"}}));
+    EXPECT_FALSE(permits({{31, {"digest", "ann:x"}}}, jute::kPermRead, {{"sasl", "super"}}));
 }
 
 TEST(Acl, DistinguishedNames) {
