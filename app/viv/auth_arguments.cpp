@@ -11,6 +11,17 @@
 
 namespace zk::viv {
 
+void addJaasOption(CLI::App& command, std::string& file) {
+    // An unset shell variable must not turn SASL off.
+    const auto check = [](const std::string& name) {
+        return std::string(name.empty() ? "the file name is empty" : "");
+    };
+    command
+        .add_option("--jaas", file,
+                    "Log in with SASL (DIGEST-MD5 or Kerberos), using the Client section of this JAAS file")
+        ->check(CLI::Validator(check, ""));
+}
+
 void addAuthOptions(CLI::App& command, AuthArguments& to) {
     command
         .add_option("--auth", to.identities,
@@ -21,6 +32,7 @@ void addAuthOptions(CLI::App& command, AuthArguments& to) {
         .add_option("--auth-file", to.files,
                     "Read credentials from a file with one digest:USER:PASSWORD entry per line")
         ->allow_extra_args(false);
+    addJaasOption(command, to.jaasFile);
 }
 
 Result<std::vector<client::Identity>> identitiesOf(const AuthArguments& arguments) {

@@ -11,9 +11,12 @@ namespace zk::viv {
 
 struct AuthArguments {
     std::vector<std::string> identities, files;
+    std::string jaasFile;
 };
 
-// Adds --auth and --auth-file.
+// Adds --jaas. clientSettingsOf() reads the file.
+void addJaasOption(CLI::App& command, std::string& file);
+// Adds --auth, --auth-file and --jaas.
 void addAuthOptions(CLI::App& command, AuthArguments& to);
 
 // Returns the credentials, and prompts for missing passwords. Warnings go to standard error. Fails with

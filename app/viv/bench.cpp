@@ -1,6 +1,7 @@
 // viv bench: how much a ZooKeeper server carries, and how far the measuring client itself reaches.
 #include "commands.h"
 
+#include "auth_arguments.h"
 #include "bench_nodes.h"
 #include "bench_outage.h"
 #include "bench_report.h"
@@ -27,6 +28,7 @@ struct BenchArguments {
     bool steps = false; // of an outage
     std::uint16_t port = 0;
     TlsArguments tls;
+    std::string jaasFile;
 };
 
 Duration seconds(double count) {
@@ -34,10 +36,11 @@ Duration seconds(double count) {
 }
 
 // Runs a benchmark that cannot use TLS, unless an option or the environment requires TLS.
-int runWithoutTls(const BenchArguments& arguments, const std::string& name, const Action& run) {
-    const auto tls = tlsOptions(arguments.tls);
-    if (!tls) return fail(tls.error().message());
-    if (!*tls) return run();
+int runWithoutTls(const BenchArguments& arguments, const std::string& name,
+                  const std::function<int(const std::optional<SaslOptions>&)>& run) {
+    const auto settings = clientSettingsOf(arguments.tls, arguments.jaasFile);
+    if (!settings) return fail(settings.error().message());
+    if (!settings->tls) return run(settings->sasl);
     return fail("viv bench " + name +
                 " does not support TLS. To connect without encryption, remove the TLS options and unset "
                 "zookeeper.client.secure.");
@@ -54,11 +57,12 @@ int runBench(const BenchArguments& arguments) {
     options.keys = arguments.keys;
     options.valueBytes = arguments.valueSize;
     options.writes = arguments.workload == "write" ? 1 : arguments.workload == "mixed" ? 0.1 : 0;
-    auto tls = tlsOptions(arguments.tls);
-    if (!tls) return fail(tls.error().message());
-    if (const auto usable = checkTlsFiles(arguments.tls, *tls); !usable)
+    auto settings = clientSettingsOf(arguments.tls, arguments.jaasFile);
+    if (!settings) return fail(settings.error().message());
+    if (const auto usable = checkTlsFiles(arguments.tls, settings->tls); !usable)
         return fail(usable.error().message());
-    options.tls = std::move(*tls);
+    options.tls = std::move(settings->tls);
+    options.sasl = std::move(settings->sasl);
     load::Load load(options);
     if (const auto opened = load.open(); !opened) return fail(opened.error().message());
     if (arguments.warmUp > 0)
@@ -90,12 +94,14 @@ int runCeiling(const BenchArguments& arguments) {
     return 0;
 }
 
-int runOutage(const BenchArguments& arguments) {
+int runOutage(const BenchArguments& arguments, const std::optional<SaslOptions>& sasl) {
+    if (arguments.steps && !arguments.jaasFile.empty())
+        return fail("The temporary servers of --steps do not use SASL. Remove --jaas.");
     const auto connect = client::parseConnectString(arguments.servers);
     if (!connect) return fail(connect.error().message());
     const auto measure = [&]() -> Result<DissectedOutage> {
         if (arguments.steps) return dissectOutage(arguments.root, seconds(arguments.seconds));
-        auto outage = measureOutage(*connect, arguments.root, seconds(arguments.seconds));
+        auto outage = measureOutage(*connect, sasl, arguments.root, seconds(arguments.seconds));
         if (!outage) return outage.error();
         return DissectedOutage{*outage, {}};
     };
@@ -144,6 +150,7 @@ void addNodes(CLI::App& bench, const std::shared_ptr<BenchArguments>& common, Ac
                       "Report the resident memory of the local server with this process ID");
     nodes->add_flag("--keep", arguments->keep, "Do not delete the znodes at the end");
     nodes->add_flag("--json", common->json, "Print the result as one line of JSON");
+    addJaasOption(*nodes, common->jaasFile);
     nodes->footer("The benchmark creates its znodes under /viv-nodes and deletes them at the end, unless you "
                   "pass --keep.");
     nodes->callback([arguments, common, &chosen] {
@@ -153,7 +160,10 @@ void addNodes(CLI::App& bench, const std::shared_ptr<BenchArguments>& common, Ac
             arguments->load.servers = connect->servers;
             arguments->load.root = connect->chroot + arguments->load.root;
             arguments->json = common->json;
-            return runWithoutTls(*common, "nodes", [&] { return runBenchNodes(*arguments); });
+            return runWithoutTls(*common, "nodes", [&](const std::optional<SaslOptions>& sasl) {
+                arguments->load.sasl = sasl;
+                return runBenchNodes(*arguments);
+            });
         };
     });
 }
@@ -172,6 +182,8 @@ void addCeiling(CLI::App& bench, const std::shared_ptr<BenchArguments>& argument
             const auto& tls = arguments->tls;
             if (tls.tls || !tls.trust.empty() || !tls.own.empty() || !tls.file.empty())
                 return fail("viv bench ceiling does not support TLS. Remove the TLS options.");
+            if (!arguments->jaasFile.empty())
+                return fail("viv bench ceiling does not support SASL. Remove --jaas.");
             return runCeiling(*arguments);
         };
     });
@@ -221,6 +233,7 @@ void addBenchCommand(CLI::App& program, Action& chosen) {
                      "Duration of the unmeasured warm-up before the first round, in seconds")
         ->check(CLI::Range(0.0, 600.0))
         ->capture_default_str();
+    addJaasOption(*bench, arguments->jaasFile);
     addTlsOptions(*bench, arguments->tls);
     bench->callback([arguments, &chosen] {
         if (!chosen) chosen = [arguments] { return runBench(*arguments); };
@@ -238,9 +251,12 @@ void addBenchCommand(CLI::App& program, Action& chosen) {
     outage->add_flag("--steps", arguments->steps,
                      "Start three temporary servers instead of using --server, kill the leader, and time "
                      "each recovery step");
+    addJaasOption(*outage, arguments->jaasFile);
     outage->callback([arguments, &chosen] {
         chosen = [arguments] {
-            return runWithoutTls(*arguments, "outage", [&] { return runOutage(*arguments); });
+            return runWithoutTls(*arguments, "outage", [&](const std::optional<SaslOptions>& sasl) {
+                return runOutage(*arguments, sasl);
+            });
         };
     });
     // Set last, so that the subcommands do not inherit it.

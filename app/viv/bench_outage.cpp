@@ -25,8 +25,8 @@ constexpr std::chrono::milliseconds kSettling{500};
 // A session that writes to a znode of its own.
 class Writer {
   public:
-    Writer(const client::ConnectString& connect, std::string path)
-        : path_(std::move(path)), session_(options(connect)) {}
+    Writer(const client::ConnectString& connect, const std::optional<SaslOptions>& sasl, std::string path)
+        : path_(std::move(path)), session_(options(connect, sasl)) {}
     ~Writer() {
         if (!opened_) return;
         (void)session_.ask<void>(
@@ -70,9 +70,11 @@ class Writer {
     }
 
   private:
-    static client::Options options(const client::ConnectString& connect) {
+    static client::Options options(const client::ConnectString& connect,
+                                   const std::optional<SaslOptions>& sasl) {
         client::Options options;
         options.connect = connect;
+        options.sasl = sasl;
         options.sessionTimeout = kSessionTimeout;
         options.seed = std::random_device()();
         return options;
@@ -95,8 +97,9 @@ class Writer {
 
 } // namespace
 
-Result<Outage> measureOutage(const client::ConnectString& connect, const std::string& path, Duration time) {
-    Writer writer(connect, path);
+Result<Outage> measureOutage(const client::ConnectString& connect, const std::optional<SaslOptions>& sasl,
+                             const std::string& path, Duration time) {
+    Writer writer(connect, sasl, path);
     if (const auto opened = writer.open(); !opened) return opened.error();
     return writer.writeFor(time);
 }
@@ -155,7 +158,7 @@ Result<DissectedOutage> dissectOutage(const std::string& path, Duration time) {
     const auto connect = client::parseConnectString(servers.view().connectString);
     if (!problem.empty()) return Error{make_error_code(boost::system::errc::io_error), problem};
     if (!connect) return connect.error();
-    Writer writer(*connect, path);
+    Writer writer(*connect, std::nullopt, path);
     if (const auto opened = writer.open(); !opened) return opened.error();
     (void)writer.writeFor(kSettling);
     Listener listener;

@@ -18,7 +18,8 @@ struct Outage {
 
 // Keeps a znode of its own at `path` while it runs. Errors: no server takes the first write within ten
 // seconds.
-Result<Outage> measureOutage(const client::ConnectString& connect, const std::string& path, Duration time);
+Result<Outage> measureOutage(const client::ConnectString& connect, const std::optional<SaslOptions>& sasl,
+                             const std::string& path, Duration time);
 
 // What had happened so long after the leader's death.
 struct OutageStep {

@@ -74,9 +74,10 @@ Result<health::MonitorOptions> monitorOptionsOf(const HealthArguments& arguments
     if (!connect) return connect.error();
     options.connection.connect = std::move(*connect);
     options.connection.seed = std::random_device()();
-    auto tls = tlsOptions(arguments.tls);
-    if (!tls) return tls.error();
-    options.connection.tls = std::move(*tls);
+    auto settings = clientSettingsOf(arguments.tls, arguments.auth.jaasFile);
+    if (!settings) return settings.error();
+    options.connection.tls = std::move(settings->tls);
+    options.connection.sasl = std::move(settings->sasl);
     auto identities = identitiesOf(arguments.auth);
     if (!identities) return identities.error();
     options.connection.identities = std::move(*identities);

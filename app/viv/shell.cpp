@@ -41,9 +41,10 @@ Result<client::Options> toOptions(const ShellArguments& arguments) {
     options.sessionTimeout = std::chrono::milliseconds(arguments.timeoutMs);
     options.readOnly = options.acceptReadOnly = arguments.readOnly;
     options.seed = std::random_device()();
-    auto tls = tlsOptions(arguments.tls);
-    if (!tls) return tls.error();
-    options.tls = std::move(*tls);
+    auto settings = clientSettingsOf(arguments.tls, arguments.auth.jaasFile);
+    if (!settings) return settings.error();
+    options.tls = std::move(settings->tls);
+    options.sasl = std::move(settings->sasl);
     auto identities = identitiesOf(arguments.auth);
     if (!identities) return identities.error();
     options.identities = std::move(*identities);
@@ -119,7 +120,8 @@ void addShellCommand(CLI::App& program, Action& chosen) {
         "To run a single command, add it after the options, as in: viv shell ls /\nWithout a command, the "
         "shell reads commands from the terminal or standard input.\nTo list the commands, run: viv shell "
         "help\n\nExit status (for a script, that of the last command that failed):\n  0    success\n  1    "
-        "the server rejected the command, or the connection was lost\n  2    invalid options or arguments\n  "
+        "the server rejected the command, the login failed, or the connection was lost\n  2    invalid "
+        "options or arguments\n  "
         "3    cannot connect to a server\n  127  unknown command\n  130  the command was interrupted\n"
         "diff exits with 0 if the subtrees are equal, 1 if they differ, and 2 if it fails.");
     shell->prefix_command();

@@ -1,7 +1,6 @@
 #include "tls_arguments.h"
 
 #include "base/text_file.h"
-#include "config/client_settings.h"
 #include "config/environment.h"
 #include "net/tls.h"
 
@@ -28,26 +27,28 @@ Result<void> checkStoreOption(const std::string& option, const std::string& file
 
 void addTlsOptions(CLI::App& command, TlsArguments& to) {
     command.add_option("--client-configuration", to.file,
-                       "Read zookeeper.client.secure and the zookeeper.ssl.* settings from a properties "
+                       "Read zookeeper.client.secure and the zookeeper.ssl.* and zookeeper.sasl.* settings "
+                       "from a properties "
                        "file, as zkCli.sh does");
     command.add_flag("--tls", to.tls, "Use TLS and trust the system's certificate authorities");
     command.add_option("--trust", to.trust,
-                       "Use TLS and trust the certificate authorities in this file (PEM or PKCS12)");
+                       "Use TLS and trust the certificate authorities in this file (PEM, PKCS12 or JKS)");
     command.add_option("--cert", to.own,
                        "Use TLS with the client certificate and private key in this file (PEM or PKCS12)");
 }
 
-Result<std::optional<TlsOptions>> tlsOptions(const TlsArguments& arguments) {
+Result<config::ClientSettings> clientSettingsOf(const TlsArguments& arguments, const std::string& jaasFile) {
     const auto text = arguments.file.empty() ? std::string() : readTextFile(arguments.file, kSmallFileLimit);
     if (!text) return Error{Errc::Malformed, Core::tr("--client-configuration: %1", text.error())};
     const bool byFlag = arguments.tls || !arguments.trust.empty() || !arguments.own.empty();
-    auto settings = config::readClientSettings(*text, arguments.file, config::clientEnvironment(), byFlag);
+    auto settings =
+        config::readClientSettings(*text, arguments.file, config::clientEnvironment(), byFlag, jaasFile);
     if (!settings) return settings.error();
     for (const Sentence& warning : settings->warnings)
         std::cerr << "Warning: " << warning << "\n";
     if (!arguments.trust.empty()) settings->tls->trustStore = {arguments.trust, {}, {}, {}};
     if (!arguments.own.empty()) settings->tls->keyStore = {arguments.own, {}, {}, {}};
-    return settings->tls;
+    return settings;
 }
 
 Result<void> checkTlsFiles(const TlsArguments& arguments, const std::optional<TlsOptions>& options) {

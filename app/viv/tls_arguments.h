@@ -3,6 +3,7 @@
 
 #include "base/result.h"
 #include "base/tls_options.h"
+#include "config/client_settings.h"
 
 #include <optional>
 #include <string>
@@ -20,9 +21,9 @@ struct TlsArguments {
 
 void addTlsOptions(CLI::App& command, TlsArguments& to);
 
-// Returns the TLS options from the flags, the properties file and the environment, or nothing for a plain
-// connection. Warnings go to standard error. Fails with Errc::Malformed, naming the setting.
-Result<std::optional<TlsOptions>> tlsOptions(const TlsArguments& arguments);
+// Returns the TLS and SASL options from the flags, the properties file and the environment. `jaasFile` is the
+// value of --jaas. Warnings go to standard error. Fails with Errc::Malformed, naming the setting.
+Result<config::ClientSettings> clientSettingsOf(const TlsArguments& arguments, const std::string& jaasFile);
 
 // Fails if the file of --trust or --cert cannot be used. The error names the option that the user typed.
 Result<void> checkTlsFiles(const TlsArguments& arguments, const std::optional<TlsOptions>& options);

@@ -116,7 +116,11 @@ struct Status {
     // Once Expired: the ephemerals that this session created and, as far as it knows, still had. At most
     // kEphemeralsKept.
     std::vector<std::string> lostEphemerals;
+    // It is set in the state AuthFailed. `trying` is then the server on which authentication failed.
     AuthProblem authProblem = AuthProblem::None;
+    // True while Connecting, if lastError is about the SASL login: a server has accepted the session, but the
+    // login is slow, or has failed for a reason that may be temporary.
+    bool loginStalled = false;
 };
 
 struct WatchEvent {

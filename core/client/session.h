@@ -4,6 +4,7 @@
 #pragma once
 
 #include "client/client.h"
+#include "client/login.h"
 
 #include <deque>
 #include <memory>
@@ -20,6 +21,8 @@ struct SessionReady {
     std::optional<Address>
         sound;               // ask this server for "isro" on a connection of its own, then call sounded()
     Instant wakeAt = kNever; // call tick() then
+    // Run this step without blocking the session's thread, then call stepped(). `disconnect` cancels it.
+    std::optional<LoginStep> step;
 };
 
 // Makes the asynchronous Client that works on a Session. The driver calls the functions below; users see only
@@ -39,6 +42,8 @@ class SessionClient : public Client {
     virtual void connectFailed(Instant now, const Sentence& why) = 0;
     // Does that server take writes? One `sound` is answered by one of these at most.
     virtual void sounded(Instant now, const Address& server, bool takesWrites) = 0;
+    // Reports the result of SessionReady::step, and Exchange::isComplete() after it.
+    virtual void stepped(Instant now, const Result<std::optional<std::string>>& token, bool isComplete) = 0;
     virtual void tick(Instant now) = 0;
     virtual SessionReady take() = 0;
 };

@@ -115,15 +115,19 @@ std::string SessionMachine::frameOf(std::int32_t xid, OpCode op, std::string_vie
     return frame;
 }
 
+std::int32_t SessionMachine::nextXid() {
+    // The fixed xids are negative, so the count restarts before it would overflow.
+    lastXid_ = lastXid_ == std::numeric_limits<std::int32_t>::max() ? 1 : lastXid_ + 1;
+    return lastXid_;
+}
+
 void SessionMachine::enqueue(OpCode op, const std::string& subject, std::string_view body, Answer done) {
     Pending pending;
     pending.number = ++asked_;
     pending.op = op;
     pending.subject = subject;
     pending.done = std::move(done);
-    // The fixed xids are negative, so the count starts anew before it would become so.
-    lastXid_ = lastXid_ == std::numeric_limits<std::int32_t>::max() ? 1 : lastXid_ + 1;
-    pending.xid = lastXid_;
+    pending.xid = nextXid();
     pending.frame = frameOf(pending.xid, op, body);
     pending_.push_back(std::move(pending));
 }

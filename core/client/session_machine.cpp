@@ -93,7 +93,7 @@ void SessionMachine::connected(Instant now) {
 
 void SessionMachine::received(Instant now, std::string_view bytes) {
     now_ = now;
-    if (phase_ != Phase::Handshake && phase_ != Phase::Running) return;
+    if (phase_ != Phase::Handshake && phase_ != Phase::Login && phase_ != Phase::Running) return;
     lastHeard_ = now;
     const std::size_t skipped = std::min(skip_, bytes.size());
     skip_ -= skipped;
@@ -106,7 +106,8 @@ void SessionMachine::received(Instant now, std::string_view bytes) {
         const auto size = static_cast<std::size_t>(length);
         const std::size_t here = input.size() - at - kLengthSize;
         const std::string_view payload = std::string_view(input).substr(at + kLengthSize, size);
-        const bool large = length < 0 || size > std::max(options_.maxReplyBytes, kHeaderSize);
+        const std::size_t limit = phase_ == Phase::Login ? kLoginReplyLimit : options_.maxReplyBytes;
+        const bool large = length < 0 || size > std::max(limit, kHeaderSize);
         if (large && (length < 0 || phase_ == Phase::Handshake)) {
             (void)drop(Core::tr("%1: %2", toString(server_),
                                 notZooKeeper(std::string_view(input).substr(at), length)));
@@ -114,7 +115,7 @@ void SessionMachine::received(Instant now, std::string_view bytes) {
         }
         if (here < (large ? kHeaderSize : size)) break;
         if (large ? !tooLarge(*jute::decode<jute::ReplyHeader>(payload), size) : !frame(payload)) return;
-        if (phase_ != Phase::Running) return; // hung up: the rest belongs to nobody
+        if (phase_ != Phase::Running && phase_ != Phase::Login) return; // hung up: the rest belongs to nobody
         skip_ = size - std::min(size, here);
         at += kLengthSize + std::min(size, here);
     }
@@ -127,6 +128,10 @@ bool SessionMachine::frame(std::string_view bytes) {
     const auto header = jute::decode<jute::ReplyHeader>(bytes);
     if (!header) return drop(Core::tr("%1 sent a truncated reply", toString(server_)));
     const std::string_view body = bytes.substr(kHeaderSize);
+    if (phase_ == Phase::Login) return loginReply(*header, body);
+    // A server gives this reply to any request, including a ping, and then closes the connection.
+    if (static_cast<ErrorCode>(header->err) == ErrorCode::SessionClosedRequireSaslAuth && !closing_)
+        return authRequired();
     switch (header->xid) {
     case jute::kXidNotification: return notification(body);
     case jute::kXidPing:
@@ -155,20 +160,30 @@ bool SessionMachine::welcome(std::string_view bytes) {
         return drop(Core::tr("%1 refused the session, probably because its ensemble has no leader",
                              toString(server_)));
     const bool replaced = everWritable_ && response->sessionId != session_;
-    if (response->timeoutMs <= 0 || replaced)
+    if (response->timeoutMs <= 0 || replaced) {
+        if (everWritable_ && !everRunning_) { // It expired before its first login, so start a new one.
+            everWritable_ = false;
+            return drop(lastError_);
+        }
         return finish(SessionState::Expired, ErrorCode::SessionExpired, Core::tr("the session has expired"));
+    }
     adaptTo(*response);
-    phase_ = Phase::Running;
-    state_ = SessionState::Connected;
     if (silentAt_ == kNever) lastError_ = {}; // it was only slow
     session_ = response->sessionId;
     password_ = response->password;
     negotiated_ = std::chrono::milliseconds(response->timeoutMs);
-    failedAttempts_ = 0;
-    connectedAt_ = lastSent_ = now_;
     expiresAt_ = kNever;
     readOnlyServer_ = response->readOnly.value_or(false);
     everWritable_ = everWritable_ || !readOnlyServer_;
+    return options_.sasl ? startLogin() : startRunning();
+}
+
+bool SessionMachine::startRunning() {
+    phase_ = Phase::Running;
+    state_ = SessionState::Connected;
+    everRunning_ = true;
+    failedAttempts_ = 0;
+    connectedAt_ = lastSent_ = now_;
     soundPause_ = kFirstSounding;
     soundAt_ = readOnlyServer_ ? now_ + soundPause_ : kNever;
     for (std::size_t index = 0; index < identities_.size(); ++index)
@@ -228,7 +243,7 @@ bool SessionMachine::authReply(std::int32_t err) {
     const Sentence why = Core::tr("%1 rejected the credentials for scheme %2: %3", toString(server_), scheme,
                                   jute::describe(static_cast<ErrorCode>(err)));
     if (done) done(Error{toErrorCode(static_cast<ErrorCode>(err)), why});
-    return *alive && finish(SessionState::AuthFailed, ErrorCode::AuthFailed, why);
+    return *alive && failAuth(AuthProblem::IdentityRejected, ErrorCode::AuthFailed, why);
 }
 
 bool SessionMachine::reply(const jute::ReplyHeader& header, std::string_view body) {
@@ -298,6 +313,9 @@ bool SessionMachine::answerRefusals() {
 void SessionMachine::disconnected(Instant now, const Sentence& why) {
     now_ = now;
     if (phase_ == Phase::Running) noteClosedByServer();
+    // ClickHouse Keeper closes the connection if it does not know a request.
+    if (phase_ == Phase::Login && thirdParty_ && loginXid_ != 0 && !closing_)
+        return (void)continueLogin(login_->unsupported());
     connectFailed(now, Core::tr("%1: %2", toString(server_), why));
 }
 
@@ -311,6 +329,8 @@ void SessionMachine::hangUp() {
     ready_.disconnect = true;
     ready_.connect.reset();
     ready_.send.clear();
+    ready_.step.reset();
+    login_.reset();
     input_.clear();
     skip_ = 0;
     pings_.clear();
@@ -322,12 +342,13 @@ bool SessionMachine::drop(const Sentence& why) {
     if (closing_) return finish(SessionState::Closed, ErrorCode::ConnectionLoss, why);
     if (phase_ == Phase::Running && now_ - connectedAt_ >= kSettled) hosts_.worked();
     hangUp();
-    if (phase_ == Phase::Running) {
+    if (phase_ == Phase::Running)
         disconnectedAt_ = now_;
-        if (options_.expiresByItself) expiresAt_ = lastHeard_ + negotiated_ * 4 / 3;
-    } else {
+    else
         ++failedAttempts_;
-    }
+    loginStalled_ = phase_ == Phase::Login;
+    if (options_.expiresByItself && everRunning_ && (phase_ == Phase::Running || phase_ == Phase::Login))
+        expiresAt_ = lastHeard_ + negotiated_ * 4 / 3;
     readOnlyServer_ = false;
     soundAt_ = kNever;
     state_ = SessionState::Connecting;
@@ -413,6 +434,8 @@ void SessionMachine::tick(Instant now) {
         silentAt_ = kNever;
         lastError_ = why;
         (void)report();
+    } else if (phase_ == Phase::Login && now >= std::min(silentAt_, deadline_)) {
+        loginIsSlow();
     } else if (phase_ == Phase::Running) {
         if (now - lastHeard_ >= silenceMax()) {
             (void)drop(Core::tr("%1 has not responded for %2 ms", toString(server_),
@@ -453,7 +476,8 @@ Instant SessionMachine::wakeAt() const {
     case Phase::Over: return kNever;
     case Phase::Idle: return closing_ ? deadline_ : kNever;
     case Phase::Dialing: return std::min(deadline_, expiresAt_);
-    case Phase::Handshake: return std::min({silentAt_, deadline_, expiresAt_});
+    case Phase::Handshake:
+    case Phase::Login: return std::min({silentAt_, deadline_, expiresAt_});
     case Phase::Running: break;
     }
     const Instant alarm = std::min({lastSent_ + pingEvery(), lastHeard_ + silenceMax(), soundAt_});
@@ -469,7 +493,7 @@ SessionReady SessionMachine::take() {
 Status SessionMachine::status() const {
     Status status;
     status.state = state_;
-    status.session = session_;
+    status.session = everRunning_ ? session_ : 0;
     if (state_ == SessionState::Connected) {
         status.server = server_;
         status.readOnlyServer = readOnlyServer_;
@@ -479,6 +503,10 @@ Status SessionMachine::status() const {
         status.failedAttempts = failedAttempts_;
         status.nextAttemptIn = std::max(dialAt_ - now_, Duration(0));
         status.disconnectedFor = now_ - disconnectedAt_;
+        status.loginStalled = loginStalled_;
+    } else if (state_ == SessionState::AuthFailed) {
+        status.trying = server_;
+        status.authProblem = authProblem_;
     } else if (state_ == SessionState::Expired) {
         status.lostEphemerals.assign(ephemerals_.begin(), ephemerals_.end());
     }

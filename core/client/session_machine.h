@@ -1,7 +1,8 @@
 // SessionMachine: the one implementation of SessionClient. session_machine.cpp holds the protocol:
 // connecting, pinging, matching replies with requests, giving up; session_calls.cpp holds the calls of
 // Client, session_reads.cpp those of them that came later: reads beyond one znode, and watches that stay;
-// session_older.cpp what is done about servers that are too old for a call.
+// session_older.cpp what is done about servers that are too old for a call. session_login.cpp has the
+// SASL phase.
 //
 // Always true: pending_ is in the order of the calls, so callbacks come in that order. The first awaited_ of
 // its entries have been given to the driver or are refusals; the rest wait for a connection. A request that
@@ -43,6 +44,7 @@ class SessionMachine final : public SessionClient {
     void disconnected(Instant now, const Sentence& why) override;
     void connectFailed(Instant now, const Sentence& why) override;
     void sounded(Instant now, const Address& server, bool takesWrites) override;
+    void stepped(Instant now, const Result<std::optional<std::string>>& token, bool isComplete) override;
     void tick(Instant now) override;
     SessionReady take() override;
 
@@ -79,7 +81,7 @@ class SessionMachine final : public SessionClient {
     Subscription subscribe(std::function<void(const Status&)> callback) override;
 
   private:
-    enum class Phase { Idle, Dialing, Handshake, Running, Over };
+    enum class Phase { Idle, Dialing, Handshake, Login, Running, Over };
     // The body of the answer, valid during the call, or why there is none.
     using Answer = std::function<void(const Result<std::string_view>&)>;
     using Listener = std::function<void(const Status&)>;
@@ -111,6 +113,7 @@ class SessionMachine final : public SessionClient {
     void call(jute::OpCode op, const std::string& path, const Request& request, Callback<Value> done,
               Convert convert);
     static std::string frameOf(std::int32_t xid, jute::OpCode op, std::string_view body);
+    std::int32_t nextXid();
     void enqueue(jute::OpCode op, const std::string& subject, std::string_view body, Answer done);
     void refuse(Error error, Answer done);
     void keepEphemeral(const std::string& path, const jute::Stat& stat);
@@ -139,6 +142,7 @@ class SessionMachine final : public SessionClient {
     // more.
     [[nodiscard]] bool frame(std::string_view bytes);
     [[nodiscard]] bool welcome(std::string_view bytes);
+    [[nodiscard]] bool startRunning();
     [[nodiscard]] bool notification(std::string_view body);
     [[nodiscard]] bool authReply(std::int32_t err);
     [[nodiscard]] bool reply(const jute::ReplyHeader& header, std::string_view body);
@@ -149,6 +153,15 @@ class SessionMachine final : public SessionClient {
     [[nodiscard]] bool finish(SessionState state, jute::ErrorCode code, const Sentence& why);
     [[nodiscard]] bool fail(std::vector<Pending> failed, jute::ErrorCode code, const Sentence& why);
     [[nodiscard]] bool report();
+
+    // Authentication (session_login.cpp). The results have the same meaning as above.
+    [[nodiscard]] bool startLogin();
+    [[nodiscard]] bool continueLogin(Login::Next next);
+    [[nodiscard]] bool loginReply(const jute::ReplyHeader& header, std::string_view body);
+    [[nodiscard]] bool authRequired();
+    [[nodiscard]] bool failAuth(AuthProblem problem, jute::ErrorCode code, const Sentence& why);
+    // Reports that the login takes long, or gives up the connection if its deadline has passed.
+    void loginIsSlow();
 
     void dialNext();
     void hangUp();
@@ -182,6 +195,12 @@ class SessionMachine final : public SessionClient {
     bool everWritable_ = false;   // the session is one of the ensemble, not of such a server
     Instant soundAt_ = kNever;
     std::chrono::milliseconds soundPause_{kFirstSounding};
+
+    std::optional<Login> login_; // Set in the phase Login.
+    std::int32_t loginXid_ = 0;  // The SASL request in flight, or 0 while the driver runs a step.
+    bool loginStalled_ = false;
+    bool everRunning_ = false; // Until it is true, the user has not seen the session, and it can be replaced.
+    AuthProblem authProblem_ = AuthProblem::None;
 
     Instant now_{}, deadline_{}, connectedAt_{}, lastHeard_{}, lastSent_{};
     Instant disconnectedAt_{}, dialAt_{};

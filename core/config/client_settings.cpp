@@ -3,8 +3,10 @@
 #include "base/characters.h"
 #include "config/keys.h"
 #include "config/protection.h"
+#include "sasl/jaas.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace zk::config {
 
@@ -21,18 +23,15 @@ constexpr std::pair<std::string_view, std::string_view> kAliases[] = {
     {"javax.net.ssl.truststorepassword", "ssl.trustStore.password"},
 };
 constexpr std::string_view kEndpointCheck = "ssl.endpoint.identification.algorithm";
+constexpr std::string_view kClientSaslKeys[] = {"sasl.client",          "sasl.clientconfig",
+                                                "sasl.client.username", "sasl.client.canonicalize.hostname",
+                                                "server.principal",     "server.realm"};
 // Keys of Apache's client that are safe to ignore, because they protect no feature that Vivarium supports.
 constexpr std::string_view kHarmless[] = {"clientCnxnSocket",
                                           "request.timeout",
                                           "disableAutoWatchReset",
                                           "jute.maxbuffer",
-                                          "sasl.clientconfig",
-                                          "sasl.client.username",
-                                          "sasl.client.canonicalize.hostname",
-                                          "server.principal",
-                                          "server.realm",
                                           "kinit",
-                                          "fips-mode",
                                           "ssl.sslProvider",
                                           "ssl.authProvider",
                                           "ssl.allowReverseDnsLookup",
@@ -41,11 +40,14 @@ constexpr std::string_view kHarmless[] = {"clientCnxnSocket",
 
 const std::vector<std::string_view>& clientKeys() {
     static const std::vector<std::string_view> kNames = [] {
-        std::vector<std::string_view> names{"client.secure", "client.certReload", "sasl.client",
-                                            kEndpointCheck, kJaasProperty};
+        std::vector<std::string_view> names{"client.secure", "client.certReload", "fips-mode", kEndpointCheck,
+                                            kJaasProperty};
+        names.insert(names.end(), std::begin(kClientSaslKeys), std::end(kClientSaslKeys));
         names.insert(names.end(), std::begin(kHarmless), std::end(kHarmless));
         for (const Key& key : keys())
-            if (key.name.starts_with("ssl.") && !key.name.ends_with('*')) names.push_back(key.name);
+            if (key.name.starts_with("ssl.") && !key.name.starts_with("ssl.quorum.") &&
+                !key.name.ends_with('*'))
+                names.push_back(key.name);
         return names;
     }();
     return kNames;
@@ -89,13 +91,14 @@ class ClientReader {
         return {};
     }
 
-    Result<ClientSettings> finish(const std::vector<Property>& unread, bool forceTls) {
+    Result<ClientSettings> finish(const Outside& outside, bool forceTls, const std::string& jaasFile) {
         bool secure = false;
         if (auto done = readSwitch("client.secure", secure); !done) return done.error();
         if (secure) settings_.tlsOrigin = placeOf(set_.at("client.secure"));
         chooseJavaTrustStore(secure);
-        if (auto done = checkSasl(); !done) return done.error();
-        if (auto done = secure || forceTls ? readTls() : checkPlain(unread); !done) return done.error();
+        if (auto done = readSasl(outside, jaasFile); !done) return done.error();
+        if (auto done = secure || forceTls ? readTls() : checkPlain(outside.unread); !done)
+            return done.error();
         return std::move(settings_);
     }
 
@@ -153,15 +156,59 @@ class ClientReader {
         return {};
     }
 
-    Result<void> checkSasl() {
-        const auto enabled = set_.find("sasl.client"), jaas = set_.find(kJaasProperty);
-        if (enabled != set_.end() && meansOff(enabled->second.value)) return {};
-        const Sentence why = Core::tr("this setting requires SASL, which is not supported. To connect "
-                                      "without SASL, set zookeeper.sasl.client=false");
-        if (jaas != set_.end() && isForClient(jaas->second)) return refusal(jaas->second, why);
-        if (const auto asking = jaas != set_.end() ? jaas : enabled; asking != set_.end())
+    // Returns the value of a key, or `otherwise` if the key is not set.
+    std::string valueOf(std::string_view name, const std::string& otherwise = {}) const {
+        const auto found = set_.find(name);
+        return found == set_.end() ? otherwise : found->second.value;
+    }
+
+    Result<void> readSasl(const Outside& outside, const std::string& jaasFile) {
+        if (jaasFile.empty() && meansOff(valueOf("sasl.client", "true"))) return {};
+        const std::string file = jaasFile.empty() ? valueOf(kJaasProperty) : jaasFile;
+        if (file.empty()) return checkWithoutJaas(outside.unread);
+        const std::string origin = jaasFile.empty() ? placeOf(set_.at(kJaasProperty)) : "--jaas";
+        auto jaas = readClientJaas(file, outside, valueOf("sasl.clientconfig", "Client"));
+        if (!jaas && !jaasFile.empty())
+            return Error{zk::Errc::Malformed, Core::tr("%1: %2", origin, jaas.error())};
+        if (!jaas) {
+            // A variable that servers read too may name a file that has only the server's sections.
+            if (jaas.error().code != Errc::Missing || isForClient(set_.at(kJaasProperty)) ||
+                set_.contains("sasl.clientconfig") || set_.contains("sasl.client"))
+                return Error{zk::Errc::Malformed,
+                             Core::tr("%1: %2 (to connect without SASL, set zookeeper.sasl.client=false)",
+                                      origin, jaas.error())};
             settings_.warnings.push_back(Core::tr(
-                "%1: SASL is not supported, so the connection does not use it", placeOf(asking->second)));
+                "%1: %2 has no section named Client, so the connection does not use SASL", origin, file));
+            return {};
+        }
+        settings_.warnings.insert(settings_.warnings.end(), jaas->warnings.begin(), jaas->warnings.end());
+        settings_.saslOrigin = origin;
+        SaslOptions& options = settings_.sasl.emplace(std::move(jaas->options));
+        options.service = valueOf("sasl.client.username", options.service);
+        options.serverPrincipal = valueOf("server.principal");
+        options.serverRealm = valueOf("server.realm");
+        if (options.login.mechanism == SaslLogin::Mechanism::Digest && !meansOff(valueOf("fips-mode")))
+            return refusal(set_.at("fips-mode"), Core::tr("FIPS mode does not allow DIGEST-MD5; log in with "
+                                                          "Kerberos, or set zookeeper.fips-mode=false"));
+        return readSwitch("sasl.client.canonicalize.hostname", options.canonicalizeHost);
+    }
+
+    // Reports the settings that ask for SASL although there is no JAAS file.
+    Result<void> checkWithoutJaas(const std::vector<Property>& unread) {
+        const Sentence why = Core::tr("SASL needs a JAAS file; name it with --jaas or "
+                                      "java.security.auth.login.config");
+        if (const auto section = set_.find("sasl.clientconfig");
+            section != set_.end() && isForClient(section->second))
+            return refusal(section->second, why);
+        const auto skipped = std::ranges::find_if(
+            unread, [](const Property& each) { return each.key == kJaasProperty && !each.value.empty(); });
+        const Property* asking = skipped != unread.end() ? &*skipped : nullptr;
+        for (const char* name : {"sasl.client", "sasl.clientconfig", "server.principal"})
+            if (asking == nullptr && set_.contains(name)) asking = &set_.at(name);
+        if (asking != nullptr)
+            settings_.warnings.push_back(Core::tr("%1: %2 has no effect, and the connection does not use "
+                                                  "SASL; name a JAAS file with --jaas",
+                                                  placeOf(*asking), asking->key));
         return {};
     }
 
@@ -222,16 +269,57 @@ class ClientReader {
 } // namespace
 
 Result<ClientSettings> readClientSettings(std::string_view text, const std::string& file,
-                                          const Outside& outside, bool forceTls) {
+                                          const Outside& outside, bool forceTls,
+                                          const std::string& jaasFile) {
     auto properties = readProperties(text, file);
     if (!properties) return Error{zk::Errc::Malformed, properties.error().sentence()};
     for (Property& property : *properties)
         property.file = file;
     properties->insert(properties->begin(), outside.definitions.begin(), outside.definitions.end());
+    // The JAAS file is also taken from the variables of other launchers, so its settings must be too.
+    const auto isSaslKey = [](const Property& each) {
+        return std::ranges::find(kClientSaslKeys, canonicalName(each.key)) != std::end(kClientSaslKeys);
+    };
+    std::vector<Property> ofLaunchers;
+    std::ranges::copy_if(outside.unread, std::back_inserter(ofLaunchers), isSaslKey);
+    properties->insert(properties->begin(), ofLaunchers.begin(), ofLaunchers.end());
     ClientReader reader;
     for (const Property& property : *properties)
         if (auto done = reader.add(property); !done) return done.error();
-    return reader.finish(outside.unread, forceTls);
+    return reader.finish(outside, forceTls, jaasFile);
+}
+
+Result<ClientJaas> readClientJaas(const std::string& file, const Outside& outside,
+                                  const std::string& section) {
+    const auto javaProperty = [&](std::string_view name) -> std::optional<std::string> {
+        const auto found = outside.javaProperties.find(std::string(name));
+        return found == outside.javaProperties.end() ? std::nullopt : std::optional(found->second);
+    };
+    const auto sections = sasl::readJaas(file, javaProperty);
+    if (!sections) return sections.error();
+    const sasl::JaasSection* const found = sasl::findSection(*sections, section);
+    if (found == nullptr) {
+        std::string names;
+        for (const sasl::JaasSection& each : *sections)
+            names += (names.empty() ? "" : ", ") + each.name;
+        return Error{Errc::Missing, names.empty() ? Core::tr("%1 has no section named %2", file, section)
+                                                  : Core::tr("%1 has no section named %2 (its sections: %3)",
+                                                             file, section, names)};
+    }
+    if (!found->login) return found->login.error();
+    ClientJaas jaas{SaslOptions{*found->login}, found->warnings};
+    SaslLogin& login = jaas.options.login;
+    login.users.clear(); // A client has no use for the passwords of a server's users.
+    if (login.mechanism == SaslLogin::Mechanism::Digest && login.user.empty())
+        return Error{Errc::BadValue, Core::tr("%1: section %2 is not for a client; it needs the options "
+                                              "username and password",
+                                              file, section)};
+    if (const auto krb5 = javaProperty("java.security.krb5.conf");
+        krb5 && login.mechanism == SaslLogin::Mechanism::Kerberos)
+        jaas.warnings.push_back(Core::tr("-Djava.security.krb5.conf applies only to Java; to use that "
+                                         "file, set the environment variable KRB5_CONFIG=%1",
+                                         *krb5));
+    return jaas;
 }
 
 } // namespace zk::config

@@ -1,3 +1,4 @@
 zk_module(examine
   SOURCES ask.cpp examination.cpp findings.cpp probe.cpp watched.cpp
+          login_findings.cpp
   DEPENDS net)

@@ -5,6 +5,7 @@
 #include "examine/examination.h"
 
 #include "examine/findings.h"
+#include "examine/login_findings.h"
 #include "examine/watched.h"
 #include "net/clock.h"
 #include "net/loop_thread.h"
@@ -21,6 +22,9 @@ using ensemble::Step;
 using Outcome = Finding::Outcome;
 
 namespace {
+
+// The session that asks for the server's mechanism is not authenticated, so it is left to expire.
+constexpr std::chrono::seconds kProbeSessionTimeout{5};
 
 class Walk {
   public:
@@ -190,14 +194,19 @@ class Walk {
         plain.identities.clear();
         plain.readOnly = true; // nothing is written, whatever happens
         clock_.at(net::now() + patience_, [this] { sessionOver(); });
-        transport_ = std::make_unique<net::Transport>(
-            loop_, plain,
-            [this](const client::Status& status) {
-                status_ = status;
-                // Not from inside the session's own call.
-                if (status.state != client::SessionState::Connecting && !over_)
-                    later([this] { sessionOver(); });
-            },
+        transport_ = dial(plain, [this](const client::Status& status) {
+            // A stalled login says more than a later attempt on a server that is down.
+            const bool isConnecting = status.state == client::SessionState::Connecting;
+            if (over_ || !isConnecting || status.loginStalled || !status_.loginStalled) status_ = status;
+            // Not from inside the session's own call.
+            if (!isConnecting && !over_) later([this] { sessionOver(); });
+        });
+    }
+
+    std::unique_ptr<net::Transport> dial(const client::Options& options,
+                                         std::function<void(const client::Status&)> onStatus) {
+        return std::make_unique<net::Transport>(
+            loop_, options, std::move(onStatus),
             [route = route_](net::Loop&, const TunnelOptions&, const auto&) { return route; });
     }
 
@@ -205,6 +214,7 @@ class Walk {
         if (std::exchange(over_, true)) return;
         clock_.cancel();
         tell(ofSession(status_, options_, patience_));
+        if (status_.state == client::SessionState::AuthFailed || status_.loginStalled) return loginFailed();
         if (status_.state != client::SessionState::Connected) {
             for (const Step step : {Step::Authentication, Step::Read})
                 tell(skipped(step, Core::tr("no session was established")));
@@ -212,8 +222,9 @@ class Walk {
         }
         begin();
         if (options_.identities.empty()) {
-            tell(skipped(Step::Authentication, Core::tr("this connection has no credentials")));
-            return read();
+            return read(options_.sasl
+                            ? ofLogin(*options_.sasl)
+                            : skipped(Step::Authentication, Core::tr("this connection has no credentials")));
         }
         authenticate();
     }
@@ -235,19 +246,54 @@ class Walk {
     void authenticated() {
         if (std::exchange(authenticated_, true)) return;
         clock_.cancel();
-        const Finding made = ofAuthentication(accepted_, status_);
+        Finding made = ofAuthentication(accepted_, status_);
+        if (made.outcome != Outcome::Failed) {
+            if (options_.sasl) made.result = Core::tr("%1; %2", ofLogin(*options_.sasl).result, made.result);
+            return read(made);
+        }
         tell(made);
-        if (made.outcome != Outcome::Failed) return read();
         tell(skipped(Step::Read, Core::tr("the credentials were rejected")));
         end();
     }
 
-    void read() {
+    // Reports a failed, stalled or missing login. A server does not explain why it refuses a client, so a
+    // second connection first finds out which mechanism it uses. That connection sends no credentials.
+    void loginFailed() {
+        const auto report = [this, status = status_](ServerMechanism mechanism) {
+            later([this, status, mechanism] {
+                if (!std::exchange(mechanismProbe_, nullptr)) return;
+                clock_.cancel();
+                reportLoginFailure(status, mechanism);
+            });
+        };
+        if (!dependsOnMechanism(status_)) return reportLoginFailure(status_, ServerMechanism::Unknown);
+        client::Options anonymous = options_;
+        anonymous.identities.clear();
+        anonymous.sasl.reset();
+        anonymous.connect.servers = {*status_.trying};
+        anonymous.sessionTimeout = kProbeSessionTimeout;
+        clock_.at(net::now() + patience_, [report] { report(ServerMechanism::Unknown); });
+        mechanismProbe_ = dial(anonymous, nullptr);
+        mechanismProbe_->use([&](client::Client& client) { askForMechanism(client, report); });
+    }
+
+    void reportLoginFailure(const client::Status& status, ServerMechanism mechanism) {
+        tell(ofLoginFailure(status, options_, mechanism));
+        tell(skipped(Step::Read, Core::tr("the connection is not authenticated")));
+        end();
+    }
+
+    // Only a request reveals that the server requires authentication, so that step is reported after the
+    // read.
+    void read(Finding authentication) {
+        if (authentication.outcome != Outcome::Skipped) authentication.took = net::now() - since_;
         begin();
-        const auto told = [this](Result<client::Data> data) {
-            later([this, data = std::move(data)] {
+        const auto told = [this, authentication](Result<client::Data> data) {
+            later([this, authentication, data = std::move(data)] {
                 if (std::exchange(read_, true)) return;
                 clock_.cancel();
+                if (status_.state == client::SessionState::AuthFailed) return loginFailed();
+                tell(authentication);
                 tell(ofRead(data, options_));
                 end();
             });
@@ -278,7 +324,7 @@ class Walk {
     Instant since_;
     std::unique_ptr<net::Lookup> lookup_;
     std::unique_ptr<Probe> probe_;
-    std::unique_ptr<net::Transport> transport_;
+    std::unique_ptr<net::Transport> transport_, mechanismProbe_;
     client::Status status_;
     std::vector<std::string> accepted_;
     bool over_ = false, authenticated_ = false, read_ = false;

@@ -173,13 +173,15 @@ Finding ofSession(const client::Status& status, const client::Options& options, 
             status.readOnlyServer ? Core::tr("This server has lost its quorum and is in read-only mode.")
                                   : Sentence());
     }
+    if (status.state == client::SessionState::AuthFailed || status.loginStalled)
+        return finding(Step::Session, Outcome::Fine, Core::tr("the server accepted a session"));
     const Sentence why = status.lastError.empty()
                              ? Core::tr("no server opened a session within %1", inMilliseconds(patience))
                              : status.lastError;
     return finding(
         Step::Session, Outcome::Failed, why,
         Core::tr("If all previous steps passed, check the server's log. The ensemble may have no quorum, "
-                 "this machine may have reached maxClientCnxns, or the server may require SASL."));
+                 "or this machine may have reached maxClientCnxns."));
 }
 
 Finding ofAuthentication(const std::vector<std::string>& accepted, const client::Status& status) {
@@ -214,7 +216,7 @@ Finding ofRead(const Result<client::Data>& read, const client::Options& options)
     case jute::ErrorCode::NoAuth:
         return finding(Step::Read, Outcome::Failed,
                        Core::tr("this connection is not allowed to read %1 (NoAuth)", path),
-                       options.identities.empty()
+                       options.identities.empty() && !options.sasl
                            ? Core::tr("The znode's ACL requires authentication. Enter the name and password "
                                       "of a user that the ACL lists.")
                            : Core::tr("No ACL entry of %1 matches your credentials. Check the user name and "

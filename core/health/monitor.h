@@ -10,8 +10,8 @@
 namespace zk::health {
 
 struct MonitorOptions {
-    // The connection's servers, chroot, identities, TLS and tunnel. The monitor opens its own read-only
-    // session with them, to read the membership and to survey the tree.
+    // The connection's servers, chroot, identities, SASL login, TLS and tunnel. The monitor opens its own
+    // read-only session with them, to read the membership and to survey the tree.
     client::Options connection;
     std::vector<client::Address> addedMembers; // Further client ports to poll.
     // The complete membership, if the caller knows it. It is then not discovered.

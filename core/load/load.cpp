@@ -118,7 +118,8 @@ Result<void> Load::open() {
     for (int index = 0; index < options.sessions; ++index) {
         const client::Address& server =
             options.servers[static_cast<std::size_t>(index) % options.servers.size()];
-        impl_->sessions.push_back(std::make_unique<Session>(impl_->loop, server, options.inFlight, tls));
+        impl_->sessions.push_back(
+            std::make_unique<Session>(impl_->loop, server, options.inFlight, tls, options.sasl));
     }
     const auto connected = impl_->workUntil(
         [this] {

@@ -21,6 +21,7 @@ struct Options {
     std::string root = "/viv-bench";
     std::uint64_t seed = 1; // of the order of the keys
     std::optional<TlsOptions> tls;
+    std::optional<SaslOptions> sasl = {};
 };
 
 struct Round {

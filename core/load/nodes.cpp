@@ -159,7 +159,8 @@ class NodeLoad {
   private:
     Session& connect(int inFlight) {
         const auto& server = options_.servers[sessions_.size() % options_.servers.size()];
-        return *sessions_.emplace_back(std::make_unique<Session>(loop_, server, inFlight));
+        return *sessions_.emplace_back(
+            std::make_unique<Session>(loop_, server, inFlight, nullptr, options_.sasl));
     }
 
     static std::string creation(const std::string& at, const std::string& value) {

@@ -13,6 +13,7 @@ struct NodeOptions {
     std::size_t valueBytes = 100;
     int count = 1000000; // znodes
     std::string root = "/viv-nodes";
+    std::optional<SaslOptions> sasl = {};
 };
 
 struct NodeResult {

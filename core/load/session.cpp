@@ -25,8 +25,9 @@ std::string requestFrame(jute::OpCode op, const std::string& body) {
 }
 
 Session::Session(net::Loop& loop, client::Address server, int inFlight,
-                 std::shared_ptr<const net::TlsContext> tls)
+                 std::shared_ptr<const net::TlsContext> tls, const std::optional<SaslOptions>& sasl)
     : server_(std::move(server)), tls_(std::move(tls)), sentAt_(static_cast<std::size_t>(inFlight)) {
+    if (sasl) login_.emplace(sasl->login, sasl::targetOf(*sasl, server_.host), server_);
     dial_ = std::make_unique<net::Dial>(
         loop, server_.host, server_.port, kPatience,
         [this](Result<std::unique_ptr<net::Stream>> stream) { dialled(std::move(stream)); });
@@ -91,11 +92,16 @@ void Session::received(std::string_view bytes) {
 }
 
 bool Session::frame(std::string_view payload, Instant at) {
-    if (!welcomed_) {
+    if (!hasSession_) {
         const auto response = jute::decodeConnectResponse(payload);
-        welcomed_ = response && response->timeoutMs > 0;
-        if (!welcomed_) fail(Core::tr("the server refused to create a session"));
-        return welcomed_;
+        hasSession_ = response && response->timeoutMs > 0;
+        if (!hasSession_) fail(Core::tr("the server refused to create a session"));
+        return hasSession_ && continueLogin(login_ ? login_->start() : client::Login::Succeeded{});
+    }
+    if (!welcomed_ && payload.size() >= kReplyHeader) {
+        const auto err = loadBigEndian<std::int32_t>(payload.data() + kErrOffset);
+        return continueLogin(
+            login_->replied(static_cast<jute::ErrorCode>(err), payload.substr(kReplyHeader)));
     }
     if (payload.size() < kReplyHeader || loadBigEndian<std::int32_t>(payload.data()) != answeredXid_ + 1) {
         fail(Core::tr("the server sent a response out of order"));
@@ -104,11 +110,38 @@ bool Session::frame(std::string_view payload, Instant at) {
     ++answeredXid_;
     --outstanding_;
     ++counts_.answered;
-    if (const auto err = loadBigEndian<std::int32_t>(payload.data() + kErrOffset); err != 0)
+    if (const auto err = loadBigEndian<std::int32_t>(payload.data() + kErrOffset); err != 0) {
         ++counts_.refusals[err];
+        if (const auto code = static_cast<jute::ErrorCode>(err);
+            code == jute::ErrorCode::SessionClosedRequireSaslAuth) {
+            fail(jute::describe(code));
+            return false;
+        }
+    }
     const Duration taken = at - sentAt_[static_cast<std::size_t>(answeredXid_) % sentAt_.size()];
     counts_.microseconds.push_back(
         static_cast<std::uint32_t>(std::chrono::duration_cast<std::chrono::microseconds>(taken).count()));
+    return true;
+}
+
+// Kerberos steps block the loop here. That is harmless, because nothing is measured until all sessions are
+// ready.
+bool Session::continueLogin(client::Login::Next next) {
+    if (const auto* const step = std::get_if<client::LoginStep>(&next)) {
+        const auto token = step->exchange->step(step->token);
+        next = login_->stepped(token, token && step->exchange->isComplete());
+    }
+    if (const auto* const failed = std::get_if<client::Login::Failed>(&next)) {
+        fault_ = failed->why;
+        stream_->close();
+        return false;
+    }
+    if (const auto* const send = std::get_if<client::Login::Send>(&next)) {
+        out_ += requestFrame(jute::OpCode::Sasl, send->body);
+        stream_->flush();
+    } else {
+        welcomed_ = true;
+    }
     return true;
 }
 

@@ -8,7 +8,7 @@
 #include "net/tls.h"
 
 #include "base/rng.h"
-#include "client/client.h"
+#include "client/login.h"
 
 #include <functional>
 #include <map>
@@ -29,7 +29,7 @@ class Session : private net::StreamUser {
 
     // `tls` null: plain.
     Session(net::Loop& loop, client::Address server, int inFlight,
-            std::shared_ptr<const net::TlsContext> tls = {});
+            std::shared_ptr<const net::TlsContext> tls = {}, const std::optional<SaslOptions>& sasl = {});
     ~Session() override;
 
     // Sends from this source from here on.
@@ -53,6 +53,7 @@ class Session : private net::StreamUser {
     void lost(const Sentence& why) override;
     void dialled(Result<std::unique_ptr<net::Stream>> stream);
     bool frame(std::string_view payload, Instant at);
+    bool continueLogin(client::Login::Next next);
     void fill();
     void fail(const Sentence& why);
 
@@ -66,7 +67,9 @@ class Session : private net::StreamUser {
     std::int32_t nextXid_ = 1, answeredXid_ = 0;
     std::size_t outstanding_ = 0;
     std::uint64_t bytesReceived_ = 0;
-    bool welcomed_ = false;
+    std::optional<client::Login> login_; // Set if the session logs in with SASL.
+    bool hasSession_ = false;
+    bool welcomed_ = false; // True once the server has created the session and accepted the login.
     Sentence fault_;
     Counts counts_;
 };

@@ -31,7 +31,7 @@ Access::Access(net::Loop& loop, client::Options connection, net::Tunnels tunnels
 
 bool Access::isFor(const client::Options& other) const {
     const auto basics = [](const client::Options& of) {
-        return std::tie(of.connect.servers, of.connect.chroot, of.identities, of.tls);
+        return std::tie(of.connect.servers, of.connect.chroot, of.identities, of.sasl, of.tls);
     };
     const auto tunnel = [](const TunnelOptions& of) {
         return std::tie(of.host, of.port, of.user, of.keyFile, of.knownHosts);

@@ -14,7 +14,7 @@ class Access {
 
     net::Loop& loop() const { return loop_; }
     const client::Options& connection() const { return connection_; }
-    // Returns true if `other` has the same servers, chroot, identities, TLS settings and tunnel.
+    // Returns true if `other` has the same servers, chroot, identities, SASL login, TLS settings and tunnel.
     bool isFor(const client::Options& other) const;
 
     // Sets the addresses that will be contacted. A running ssh cannot forward further ports, so the tunnel is

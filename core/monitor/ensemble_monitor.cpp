@@ -246,7 +246,7 @@ void EnsembleMonitor::addGaps(health::Report& report) const {
                 : Core::tr("Check the AdminServer port, and admin.enableServer and admin.serverAddress in "
                            "zoo.cfg."));
     if (session_ && session_->problem() && report.quorum.exists)
-        add(Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1.",
+        add(Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
                      session_->problem()),
             Core::tr("Check the connect string and the credentials."));
 }

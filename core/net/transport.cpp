@@ -70,6 +70,7 @@ void Transport::pump() {
         ++attempt_;
         dialLater_.cancel();
         dial_.reset();
+        stepper_.reset();
         stream_.reset();
     }
     if (ready.connect) {
@@ -80,6 +81,7 @@ void Transport::pump() {
             find(server, [this, server](const client::Address& at) { dial(server, at); });
         });
     }
+    if (ready.step) runStep(std::move(*ready.step));
     if (ready.sound) {
         const client::Address server = *ready.sound;
         if (!route_) return sound(server, server);
@@ -90,6 +92,15 @@ void Transport::pump() {
     if (ready.send.empty() || !stream_) return;
     out_ += ready.send;
     stream_->flush();
+}
+
+void Transport::runStep(client::LoginStep step) {
+    stepper_ = std::make_unique<SaslStepper>(loop_, std::move(step.exchange));
+    stepper_->step(std::move(step.token), [this](const Result<std::optional<std::string>>& token) {
+        const bool isComplete = token && stepper_->exchange().isComplete();
+        session_->stepped(now(), token, isComplete);
+        pump();
+    });
 }
 
 // Calls `found` with where to dial, unless the attempt has been given up by then.

@@ -5,6 +5,7 @@
 #include "client/session.h"
 #include "net/proxy.h"
 #include "net/route.h"
+#include "net/sasl_stepper.h"
 #include "net/sockets.h"
 #include "net/sounding.h"
 #include "net/tls.h"
@@ -33,6 +34,7 @@ class Transport : private StreamUser {
     void secured(const TlsPeer& peer) override;
     void lost(const Sentence& why) override;
     void pump();
+    void runStep(client::LoginStep step);
     using Found = std::function<void(const client::Address& at)>;
     void find(const client::Address& server, Found found);
     void dial(const client::Address& server, const client::Address& at);
@@ -49,6 +51,7 @@ class Transport : private StreamUser {
     std::unique_ptr<ClientDial> dial_;
     std::unique_ptr<Stream> stream_;
     std::unique_ptr<Sounding> sounding_;
+    std::unique_ptr<SaslStepper> stepper_; // Runs the latest blocking step of the login.
     std::string out_;
     Timer wake_, dialLater_, closing_;
     std::function<void()> closed_;

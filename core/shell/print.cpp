@@ -87,7 +87,8 @@ std::string errorText(const Error& error, const std::string& path) {
     // What this side of the connection says of itself is worth a sentence; a server's number says it all.
     const bool own = code == ErrorCode::ConnectionLoss || code == ErrorCode::SessionExpired ||
                      code == ErrorCode::AuthFailed || code == ErrorCode::NotReadOnly ||
-                     code == ErrorCode::MarshallingError || code == ErrorCode::ThrottledOp;
+                     code == ErrorCode::MarshallingError || code == ErrorCode::ThrottledOp ||
+                     code == ErrorCode::SessionClosedRequireSaslAuth;
     return "KeeperErrorCode = " + std::string(jute::name(code)) + (path.empty() ? "" : " for " + path) +
            (own ? ": " + error.message() : "") + "\n";
 }

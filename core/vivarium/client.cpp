@@ -1,5 +1,7 @@
 #include <vivarium/client.h>
 
+#include "config/client_settings.h"
+#include "config/environment.h"
 #include "net/dialer.h"
 #include "net/loop_thread.h"
 
@@ -80,6 +82,22 @@ std::optional<Event::Type> typeOf(zk::jute::EventType type) {
     }
 }
 
+zk::SaslOptions toCoreSasl(const SaslOptions& options) {
+    zk::SaslOptions core;
+    if (options.mechanism == SaslOptions::Mechanism::Kerberos)
+        core.login.mechanism = zk::SaslLogin::Mechanism::Kerberos;
+    core.login.user = options.user;
+    core.login.password = options.password;
+    core.login.principal = options.principal;
+    core.login.keyTab = options.keyTab;
+    core.login.ticketCache = options.ticketCache;
+    core.service = options.service;
+    core.serverRealm = options.serverRealm;
+    core.serverPrincipal = options.serverPrincipal;
+    core.canonicalizeHost = options.canonicalizeHost;
+    return core;
+}
+
 zk::client::Options toDial(const std::string& connectString, const ClientOptions& options) {
     auto parsed = zk::client::parseConnectString(connectString);
     if (!parsed) throw Error(ErrorCode::BadArguments, parsed.error().message());
@@ -87,10 +105,25 @@ zk::client::Options toDial(const std::string& connectString, const ClientOptions
     dialled.connect = std::move(*parsed);
     dialled.sessionTimeout = options.sessionTimeout;
     dialled.expiresByItself = options.expiresByItself;
+    if (options.sasl) dialled.sasl = toCoreSasl(*options.sasl);
     return dialled;
 }
 
 } // namespace
+
+SaslOptions SaslOptions::fromJaas(const std::string& file, const std::string& section) {
+    const auto jaas = zk::config::readClientJaas(file, zk::config::clientEnvironment(), section);
+    if (!jaas) throw Error(ErrorCode::BadArguments, jaas.error().message());
+    const zk::SaslLogin& login = jaas->options.login;
+    SaslOptions options;
+    if (login.mechanism == zk::SaslLogin::Mechanism::Kerberos) options.mechanism = Mechanism::Kerberos;
+    options.user = login.user;
+    options.password = login.password;
+    options.principal = login.principal;
+    options.keyTab = login.keyTab;
+    options.ticketCache = login.ticketCache;
+    return options;
+}
 
 struct Client::Impl {
     Impl(const std::string& connectString, const ClientOptions& options) : timeout(options.patience) {
@@ -101,6 +134,8 @@ struct Client::Impl {
         });
         std::unique_lock lock(mutex);
         statusChanged.wait_for(lock, timeout, [this] { return status.state != SessionState::Connecting; });
+        if (status.state == SessionState::AuthFailed)
+            throw Error(ErrorCode::AuthFailed, status.lastError.english());
         if (status.state != SessionState::Connected)
             throw Error(ErrorCode::OperationTimeout,
                         "connect to " + connectString + ": " + describeTimeout());

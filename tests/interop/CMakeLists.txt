@@ -23,6 +23,9 @@ zk_program(c_recipes SOURCES c_recipes.cpp EXTERNAL ${ZOOKEEPER_MT})
 target_compile_definitions(c_recipes PRIVATE THREADED)
 # Our own recipes as a program that the tests drive line by line.
 zk_program(recipes_client SOURCES recipes_client.cpp DEPENDS net)
+# The diagnosis, the public library and an SSH tunnel, for sasl_client_test.py. It finds the program next to viv.
+zk_program(sasl_client SOURCES sasl_client.cpp ../core/launch/sshd.cpp DEPENDS examine launch vivarium EXTERNAL GTest::gtest)
+target_include_directories(sasl_client PRIVATE ${PROJECT_SOURCE_DIR})
 # It is preloaded into Apache's servers, so it is built without the project's options, which may include sanitizers.
 add_library(slow_disk MODULE slow_disk.cpp)
 set_target_properties(slow_disk PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -15,6 +15,8 @@ TEST(ShellOptions, OneDashIsEnoughBeforeTheCommand) {
               (CommandLine{"shell", "--auth", "digest:a:b", "--server", "h"}));
     EXPECT_EQ(withLongOptions({"shell", "--auth-file", "secrets", "-server", "h"}),
               (CommandLine{"shell", "--auth-file", "secrets", "--server", "h"}));
+    EXPECT_EQ(withLongOptions({"shell", "--jaas", "jaas.conf", "-server", "h"}),
+              (CommandLine{"shell", "--jaas", "jaas.conf", "--server", "h"}));
     EXPECT_EQ(withLongOptions({"shell", "-client-configuration", "-f", "--trust", "-t", "ls", "/"}),
               (CommandLine{"shell", "--client-configuration", "-f", "--trust", "-t", "ls", "/"}));
 }

@@ -40,7 +40,9 @@ class Script {
         if (ready.disconnect) {
             ++hangUps;
             sent.clear();
+            step.reset();
         }
+        if (ready.step) step = std::move(ready.step);
         if (ready.connect) {
             dialled.push_back(*ready.connect);
             dialAt = ready.connectAt;
@@ -150,6 +152,7 @@ class Script {
     std::vector<Address> dialled, sounded;
     Instant dialAt{}, wakeAt = kNever;
     std::string sent;
+    std::optional<LoginStep> step; // The step that the driver is to run.
     int hangUps = 0;
     std::unique_ptr<SessionClient> session;
 };

@@ -1,5 +1,6 @@
 // The examination on real sockets: each failure is planted, and its step must name it and say what to do.
 #include "examine/examination.h"
+#include "examine/login_findings.h"
 #include "net/loop_thread.h"
 #include "tests/core/host/fixture.h"
 #include "tests/core/net/certificates.h"
@@ -275,6 +276,50 @@ TEST_F(ExaminationTest, AnIdentityThatTheServerRefuses) {
     examine(options);
     expectFailed(Step::Authentication, "rejected the credentials", "remove this identity");
     expectSkipped({Step::Read});
+}
+
+TEST_F(ExaminationTest, AServerThatRequiresSasl) {
+    server.sasl.login = SaslLogin{.users = {{"alice", "right"}}};
+    server.sasl.aclScheme = true;
+    server.sasl.enforcedSchemes = {"sasl"};
+    start();
+    client::Options options = optionsFor({port()});
+    examine(options);
+    EXPECT_EQ(at(Step::Session).outcome, Outcome::Fine);
+    expectFailed(Step::Authentication, "requires SASL authentication, and uses DIGEST-MD5", "JAAS file");
+    expectSkipped({Step::Read});
+
+    options.sasl = SaslOptions{.login = {.user = "alice", .password = "wrong"}};
+    examine(options);
+    EXPECT_EQ(at(Step::Session).outcome, Outcome::Fine);
+    expectFailed(Step::Authentication, "rejected the user name or the password", "user_NAME");
+    expectSkipped({Step::Read});
+
+    options.sasl->login.password = "right";
+    options.identities = {{"digest", "jo:secret"}};
+    examine(options);
+    EXPECT_TRUE(at(Step::Authentication)
+                    .result.english()
+                    .starts_with("logged in as alice with DIGEST-MD5; the server accepted digest:jo"))
+        << at(Step::Authentication).result;
+    EXPECT_EQ(at(Step::Read).outcome, Outcome::Fine);
+}
+
+TEST_F(ExaminationTest, AServerWithoutSaslOrInFipsMode) {
+    start();
+    client::Options options = optionsFor({port()});
+    options.sasl = SaslOptions{.login = {.user = "alice", .password = "right"}};
+    examine(options);
+    expectFailed(Step::Authentication, "has no SASL", "-Dzookeeper.fips-mode=false");
+    expectSkipped({Step::Read});
+}
+
+TEST(LoginFindings, AServerThatEnforcesAnotherSchemeIsNotSaidToRequireSasl) {
+    client::Status status;
+    status.state = client::SessionState::AuthFailed;
+    status.authProblem = client::AuthProblem::Required;
+    EXPECT_EQ(ofLoginFailure(status, optionsFor({1}), ServerMechanism::None).result.english(),
+              "the server requires authentication with a scheme other than sasl");
 }
 
 TEST_F(ExaminationTest, EveryServerOfTheListIsLookedAt) {

@@ -56,6 +56,15 @@ class ClientTest : public testing::Test {
     Client client{zookeeper.connectString()};
 };
 
+TEST_F(ClientTest, DoesNotConnectWithoutTheSaslThatWasRequested) {
+    ClientOptions options;
+    options.sasl = SaslOptions{SaslOptions::Mechanism::Digest, "alice", "secret"};
+    const Thrown thrown = thrownBy([&] { const Client other(zookeeper.connectString(), options); });
+    EXPECT_EQ(thrown.first, ErrorCode::AuthFailed);
+    EXPECT_NE(thrown.second.find("has no SASL"), std::string::npos) << thrown.second;
+    EXPECT_EQ(thrownBy([] { SaslOptions::fromJaas("no-such-file.conf"); }).first, ErrorCode::BadArguments);
+}
+
 TEST_F(ClientTest, ReadsWhatItWrites) {
     const std::string bytes("a\0b\xff", 4);
     EXPECT_EQ(client.create("/node", bytes), "/node");

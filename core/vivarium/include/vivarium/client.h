@@ -82,6 +82,27 @@ struct Event {
 };
 using Watcher = std::function<void(const Event&)>;
 
+// The credentials for a SASL login. The mechanism must be the one that the servers use.
+struct SaslOptions {
+    enum class Mechanism { Digest, Kerberos }; // DIGEST-MD5 and GSSAPI.
+    Mechanism mechanism = Mechanism::Digest;
+
+    std::string user = {}, password = {}; // For DIGEST-MD5, in UTF-8.
+
+    // The other members are for Kerberos.
+    std::string principal = {};   // If it is empty, the default principal of the keytab or the cache is used.
+    std::string keyTab = {};      // A file. If it is empty, the ticket cache is used.
+    std::string ticketCache = {}; // If it is empty, the user's default cache is used.
+    // The server's principal is `service`/HOST@`serverRealm`, unless `serverPrincipal` is set. HOST is the
+    // name in the connect string, or its canonical name in DNS if `canonicalizeHost` is true.
+    std::string service = "zookeeper", serverRealm = {}, serverPrincipal = {};
+    bool canonicalizeHost = true;
+
+    // Returns the login in a section of a JAAS file. Throws BadArguments if the file cannot be read, or if
+    // the section is missing or invalid.
+    static SaslOptions fromJaas(const std::string& file, const std::string& section = "Client");
+};
+
 struct ClientOptions {
     // The requested session timeout. If the ensemble receives nothing from the client for this long, it
     // expires the session and deletes its ephemeral znodes. The server adjusts the value to its own limits.
@@ -91,13 +112,17 @@ struct ClientOptions {
     // If true, calls throw SessionExpired once no server has responded for 4/3 of the session timeout, as in
     // Apache's Java client. If false, the client keeps trying to reconnect, because the session may be valid.
     bool expiresByItself = false;
+    // If set, the client logs in with SASL on every connection, before it sends any request. If the login
+    // fails on a later connection, the session ends and all calls throw AuthFailed.
+    std::optional<SaslOptions> sasl = {};
 };
 
 class Client {
   public:
     // Opens a session. `connectString` has the form "host:port,host:port", optionally followed by a chroot
     // path ("host:port/app"). Throws BadArguments if the string is invalid, and OperationTimeout if no server
-    // can be reached. The error message includes the cause.
+    // can be reached. Throws AuthFailed if the SASL login fails, or if the server has no SASL. The error
+    // message includes the cause.
     explicit Client(const std::string& connectString, const ClientOptions& options = {});
     // Closes the session, which deletes its ephemeral znodes. Do not destroy a Client from its own watcher.
     ~Client();

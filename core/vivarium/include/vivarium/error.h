@@ -24,7 +24,8 @@ enum class ErrorCode : int {
     AuthFailed = -115,     // Authentication failed.
     NotReadOnly = -119,    // The server has lost its quorum and accepts only reads.
     NoWatcher = -121,      // There is no watch on the path.
-    QuotaExceeded = -125,  // The write would exceed a hard quota.
+    SessionClosedRequireSaslAuth = -124, // The server requires authentication. Set ClientOptions::sasl.
+    QuotaExceeded = -125,                // The write would exceed a hard quota.
 };
 
 // what() describes the operation, its znode and the cause of the failure. The wording can change between
