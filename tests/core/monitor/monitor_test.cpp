@@ -252,6 +252,16 @@ TEST_F(MonitorTest, DiscoversAnEnsembleAndFollowsItsMembers) {
     ASSERT_TRUE(reports([&] { return has(2, State::Down) && has(1, State::Looking); }));
 }
 
+TEST(MonitorAccess, AnotherSaslLoginNeedsAnotherSession) {
+    net::Loop loop;
+    client::Options options;
+    options.sasl = SaslOptions{.login = {.user = "alice", .password = "wrong"}};
+    const Access access(loop, options, nullptr);
+    EXPECT_TRUE(access.isFor(options));
+    options.sasl->login.password = "right";
+    EXPECT_FALSE(access.isFor(options));
+}
+
 TEST_F(MonitorTest, AHungMemberDoesNotDelayTheOthers) {
     const FakeServer hung(staySilent), healthy(onlySrvr);
     options.timeout = 1h;
