@@ -58,8 +58,8 @@ else()
   set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
   set(CPACK_DEBIAN_PACKAGE_SECTION database)
   set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-  set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "openssh-client, qt6-translations-l10n, qt6-svg-plugins") # the last from Debian 13 on
-  set(CPACK_DEBIAN_PACKAGE_SUGGESTS "fonts-noto-cjk, gnome-keyring")
+  set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libgssapi-krb5-2, openssh-client, qt6-translations-l10n, qt6-svg-plugins") # the last from Debian 13 on
+  set(CPACK_DEBIAN_PACKAGE_SUGGESTS "fonts-noto-cjk, gnome-keyring, krb5-user")
   set(scripts postinst prerm postrm)
   list(TRANSFORM scripts PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/linux/debian/ OUTPUT_VARIABLE CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA)
   set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)

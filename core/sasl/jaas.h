@@ -22,19 +22,23 @@ struct JaasSection {
     std::vector<Sentence> warnings; // Such as an option that has no effect. They have the file and the line.
 };
 
-// Returns the value for "${name}", or nothing if the property is not defined.
+// Returns the value for "${name}", or nothing if the property is not defined. The parser itself then
+// supplies user.home, user.name, user.dir and file.separator.
 using JaasProperties = std::function<std::optional<std::string>(std::string_view name)>;
 
 // Parses the bytes of a file in any encoding that decodeText() accepts. `file` is its name in messages. An
 // error has the file and the line, and never quotes a value.
 Result<std::vector<JaasSection>> parseJaas(std::string_view bytes, const std::string& file,
                                            const JaasProperties& properties = {});
-// Reads and parses a file. `location` is a path, or any other value of java.security.auth.login.config that
-// names a local file, such as "=file:/etc/jaas.conf".
+// Returns the file that a value of java.security.auth.login.config names, such as a path or
+// "=file:/etc/jaas.conf". Fails for a URL that is not a local file.
+Result<std::string> jaasPath(const std::string& location);
+// Reads and parses a file. `location` is a value that jaasPath() accepts.
 Result<std::vector<JaasSection>> readJaas(const std::string& location, const JaasProperties& properties = {});
 // Returns the section with this name, or null.
 const JaasSection* findSection(const std::vector<JaasSection>& sections, std::string_view name);
-// Returns the text of a section that both Java and parseJaas() read.
+// Returns the text of a section that both Java and parseJaas() read. The format has no escape for
+// "${NAME}", so a value must not contain that.
 std::string writeJaas(std::string_view section, const SaslLogin& login);
 
 } // namespace zk::sasl

@@ -4,15 +4,22 @@
 
 #include "base/result.h"
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 
 namespace zk::sasl {
 
+// In bytes. A longer name, before or after mapping, and a longer list of rules are errors.
+inline constexpr std::size_t kNameLimit = 1024, kRulesLimit = std::size_t{64} * 1024;
+// All regular expressions together may take so many steps for one name. That is a few milliseconds.
+inline constexpr std::size_t kRuleStepLimit = 1'000'000;
+
 // NAME[/HOST][@REALM]
 struct Principal {
     std::string name, host, realm;
 };
+// Fails if a part is empty, or if there are more parts.
 Result<Principal> parsePrincipal(std::string_view text);
 
 struct NameMapping {
@@ -23,7 +30,8 @@ struct NameMapping {
 };
 // Fails if the text is not a valid list of rules.
 Result<void> checkRules(std::string_view rules);
-// Returns the ACL identity of an authenticated name, or an error if no rule applies to it.
+// Returns the ACL identity of an authenticated name, or an error if no rule applies to it or a limit is
+// exceeded. A name without a realm is returned unchanged.
 Result<std::string> mapName(const NameMapping& mapping, std::string_view name, std::string_view defaultRealm);
 // Returns the default realm of the system's Kerberos configuration, or an empty string. It may read files.
 std::string defaultRealm();

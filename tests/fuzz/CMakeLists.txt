@@ -1,10 +1,11 @@
 # The decoders under any bytes. With the preset fuzz: one libFuzzer program a target, fuzz_NAME. In every build: fuzz_test,
 # which replays the corpora; the test asan.decoders runs the sanitizers' build of it.
 set(sources targets.cpp record_targets.cpp election_targets.cpp storage_targets.cpp tree_targets.cpp text_targets.cpp
-    session_targets.cpp control_targets.cpp zab_targets.cpp node_targets.cpp
+    session_targets.cpp control_targets.cpp zab_targets.cpp node_targets.cpp security_targets.cpp
+    ${PROJECT_SOURCE_DIR}/core/net/jks.cpp # It needs nothing else from its module.
     # The decoders of the control port: without Asio, which they do not need.
     ${PROJECT_SOURCE_DIR}/core/control/control_records.cpp ${PROJECT_SOURCE_DIR}/core/control/control_events.cpp)
-set(modules sim ensemble server zab election storage tree config admin client trace jute base)
+set(modules sim ensemble server zab election storage tree config admin client sasl trace jute base)
 
 if(VIV_FUZZ)
   add_library(fuzz_targets OBJECT ${sources})

@@ -23,8 +23,9 @@ struct Client {
 // Server 1, alone or with two others that the target plays.
 class Stage {
   public:
-    explicit Stage(int servers = 0)
-        : world_(test::withoutDelays(servers, [](config::ServerConfig& config) {
+    explicit Stage(int servers = 0, const config::ClientSasl& authentication = {})
+        : world_(test::withoutDelays(servers, [authentication](config::ServerConfig& config) {
+              config.sasl = authentication;
               config.preallocateKilobytes = 4;
               config.snapCount = 20;
           })) {
@@ -202,6 +203,24 @@ void nodeClient(std::string_view bytes) {
     });
     stage.pass(30s);
     requireServing(stage);
+}
+
+// The bytes come from a client of a server that requires SASL. They cannot know its nonce, so they must not
+// change the tree.
+void nodeSasl(std::string_view bytes) {
+    config::ClientSasl authentication;
+    authentication.login = SaslLogin();
+    authentication.login->users = {{"bob", "secret"}};
+    authentication.aclScheme = true;
+    authentication.enforcedSchemes = {"sasl"};
+    Stage stage(0, authentication);
+    require(stage.start());
+    Client& client = stage.open();
+    const std::uint64_t before = stage.node().tree().digest();
+    inPieces(bytes, [&](std::string_view piece) { stage.receive(client, piece); });
+    stage.pass(30s);
+    require(stage.node().tree().digest() == before);
+    stage.end();
 }
 
 // The bytes on the quorum port: from a stranger and from a follower to a leader; from a leader at its first

@@ -45,14 +45,21 @@ void zooCfg(std::string_view bytes);
 void monitorWords(std::string_view bytes);
 void connectString(std::string_view bytes);
 void session(std::string_view bytes);
+// sasl
+void digestServer(std::string_view bytes);
+void digestClient(std::string_view bytes);
+void jaasFile(std::string_view bytes);
+void authToLocal(std::string_view bytes);
 // net
 void control(std::string_view bytes);
+void jksFile(std::string_view bytes);
 // zab
 void leader(std::string_view bytes);
 void learner(std::string_view bytes);
 // server
 void dataDirectory(std::string_view bytes);
 void nodeClient(std::string_view bytes);
+void nodeSasl(std::string_view bytes);
 void nodeQuorum(std::string_view bytes);
 void nodeElection(std::string_view bytes);
 

@@ -14,8 +14,10 @@ Run as a program, it serves the C++ tests; see main().
 import json
 import os
 import pathlib
+import re
 import shutil
 import socket
+import struct
 import subprocess
 import sys
 import tempfile
@@ -76,6 +78,37 @@ def _free_port():
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         return probe.getsockname()[1]
+
+
+def _ticket_times(data):
+    """Returns the offset of the ticket-granting ticket's four times in a cache file of version 4."""
+    at = 4 + int.from_bytes(data[2:4], "big")
+
+    def number(size=4):
+        nonlocal at
+        at += size
+        return int.from_bytes(data[at - size:at], "big")
+
+    def string():
+        size = number()
+        number(size)
+        return data[at - size:at]
+
+    def principal():
+        number()  # The name type.
+        return [string() for _ in range(number() + 1)]  # The realm comes first.
+
+    principal()
+    while at < len(data):
+        _client, server, _key_type, _key = principal(), principal(), number(2), string()
+        if server[1] == b"krbtgt":
+            return at
+        number(16 + 1 + 4)  # The times and the flags.
+        for _list in ("addresses", "authorisation data"):
+            for _ in range(number()):
+                number(2), string()
+        string(), string()  # The tickets.
+    raise AssertionError("The cache has no ticket-granting ticket.")
 
 
 class Kdc:
@@ -166,6 +199,28 @@ class Kdc:
         self._run("kinit", "-k", "-t", str(self.keytab(name)), "-c", f"FILE:{path}", "-l", lifetime,
                   *(["-r", renewable] if renewable else []), self.principal(name))
         return path
+
+    def age(self, cache, seconds):
+        """Makes a client see the cache's ticket-granting ticket as that much older. The KDC still accepts the ticket."""
+        data = bytearray(pathlib.Path(cache).read_bytes())
+        at = _ticket_times(data)
+        struct.pack_into(">3I", data, at, *(each and each - int(seconds) for each in struct.unpack_from(">3I", data, at)))
+        pathlib.Path(cache).write_bytes(data)
+
+    def seconds_left(self, cache):
+        """Returns the time until the cache's ticket-granting ticket expires."""
+        data = pathlib.Path(cache).read_bytes()
+        return struct.unpack_from(">3I", data, _ticket_times(data))[2] - int(time.time())
+
+    def skew(self, cache, seconds):
+        """Makes the clock of a client that uses this cache wrong by that much. It works for MIT's library, not for Java."""
+        data = pathlib.Path(cache).read_bytes()
+        header = struct.pack(">HHHii", 12, 1, 8, int(seconds), 0)
+        pathlib.Path(cache).write_bytes(data[:2] + header + data[4 + int.from_bytes(data[2:4], "big"):])
+
+    def logins(self, name):
+        """Returns how many ticket-granting tickets the KDC has issued to the principal, not counting renewals."""
+        return len(re.findall(rf"AS_REQ .* ISSUE: .* {re.escape(self.principal(name))} for ", self.log_text()))
 
     def jaas(self, section, name, cache=None):
         """Returns a JAAS section that logs in as the principal, from the ticket cache if one is given, or else from a keytab."""

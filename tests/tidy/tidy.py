@@ -19,12 +19,13 @@ THREAD_PLACES = ("core/net/", "core/host/", "core/control/", "core/local/", "cor
                  "core/sim/job_runner", "core/sim/worker.h", "core/sim/sim_ensemble",
                  "core/ensemble/mailbox.h", "core/ensemble/observers", "core/ensemble/group", "core/lesson/player",
                  "core/undo/shared_log", "core/vivarium/", "core/examine/", "core/monitor/",
+                 "core/sasl/tickets_linux", "core/sasl/kerberos_macos",
                  "ui/bridge/", "app/", "tests/")
 ASIO_PLACES = ("core/net/", "core/host/end_signals", "core/local/held_ports", "core/launch/", "app/", "tests/")
 MACHINES = ("core/base/", "core/jute/", "core/trace/", "core/config/", "core/tree/", "core/storage/", "core/election/",
             "core/zab/", "core/admin/", "core/server/", "core/client/", "core/shell/", "core/sim/")
 PLATFORM_HEADER = re.compile(r"^(windows\.h|winsock2?\.h|ws2tcpip\.h|io\.h|unistd\.h|fcntl\.h|dirent\.h|poll\.h|pwd\.h|"
-                             r"signal\.h|termios\.h|netdb\.h|spawn\.h|histedit\.h|sys/.*|arpa/.*|netinet/.*|net/if\.h|"
+                             r"signal\.h|termios\.h|netdb\.h|dlfcn\.h|spawn\.h|histedit\.h|sys/.*|arpa/.*|netinet/.*|net/if\.h|"
                              r"linux/.*|mach/.*)$")
 PLATFORM_FILE = re.compile(r"_(posix|windows|linux|macos|unix)\.(h|cpp)$")
 # What macOS lacks: calls of Linux and their flags, and parts of C++20 and later that Xcode's library has not, or not yet.

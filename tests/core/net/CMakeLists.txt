@@ -4,5 +4,6 @@ endif()
 zk_test(net
   SOURCES certificates.cpp port_overlap_test.cpp proxy_test.cpp tls_store_test.cpp tls_test.cpp transport_test.cpp
           jks_test.cpp
+          sasl_stepper_test.cpp
           trust_fallback_test.cpp wait_awake_test.cpp ${of_system}
   DEPENDS host)
