@@ -395,11 +395,22 @@ Dial::~Dial() {
 struct Lookup::Impl : Attempt<std::vector<std::string>>, std::enable_shared_from_this<Impl> {
     using Attempt::Attempt;
 
-    void start(const std::string& host, Duration patience) {
-        deadline.at(now() + patience, [self = shared_from_this(), host] {
+    void limit(const std::string& host, Duration timeout) {
+        deadline.at(now() + timeout, [self = shared_from_this(), host] {
             self->finish(Error{make_error_code(asio::error::timed_out),
                                Core::tr("the DNS lookup of %1 timed out", host)});
         });
+    }
+
+    void startReverse(const std::string& address, Duration timeout) {
+        limit(address, timeout);
+        resolver.resolveAddress(address, [self = shared_from_this()](const std::string& name) {
+            self->finish(name.empty() ? std::vector<std::string>() : std::vector<std::string>{name});
+        });
+    }
+
+    void start(const std::string& host, Duration patience) {
+        limit(host, patience);
         resolver.resolve(
             host, 0, [self = shared_from_this(), host](const error_code& error, const auto& found) {
                 if (error)
@@ -419,6 +430,11 @@ struct Lookup::Impl : Attempt<std::vector<std::string>>, std::enable_shared_from
 Lookup::Lookup(Loop& loop, const std::string& host, Duration patience, Done done)
     : impl_(std::make_shared<Impl>(loop, std::move(done))) {
     impl_->start(host, patience);
+}
+
+Lookup::Lookup(Loop& loop, const Reverse& query, Duration timeout, Done done)
+    : impl_(std::make_shared<Impl>(loop, std::move(done))) {
+    impl_->startReverse(query.address, timeout);
 }
 
 Lookup::~Lookup() {

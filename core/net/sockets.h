@@ -25,6 +25,7 @@ class io_context;
 namespace zk::net {
 
 class TlsContext;
+class TlsSession;
 struct TlsPeer;
 enum class TlsFault;
 
@@ -111,6 +112,7 @@ class Stream {
     void secure(Security security);
     // Reads from here on. `out` holds what is to be written, in order; flush() takes it away from the front
     // as the socket takes it. Both outlive the stream or its close().
+    // Once any TLS handshake is complete and `out` is empty, another call hands the stream to a new user.
     void start(StreamUser& user, std::string& out);
     // One non-blocking write; what the socket does not take follows as soon as it can.
     void flush();
@@ -120,8 +122,12 @@ class Stream {
     // Writes what stands in `out`, then closes and calls lost(); after `patience` it closes anyway. Reads no
     // more.
     void closeWhenWritten(Duration patience);
+    // Signals the end of the output and keeps reading. Precondition: `out` is empty, and stays so.
+    void finishSending();
     void close();
     bool isOpen() const;
+    // Returns the TLS session, also after the connection was lost. Returns null for a plain connection.
+    const TlsSession* tls() const;
     // SO_KEEPALIVE: the system asks a silent peer whether it is there.
     void keepAlive();
 
@@ -184,6 +190,12 @@ class Lookup {
   public:
     using Done = std::function<void(Result<std::vector<std::string>>)>;
     Lookup(Loop& loop, const std::string& host, Duration patience, Done done);
+    // Looks up the name of an IP address instead. The list is empty if the address has no name. The name
+    // proves nothing until a forward lookup confirms it.
+    struct Reverse {
+        std::string address;
+    };
+    Lookup(Loop& loop, const Reverse& query, Duration timeout, Done done);
     ~Lookup();
 
   private:

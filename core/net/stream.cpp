@@ -16,6 +16,9 @@ namespace {
 constexpr std::size_t kKeepCapacity = 256 * 1024; // an idle `out` keeps no more memory than this
 // How long the other side may take to accept what stands in `out` after it has closed its own half.
 constexpr Duration kHalfOpenPatience = std::chrono::seconds(5);
+constexpr std::size_t kTlsRecordBytes = 16 * 1024;          // The most plain text that a TLS record holds.
+constexpr std::size_t kTlsBatchBytes = 6 * kTlsRecordBytes; // Plain text that is sent in one system call.
+constexpr std::size_t kTlsBatchOverhead = 1024;             // Room for the headers and tags of a batch.
 constexpr int kLeftovers = 16; // pieces of input that are thrown away before a close, at most
 
 std::string plainAddress(const asio::ip::address& address) {
@@ -48,7 +51,7 @@ Stream::Impl::Impl(Loop& of, tcp::socket open) : loop(of), socket(std::move(open
 void Stream::Impl::start(StreamUser& by, std::string& from) {
     user = &by;
     out = &from;
-    if (!guarded) return read();
+    if (!guarded || session) return read();
     phase = security.alsoPlain ? Phase::Sounding : Phase::Greeting;
     deadline.at(now() + security.patience, [self = shared_from_this()] {
         if (self->phase != Phase::Open) self->end(Core::tr("the TLS handshake timed out"));
@@ -94,6 +97,7 @@ void Stream::Impl::endOfInput(const Sentence& why) {
 
 void Stream::Impl::readableGuarded(error_code error) {
     if (error) return end(sentence(error));
+    inputDrained_ = false;
     if (phase == Phase::Sounding) return sound();
     if (phase == Phase::Greeting) return greet();
     std::string& room = loop.scratch();
@@ -173,10 +177,33 @@ void Stream::Impl::write() {
 
 void Stream::Impl::writeGuarded() {
     if (phase != Phase::Open) return;
+    if (out->size() > kTlsRecordBytes || !batch_.empty()) return writeBatches();
     std::size_t size = 0;
     const TlsSession::Step step = session->write(*out, size);
     if (step == TlsSession::Step::Closed || step == TlsSession::Step::Failed) return end(session->fault());
     written(size);
+}
+
+// OpenSSL would make one system call for each record. This function collects several records first.
+void Stream::Impl::writeBatches() {
+    std::size_t sent = 0;
+    while (sent < out->size()) {
+        if (batch_.empty()) {
+            const std::string_view plain = std::string_view(*out).substr(sent, kTlsBatchBytes);
+            batch_.reserve(plain.size() + kTlsBatchOverhead);
+            batching_ = true;
+            const TlsSession::Step step = session->write(plain, batchCovers_);
+            batching_ = false;
+            if (step != TlsSession::Step::Done) return end(session->fault());
+        }
+        error_code error;
+        batch_.erase(0, socket.write_some(asio::buffer(batch_), error));
+        if (error && error != asio::error::would_block) return end(sentence(error));
+        if (!batch_.empty()) break;
+        sent += batchCovers_;
+    }
+    if (batch_.empty()) batch_.shrink_to_fit();
+    written(sent);
 }
 
 // So much of `out` has gone.
@@ -218,6 +245,12 @@ void Stream::Impl::closeWhenWritten(Duration patience) {
     write();
 }
 
+void Stream::Impl::finishSending() {
+    if (session) session->goodbye();
+    error_code ignored;
+    socket.shutdown(tcp::socket::shutdown_send, ignored);
+}
+
 void Stream::Impl::resume() {
     if (closing) return;
     paused = false;
@@ -246,11 +279,20 @@ void Stream::Impl::discardInput() {
 }
 
 std::size_t Stream::Impl::receive(char* into, std::size_t room, error_code& error) {
-    return socket.read_some(asio::buffer(into, room), error);
+    if (inputDrained_) {
+        error = asio::error::would_block;
+        return 0;
+    }
+    const std::size_t size = socket.read_some(asio::buffer(into, room), error);
+    inputDrained_ = !error && size < room;
+    return size;
 }
 
 std::size_t Stream::Impl::transmit(const char* bytes, std::size_t size, error_code& error) {
-    return socket.write_some(asio::buffer(bytes, size), error);
+    // A record that OpenSSL creates on its own, such as an alert, must not overtake a waiting batch.
+    if (!batching_ && batch_.empty()) return socket.write_some(asio::buffer(bytes, size), error);
+    batch_.append(bytes, size);
+    return size;
 }
 
 // --- Stream ---
@@ -285,6 +327,14 @@ void Stream::resume() {
 void Stream::closeWhenWritten(Duration patience) {
     const auto alive = impl_;
     alive->closeWhenWritten(patience);
+}
+
+void Stream::finishSending() {
+    impl_->finishSending();
+}
+
+const TlsSession* Stream::tls() const {
+    return impl_->session.get();
 }
 
 void Stream::close() {

@@ -30,6 +30,7 @@ struct Stream::Impl : std::enable_shared_from_this<Impl>, TlsSession::Wire {
     void read();
     void write();
     void closeWhenWritten(Duration patience);
+    void finishSending();
     void resume();
     void close();
 
@@ -56,6 +57,7 @@ struct Stream::Impl : std::enable_shared_from_this<Impl>, TlsSession::Wire {
     void readable(error_code error);
     void readableGuarded(error_code error);
     void writeGuarded();
+    void writeBatches();
     void endOfInput(const Sentence& why);
     void discardInput();
     void written(std::size_t size);
@@ -65,6 +67,13 @@ struct Stream::Impl : std::enable_shared_from_this<Impl>, TlsSession::Wire {
     void awaitWritable(void (Impl::*then)());
     void settle();
     void end(const Sentence& why);
+
+    // TLS records that the socket has not yet accepted. The first `batchCovers_` bytes of `out` are their
+    // plain text, which stays in `out` until the whole batch has been sent.
+    std::string batch_;
+    std::size_t batchCovers_ = 0;
+    bool batching_ = false;     // transmit() appends to `batch_` instead of sending.
+    bool inputDrained_ = false; // A short read has emptied the socket, so another read would only block.
 };
 
 // Child processes do not inherit this socket: its port would stay taken for as long as one of them runs.

@@ -15,9 +15,9 @@ Error refusal(const Sentence& sentence) {
     return {Errc::Malformed, sentence};
 }
 
-Result<void> useKey(SSL_CTX* context, const TlsOptions& options) {
+Result<void> useKey(SSL_CTX* context, const TlsOptions& options, const std::string& keyPrefix) {
     if (options.keyStore.location.empty()) return {};
-    auto store = readStore(options.keyStore, "ssl.keyStore");
+    auto store = readStore(options.keyStore, keyPrefix + ".keyStore");
     if (!store) return store.error();
     const std::string& file = options.keyStore.location;
     if (!store->key)
@@ -43,14 +43,15 @@ Result<void> useKey(SSL_CTX* context, const TlsOptions& options) {
     return {};
 }
 
-Result<void> useTrust(SSL_CTX* context, const TlsOptions& options, TlsContext::Side side) {
+Result<void> useTrust(SSL_CTX* context, const TlsOptions& options, TlsContext::Side side,
+                      const std::string& keyPrefix) {
     if (options.trustStore.location.empty()) {
         if (side == TlsContext::Side::Server) return {};
         trustSystem(context);
         takeOpensslError();
         return {};
     }
-    const auto store = readStore(options.trustStore, "ssl.trustStore");
+    const auto store = readStore(options.trustStore, keyPrefix + ".trustStore");
     if (!store) return store.error();
     if (store->certificates.empty())
         return refusal(Core::tr("the trust store %1 contains no certificates", options.trustStore.location));
@@ -76,7 +77,7 @@ std::string opensslName(SSL_CTX* context, const std::string& name) {
     return {};
 }
 
-Result<void> useProtocols(SSL_CTX* context, const TlsOptions& options) {
+Result<void> useProtocols(SSL_CTX* context, const TlsOptions& options, const std::string& keyPrefix) {
     const auto speaks = [&](const char* name) {
         return options.protocols.empty() ||
                std::find(options.protocols.begin(), options.protocols.end(), name) != options.protocols.end();
@@ -89,9 +90,9 @@ Result<void> useProtocols(SSL_CTX* context, const TlsOptions& options) {
         for (const std::string& asked : options.ciphersuites) {
             const std::string name = opensslName(context, asked);
             if (name.empty())
-                return refusal(Core::tr("ssl.ciphersuites: unknown cipher suite %1; run \"openssl ciphers "
+                return refusal(Core::tr("%2.ciphersuites: unknown cipher suite %1; run \"openssl ciphers "
                                         "-stdname\" to list the valid names",
-                                        asked));
+                                        asked, keyPrefix));
             std::string& list = name.starts_with("TLS_") ? newerSuites : olderSuites;
             list += (list.empty() ? "" : ":") + name;
         }
@@ -99,12 +100,13 @@ Result<void> useProtocols(SSL_CTX* context, const TlsOptions& options) {
         newer = newer && !newerSuites.empty();
         if ((older && SSL_CTX_set_cipher_list(context, olderSuites.c_str()) != 1) ||
             (newer && SSL_CTX_set_ciphersuites(context, newerSuites.c_str()) != 1))
-            return refusal(Core::tr("ssl.ciphersuites cannot be used: %1", takeOpensslError()));
+            return refusal(Core::tr("%2.ciphersuites cannot be used: %1", takeOpensslError(), keyPrefix));
     }
     if (!older && !newer)
         return refusal(
-            Core::tr("no cipher suite in ssl.ciphersuites works with ssl.enabledProtocols; TLSv1.3 needs a "
-                     "TLS_AES_* or TLS_CHACHA20_* suite, and TLSv1.2 needs one of the others"));
+            Core::tr("no cipher suite in %1.ciphersuites works with %1.enabledProtocols; TLSv1.3 needs a "
+                     "TLS_AES_* or TLS_CHACHA20_* suite, and TLSv1.2 needs one of the others",
+                     keyPrefix));
     SSL_CTX_set_min_proto_version(context, older ? TLS1_2_VERSION : TLS1_3_VERSION);
     SSL_CTX_set_max_proto_version(context, newer ? TLS1_3_VERSION : TLS1_2_VERSION);
     return {};
@@ -131,17 +133,19 @@ TlsContext::Side TlsContext::side() const {
     return impl_->side;
 }
 
-Result<std::shared_ptr<const TlsContext>> TlsContext::make(const TlsOptions& options, Side side) {
+Result<std::shared_ptr<const TlsContext>> TlsContext::make(const TlsOptions& options, Side side,
+                                                           const std::string& keyPrefix) {
     auto impl = std::make_unique<Impl>();
     impl->options = options;
+    impl->keyPrefix = keyPrefix;
     impl->side = side;
     impl->context.reset(SSL_CTX_new(side == Side::Server ? TLS_server_method() : TLS_client_method()));
     SSL_CTX* const context = impl->context.get();
     if (context == nullptr)
         return refusal(Core::tr("cannot create an OpenSSL context: %1", takeOpensslError()));
-    if (auto done = useProtocols(context, options); !done) return done.error();
-    if (auto done = useKey(context, options); !done) return done.error();
-    if (auto done = useTrust(context, options, side); !done) return done.error();
+    if (auto done = useProtocols(context, options, keyPrefix); !done) return done.error();
+    if (auto done = useKey(context, options, keyPrefix); !done) return done.error();
+    if (auto done = useTrust(context, options, side, keyPrefix); !done) return done.error();
     SSL_CTX_set_verify(context, verification(options, side), nullptr);
     SSL_CTX_set_mode(context, SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER |
                                   SSL_MODE_RELEASE_BUFFERS);
@@ -157,10 +161,11 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::make(const TlsOptions& opt
 
 // --- TlsSource ---
 
-Result<std::unique_ptr<TlsSource>> TlsSource::open(const TlsOptions& options, TlsContext::Side side) {
+Result<std::unique_ptr<TlsSource>> TlsSource::open(const TlsOptions& options, TlsContext::Side side,
+                                                   const std::string& keyPrefix) {
     std::unique_ptr<TlsSource> source(new TlsSource(options, side));
     source->stamp_ = source->stamp();
-    auto context = TlsContext::make(options, side);
+    auto context = TlsContext::make(options, side, keyPrefix);
     if (!context) return context.error();
     source->context_ = std::move(*context);
     return source;
@@ -184,7 +189,7 @@ std::shared_ptr<const TlsContext> TlsSource::context(Sentence& trouble, Sentence
     Stamp stamp = this->stamp();
     if (stamp == stamp_) return context_;
     stamp_ = std::move(stamp);
-    auto made = TlsContext::make(options_, side_);
+    auto made = TlsContext::make(options_, side_, context_->impl().keyPrefix);
     if (made) {
         context_ = std::move(*made);
         news = Core::tr("reloaded the key store and trust store after a file changed");

@@ -24,8 +24,10 @@ inline constexpr std::uint64_t kKeyStoreLimit = 16 * 1024 * 1024;
 class TlsContext {
   public:
     enum class Side { Server, Client };
-    // Reads the stores. A client without a trust store trusts the system's authorities.
-    static Result<std::shared_ptr<const TlsContext>> make(const TlsOptions& options, Side side);
+    // Reads the stores. A client without a trust store trusts the system's authorities. Messages name
+    // the configuration keys with `keyPrefix`, which is "ssl.quorum" between servers.
+    static Result<std::shared_ptr<const TlsContext>> make(const TlsOptions& options, Side side,
+                                                          const std::string& keyPrefix = "ssl");
 
     const TlsOptions& options() const;
     Side side() const;
@@ -43,7 +45,8 @@ class TlsContext {
 // What is connected stays as it is.
 class TlsSource {
   public:
-    static Result<std::unique_ptr<TlsSource>> open(const TlsOptions& options, TlsContext::Side side);
+    static Result<std::unique_ptr<TlsSource>> open(const TlsOptions& options, TlsContext::Side side,
+                                                   const std::string& keyPrefix = "ssl");
     // The context for the next connection. Where new files cannot be used the last good ones count on, and
     // `trouble` says so, once for each change of the files; where they can, `news` says that.
     std::shared_ptr<const TlsContext> context(Sentence& trouble, Sentence& news);
@@ -106,6 +109,11 @@ class TlsSession {
     void goodbye();
 
     TlsPeer peer() const;
+    // Returns the peer's certificate. All fields are empty if the peer sent none.
+    CertificateInfo peerCertificate() const;
+    // Returns true if the peer's certificate is valid for this host name or IP address. As in Apache's
+    // ZKHostnameVerifier, the common name counts only if there is no alternative name of either kind.
+    bool peerMatches(const std::string& host) const;
     // After Failed, and after Closed within the handshake: the sentence.
     const Sentence& fault() const { return fault_; }
     TlsFault faultKind() const { return faultKind_; }
@@ -122,6 +130,9 @@ class TlsSession {
 
 // What stands in a PEM or PKCS12 file, to be looked at. Errors: as TlsContext::make's.
 Result<std::vector<CertificateInfo>> certificatesIn(const KeyStore& store);
+
+// Returns true if the text is an IPv4 or IPv6 address.
+bool isIpAddress(const std::string& host);
 
 // The first byte of every TLS connection.
 inline constexpr char kTlsHandshakeByte = 0x16;

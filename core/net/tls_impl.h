@@ -8,6 +8,7 @@ namespace zk::net {
 
 struct TlsContext::Impl {
     TlsOptions options;
+    std::string keyPrefix;
     Side side = Side::Server;
     Owned<SSL_CTX> context;
 };

@@ -1,4 +1,5 @@
 // TlsSession: OpenSSL on a Wire, and its errors as sentences.
+#include "base/bytes.h"
 #include "net/tls_impl.h"
 
 #include <boost/asio/error.hpp>
@@ -7,11 +8,15 @@
 #include <openssl/err.h>
 #include <openssl/x509v3.h>
 
+#include <algorithm>
+
 namespace zk::net {
 
 namespace {
 
 using boost::system::error_code;
+
+constexpr std::size_t kSubjectBytesShown = 300; // An untrusted certificate can have any subject.
 
 bool wouldBlock(const error_code& error) {
     return error == boost::asio::error::would_block || error == boost::asio::error::try_again;
@@ -58,12 +63,6 @@ BIO_METHOD* wireMethod() {
     return method.get();
 }
 
-bool isAddress(const std::string& host) {
-    error_code error;
-    boost::asio::ip::make_address(host, error);
-    return !error;
-}
-
 // Why we do not accept the other side's certificate.
 Sentence unaccepted(long code, const std::string& subject, const TlsContext& context,
                     const std::string& host) {
@@ -93,14 +92,14 @@ Sentence unaccepted(long code, const std::string& subject, const TlsContext& con
                               "ssl.trustStore.location to your CA certificate (%2)",
                               whose, reason)
                    : Core::tr(
-                         "%1 was not issued by a certificate authority in ssl.trustStore.location %2 (%3)",
-                         whose, store, reason);
+                         "%1 was not issued by a certificate authority in %4.trustStore.location %2 (%3)",
+                         whose, store, reason, context.impl().keyPrefix);
     default: return Core::tr("%1 was rejected: %2", whose, reason);
     }
 }
 
 // What the other side's alert tells us.
-Sentence alerted(int alert, TlsContext::Side side) {
+Sentence alerted(int alert, TlsContext::Side side, const std::string& keyPrefix) {
     const std::string name = SSL_alert_desc_string_long(alert);
     switch (alert) {
     case SSL_AD_UNKNOWN_CA:
@@ -112,17 +111,19 @@ Sentence alerted(int alert, TlsContext::Side side) {
     case SSL_AD_CERTIFICATE_REVOKED:
     case SSL_AD_CERTIFICATE_UNKNOWN: return Core::tr("the peer rejected our certificate (%1)", name);
     case TLS13_AD_CERTIFICATE_REQUIRED:
-        return Core::tr("the peer requires a client certificate; set ssl.keyStore.location");
+        return Core::tr("the peer requires a client certificate; set %1.keyStore.location", keyPrefix);
     case SSL_AD_HANDSHAKE_FAILURE:
         return side == TlsContext::Side::Client
                    ? Core::tr(
                          "the TLS handshake failed: either there is no common protocol version and cipher "
-                         "suite, or the server requires a client certificate (ssl.keyStore.location)")
+                         "suite, or the server requires a client certificate (%1.keyStore.location)",
+                         keyPrefix)
                    : Core::tr(
                          "the TLS handshake failed: there is no common protocol version and cipher suite");
     case SSL_AD_PROTOCOL_VERSION:
         return Core::tr(
-            "the peer supports none of the enabled TLS versions; compare ssl.enabledProtocols on both sides");
+            "the peer supports none of the enabled TLS versions; compare %1.enabledProtocols on both sides",
+            keyPrefix);
     default: return Core::tr("the peer closed the connection with a TLS alert: %1", name);
     }
 }
@@ -162,6 +163,12 @@ TlsFault classifyTlsError(const SSL* ssl) {
 
 } // namespace
 
+bool isIpAddress(const std::string& host) {
+    error_code error;
+    boost::asio::ip::make_address(host, error);
+    return !error;
+}
+
 struct TlsSession::Impl {
     std::shared_ptr<const TlsContext> context;
     Owned<SSL> ssl;
@@ -200,7 +207,7 @@ TlsSession::TlsSession(std::shared_ptr<const TlsContext> context, Wire& wire, co
     if (context->side() == TlsContext::Side::Server) {
         SSL_set_accept_state(ssl);
     } else {
-        const bool address = isAddress(host);
+        const bool address = isIpAddress(host);
         if (!address) SSL_set_tlsext_host_name(ssl, host.c_str());
         if (context->options().hostnameVerification) {
             X509_VERIFY_PARAM* const rules = SSL_get0_param(ssl);
@@ -247,11 +254,13 @@ Sentence TlsSession::sentence() const {
     SSL* const ssl = impl_->ssl.get();
     const unsigned long error = ERR_peek_last_error();
     const int reason = ERR_GET_REASON(error);
+    const std::string& keyPrefix = impl_->context->impl().keyPrefix;
     if (const long code = SSL_get_verify_result(ssl);
         reason == SSL_R_CERTIFICATE_VERIFY_FAILED && code != X509_V_OK)
-        return unaccepted(code, impl_->refused, *impl_->context, impl_->host);
+        return unaccepted(code, withoutControls(shortened(impl_->refused, kSubjectBytesShown)),
+                          *impl_->context, impl_->host);
     if (ERR_GET_LIB(error) == ERR_LIB_SSL && reason > SSL_AD_REASON_OFFSET)
-        return alerted(reason - SSL_AD_REASON_OFFSET, impl_->context->side());
+        return alerted(reason - SSL_AD_REASON_OFFSET, impl_->context->side(), keyPrefix);
     switch (reason) {
     case SSL_R_WRONG_VERSION_NUMBER:
     case SSL_R_HTTP_REQUEST:
@@ -260,11 +269,12 @@ Sentence TlsSession::sentence() const {
     case SSL_R_UNSUPPORTED_PROTOCOL:
     case SSL_R_NO_PROTOCOLS_AVAILABLE:
         return Core::tr(
-            "the peer supports none of the enabled TLS versions; compare ssl.enabledProtocols on both sides");
+            "the peer supports none of the enabled TLS versions; compare %1.enabledProtocols on both sides",
+            keyPrefix);
     case SSL_R_NO_SHARED_CIPHER:
-        return Core::tr("there is no common cipher suite; compare ssl.ciphersuites on both sides");
+        return Core::tr("there is no common cipher suite; compare %1.ciphersuites on both sides", keyPrefix);
     case SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE:
-        return Core::tr("the client sent no certificate, but ssl.clientAuth=need requires one");
+        return Core::tr("the client sent no certificate, but %1.clientAuth=need requires one", keyPrefix);
     default: break;
     }
     const char* const text = ERR_reason_error_string(error);
@@ -314,6 +324,28 @@ TlsPeer TlsSession::peer() const {
         peer.subject = subjectName(certificate.get());
     }
     return peer;
+}
+
+CertificateInfo TlsSession::peerCertificate() const {
+    const X509* const certificate = SSL_get0_peer_certificate(impl_->ssl.get());
+    return certificate != nullptr ? describe(certificate) : CertificateInfo();
+}
+
+bool TlsSession::peerMatches(const std::string& host) const {
+    X509* const certificate = SSL_get0_peer_certificate(impl_->ssl.get());
+    // A certificate lists neither the zone of an IPv6 address nor the final dot of a name.
+    std::string name = host.substr(0, host.find('%'));
+    if (name.ends_with('.')) name.pop_back();
+    // OpenSSL would take a leading dot to mean any subdomain.
+    if (certificate == nullptr || name.empty() || name.starts_with('.')) return false;
+    const bool hasAlternatives = std::ranges::any_of(describe(certificate).names, [](const std::string& one) {
+        return one.starts_with("DNS:") || one.starts_with("IP:");
+    });
+    const bool address = isIpAddress(name);
+    if (address && hasAlternatives) return X509_check_ip_asc(certificate, name.c_str(), 0) == 1;
+    unsigned flags = hasAlternatives ? X509_CHECK_FLAG_NEVER_CHECK_SUBJECT : 0;
+    if (address) flags |= X509_CHECK_FLAG_NO_WILDCARDS;
+    return X509_check_host(certificate, name.c_str(), name.size(), flags, nullptr) == 1;
 }
 
 } // namespace zk::net
