@@ -2,7 +2,6 @@
 
 #include "election/connection.h"
 #include "election/courier.h"
-#include "net/clock.h"
 
 #include <algorithm>
 #include <utility>
@@ -11,13 +10,7 @@ namespace zk::host {
 
 namespace {
 
-constexpr std::size_t kNewcomerLimit = 64; // connections that have not yet said who they are
 constexpr std::size_t kPeerLimit = 255;    // servers that we keep a queue for
-
-std::string greeting(const config::ServerConfig& config) {
-    const config::Server& self = config.servers.at(*config.self);
-    return encode(election::Handshake{self.sid, {net::hostAndPort(self.election.host, self.election.port)}});
-}
 
 // "host:port" or "[v6]:port", as a handshake says it. Null for what cannot be dialled.
 std::optional<config::Endpoint> endpoint(std::string_view text) {
@@ -56,40 +49,16 @@ struct ElectionLinks::Peer {
     bool isMember = false;
     config::Endpoint where; // port 0: not known
     std::unique_ptr<Connection> connection;
-    std::unique_ptr<net::Dial> dial;
+    std::unique_ptr<PeerHandshake> dial;
     bool calledMeanwhile = false; // it waits for our call, which may have set out before it listened
     election::Courier courier;
     Sentence trouble; // why the last attempt to connect failed: told once
 };
 
-// A connection that was accepted and has not yet said who it is; or one that we opened and only say goodbye
-// on.
-struct ElectionLinks::Newcomer : net::StreamUser {
-    Newcomer(ElectionLinks& of, std::unique_ptr<net::Stream> open)
-        : owner(of), stream(std::move(open)), deadline(of.loop_) {}
-
-    void received(std::string_view bytes) override {
-        in.append(bytes);
-        std::string_view rest = in;
-        const auto handshake = election::takeHandshake(rest);
-        if (!handshake) return owner.forget(*this, handshake.error().sentence());
-        if (*handshake) owner.greeted(*this, **handshake, rest);
-    }
-    // Who said nothing has only looked whether somebody is there.
-    void lost(const Sentence& why) override { owner.forget(*this, leaving || in.empty() ? Sentence() : why); }
-
-    ElectionLinks& owner;
-    std::unique_ptr<net::Stream> stream;
-    net::Timer deadline;
-    std::string in, out;
-    bool leaving = false;
-};
-
-ElectionLinks::ElectionLinks(Turn& turn, net::Loop& loop, const config::ServerConfig& config,
+ElectionLinks::ElectionLinks(Turn& turn, PeerGate& gate, const config::ServerConfig& config,
                              std::unique_ptr<net::Listener> listener)
-    : turn_(turn), connectPatience_(config.cnxTimeout), keepAlive_(config.tcpKeepAlive), loop_(loop),
-      self_(*config.self), handshakePatience_(config.tickTime * config.syncLimit),
-      greeting_(greeting(config)), listener_(std::move(listener)) {
+    : turn_(turn), connectPatience_(config.cnxTimeout), keepAlive_(config.tcpKeepAlive), gate_(gate),
+      self_(*config.self), listener_(std::move(listener)) {
     setMembers(config.servers);
 }
 
@@ -112,8 +81,8 @@ void ElectionLinks::setMembers(const std::map<Sid, config::Server>& members) {
 }
 
 void ElectionLinks::open() {
-    listener_->accept([this](std::unique_ptr<net::Stream> stream) { accepted(std::move(stream)); },
-                      [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); });
+    gate_.listen(*listener_, trace::Port::Election,
+                 [this](PeerStream opened) { accepted(std::move(opened)); });
 }
 
 void ElectionLinks::cutOff(const CutPeers& peers) {
@@ -162,19 +131,17 @@ void ElectionLinks::pump(Peer& peer) {
 void ElectionLinks::dial(Sid to) {
     Peer& peer = peers_.at(to);
     if (peer.connection || peer.dial || peer.where.port == 0) return;
-    peer.dial = std::make_unique<net::Dial>(
-        loop_, peer.where.host, peer.where.port, connectPatience_,
-        [this, to](Result<std::unique_ptr<net::Stream>> stream) { dialled(to, std::move(stream)); });
+    peer.dial = gate_.dial(trace::Port::Election, to, peer.where, connectPatience_,
+                           [this, to](Result<PeerStream> opened) { dialled(to, std::move(opened)); });
 }
 
-void ElectionLinks::dialled(Sid to, Result<std::unique_ptr<net::Stream>> stream) {
+void ElectionLinks::dialled(Sid to, Result<PeerStream> opened) {
     Peer& peer = peers_.at(to);
-    const std::unique_ptr<net::Dial> finished = std::move(peer.dial);
-    if (std::exchange(peer.calledMeanwhile, false) && !stream) return dial(to);
-    if (cuts_.has(to)) stream = cutOffError();
-    if (!stream) {
-        const Sentence why = stream.error().sentence();
-        if (why != peer.trouble)
+    peer.dial.reset();
+    if (std::exchange(peer.calledMeanwhile, false) && !opened) return dial(to);
+    if (!opened) {
+        const Sentence why = opened.error().sentence();
+        if (why != peer.trouble && opened.error().code != peerHandshakeFailed())
             turn_.log(trace::Severity::Info,
                       Core::tr("cannot reach the election port of server %1: %2", to, why));
         peer.trouble = why;
@@ -182,52 +149,18 @@ void ElectionLinks::dialled(Sid to, Result<std::unique_ptr<net::Stream>> stream)
         return;
     }
     peer.trouble = {};
-    if (keepAlive_) (*stream)->keepAlive();
-    if (election::afterDialling(self_, to) == election::Connection::Keep)
-        return adopt(to, std::move(*stream), true, {});
-    // The larger id keeps its own connections: tell it who we are, and let it dial back.
-    auto newcomer = std::make_unique<Newcomer>(*this, std::move(*stream));
-    newcomer->leaving = true;
-    newcomer->out = greeting_;
-    newcomer->stream->start(*newcomer, newcomer->out);
-    Newcomer& leaving = **newcomers_.insert(std::move(newcomer)).first;
-    leaving.stream->closeWhenWritten(kClosePatience);
+    // Otherwise the connection is closed. The peer has the larger ID, and now knows that it must dial back.
+    if (election::afterDialling(self_, to) == election::Connection::Keep) adopt(to, std::move(*opened), true);
 }
 
-void ElectionLinks::accepted(std::unique_ptr<net::Stream> stream) {
-    if (newcomers_.size() >= kNewcomerLimit) {
-        turn_.log(trace::Severity::Warning,
-                  Core::tr("rejected an election connection from %1: too many handshakes are in progress",
-                           net::hostAndPort(stream->address(), stream->port())));
-        return;
-    }
-    if (keepAlive_) stream->keepAlive();
-    Newcomer& newcomer = **newcomers_.insert(std::make_unique<Newcomer>(*this, std::move(stream))).first;
-    newcomer.deadline.at(net::now() + handshakePatience_, [this, &newcomer] {
-        forget(newcomer, Core::tr("timed out waiting for the peer's server ID"));
-    });
-    newcomer.stream->start(newcomer, newcomer.out);
-}
-
-void ElectionLinks::forget(Newcomer& newcomer, const Sentence& why) {
-    const auto found = std::find_if(newcomers_.begin(), newcomers_.end(),
-                                    [&](const auto& one) { return one.get() == &newcomer; });
-    if (found == newcomers_.end()) return;
-    if (!why.empty())
-        turn_.log(trace::Severity::Warning,
-                  Core::tr("closed the election connection from %1: %2",
-                           net::hostAndPort(newcomer.stream->address(), newcomer.stream->port()), why));
-    newcomer.deadline.cancel();
-    newcomer.stream->close();
-    gone_.push_back(std::move(newcomers_.extract(found).value()));
-    turn_.again(); // at whose end it is freed
-}
-
-void ElectionLinks::greeted(Newcomer& newcomer, const election::Handshake& handshake, std::string_view rest) {
+void ElectionLinks::accepted(PeerStream opened) {
+    const election::Handshake& handshake = opened.initial;
+    const auto refuse = [&](const Sentence& why) {
+        gate_.reportRefusal(trace::Severity::Warning, trace::Port::Election, *opened.stream, why);
+    };
     const election::Connection rule = election::afterAccepting(self_, handshake.sid);
     if (rule == election::Connection::HangUp)
-        return forget(
-            newcomer,
+        return refuse(
             Core::tr("the peer has the same server ID as this server (%1); check the myid files", self_));
     const Sid sid = handshake.sid == election::kAnonymous ? --lastAnonymous_ : handshake.sid;
     if (!peers_.contains(sid)) {
@@ -235,46 +168,34 @@ void ElectionLinks::greeted(Newcomer& newcomer, const election::Handshake& hands
             std::erase_if(peers_, [](const auto& one) { // strangers that have gone
                 return !one.second.isMember && !one.second.connection && !one.second.dial;
             });
-        if (peers_.size() >= kPeerLimit)
-            return forget(newcomer, Core::tr("too many servers are already connected"));
+        if (peers_.size() >= kPeerLimit) return refuse(Core::tr("too many servers are already connected"));
         peers_[sid].sid = sid;
     }
     Peer& peer = peers_.at(sid);
     for (const std::string& address : dialable(handshake))
         if (const auto where = endpoint(address); where && peer.where.port == 0) peer.where = *where;
     if (rule == election::Connection::DialBack) {
-        forget(newcomer, Sentence());
+        opened.stream->close();
         replace(peer); // it would not dial if it still had ours
         peer.calledMeanwhile = peer.dial != nullptr;
         return dial(sid);
     }
-    auto stream = std::move(newcomer.stream);
-    const std::string more(rest);
-    newcomer.deadline.cancel();
-    const auto found = std::find_if(newcomers_.begin(), newcomers_.end(),
-                                    [&](const auto& one) { return one.get() == &newcomer; });
-    gone_.push_back(std::move(newcomers_.extract(found).value()));
-    turn_.again();
-    adopt(sid, std::move(stream), false, more);
+    adopt(sid, std::move(opened), false);
 }
 
-void ElectionLinks::adopt(Sid sid, std::unique_ptr<net::Stream> stream, bool dialledByUs,
-                          std::string_view rest) {
+void ElectionLinks::adopt(Sid sid, PeerStream opened, bool dialledByUs) {
     Peer& peer = peers_.at(sid);
     replace(peer);
     peer.dial.reset();
-    peer.connection = std::make_unique<Connection>(*this, peer, std::move(stream), dialledByUs);
+    if (keepAlive_) opened.stream->keepAlive();
+    peer.connection = std::make_unique<Connection>(*this, peer, std::move(opened.stream), dialledByUs);
     Connection& connection = *peer.connection;
-    if (dialledByUs) connection.out = greeting_;
     connection.stream->start(connection, connection.out);
     turn_.tell(trace::LinkUp{sid, trace::Port::Election});
     turn_.node().electionConnected(sid);
     peer.courier.connected();
-    if (connection.out.empty())
-        pump(peer);
-    else
-        connection.stream->flush(); // and pump when the greeting is written
-    if (peer.connection.get() == &connection && !rest.empty()) received(peer, rest);
+    pump(peer);
+    if (peer.connection.get() == &connection && !opened.received.empty()) received(peer, opened.received);
 }
 
 void ElectionLinks::drop(Peer& peer) {

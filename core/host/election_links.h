@@ -4,16 +4,16 @@
 // starts with the last message where none waits.
 #pragma once
 
+#include "host/peer_gate.h"
 #include "host/turn.h"
 
 #include <map>
-#include <set>
 
 namespace zk::host {
 
 class ElectionLinks {
   public:
-    ElectionLinks(Turn& turn, net::Loop& loop, const config::ServerConfig& config,
+    ElectionLinks(Turn& turn, PeerGate& gate, const config::ServerConfig& config,
                   std::unique_ptr<net::Listener> listener);
     ~ElectionLinks();
 
@@ -25,17 +25,14 @@ class ElectionLinks {
   private:
     struct Peer;
     struct Connection;
-    struct Newcomer;
     friend struct Connection;
 
     void setMembers(const std::map<Sid, config::Server>& members);
     void send(Sid to, std::string payload);
     void dial(Sid to);
-    void dialled(Sid to, Result<std::unique_ptr<net::Stream>> stream);
-    void accepted(std::unique_ptr<net::Stream> stream);
-    void greeted(Newcomer& newcomer, const election::Handshake& handshake, std::string_view rest);
-    void adopt(Sid sid, std::unique_ptr<net::Stream> stream, bool dialledByUs, std::string_view rest);
-    void forget(Newcomer& newcomer, const Sentence& why);
+    void dialled(Sid to, Result<PeerStream> opened);
+    void accepted(PeerStream opened);
+    void adopt(Sid sid, PeerStream opened, bool dialledByUs);
     void drop(Peer& peer);
     void down(Peer& peer, const Sentence& why);
     void replace(Peer& peer);
@@ -46,14 +43,11 @@ class ElectionLinks {
     CutPeers cuts_;
     Duration connectPatience_; // cnxTimeout
     bool keepAlive_;           // tcpKeepAlive
-    net::Loop& loop_;
+    PeerGate& gate_;
     const Sid self_;
-    const Duration handshakePatience_;
-    const std::string greeting_;
     std::unique_ptr<net::Listener> listener_;
     Sid lastAnonymous_ = 0;
     std::map<Sid, Peer> peers_;
-    std::set<std::unique_ptr<Newcomer>> newcomers_;
     std::vector<std::unique_ptr<net::StreamUser>>
         gone_; // until the end of the turn: their calls may still be under way
 };

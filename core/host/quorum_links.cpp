@@ -46,9 +46,9 @@ struct QuorumLinks::Link : net::StreamUser {
     bool hungUp = false;              // by the node, which does not know it any more
 };
 
-QuorumLinks::QuorumLinks(Turn& turn, net::Loop& loop, const config::ServerConfig& config,
+QuorumLinks::QuorumLinks(Turn& turn, PeerGate& gate, const config::ServerConfig& config,
                          std::unique_ptr<net::Listener> listener)
-    : turn_(turn), loop_(loop), listener_(std::move(listener)) {
+    : turn_(turn), gate_(gate), listener_(std::move(listener)) {
     setMembers(config.servers);
 }
 
@@ -62,20 +62,18 @@ void QuorumLinks::setMembers(const std::map<Sid, config::Server>& members) {
 
 void QuorumLinks::open() {
     if (!listener_) return;
-    listener_->accept(
-        [this](std::unique_ptr<net::Stream> stream) {
-            if (links_.size() >= kLinkLimit) {
-                turn_.log(trace::Severity::Warning,
-                          Core::tr("rejected a quorum connection from %1: too many connections",
-                                   net::hostAndPort(stream->address(), stream->port())));
-                return;
-            }
-            const server::LinkId id = lastIncoming_++;
-            std::string address = net::hostAndPort(stream->address(), stream->port());
-            add(id, std::move(stream));
-            turn_.node().quorumAccepted(id, std::move(address));
-        },
-        [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); });
+    gate_.listen(*listener_, trace::Port::Quorum, [this](PeerStream opened) { accepted(std::move(opened)); });
+}
+
+void QuorumLinks::accepted(PeerStream opened) {
+    if (links_.size() >= kLinkLimit)
+        return gate_.reportRefusal(trace::Severity::Warning, trace::Port::Quorum, *opened.stream,
+                                   Core::tr("too many servers are already connected"));
+    const server::LinkId id = lastIncoming_++;
+    std::string address = net::hostAndPort(opened.stream->address(), opened.stream->port());
+    add(id, std::move(opened.stream));
+    turn_.node().quorumAccepted(id, std::move(address));
+    if (!opened.received.empty()) turn_.node().quorumReceived(id, opened.received);
 }
 
 void QuorumLinks::open(std::unique_ptr<net::Listener> listener) {
@@ -104,15 +102,16 @@ void QuorumLinks::dial(const server::DialQuorum& wanted) {
         turn_.node().quorumClosed(wanted.link, Core::tr("server %1 is not in the configuration", wanted.to));
         return turn_.again();
     }
-    dials_[wanted.link] = std::make_unique<net::Dial>(
-        loop_, peer->second.host, peer->second.port, kConnectPatience,
-        [this, id = wanted.link, to = wanted.to](Result<std::unique_ptr<net::Stream>> stream) {
-            finishedDials_.push_back(std::move(dials_.extract(id).mapped()));
-            if (cuts_.has(to)) stream = cutOffError();
-            if (!stream) return turn_.node().quorumClosed(id, stream.error().sentence());
-            add(id, std::move(*stream), to);
-            turn_.node().quorumConnected(id);
-        });
+    dials_[wanted.link] = gate_.dial(trace::Port::Quorum, wanted.to, peer->second, kConnectPatience,
+                                     [this, id = wanted.link, to = wanted.to](Result<PeerStream> opened) {
+                                         dials_.erase(id);
+                                         if (!opened)
+                                             return turn_.node().quorumClosed(id, opened.error().sentence());
+                                         add(id, std::move(opened->stream), to);
+                                         turn_.node().quorumConnected(id);
+                                         if (!opened->received.empty())
+                                             turn_.node().quorumReceived(id, opened->received);
+                                     });
 }
 
 void QuorumLinks::finish(server::Ready& ready) {
@@ -146,7 +145,6 @@ void QuorumLinks::finish(server::Ready& ready) {
         found->second->stream->closeWhenWritten(kClosePatience);
     }
     gone_.clear();
-    finishedDials_.clear();
 }
 
 void QuorumLinks::lose(server::LinkId id, const Sentence& why) {

@@ -2,6 +2,7 @@
 // leader. The node numbers those that it wants dialled from 1, and we those that come in from 2^63.
 #pragma once
 
+#include "host/peer_gate.h"
 #include "host/turn.h"
 
 #include <map>
@@ -11,7 +12,7 @@ namespace zk::host {
 class QuorumLinks {
   public:
     // Without a listener it only dials: nobody learns from an observer.
-    QuorumLinks(Turn& turn, net::Loop& loop, const config::ServerConfig& config,
+    QuorumLinks(Turn& turn, PeerGate& gate, const config::ServerConfig& config,
                 std::unique_ptr<net::Listener> listener);
     ~QuorumLinks();
 
@@ -27,19 +28,19 @@ class QuorumLinks {
     struct Link;
     void setMembers(const std::map<Sid, config::Server>& members);
     void add(server::LinkId id, std::unique_ptr<net::Stream> stream, std::optional<Sid> dialled = {});
+    void accepted(PeerStream opened);
     void dial(const server::DialQuorum& wanted);
     void lose(server::LinkId id, const Sentence& why);
 
     Turn& turn_;
-    net::Loop& loop_;
+    PeerGate& gate_;
     CutPeers cuts_;
     std::map<Sid, config::Endpoint> peers_;
     std::unique_ptr<net::Listener> listener_;
     server::LinkId lastIncoming_ = std::uint64_t{1} << 63;
     std::map<server::LinkId, std::unique_ptr<Link>> links_;
-    std::map<server::LinkId, std::unique_ptr<net::Dial>> dials_;
+    std::map<server::LinkId, std::unique_ptr<PeerHandshake>> dials_;
     std::vector<std::unique_ptr<Link>> gone_; // until the end of the turn: their calls may still be under way
-    std::vector<std::unique_ptr<net::Dial>> finishedDials_;
 };
 
 } // namespace zk::host

@@ -147,17 +147,20 @@ Result<void> Run::bind() {
     if (auto bound = bindClients(); !bound) return bound;
     if (config_.standalone()) return {};
 
+    auto gate = PeerGate::open(*this, loop_, config_);
+    if (!gate) return gate.error();
+    gate_ = std::move(*gate);
     const config::Server& self = config_.servers.at(*config_.self);
     auto election = bindOwn(self.election, Core::tr("election port"));
     if (!election) return election.error();
-    elections_ = std::make_unique<ElectionLinks>(*this, loop_, config_, std::move(*election));
+    elections_ = std::make_unique<ElectionLinks>(*this, *gate_, config_, std::move(*election));
     if (config_.role() == config::Role::Observer) {
-        quorums_ = std::make_unique<QuorumLinks>(*this, loop_, config_, nullptr);
+        quorums_ = std::make_unique<QuorumLinks>(*this, *gate_, config_, nullptr);
         return {};
     }
     auto quorum = bindOwn(self.quorum, Core::tr("quorum port"));
     if (!quorum) return quorum.error();
-    quorums_ = std::make_unique<QuorumLinks>(*this, loop_, config_, std::move(*quorum));
+    quorums_ = std::make_unique<QuorumLinks>(*this, *gate_, config_, std::move(*quorum));
     return {};
 }
 
@@ -243,6 +246,7 @@ void Run::finishTurn() {
         queue_->submit(ready.storeBatch, std::move(ready.store));
         sync_.await(net::now());
     }
+    if (ready.members) gate_->setMembers(*ready.members);
     if (ready.members) listenAsVoter(*ready.members);
     if (elections_) elections_->finish(ready);
     if (quorums_) quorums_->finish(ready);
@@ -269,6 +273,7 @@ void Run::wake(Instant at) {
 }
 
 void Run::cutOff(const CutPeers& peers) {
+    if (gate_) gate_->cutOff(peers);
     if (elections_) elections_->cutOff(peers);
     if (quorums_) quorums_->cutOff(peers);
 }

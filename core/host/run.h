@@ -72,6 +72,8 @@ class Run : public Turn {
     bool auditFailed_ = false;
     std::unique_ptr<storage::Store> store_; // until the disk queue has it
     std::unique_ptr<ClientLinks> clients_;
+    // The gate is null for a standalone server. It must outlive the links that use it.
+    std::unique_ptr<PeerGate> gate_;
     std::unique_ptr<ElectionLinks> elections_; // both null: standalone
     std::unique_ptr<QuorumLinks> quorums_;
     std::unique_ptr<server::Node> node_;
