@@ -10,6 +10,7 @@ client (viv bench); rounds alternate between the two. Apache is warmed up first.
   memory     resident memory of an idle server, five seconds after that
   reads      pipelined getData of 100 bytes: one server, then sessions on all three
   writes     pipelined setData of 100 bytes: one server, then sessions on all three
+  TLS        the same writes on three servers that use TLS between them; clients connect without TLS
   16 by 16   the same on one server, with 16 sessions of 16 requests in flight, beside what the client reaches so itself
   latency    one request at a time, on one server
   nodes      znodes of 100 bytes below one parent: the time to create them, the server's resident memory, the longest
@@ -32,6 +33,7 @@ import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "interop"))
 import peers  # noqa: E402
+from certificates import Authority  # noqa: E402
 
 KINDS = ("other", "viv")
 NAMES = {"other": "Apache ZooKeeper " + ".".join(map(str, peers.APACHE)), "viv": "Vivarium"}
@@ -85,12 +87,12 @@ class Server:
 class Team:
     """Servers of one kind: three in an ensemble, or one alone."""
 
-    def __init__(self, kind, folder, viv, size=3):
+    def __init__(self, kind, folder, viv, size=3, settings=""):
         self.kind, self.viv = kind, viv
         shutil.rmtree(folder, ignore_errors=True)
         clients, quorums, elections = (peers.free_ports(size) for _ in range(3))
         lines = "".join(f"server.{i + 1}=127.0.0.1:{quorums[i]}:{elections[i]}\n" for i in range(size) if size > 1)
-        self.servers = [Server(kind, folder / f"server{i + 1}", i + 1, clients[i], lines) for i in range(size)]
+        self.servers = [Server(kind, folder / f"server{i + 1}", i + 1, clients[i], lines + settings) for i in range(size)]
 
     def start(self):
         """Seconds until every server serves."""
@@ -156,8 +158,8 @@ class Comparison:
         self.raw.flush()
         print(f"{what}, round {round_number}, {NAMES[kind]}: {value:,.1f}", flush=True)
 
-    def team(self, kind, size=3):
-        return Team(kind, self.folder / f"{kind}{size}", self.arguments.viv, size)
+    def team(self, kind, size=3, settings=""):
+        return Team(kind, self.folder / f"{kind}{size}", self.arguments.viv, size, settings)
 
     def readiness(self):
         for number in range(1, self.arguments.rounds + 1):
@@ -171,8 +173,8 @@ class Comparison:
                 finally:
                     team.stop()
 
-    def loads(self, what, size, workload, shape=(), figure="median"):
-        teams = {kind: self.team(kind, size) for kind in KINDS}
+    def loads(self, what, size, workload, shape=(), figure="median", settings=""):
+        teams = {kind: self.team(kind, size, settings) for kind in KINDS}
         try:
             for team in teams.values():
                 team.start()
@@ -182,11 +184,19 @@ class Comparison:
                     result = team.bench(workload, self.arguments.seconds, min(1, self.arguments.seconds), shape)
                     value = result["median"] if figure == "median" else result["rounds"][0][figure] * 1000
                     self.keep(what, kind, number, value, result)
-            if size > 1 and workload == "write":
+            if size > 1 and workload == "write" and not settings:
                 self.outages(teams)
         finally:
             for team in teams.values():
                 team.stop()
+
+    def quorum_tls(self):
+        """Both kinds use the same certificate, protocol version and cipher suite."""
+        authority = Authority(self.folder / "certificates")
+        settings = (f"sslQuorum=true\nssl.quorum.keyStore.location={authority.issue('server')}\n"
+                    f"ssl.quorum.trustStore.location={authority.certificate}\nssl.quorum.protocol=TLSv1.3\n"
+                    "ssl.quorum.enabledProtocols=TLSv1.3\nssl.quorum.ciphersuites=TLS_AES_128_GCM_SHA256\n")
+        self.loads("pipelined writes a second, three servers with quorum TLS", 3, "write", settings=settings)
 
     def outages(self, teams):
         for number in range(1, self.arguments.rounds + 1):
@@ -256,7 +266,9 @@ def main():
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--seconds", type=float, default=5, help="length of a round of load")
     parser.add_argument("--nodes", type=int, default=1000000, help="znodes below one parent; 0: leave that out")
-    parser.add_argument("--only-nodes", action="store_true", help="measure nothing else")
+    only = parser.add_mutually_exclusive_group()
+    only.add_argument("--only-nodes", action="store_true", help="measure nothing else")
+    only.add_argument("--only-quorum-tls", action="store_true", help="measure only the writes with TLS between the servers")
     parser.add_argument("--quick", action="store_true", help="one short round of each: does it work at all?")
     arguments = parser.parse_args()
     arguments.viv = str(pathlib.Path(arguments.viv).resolve())
@@ -270,19 +282,22 @@ def main():
         arguments.rounds, arguments.seconds, arguments.settle, arguments.warm_up, arguments.outage = 1, 1, 1, 2, 4
         arguments.nodes = min(arguments.nodes, 20000)
     comparison = Comparison(arguments)
-    if not arguments.only_nodes:
+    if arguments.only_quorum_tls:
+        comparison.quorum_tls()
+    elif not arguments.only_nodes:
         comparison.ceiling()
         comparison.readiness()
         comparison.loads("pipelined reads a second, one server", 1, "read")
         comparison.loads("pipelined reads a second, three servers", 3, "read")
         comparison.loads("pipelined writes a second, one server", 1, "write")
         comparison.loads("pipelined writes a second, three servers", 3, "write")
+        comparison.quorum_tls()
         comparison.ceiling(", 16 sessions by 16 requests", SIXTEEN)
         comparison.loads("reads a second, 16 sessions by 16 requests", 1, "read", SIXTEEN)
         comparison.loads("writes a second, 16 sessions by 16 requests", 1, "write", SIXTEEN)
         comparison.loads("median latency of a read, one at a time, \u00b5s", 1, "read", ONE, "medianMs")
         comparison.loads("median latency of a write, one at a time, \u00b5s", 1, "write", ONE, "medianMs")
-    if arguments.nodes > 0:
+    if arguments.nodes > 0 and not arguments.only_quorum_tls:
         comparison.nodes(arguments.nodes)
     print("\nMedian and, in brackets, the spread of", arguments.rounds, "alternating rounds:\n")
     print(comparison.table())
