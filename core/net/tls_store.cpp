@@ -387,8 +387,10 @@ Result<Store> readStore(const KeyStore& from, const std::string& purpose, TlsCon
         switch (formatOf(from, *bytes)) {
         case Format::Pem: return readPem(from, pemText(*bytes), *password, purpose);
         case Format::Pkcs12: return readPkcs12(from, *bytes, *password, purpose);
-        case Format::Jceks: return refusal(purpose, from.location, unsupportedStoreFormat("JCEKS", from.location));
-        case Format::Bcfks: return refusal(purpose, from.location, unsupportedStoreFormat("BCFKS", from.location));
+        case Format::Jceks:
+            return refusal(purpose, from.location, unsupportedStoreFormat("JCEKS", from.location));
+        case Format::Bcfks:
+            return refusal(purpose, from.location, unsupportedStoreFormat("BCFKS", from.location));
         case Format::Jks: break;
         }
         auto read = readJks(*bytes, *password, purpose, side);

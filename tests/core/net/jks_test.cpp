@@ -31,7 +31,8 @@ class Jks : public testing::Test {
         const auto store = readStore(from, purpose, side);
         if (!store) return {store.error().message()};
         if (purpose.ends_with("keyStore")) {
-            EXPECT_TRUE(store->key && X509_check_private_key(store->certificates[0].get(), store->key.get()) == 1);
+            EXPECT_TRUE(store->key &&
+                        X509_check_private_key(store->certificates[0].get(), store->key.get()) == 1);
         }
         Subjects all;
         for (const auto& certificate : store->certificates)
@@ -60,7 +61,8 @@ class Jks : public testing::Test {
     static std::string versionOne(std::string_view certificate, std::size_t count) {
         std::string bytes = std::string(kJksMagic) + number(1) + number(count);
         for (std::size_t index = 0; index < count; ++index)
-            bytes += number(2) + std::string(2 + 8, '\0') + number(certificate.size()) + std::string(certificate);
+            bytes +=
+                number(2) + std::string(2 + 8, '\0') + number(certificate.size()) + std::string(certificate);
         return bytes + std::string(20, '\0');
     }
 
@@ -69,7 +71,8 @@ class Jks : public testing::Test {
 
 TEST_F(Jks, EachSideGetsTheValidKeyThatWasIssuedForIt) {
     EXPECT_EQ(subjects(several(), "ssl.keyStore", Side::Server), (Subjects{"CN=server", "CN=authority"}));
-    EXPECT_EQ(subjects(several(), "ssl.quorum.keyStore", Side::Client), (Subjects{"CN=client", "CN=authority"}));
+    EXPECT_EQ(subjects(several(), "ssl.quorum.keyStore", Side::Client),
+              (Subjects{"CN=client", "CN=authority"}));
 }
 
 TEST_F(Jks, TheAuthorityInTheChainOfAKeyIsNotTrusted) {
@@ -110,12 +113,15 @@ TEST_F(Jks, TheContentOverridesTheTypeAndTheExtension) {
 }
 
 TEST_F(Jks, OtherFormatsAreNamed) {
-    expectError(written("a.jks", bytesOf(stored("trust.jceks"))), "ssl.trustStore", "JCEKS files are not supported");
-    expectError(written("b.jks", bytesOf(stored("trust.bcfks"))), "ssl.trustStore", "BCFKS files are not supported");
+    expectError(written("a.jks", bytesOf(stored("trust.jceks"))), "ssl.trustStore",
+                "JCEKS files are not supported");
+    expectError(written("b.jks", bytesOf(stored("trust.bcfks"))), "ssl.trustStore",
+                "BCFKS files are not supported");
     expectError(written("c.jks", "/u3+7QAAAAIAAAAB\n"), "ssl.trustStore", "encoded in Base64");
     expectError(written("d.jks", "\xEF\xBF\xBD\xEF\xBF\xBD"), "ssl.trustStore", "treated it as text");
     expectError(written("e.jks", ""), "ssl.trustStore", "not in PEM, PKCS12 or JKS format");
-    expectError(written("f.jks", std::string(kJksMagic) + number(3) + number(0)), "ssl.trustStore", "version 3");
+    expectError(written("f.jks", std::string(kJksMagic) + number(3) + number(0)), "ssl.trustStore",
+                "version 3");
 }
 
 TEST_F(Jks, VersionOneIsRead) {
