@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/style.h"
+#include "ui/connections/models/jaas_import.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -196,21 +197,21 @@ void SaslPage::importFile(const QString& file) {
 
 void SaslPage::takeImport(const QString& file, zk::Result<JaasImport> result) {
     importedFile_ = file;
-    import_ = result ? std::move(*result) : JaasImport();
+    import_ = std::make_shared<JaasImport>(result ? std::move(*result) : JaasImport());
     {
         const QSignalBlocker blocker(section_);
         section_->clear();
-        for (const JaasImport::Section& section : import_.sections)
+        for (const JaasImport::Section& section : import_->sections)
             section_->addItem(fromUtf8(section.name));
-        section_->setCurrentIndex(int(import_.suggested));
+        section_->setCurrentIndex(int(import_->suggested));
     }
-    form_->setRowVisible(section_, import_.sections.size() > 1);
+    form_->setRowVisible(section_, import_->sections.size() > 1);
     if (!result) return report(tr("Nothing was imported: %1").arg(fromCore(result.error().sentence())), true);
     applySection();
 }
 
 void SaslPage::applySection() {
-    const JaasImport::Section& section = import_.sections.at(std::size_t(section_->currentIndex()));
+    const JaasImport::Section& section = import_->sections.at(std::size_t(section_->currentIndex()));
     if (!section.login)
         return report(tr("Nothing was imported: %1").arg(fromCore(section.login.error().sentence())), true);
     // A JAAS file does not describe the servers, so the fields about them keep their values.

@@ -2,10 +2,11 @@
 // its fields from a JAAS file. GUI thread only.
 #pragma once
 
-#include "ui/connections/models/jaas_import.h"
 #include "ui/connections/models/secrets.h"
 
 #include <QWidget>
+
+#include <memory>
 
 class QCheckBox;
 class QComboBox;
@@ -16,6 +17,7 @@ class QLineEdit;
 namespace viv {
 
 class FileField;
+struct JaasImport;
 
 class SaslPage : public QWidget {
     Q_OBJECT
@@ -57,7 +59,7 @@ class SaslPage : public QWidget {
     FileField* keyTab_;
     QCheckBox* canonicalize_;
     QLabel *imported_, *hint_;
-    JaasImport import_;
+    std::shared_ptr<const JaasImport> import_;
     QString importedFile_;
     int imports_ = 0; // Counts the files, so that a slow one cannot replace a later one.
 };

@@ -1,5 +1,6 @@
 #include "ui/labs/views/client_settings_dialog.h"
 
+#include "ensemble/lab_clients.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"

@@ -2,9 +2,9 @@
 // Python program, each with a Copy button. The texts name the lab's files and contain no secrets.
 #pragma once
 
-#include "ensemble/lab_clients.h"
-
 #include <QDialog>
+
+#include "ensemble/ensemble.h"
 
 class QComboBox;
 class QPlainTextEdit;

@@ -4,6 +4,7 @@
 #include "tests/ui/support/lab_window.h"
 #include "tests/ui/support/shown_child.h"
 
+#include "ensemble/lab_clients.h"
 #include "ui/bridge/activity.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/views/connect_dialog.h"
