@@ -5,8 +5,6 @@
 #include "sasl/kerberos.h"
 #include "sasl/mechanism.h"
 
-#include <algorithm>
-
 namespace zk::sasl {
 
 namespace {
@@ -44,8 +42,17 @@ void CheckedExchange::complete(std::string authenticated, std::string requested)
 
 bool isKerberosToken(std::string_view token) {
     if (token.size() < 2 || token[0] != '\x60') return false;
-    const auto length = static_cast<unsigned char>(token[1]); // In DER's short or long form.
-    token.remove_prefix(std::min<std::size_t>(token.size(), length < 0x80 ? 2 : 2 + (length - 0x80)));
+    // The length is in DER's short form, or in its long form with up to three bytes.
+    std::size_t length = static_cast<unsigned char>(token[1]), header = 2;
+    if (length >= 0x80) {
+        header += length - 0x80;
+        if (header > 5 || header > token.size()) return false;
+        length = 0;
+        for (const char byte : token.substr(2, header - 2))
+            length = length << 8 | static_cast<unsigned char>(byte);
+    }
+    token.remove_prefix(header);
+    if (token.size() != length) return false;
     return token.starts_with("\x06\x09\x2a\x86\x48\x86\xf7\x12\x01\x02\x02"); // 1.2.840.113554.1.2.2
 }
 

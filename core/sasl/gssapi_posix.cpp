@@ -185,6 +185,7 @@ Result<void> load() {
 }
 
 Errc kindOf(std::int32_t code, Usage side) {
+    if (code >> 8 == 1859794432 >> 8) return Errc::Malformed; // The table of ASN.1 errors.
     // The numbers up to 127 are those of RFC 4120. MIT Kerberos and Heimdal share the others too.
     constexpr std::int64_t first = -1765328384;
     switch (code - first) {

@@ -12,7 +12,7 @@ namespace zk::sasl {
 
 // In bytes. A longer name, before or after mapping, and a longer list of rules are errors.
 inline constexpr std::size_t kNameLimit = 1024, kRulesLimit = std::size_t{64} * 1024;
-// All regular expressions together may take so many steps for one name. That is a few milliseconds.
+// All regular expressions together may take so many steps for one name. That takes under 0.1 s.
 inline constexpr std::size_t kRuleStepLimit = 1'000'000;
 
 // NAME[/HOST][@REALM]

@@ -102,7 +102,7 @@ void jksFile(std::string_view bytes) {
         for (const std::string_view certificate : entry.certificates)
             size += certificate.size();
         if (!entry.encryptedKey) continue;
-        const auto key = net::decryptJksKey(*entry.encryptedKey, "changeit");
+        const auto key = net::decryptJksKey(*entry.encryptedKey, "another");
         require(!key || key->size() < entry.encryptedKey->size());
     }
     require(size <= bytes.size() && file->entries.size() <= net::kJksItemLimit);

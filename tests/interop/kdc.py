@@ -100,7 +100,9 @@ def _ticket_times(data):
 
     principal()
     while at < len(data):
-        _client, server, _key_type, _key = principal(), principal(), number(2), string()
+        principal()  # The client.
+        server = principal()
+        number(2), string()  # The session key.
         if server[1] == b"krbtgt":
             return at
         number(16 + 1 + 4)  # The times and the flags.

@@ -202,6 +202,8 @@ TEST_F(Kerberos, ChangedAndRepeatedTokensAreRefused) {
     const auto client = initiate(alice, serviceOn("zk1"));
     const std::string ticket = *client->step("").value();
     EXPECT_TRUE(failsWith(accept(server)->step(ticket.substr(0, 100)), Errc::Malformed));
+    const std::string garbled = ticket.substr(0, 30) + std::string(ticket.size() - 30, 'x');
+    EXPECT_TRUE(failsWith(accept(server)->step(garbled), Errc::Malformed, "invalid Kerberos token"));
     EXPECT_TRUE(succeeds(accept(server)->step(ticket)));
     EXPECT_TRUE(failsWith(accept(server)->step(ticket), Errc::Rejected, "replay"));
     EXPECT_TRUE(failsWith(client->step(""), Errc::ServerNotProven));
