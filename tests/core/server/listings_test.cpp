@@ -79,6 +79,14 @@ TEST_F(Listings, WhatIsAskedBehindItIsAnsweredBehindItAndEventsStandBehindItToo)
     EXPECT_EQ(second->children.size(), static_cast<std::size_t>(kMany - 2));
 }
 
+TEST_F(Listings, ASaslResponseDoesNotInterruptAListing) {
+    fill(kMany);
+    const std::int32_t list = client.send(OpCode::GetChildren, jute::ReadRequest{"/p", false});
+    const std::int32_t login = client.send(OpCode::Sasl, std::string(4, '\0'));
+    world.settle();
+    EXPECT_EQ(xids(client), (std::vector<std::int32_t>{list, login}));
+}
+
 TEST_F(Listings, OtherSessionsAreAnsweredInBetween) {
     fill(kMany);
     client.send(OpCode::GetChildren, jute::ReadRequest{"/p", false});
