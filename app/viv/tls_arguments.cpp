@@ -33,8 +33,9 @@ void addTlsOptions(CLI::App& command, TlsArguments& to) {
     command.add_flag("--tls", to.tls, "Use TLS and trust the system's certificate authorities");
     command.add_option("--trust", to.trust,
                        "Use TLS and trust the certificate authorities in this file (PEM, PKCS12 or JKS)");
-    command.add_option("--cert", to.own,
-                       "Use TLS with the client certificate and private key in this file (PEM or PKCS12)");
+    command.add_option(
+        "--cert", to.own,
+        "Use TLS with the client certificate and private key in this file (PEM, PKCS12 or JKS)");
 }
 
 Result<config::ClientSettings> clientSettingsOf(const TlsArguments& arguments, const std::string& jaasFile) {

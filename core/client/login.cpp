@@ -74,6 +74,11 @@ Login::Next Login::replied(ErrorCode err, std::string_view body) {
     // A server without SASL replies with a null token. So does one with allowSaslFailedClients that rejects
     // the client's token.
     if (!token) return sent_ == 1 ? unsupported() : rejected();
+    // Java's DIGEST-MD5 server ignores the first token, and replies with its challenge.
+    if (!isDigest_ && token->find("algorithm=md5-sess") != std::string_view::npos)
+        return Failed{
+            AuthProblem::Other,
+            Core::tr("%1 uses DIGEST-MD5, not Kerberos; log in with a user name and a password", server_)};
     return step(std::string(*token));
 }
 

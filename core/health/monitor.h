@@ -44,7 +44,8 @@ struct Reply {
 class Monitor {
   public:
     virtual ~Monitor() = default;
-    // Replaces the options. The members' trends are kept, unless the interval changes.
+    // Replaces the options. The members' trends are kept, unless the interval changes. If
+    // authentication has failed, it is tried again.
     virtual void configure(MonitorOptions options) = 0;
     // Adds these znodes, which are relative to the chroot, to the survey.
     virtual void includeInSurvey(std::vector<std::string> paths) = 0;

@@ -48,6 +48,8 @@ void EnsembleMonitor::configure(health::MonitorOptions options) {
         discoveryEndsAt_ = net::now() + options_.timeout;
         discovery_.at(discoveryEndsAt_, [this] { endDiscovery(); });
     }
+    // The same options may work now, for example after kinit.
+    if (session_ && session_->hasFailedAuthentication()) session_.reset();
     access_->timeout = options_.timeout;
     roster_.setAddresses(options_.connection.connect.servers, options_.addedMembers,
                          options_.connection.tls.has_value());

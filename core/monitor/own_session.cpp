@@ -92,6 +92,7 @@ void OwnSession::statusChanged(const client::Status& status) {
         close();
         if (status.state == client::SessionState::AuthFailed) {
             hasWorked_ = false;
+            authFailed_ = true;
         } else {
             reopen_.at(net::now() + reopenDelay_, [this] { open(); });
             reopenDelay_ = std::min(2 * reopenDelay_, kLongestReopenDelay);

@@ -47,6 +47,8 @@ class OwnSession {
     SessionId id() const { return id_; } // Is 0 until a server has accepted the session.
     // Returns why the servers refuse the session, or an empty message. A lost connection does not count.
     const Sentence& problem() const { return problem_; }
+    // Returns true if authentication has failed. The session is then not opened again.
+    bool hasFailedAuthentication() const { return authFailed_; }
 
   private:
     template <class Work>
@@ -66,6 +68,7 @@ class OwnSession {
     client::Address creator_;               // The server that created the session.
     SessionId id_ = 0;
     bool watching_ = false, surveying_ = false, interrupted_ = false, hasWorked_ = false;
+    bool authFailed_ = false;
     Sentence problem_;
     Duration reopenDelay_;
     net::Timer reopen_;

@@ -82,6 +82,7 @@ struct Ensemble::Impl : zk::ensemble::Observer {
         wanted.observers = options.observers;
         wanted.tickTimeMs = static_cast<int>(options.tickTime.count());
         wanted.clientPort = options.clientPort;
+        wanted.sasl = options.sasl;
         auto opened = zk::local::openLab(wanted);
         if (!opened) throw Error(ErrorCode::BadArguments, opened.error().message());
         lab = std::move(opened->ensemble);
@@ -155,6 +156,13 @@ std::string Ensemble::connectString(int server) const {
         if (each.sid == server) return each.host + ":" + std::to_string(each.clientPort);
     throw Error(ErrorCode::BadArguments,
                 "There is no server " + std::to_string(server) + " in this ensemble.");
+}
+
+ClientOptions Ensemble::clientOptions() const {
+    ClientOptions options;
+    if (const auto sasl = impl_->lab->view().clientSasl)
+        options.sasl = SaslOptions{SaslOptions::Mechanism::Digest, sasl->login.user, sasl->login.password};
+    return options;
 }
 
 int Ensemble::size() const {

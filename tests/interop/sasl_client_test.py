@@ -50,7 +50,8 @@ class SaslClient(unittest.TestCase):
 
         def start(jaas, *java, count=1):
             options = [f"-Djava.security.auth.login.config={jaas}", PROVIDER, "-Dzookeeper.fips-mode=false"] if jaas else []
-            ensemble = peers.Ensemble(["apache"] * count, java=[*options, *cls.kdc.java_options, *java])
+            ensemble = peers.Ensemble(["apache"] * count, java=[*options, *cls.kdc.java_options, *java],
+                                      extra="localSessionsEnabled=true\n" * (count > 1))  # Read-only mode needs them.
             cls.addClassCleanup(ensemble.__exit__, None)
             ensemble.servers[0].start()
             return ensemble.servers[0]
@@ -195,7 +196,7 @@ class SaslClient(unittest.TestCase):
 
     def test_a_server_with_the_other_mechanism(self):
         self.assert_refused(self.kerberos_server, self.digest, "probably uses Kerberos", "the server uses Kerberos, but")
-        self.assert_refused(self.digest_server, self.keytab, "not DIGEST-MD5", "the server uses DIGEST-MD5, but")
+        self.assert_refused(self.digest_server, self.keytab, "uses DIGEST-MD5, not Kerberos", "the server uses DIGEST-MD5, but")
 
     def test_no_ticket(self):
         self.assert_refused(self.kerberos_server, self.cached, "kinit", "no valid Kerberos ticket")

@@ -65,6 +65,23 @@ TEST_F(ClientTest, DoesNotConnectWithoutTheSaslThatWasRequested) {
     EXPECT_EQ(thrownBy([] { SaslOptions::fromJaas("no-such-file.conf"); }).first, ErrorCode::BadArguments);
 }
 
+TEST(SecuredEnsemble, ServesOnlyClientsThatLogIn) {
+    EnsembleOptions secured;
+    secured.sasl = true;
+    Ensemble zookeeper(secured);
+    ClientOptions options = zookeeper.clientOptions();
+    Client client(zookeeper.connectString(), options);
+    client.create("/a", "x");
+    zookeeper.restart(1);
+    EXPECT_EQ(client.get("/a").data, "x");
+
+    EXPECT_EQ(thrownBy([&] { Client(zookeeper.connectString()).get("/a"); }).first,
+              ErrorCode::SessionClosedRequireSaslAuth);
+    options.sasl.value().password += "x";
+    EXPECT_EQ(thrownBy([&] { const Client other(zookeeper.connectString(), options); }).first,
+              ErrorCode::AuthFailed);
+}
+
 TEST_F(ClientTest, ReadsWhatItWrites) {
     const std::string bytes("a\0b\xff", 4);
     EXPECT_EQ(client.create("/node", bytes), "/node");

@@ -1,10 +1,11 @@
 // A ZooKeeper ensemble that runs inside the calling process, for use in tests. The servers listen on
-// 127.0.0.1 and work with any ZooKeeper client. They keep their data in memory and write no files.
+// 127.0.0.1 and work with any ZooKeeper client. They keep their data in memory.
 //
 // All member functions are thread-safe. They block until the operation is complete, and throw Error on
 // failure. Servers are numbered from 1.
 #pragma once
 
+#include <vivarium/client.h>
 #include <vivarium/error.h>
 
 #include <chrono>
@@ -24,6 +25,10 @@ struct EnsembleOptions {
     std::uint16_t clientPort = 0;
     // The startup timeout: how long the constructor waits for the servers to start serving clients.
     std::chrono::milliseconds patience{30000};
+    // If true, the servers require SASL (DIGEST-MD5) with generated credentials; see
+    // Ensemble::clientOptions(). The credentials are stored in a private temporary directory until the
+    // Ensemble is destroyed.
+    bool sasl = false;
 };
 
 class Ensemble {
@@ -42,6 +47,9 @@ class Ensemble {
     std::string connectString() const;
     // Returns the address of one server. Throws BadArguments if the server does not exist.
     std::string connectString(int server) const;
+    // Returns the options for a Client of this ensemble. With EnsembleOptions::sasl, they have the
+    // credentials.
+    ClientOptions clientOptions() const;
     // Returns the number of servers, including observers and stopped servers.
     int size() const;
     // Returns the number of the leader or standalone server, or 0 if there is currently no leader.
