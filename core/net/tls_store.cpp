@@ -90,6 +90,9 @@ Sentence wrongStorePassword(const std::string& password, const std::string& purp
         return purpose.empty()
                    ? Core::tr("the file requires a password")
                    : Core::tr("the file requires a password; set %1.password or %1.passwordPath", purpose);
+    if (password.back() == ' ' || password.back() == '\t' || password.back() == '\n')
+        return Core::tr(
+            "the password is wrong; it ends with a space or an empty line, which counts as part of it");
     return purpose.empty() ? Core::tr("the password is wrong")
                            : Core::tr("the password is wrong; check %1.password or %1.passwordPath", purpose);
 }

@@ -11,11 +11,10 @@ import sys
 import tempfile
 import unittest
 
-from kazoo.client import KazooClient
-from kazoo.exceptions import KazooException
-
 import peers
+from raw import Stream, text
 
+LOGIN_REQUIRED = -124
 ENVIRONMENT = {**os.environ, "PATH": os.path.dirname(peers.VIV) + os.pathsep + os.environ["PATH"], "LC_ALL": "C.UTF-8",
                "CLASSPATH": peers.JAVA_CLASSPATH}
 
@@ -23,6 +22,44 @@ ENVIRONMENT = {**os.environ, "PATH": os.path.dirname(peers.VIV) + os.pathsep + o
 def run(*command, **options):
     return subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", timeout=90,
                           stdin=subprocess.DEVNULL, env=ENVIRONMENT, **options)
+
+
+def tls_context(trust_store, key_store=None):
+    context = ssl.create_default_context(cafile=trust_store)
+    context.verify_flags |= ssl.VERIFY_X509_STRICT  # This is the default from Python 3.13 on.
+    if key_store:
+        context.load_cert_chain(key_store)
+    return context
+
+
+def result_of_a_write(port, context):
+    """Returns the error code of a create request, or None if the server closes the connection first."""
+    stream = Stream(port, 60)
+    try:
+        if context:
+            stream.socket = context.wrap_socket(stream.socket, server_hostname="127.0.0.1")
+        stream.send(struct.pack(">iqiqi", 0, 0, 10000, 0, 16) + bytes(16) + b"\0")
+        stream.receive()
+        acl = struct.pack(">ii", 1, 31) + text("world") + text("anyone")
+        stream.send(struct.pack(">ii", 1, 1) + text("/intruder") + text("") + acl + struct.pack(">i", 0))
+        return struct.unpack(">i", stream.receive()[12:16])[0]
+    except (ConnectionError, ssl.SSLError):
+        return None
+    finally:
+        stream.socket.close()
+
+
+def gets_a_vote(port, trust_store, key_store):
+    """Sends a vote to an election port as server 99, and returns true if the server responds with its own."""
+    context = tls_context(trust_store, key_store)
+    address = b"127.0.0.1:1"
+    hello = struct.pack(">qqi", -65536, 99, len(address)) + address
+    try:
+        with context.wrap_socket(socket.create_connection(("127.0.0.1", port), timeout=60), server_hostname="127.0.0.1") as peer:
+            peer.sendall(hello + struct.pack(">iiqqqqi", 40, 0, 99, 0, 1, 0, 1))
+            return peer.recv(4096) != b""
+    except (ConnectionError, ssl.SSLError):
+        return False
 
 
 class Lab:
@@ -41,7 +78,9 @@ class Lab:
                           self.output)
         assert found, self.output
         self.shell, self.java, self.python, self.hosts = found.groups()
-        peers.wait_for("the lab to serve", lambda: self.run_shell("ls /").returncode == 0, 60)
+        for address in self.hosts.split(","):
+            command = self.shell.replace(self.hosts, address)
+            peers.wait_for(f"{address} to serve", lambda: run("sh", "-c", f"{command} ls /").returncode == 0, 60)
 
     def stop(self):
         if self.process.poll() is None:
@@ -66,9 +105,10 @@ class LabTest(unittest.TestCase):
         self.assertIn("b'from-java'", lab.run_python("print(zk.get('/java')[0]); zk.set('/java', b'from-python')").stdout)
         self.assertEqual(lab.run_shell("get /java").stdout, "from-python\n")
 
-    def check_refused(self, lab, *options):
-        refused = run(peers.VIV, "shell", "-server", lab.hosts, "-timeout", "1000", *options, "create", "/intruder")
-        self.assertNotEqual(refused.returncode, 0, refused.stdout)
+    def check_refused(self, lab, expected, context=None):
+        """Each server must respond to a write without a login with the error code `expected`, or disconnect if it is None."""
+        for address in lab.hosts.split(","):
+            self.assertEqual(result_of_a_write(int(address.split(":")[1]), context), expected)
         self.assertNotIn("intruder", lab.run_shell("ls /").stdout)
 
     def check_superuser(self, lab, directory, stranger):
@@ -102,32 +142,18 @@ class BothFeatures(LabTest):
         self.assertEqual(json.loads(self.ensemble("client-settings", "--json").stdout), self.client)
 
     def test_a_client_needs_both_features(self):
-        self.check_refused(self.lab)
-        self.check_refused(self.lab, "--jaas", self.client["jaasFile"])
-        self.check_refused(self.lab, "--trust", self.client["trustStore"], "--jaas", self.client["jaasFile"])
-        self.check_refused(self.lab, "--trust", self.client["trustStore"], "--cert", self.client["keyStore"])
+        self.check_refused(self.lab, None)
+        self.check_refused(self.lab, None, tls_context(self.client["trustStore"]))
+        self.check_refused(self.lab, LOGIN_REQUIRED, tls_context(self.client["trustStore"], self.client["keyStore"]))
+        refused = run(peers.VIV, "shell", "-server", self.lab.hosts, "--trust", self.client["trustStore"],
+                      "--cert", self.client["keyStore"], "create", "/intruder")
+        self.assertIn("requires SASL authentication", refused.stdout)
         without_sasl = self.lab.run_java("create /intruder", f"{self.lab.java} -Dzookeeper.sasl.client=false")
         self.assertIn("Session closed because client failed to authenticate", without_sasl.stdout)
         self.assertNotIn("intruder", self.lab.run_shell("ls /").stdout)
 
     def test_the_superuser_is_not_bound_by_acls(self):
         self.check_superuser(self.lab, self.directory, "sasl:somebody")
-
-    def test_a_client_cannot_pose_as_a_server(self):
-        context = ssl.create_default_context(cafile=self.client["trustStore"])
-        context.verify_flags |= ssl.VERIFY_X509_STRICT
-        context.load_cert_chain(self.client["keyStore"])
-        address = b"127.0.0.1:1"
-        hello = struct.pack(">qqi", -65536, 99, len(address)) + address
-        for wrap in (lambda plain: plain, lambda plain: context.wrap_socket(plain, server_hostname="127.0.0.1")):
-            with socket.create_connection(("127.0.0.1", self.status["servers"][0]["electionPort"]), timeout=60) as plain:
-                try:
-                    with wrap(plain) as connection:
-                        connection.sendall(hello)
-                        received = connection.recv(4096)
-                except (ConnectionError, ssl.SSLEOFError):
-                    received = b""
-            self.assertIn(received[:1], (b"", b"\x15"))  # The server closes the connection, or sends a TLS alert.
 
     def test_secrets_stay_in_private_files(self):
         credentials = pathlib.Path(self.client["passwordFile"]).parent
@@ -152,8 +178,13 @@ class OneFeature(LabTest):
     def test_tls(self):
         lab = Lab(self.addCleanup, "--tls", "--dir", self.directory)
         self.check_clients(lab, "x509:CN=client")
-        self.check_refused(lab)
+        self.check_refused(lab, None)
+        self.check_refused(lab, None, tls_context(self.directory / "viv-credentials/ca.pem"))
         self.check_superuser(lab, self.directory, "x509:CN=somebody")
+        status = json.loads(run(peers.VIV, "ensemble", "status", "--json", "--dir", self.directory).stdout)
+        port, client = status["servers"][0]["electionPort"], status["client"]
+        self.assertTrue(gets_a_vote(port, client["trustStore"], self.directory / "viv-credentials/server.pem"))
+        self.assertFalse(gets_a_vote(port, client["trustStore"], client["keyStore"]))
         lab.stop()
         self.assertIn(lab.shell, run(peers.VIV, "ensemble", "client-settings", "--dir", self.directory).stdout)
         refused = run(peers.VIV, "ensemble", "up", "--tls", "--sasl", "--dir", self.directory)
@@ -163,13 +194,7 @@ class OneFeature(LabTest):
     def test_sasl_in_memory(self):
         lab = Lab(self.addCleanup, "--sasl", "--memory")
         self.check_clients(lab, "sasl:client")
-        self.check_refused(lab)
-        anonymous = KazooClient(lab.hosts)
-        self.addCleanup(anonymous.close)
-        self.addCleanup(anonymous.stop)
-        anonymous.start(timeout=30)
-        with self.assertRaises(KazooException):
-            anonymous.get_async("/zookeeper").get(timeout=30)
+        self.check_refused(lab, LOGIN_REQUIRED)
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@
 #include "base/bytes.h"
 #include "base/text_file.h"
 #include "net/jks.h"
+#include "net/tls_impl.h"
 #include "net/tls_store.h"
 
 #include <algorithm>
@@ -75,6 +76,18 @@ TEST_F(Jks, EachSideGetsTheValidKeyThatWasIssuedForIt) {
               (Subjects{"CN=client", "CN=authority"}));
 }
 
+TEST_F(Jks, AContextUsesTheKeyForItsSide) {
+    TlsOptions options;
+    options.keyStore = several();
+    options.trustStore = stored("trust.jks");
+    for (const auto& [side, subject] :
+         {std::pair(Side::Server, "CN=server"), std::pair(Side::Client, "CN=client")}) {
+        const auto made = TlsContext::make(options, side);
+        ASSERT_TRUE(made.has_value()) << made.error().message();
+        EXPECT_EQ(subjectName(SSL_CTX_get0_certificate((*made)->impl().context.get())), subject);
+    }
+}
+
 TEST_F(Jks, TheAuthorityInTheChainOfAKeyIsNotTrusted) {
     EXPECT_EQ(trusted(several()), (Subjects{"CN=client", "CN=expired", "CN=self-signed", "CN=server"}));
     EXPECT_EQ(subjects(several(), "").size(), 7U);
@@ -101,6 +114,8 @@ TEST_F(Jks, ThePasswordMayBeInAFile) {
     store.passwordPath = written("password", "\xEF\xBB\xBF" + store.password + "\r\n").location;
     store.password.clear();
     EXPECT_EQ(subjects(store, "ssl.keyStore").front(), "CN=server");
+    written("password", several().password + "\n\n");
+    expectError(store, "ssl.keyStore", "ends with a space or an empty line");
 }
 
 TEST_F(Jks, TheContentOverridesTheTypeAndTheExtension) {
