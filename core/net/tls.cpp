@@ -15,9 +15,9 @@ Error refusal(const Sentence& sentence) {
     return {Errc::Malformed, sentence};
 }
 
-Result<void> useKey(SSL_CTX* context, const TlsOptions& options, const std::string& keyPrefix) {
+Result<void> useKey(SSL_CTX* context, const TlsOptions& options, TlsContext::Side side, const std::string& keyPrefix) {
     if (options.keyStore.location.empty()) return {};
-    auto store = readStore(options.keyStore, keyPrefix + ".keyStore");
+    auto store = readStore(options.keyStore, keyPrefix + ".keyStore", side);
     if (!store) return store.error();
     const std::string& file = options.keyStore.location;
     if (!store->key)
@@ -144,7 +144,7 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::make(const TlsOptions& opt
     if (context == nullptr)
         return refusal(Core::tr("cannot create an OpenSSL context: %1", takeOpensslError()));
     if (auto done = useProtocols(context, options, keyPrefix); !done) return done.error();
-    if (auto done = useKey(context, options, keyPrefix); !done) return done.error();
+    if (auto done = useKey(context, options, side, keyPrefix); !done) return done.error();
     if (auto done = useTrust(context, options, side, keyPrefix); !done) return done.error();
     SSL_CTX_set_verify(context, verification(options, side), nullptr);
     SSL_CTX_set_mode(context, SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER |
