@@ -165,6 +165,9 @@ void PeerHandshake::readInitialMessage() {
 // --- SASL ---
 
 void PeerHandshake::detectSasl() {
+    if (!security_.enableSasl && in_.starts_with(kPeerSaslMagic))
+        return fail(
+            Core::tr("the peer tried to log in with SASL; set quorum.auth.enableSasl=true on this server"));
     if (!security_.enableSasl) return succeed();
     if (in_.size() < kPeerSaslMagic.size()) return;
     if (!in_.starts_with(kPeerSaslMagic))
@@ -285,6 +288,9 @@ void PeerHandshake::timedOut() {
     if (step_ == Step::SaslOrNot && security_.serverRequireSasl) return fail(peerDidNotLogIn());
     if (step_ == Step::Sasl && sasl_->isBusy())
         return fail(Core::tr("the Kerberos login timed out; check that the KDC is reachable"));
+    if (step_ == Step::Sasl && dialled_ && saslPackets_ == 0)
+        return fail(Core::tr("the peer did not respond to the SASL login; check that "
+                             "quorum.auth.enableSasl=true is set on that server"));
     fail(Core::tr("the handshake timed out"));
 }
 

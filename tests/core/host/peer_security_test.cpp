@@ -304,13 +304,17 @@ TEST_F(PeerSecurityTest, PortUnificationAdmitsPlainPeersButNoUntrustedCertificat
     expectAdmitted(withTls());
 }
 
-TEST_F(PeerSecurityTest, AServerWithoutTlsNamesTheMissingSetting) {
+TEST_F(PeerSecurityTest, AnUnprotectedServerNamesTheMissingSetting) {
     ASSERT_NO_FATAL_FAILURE(startPair({}));
     expectRefused(withTls(), "the peer uses TLS, but this server does not");
-    expectRefused(withSasl(2), "quorum.auth.enableSasl=true is set on that server");
+    EXPECT_EQ(probe(trace::Port::Election, withSasl(2)), "");
+    EXPECT_NE(probeLog.find("quorum.auth.enableSasl=true is set on that server"), std::string::npos)
+        << probeLog;
+    EXPECT_TRUE(logOf(2).says<trace::Log>("set quorum.auth.enableSasl=true on this server"));
 }
 
 TEST_F(PeerSecurityTest, CertificatesAreReloadedForNewConnections) {
+    tick = 500ms; // The leader notices at its next tick that it has lost its quorum.
     PeerSecurity security = withTls();
     security.tls.reload = true;
     ASSERT_NO_FATAL_FAILURE(startPair(withTls(), security));
