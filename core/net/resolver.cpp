@@ -24,7 +24,7 @@ struct Resolver::Question : std::enable_shared_from_this<Question> {
     }
 
     std::mutex mutex;
-    Loop* loop = nullptr; // Guarded by the mutex. Null after the lookup has been cancelled.
+    Loop* loop = nullptr;              // Guarded by the mutex. Null after the lookup has been cancelled.
     std::function<void(Answer)> found; // Used only on the loop's thread.
 };
 

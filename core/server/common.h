@@ -32,7 +32,7 @@ struct Common {
     Instant now{}, startedAt{};
     WallTime wall{};
     StoreQueue store;
-    Ready ready; // The work for the driver after this turn.
+    Ready ready;                       // The work for the driver after this turn.
     std::unique_ptr<AuditTrail> audit; // Null unless the audit log is enabled.
     Measures measures;
     admin::Counters counters;

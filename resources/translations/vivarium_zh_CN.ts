@@ -190,6 +190,17 @@
     </message>
 </context>
 <context>
+    <name>Co</name>
+    <message>
+        <source>the JKS file is incomplete or damaged; copy it again in binary mode</source>
+        <translation>JKS 文件不完整或已损坏；请以二进制方式重新复制</translation>
+    </message>
+    <message>
+        <source>the JKS file contains more than %1 keys and certificates</source>
+        <translation>JKS 文件包含的密钥和证书超过 %1 个</translation>
+    </message>
+</context>
+<context>
     <name>CompareText</name>
     <message>
         <source>… The rest is not shown.</source>
@@ -505,10 +516,6 @@
     <message>
         <source>cannot connect to %1: %2</source>
         <translation>无法连接到 %1：%2</translation>
-    </message>
-    <message>
-        <source>ssl.ciphersuites cannot be used: %1</source>
-        <translation>无法使用 ssl.ciphersuites：%1</translation>
     </message>
     <message>
         <source>the server&apos;s certificate (%1)</source>
@@ -985,10 +992,6 @@
         <translation>%1：已忽略 %2；请改为设置 zookeeper.ssl.trustStore.location</translation>
     </message>
     <message>
-        <source>%1: SASL is not supported, so the connection does not use it</source>
-        <translation>%1：不支持 SASL，连接不会使用它</translation>
-    </message>
-    <message>
         <source>%1: %2 is set, but the connection is not encrypted; add zookeeper.client.secure=true</source>
         <translation>%1：已设置 %2，但连接未加密；请添加 zookeeper.client.secure=true</translation>
     </message>
@@ -1009,24 +1012,8 @@
         <translation>%1。改用 -D%2=%3</translation>
     </message>
     <message>
-        <source>SASL is not supported, and ignoring this setting would admit unauthenticated connections</source>
-        <translation>不支持 SASL，忽略此设置会放行未经认证的连接</translation>
-    </message>
-    <message>
-        <source>SASL is not supported, so clients that use it will fail to authenticate</source>
-        <translation>不支持 SASL，使用 SASL 的客户端将认证失败</translation>
-    </message>
-    <message>
         <source>TCP_NODELAY is always on</source>
         <translation>TCP_NODELAY 始终开启</translation>
-    </message>
-    <message>
-        <source>only the schemes world, auth, digest, ip and x509 are supported; clients that use SASL or another scheme will fail to authenticate</source>
-        <translation>只支持 world、auth、digest、ip 和 x509 方案；使用 SASL 或其他方案的客户端将认证失败</translation>
-    </message>
-    <message>
-        <source>enforced authentication is not supported, and ignoring this setting would admit unauthenticated clients</source>
-        <translation>不支持强制认证，忽略此设置会放行未经认证的客户端</translation>
     </message>
     <message>
         <source>TLS always uses OpenSSL</source>
@@ -1433,10 +1420,6 @@
         <translation>设置了 secureClientPortAddress，但未设置 secureClientPort；请添加 secureClientPort=2281</translation>
     </message>
     <message>
-        <source>TLS requires a private key and a certificate; set ssl.keyStore.location to a PEM or PKCS12 file</source>
-        <translation>TLS 需要私钥和证书；请将 ssl.keyStore.location 设为 PEM 或 PKCS12 文件</translation>
-    </message>
-    <message>
         <source>client certificates cannot be verified without a trust store; set ssl.trustStore.location to a file of CA certificates, or set ssl.clientAuth=none</source>
         <translation>没有信任库就无法验证客户端证书；请将 ssl.trustStore.location 设为包含 CA 证书的文件，或设置 ssl.clientAuth=none</translation>
     </message>
@@ -1475,10 +1458,6 @@
     <message>
         <source>the value must be true or false</source>
         <translation>值必须是 true 或 false</translation>
-    </message>
-    <message>
-        <source>this setting requires SASL, which is not supported. To connect without SASL, set zookeeper.sasl.client=false</source>
-        <translation>此设置需要 SASL，但不支持 SASL。要不使用 SASL 连接，请设置 zookeeper.sasl.client=false</translation>
     </message>
     <message>
         <source>%1 enables TLS, but viv does not apply settings from that source; use --tls or --client-configuration</source>
@@ -1579,10 +1558,6 @@
     <message>
         <source>File that contains the password of the key store. Overrides ssl.keyStore.password.</source>
         <translation>包含密钥库密码的文件，优先于 ssl.keyStore.password。</translation>
-    </message>
-    <message>
-        <source>Format of the store: PEM or PKCS12. If unset, the format is detected from the file&apos;s name or content.</source>
-        <translation>文件格式：PEM 或 PKCS12。未设置时根据文件名或内容判断。</translation>
     </message>
     <message>
         <source>File that contains the CA certificates used to verify client certificates.</source>
@@ -2161,14 +2136,6 @@
         <translation>只有客户端端口支持 TLS</translation>
     </message>
     <message>
-        <source>TLS between servers is not supported</source>
-        <translation>不支持服务器之间的 TLS</translation>
-    </message>
-    <message>
-        <source>SASL is not supported</source>
-        <translation>不支持 SASL</translation>
-    </message>
-    <message>
         <source>the server has no thread pools; it uses one thread for requests and one for disk I/O</source>
         <translation>服务器没有线程池；它用一个线程处理请求，一个线程读写磁盘</translation>
     </message>
@@ -2317,20 +2284,8 @@
         <translation>ip 方案始终使用连接的来源地址</translation>
     </message>
     <message>
-        <source>enforced authentication is not supported</source>
-        <translation>不支持强制认证</translation>
-    </message>
-    <message>
         <source>the ensemble authentication scheme is not supported</source>
         <translation>不支持 ensemble 认证方案</translation>
-    </message>
-    <message>
-        <source>this setting applies only to Java&apos;s TLS implementation</source>
-        <translation>此设置只适用于 Java 的 TLS 实现</translation>
-    </message>
-    <message>
-        <source>audit logging is not supported</source>
-        <translation>不支持审计日志</translation>
     </message>
     <message>
         <source>certificate revocation checks are not supported; use a dedicated certificate authority that you can replace</source>
@@ -2391,10 +2346,6 @@
     <message>
         <source>this Java-specific format is not supported; convert the file with keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12, and use the converted file</source>
         <translation>不支持这种 Java 专用格式；请用 keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12 转换，然后使用转换后的文件</translation>
-    </message>
-    <message>
-        <source>unknown key store format; use PEM or PKCS12</source>
-        <translation>未知的密钥库格式；请使用 PEM 或 PKCS12</translation>
     </message>
     <message>
         <source>no protocol is listed; use TLSv1.2, TLSv1.3 or both</source>
@@ -2677,10 +2628,6 @@
         <translation>此服务器已失去法定人数，处于只读模式。</translation>
     </message>
     <message>
-        <source>If all previous steps passed, check the server&apos;s log. The ensemble may have no quorum, this machine may have reached maxClientCnxns, or the server may require SASL.</source>
-        <translation>如果前面各步均已通过，请查看服务器的日志。可能是集群未达到法定人数、本机的连接数已达到 maxClientCnxns，或服务器要求 SASL 认证。</translation>
-    </message>
-    <message>
         <source>Check the user name and password, or remove this identity from the connection.</source>
         <translation>请检查用户名和密码，或从连接中移除此身份。</translation>
     </message>
@@ -2793,10 +2740,6 @@
         <translation>无法连接服务器 %1 的选举端口：%2</translation>
     </message>
     <message>
-        <source>rejected an election connection from %1: too many handshakes are in progress</source>
-        <translation>已拒绝来自 %1 的选举连接：正在进行的握手过多</translation>
-    </message>
-    <message>
         <source>timed out waiting for the peer&apos;s server ID</source>
         <translation>等待对端发送服务器 ID 超时</translation>
     </message>
@@ -2851,10 +2794,6 @@
     <message>
         <source>Server %1 is running. Stop it first.</source>
         <translation>服务器 %1 正在运行。请先停止它。</translation>
-    </message>
-    <message>
-        <source>rejected a quorum connection from %1: too many connections</source>
-        <translation>已拒绝来自 %1 的 quorum 连接：连接过多</translation>
     </message>
     <message>
         <source>the peer is not reading the data sent to it</source>
@@ -3465,14 +3404,6 @@
         <translation>数据尚未全部发出，连接已关闭</translation>
     </message>
     <message>
-        <source>ssl.ciphersuites: unknown cipher suite %1; run &quot;openssl ciphers -stdname&quot; to list the valid names</source>
-        <translation>ssl.ciphersuites：未知的加密套件 %1；运行“openssl ciphers -stdname”可列出有效的名称</translation>
-    </message>
-    <message>
-        <source>no cipher suite in ssl.ciphersuites works with ssl.enabledProtocols; TLSv1.3 needs a TLS_AES_* or TLS_CHACHA20_* suite, and TLSv1.2 needs one of the others</source>
-        <translation>ssl.ciphersuites 中没有适用于 ssl.enabledProtocols 的加密套件；TLSv1.3 需要 TLS_AES_* 或 TLS_CHACHA20_* 套件，TLSv1.2 需要其他套件</translation>
-    </message>
-    <message>
         <source>cannot create an OpenSSL context: %1</source>
         <translation>无法创建 OpenSSL 上下文：%1</translation>
     </message>
@@ -3505,10 +3436,6 @@
         <translation>%1不是由本系统信任的证书颁发机构签发的；请把 ssl.trustStore.location 设为您的 CA 证书（%2）</translation>
     </message>
     <message>
-        <source>%1 was not issued by a certificate authority in ssl.trustStore.location %2 (%3)</source>
-        <translation>%1不是由 ssl.trustStore.location %2 中的证书颁发机构签发的（%3）</translation>
-    </message>
-    <message>
         <source>%1 was rejected: %2</source>
         <translation>%1被拒绝：%2</translation>
     </message>
@@ -3525,20 +3452,8 @@
         <translation>对端拒绝了本端的证书（%1）</translation>
     </message>
     <message>
-        <source>the peer requires a client certificate; set ssl.keyStore.location</source>
-        <translation>对端要求提供客户端证书；请设置 ssl.keyStore.location</translation>
-    </message>
-    <message>
-        <source>the TLS handshake failed: either there is no common protocol version and cipher suite, or the server requires a client certificate (ssl.keyStore.location)</source>
-        <translation>TLS 握手失败：双方没有共同支持的协议版本和加密套件，或者服务器要求提供客户端证书 (ssl.keyStore.location)</translation>
-    </message>
-    <message>
         <source>the TLS handshake failed: there is no common protocol version and cipher suite</source>
         <translation>TLS 握手失败：双方没有共同支持的协议版本和加密套件</translation>
-    </message>
-    <message>
-        <source>the peer supports none of the enabled TLS versions; compare ssl.enabledProtocols on both sides</source>
-        <translation>对端不支持任何已启用的 TLS 版本；请比较两端的 ssl.enabledProtocols</translation>
     </message>
     <message>
         <source>the peer closed the connection with a TLS alert: %1</source>
@@ -3551,14 +3466,6 @@
     <message>
         <source>the peer is not using TLS</source>
         <translation>对端未使用 TLS</translation>
-    </message>
-    <message>
-        <source>there is no common cipher suite; compare ssl.ciphersuites on both sides</source>
-        <translation>没有双方都支持的加密套件；请比较两端的 ssl.ciphersuites</translation>
-    </message>
-    <message>
-        <source>the client sent no certificate, but ssl.clientAuth=need requires one</source>
-        <translation>客户端没有发送证书，但 ssl.clientAuth=need 要求提供证书</translation>
     </message>
     <message>
         <source>TLS error: %1</source>
@@ -3581,10 +3488,6 @@
         <translation>无法读取私钥（%1）；如果私钥已加密，请设置 %2.password 或 %2.passwordPath</translation>
     </message>
     <message>
-        <source>the file is not in PEM or PKCS12 format</source>
-        <translation>该文件不是 PEM 或 PKCS12 格式</translation>
-    </message>
-    <message>
         <source>the password is wrong</source>
         <translation>密码错误</translation>
     </message>
@@ -3595,10 +3498,6 @@
     <message>
         <source>the PKCS12 file cannot be parsed: %1</source>
         <translation>无法解析 PKCS12 文件：%1</translation>
-    </message>
-    <message>
-        <source>JKS files are not supported; convert the file with &quot;keytool -importkeystore -srckeystore %1 -destkeystore %1.p12 -deststoretype PKCS12&quot; and use %1.p12</source>
-        <translation>不支持 JKS 文件；请用“keytool -importkeystore -srckeystore %1 -destkeystore %1.p12 -deststoretype PKCS12”转换，然后使用 %1.p12</translation>
     </message>
     <message>
         <source>this program does not support SSH tunnels; connect directly or use the Vivarium console</source>
@@ -5541,10 +5440,6 @@
         <translation>请检查 AdminServer 端口，以及 zoo.cfg 中的 admin.enableServer 和 admin.serverAddress。</translation>
     </message>
     <message>
-        <source>The monitor has no session, so it cannot check the sizes of znodes: %1.</source>
-        <translation>监控没有会话，因此无法检查节点的大小：%1。</translation>
-    </message>
-    <message>
         <source>Check the connect string and the credentials.</source>
         <translation>请检查连接字符串和凭据。</translation>
     </message>
@@ -5931,6 +5826,1094 @@
     <message>
         <source>Invalid YAML: this line is neither a “key: value” pair nor a list item that starts with “- ”. If it continues a text, indent it further.</source>
         <translation>YAML 无效：这一行既不是“键: 值”，也不是以“- ”开头的列表项。如果它是上一段文字的延续，请增加缩进。</translation>
+    </message>
+    <message>
+        <source>cannot log in to %1: %2</source>
+        <translation>无法登录 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 did not finish the SASL exchange; check the server&apos;s log</source>
+        <translation>%1 未能完成 SASL 交互；请查看服务器的日志</translation>
+    </message>
+    <message>
+        <source>%1 uses DIGEST-MD5, not Kerberos; log in with a user name and a password</source>
+        <translation>%1 使用的是 DIGEST-MD5 而非 Kerberos；请使用用户名和密码登录</translation>
+    </message>
+    <message>
+        <source>%1 has no SASL, or FIPS mode (zookeeper.fips-mode) disables DIGEST-MD5 there; connect without SASL, or check the server&apos;s JAAS file</source>
+        <translation>%1 未启用 SASL，或其 FIPS 模式（zookeeper.fips-mode）禁用了 DIGEST-MD5；请不使用 SASL 连接，或检查服务器的 JAAS 文件</translation>
+    </message>
+    <message>
+        <source>%1 has no SASL, or it ignored the Kerberos ticket; connect without SASL, or check the server&apos;s JAAS file</source>
+        <translation>%1 未启用 SASL，或忽略了 Kerberos 票据；请不使用 SASL 连接，或检查服务器的 JAAS 文件</translation>
+    </message>
+    <message>
+        <source>%1 does not accept DIGEST-MD5; it probably uses Kerberos, so log in with Kerberos</source>
+        <translation>%1 不接受 DIGEST-MD5；它很可能使用 Kerberos，请改用 Kerberos 登录</translation>
+    </message>
+    <message>
+        <source>%1 rejected the SASL login of user %2; check the user name and the password</source>
+        <translation>%1 拒绝了用户 %2 的 SASL 登录；请检查用户名和密码</translation>
+    </message>
+    <message>
+        <source>%1 rejected the Kerberos ticket; check that the server uses Kerberos and not DIGEST-MD5, that the service principal is the one in its keytab, and that its clock is correct</source>
+        <translation>%1 拒绝了 Kerberos 票据；请确认服务器使用的是 Kerberos 而非 DIGEST-MD5、服务主体与其 keytab 中的一致，且其时钟准确</translation>
+    </message>
+    <message>
+        <source>%1 accepted the session but did not respond to the SASL login</source>
+        <translation>%1 已接受会话，但未响应 SASL 登录</translation>
+    </message>
+    <message>
+        <source>cannot log in to %1: Kerberos has not provided a ticket in time; check that the KDC and DNS are reachable</source>
+        <translation>无法登录 %1：Kerberos 未能及时提供票据；请检查 KDC 和 DNS 是否可以访问</translation>
+    </message>
+    <message>
+        <source>%1 requires authentication with a scheme other than sasl; check enforce.auth.schemes on the server, and add such credentials</source>
+        <translation>%1 要求使用 sasl 以外的方案认证；请查看服务器的 enforce.auth.schemes，并添加相应的凭据</translation>
+    </message>
+    <message>
+        <source>%1 requires SASL authentication, or another scheme in its enforce.auth.schemes; connect again with credentials, such as a JAAS file</source>
+        <translation>%1 要求 SASL 认证，或其 enforce.auth.schemes 中的其他方案；请提供凭据（例如 JAAS 文件）后重新连接</translation>
+    </message>
+    <message>
+        <source>TLS requires a private key and a certificate; set ssl.keyStore.location to a PEM, PKCS12 or JKS file</source>
+        <translation>TLS 需要私钥和证书；请把 ssl.keyStore.location 设为 PEM、PKCS12 或 JKS 文件</translation>
+    </message>
+    <message>
+        <source>the servers do not use TLS</source>
+        <translation>服务器之间未使用 TLS</translation>
+    </message>
+    <message>
+        <source>%1: %2 (to connect without SASL, set zookeeper.sasl.client=false)</source>
+        <translation>%1：%2（如需不使用 SASL 连接，请设置 zookeeper.sasl.client=false）</translation>
+    </message>
+    <message>
+        <source>%1: %2 has no section named Client, so the connection does not use SASL</source>
+        <translation>%1：%2 中没有名为 Client 的节，因此连接不使用 SASL</translation>
+    </message>
+    <message>
+        <source>FIPS mode does not allow DIGEST-MD5; log in with Kerberos, or set zookeeper.fips-mode=false</source>
+        <translation>FIPS 模式不允许使用 DIGEST-MD5；请使用 Kerberos 登录，或设置 zookeeper.fips-mode=false</translation>
+    </message>
+    <message>
+        <source>SASL needs a JAAS file; name it with --jaas or java.security.auth.login.config</source>
+        <translation>SASL 需要 JAAS 文件；请用 --jaas 或 java.security.auth.login.config 指定</translation>
+    </message>
+    <message>
+        <source>%1: %2 has no effect, and the connection does not use SASL; name a JAAS file with --jaas</source>
+        <translation>%1：%2 不起作用，连接不使用 SASL；请用 --jaas 指定 JAAS 文件</translation>
+    </message>
+    <message>
+        <source>%1 has no section named %2</source>
+        <translation>%1 中没有名为 %2 的节</translation>
+    </message>
+    <message>
+        <source>%1 has no section named %2 (its sections: %3)</source>
+        <translation>%1 中没有名为 %2 的节（现有的节：%3）</translation>
+    </message>
+    <message>
+        <source>%1: section %2 is not for a client; it needs the options username and password</source>
+        <translation>%1：%2 节不适用于客户端；它需要 username 和 password 选项</translation>
+    </message>
+    <message>
+        <source>-Djava.security.krb5.conf applies only to Java; to use that file, set the environment variable KRB5_CONFIG=%1</source>
+        <translation>-Djava.security.krb5.conf 只对 Java 有效；要使用该文件，请设置环境变量 KRB5_CONFIG=%1</translation>
+    </message>
+    <message>
+        <source>Format of the store: PEM, PKCS12 or JKS. If unset, the format is detected from the file&apos;s name or content.</source>
+        <translation>文件格式：PEM、PKCS12 或 JKS。未设置时根据文件名或内容判断。</translation>
+    </message>
+    <message>
+        <source>add the line authProvider.1=%1</source>
+        <translation>请添加一行 authProvider.1=%1</translation>
+    </message>
+    <message>
+        <source>add the line secureClientPort=2281</source>
+        <translation>请添加一行 secureClientPort=2281</translation>
+    </message>
+    <message>
+        <source>remove the line DigestAuthenticationProvider.enabled=false</source>
+        <translation>请删除 DigestAuthenticationProvider.enabled=false 这一行</translation>
+    </message>
+    <message>
+        <source>use sasl, x509, digest or ip</source>
+        <translation>请使用 sasl、x509、digest 或 ip</translation>
+    </message>
+    <message>
+        <source>only Apache ZooKeeper&apos;s providers for the schemes sasl, x509, digest and ip are supported</source>
+        <translation>只支持 Apache ZooKeeper 自带的 sasl、x509、digest 和 ip 方案的提供程序</translation>
+    </message>
+    <message>
+        <source>%1 has no effect without %2</source>
+        <translation>没有 %2 时，%1 不起作用</translation>
+    </message>
+    <message>
+        <source>enforce.auth.enabled requires a list of schemes; add a line such as enforce.auth.schemes=sasl</source>
+        <translation>enforce.auth.enabled 需要一个方案列表；请添加一行，例如 enforce.auth.schemes=sasl</translation>
+    </message>
+    <message>
+        <source>%1 requires the scheme %2, which is not available; %3</source>
+        <translation>%1 需要 %2 方案，但该方案不可用；%3</translation>
+    </message>
+    <message>
+        <source>every client has an identity of the ip scheme, so %1 admits all clients</source>
+        <translation>每个客户端都有 ip 方案的身份，因此 %1 会放行所有客户端</translation>
+    </message>
+    <message>
+        <source>%1 is ignored, because this server runs standalone</source>
+        <translation>此服务器以单机模式运行，因此忽略 %1</translation>
+    </message>
+    <message>
+        <source>%1 requires %2; add the line %2=true</source>
+        <translation>%1 需要 %2；请添加一行 %2=true</translation>
+    </message>
+    <message>
+        <source>a key store is set, but the servers do not use TLS; add sslQuorum=true</source>
+        <translation>已设置密钥库，但服务器之间未使用 TLS；请添加 sslQuorum=true</translation>
+    </message>
+    <message>
+        <source>TLS between servers requires a private key and a certificate; set ssl.quorum.keyStore.location to a PEM, PKCS12 or JKS file</source>
+        <translation>服务器之间的 TLS 需要私钥和证书；请把 ssl.quorum.keyStore.location 设为 PEM、PKCS12 或 JKS 文件</translation>
+    </message>
+    <message>
+        <source>other servers cannot be verified without a trust store; set ssl.quorum.trustStore.location to a file of CA certificates</source>
+        <translation>没有信任库就无法验证其他服务器；请把 ssl.quorum.trustStore.location 设为包含 CA 证书的文件</translation>
+    </message>
+    <message>
+        <source>%1: the JAAS file %2 does not exist</source>
+        <translation>%1：JAAS 文件 %2 不存在</translation>
+    </message>
+    <message>
+        <source>%1 requires a JAAS file with the section %2; pass the file with --jaas, or set java.security.auth.login.config</source>
+        <translation>%1 需要包含 %2 配置节的 JAAS 文件；请用 --jaas 指定该文件，或设置 java.security.auth.login.config</translation>
+    </message>
+    <message>
+        <source>%1 requires the section %2 in the JAAS file %3</source>
+        <translation>%1 要求 JAAS 文件 %3 中有 %2 配置节</translation>
+    </message>
+    <message>
+        <source>%1: the section %2 is incomplete; add %3</source>
+        <translation>%1：%2 配置节不完整；请添加 %3</translation>
+    </message>
+    <message>
+        <source>fips-mode forbids DIGEST-MD5, which the section %1 in %2 uses; use Kerberos, or set fips-mode=false</source>
+        <translation>fips-mode 禁止使用 DIGEST-MD5，而 %2 中的 %1 配置节使用了它；请改用 Kerberos，或设置 fips-mode=false</translation>
+    </message>
+    <message>
+        <source>requireClientAuthScheme protects nothing: as in Apache ZooKeeper, clients can still connect without SASL. To refuse them, set sessionRequireClientSASLAuth=true</source>
+        <translation>requireClientAuthScheme 没有任何保护作用：与 Apache ZooKeeper 一样，客户端不使用 SASL 也能连接。要拒绝这些客户端，请设置 sessionRequireClientSASLAuth=true</translation>
+    </message>
+    <message>
+        <source>SASLAuthenticationProvider.superPassword is ignored, because the JAAS file does not define user_super</source>
+        <translation>JAAS 文件没有定义 user_super，因此忽略 SASLAuthenticationProvider.superPassword</translation>
+    </message>
+    <message>
+        <source>clients can log in with SASL, but cannot use the sasl scheme in ACLs; add the line authProvider.1=%1</source>
+        <translation>客户端可以通过 SASL 登录，但不能在 ACL 中使用 sasl 方案；请添加一行 authProvider.1=%1</translation>
+    </message>
+    <message>
+        <source>clients cannot log in with SASL, because the JAAS file %1 has no section %2</source>
+        <translation>JAAS 文件 %1 中没有 %2 配置节，因此客户端无法通过 SASL 登录</translation>
+    </message>
+    <message>
+        <source>clients cannot log in with SASL without a JAAS file that has the section %1</source>
+        <translation>没有包含 %1 配置节的 JAAS 文件，客户端无法通过 SASL 登录</translation>
+    </message>
+    <message>
+        <source>the value is empty; specify a name, or remove the line</source>
+        <translation>值为空；请指定名称，或删除此行</translation>
+    </message>
+    <message>
+        <source>JAAS file that contains the credentials for SASL. Its Server section enables SASL for clients.</source>
+        <translation>包含 SASL 凭据的 JAAS 文件。其中的 Server 配置节会为客户端启用 SASL。</translation>
+    </message>
+    <message>
+        <source>Name of the JAAS section that the server uses to authenticate clients.</source>
+        <translation>服务器用于认证客户端的 JAAS 配置节的名称。</translation>
+    </message>
+    <message>
+        <source>To enable the sasl ACL scheme, set authProvider.1 to org.apache.zookeeper.server.auth.SASLAuthenticationProvider. Custom providers are not supported.</source>
+        <translation>要启用 sasl ACL 方案，请把 authProvider.1 设为 org.apache.zookeeper.server.auth.SASLAuthenticationProvider。不支持自定义提供程序。</translation>
+    </message>
+    <message>
+        <source>SASL user name that has superuser rights.</source>
+        <translation>拥有超级用户权限的 SASL 用户名。</translation>
+    </message>
+    <message>
+        <source>Further SASL user names that have superuser rights, one for each key.</source>
+        <translation>其他拥有超级用户权限的 SASL 用户名，每个配置项一个。</translation>
+    </message>
+    <message>
+        <source>Replaces the password of user_super in the JAAS file.</source>
+        <translation>替换 JAAS 文件中 user_super 的密码。</translation>
+    </message>
+    <message>
+        <source>Rules that map Kerberos principals to user names.</source>
+        <translation>把 Kerberos 主体映射为用户名的规则。</translation>
+    </message>
+    <message>
+        <source>Removes the host from a client&apos;s Kerberos principal to form its user name.</source>
+        <translation>从客户端的 Kerberos 主体中去掉主机，作为其用户名。</translation>
+    </message>
+    <message>
+        <source>Removes the realm from a client&apos;s Kerberos principal to form its user name.</source>
+        <translation>从客户端的 Kerberos 主体中去掉领域，作为其用户名。</translation>
+    </message>
+    <message>
+        <source>Forbids DIGEST-MD5, so that the server does not start with a JAAS section that uses it. This key does not change TLS.</source>
+        <translation>禁止使用 DIGEST-MD5：如果 JAAS 配置节使用了它，服务器不会启动。此配置项不影响 TLS。</translation>
+    </message>
+    <message>
+        <source>If true, the server closes the session of a client that sends a request without having logged in with SASL. Overrides enforce.auth.schemes.</source>
+        <translation>为 true 时，如果客户端未通过 SASL 登录就发送请求，服务器会关闭其会话。优先于 enforce.auth.schemes。</translation>
+    </message>
+    <message>
+        <source>If true, the server closes the session of a client that sends a request without an identity of one of the enforce.auth.schemes.</source>
+        <translation>为 true 时，如果客户端发送请求时没有 enforce.auth.schemes 中任一方案的身份，服务器会关闭其会话。</translation>
+    </message>
+    <message>
+        <source>Comma-separated list of the schemes that enforce.auth.enabled accepts: sasl, x509, digest or ip.</source>
+        <translation>enforce.auth.enabled 接受的方案：sasl、x509、digest 或 ip，以逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Lets a client continue without a SASL identity after a failed login, unless SASL is enforced.</source>
+        <translation>允许登录失败的客户端在没有 SASL 身份的情况下继续使用，除非已强制要求 SASL。</translation>
+    </message>
+    <message>
+        <source>Enforces nothing, as in Apache ZooKeeper. Use sessionRequireClientSASLAuth instead.</source>
+        <translation>与 Apache ZooKeeper 一样，不强制任何认证。请改用 sessionRequireClientSASLAuth。</translation>
+    </message>
+    <message>
+        <source>File that contains the password of the key store. Overrides ssl.quorum.keyStore.password.</source>
+        <translation>包含密钥库密码的文件，优先于 ssl.quorum.keyStore.password。</translation>
+    </message>
+    <message>
+        <source>File that contains the CA certificates used to verify other servers.</source>
+        <translation>包含 CA 证书的文件，用于验证其他服务器。</translation>
+    </message>
+    <message>
+        <source>File that contains the password of the trust store. Overrides ssl.quorum.trustStore.password.</source>
+        <translation>包含信任库密码的文件，优先于 ssl.quorum.trustStore.password。</translation>
+    </message>
+    <message>
+        <source>Uses TLS on the election and quorum ports.</source>
+        <translation>在选举端口和 quorum 端口上使用 TLS。</translation>
+    </message>
+    <message>
+        <source>Accepts both TLS and unencrypted connections on the election and quorum ports. Use it only while you migrate an ensemble to TLS.</source>
+        <translation>让选举端口和 quorum 端口同时接受 TLS 连接和未加密连接。请只在把集群迁移到 TLS 期间使用。</translation>
+    </message>
+    <message>
+        <source>Highest TLS version to use if ssl.quorum.enabledProtocols is not set.</source>
+        <translation>未设置 ssl.quorum.enabledProtocols 时使用的最高 TLS 版本。</translation>
+    </message>
+    <message>
+        <source>Whether a server that connects must present a certificate: need (required), want (optional) or none.</source>
+        <translation>发起连接的服务器是否必须出示证书：need（必须）、want（可选）或 none。</translation>
+    </message>
+    <message>
+        <source>Checks that the certificate of another server matches its host name or address.</source>
+        <translation>检查其他服务器的证书是否与其主机名或地址相符。</translation>
+    </message>
+    <message>
+        <source>Applies ssl.quorum.hostnameVerification to incoming connections too.</source>
+        <translation>对传入的连接也应用 ssl.quorum.hostnameVerification。</translation>
+    </message>
+    <message>
+        <source>Lets host name verification look up the name of another server&apos;s address.</source>
+        <translation>允许主机名验证反向解析其他服务器的地址。</translation>
+    </message>
+    <message>
+        <source>Timeout for a TLS handshake between servers, in milliseconds.</source>
+        <translation>服务器之间 TLS 握手的超时时间，单位为毫秒。</translation>
+    </message>
+    <message>
+        <source>Lets other servers log in to this server with SASL.</source>
+        <translation>允许其他服务器通过 SASL 登录此服务器。</translation>
+    </message>
+    <message>
+        <source>Makes this server log in when it connects to another server. Requires quorum.auth.enableSasl.</source>
+        <translation>让此服务器在连接其他服务器时登录。需要 quorum.auth.enableSasl。</translation>
+    </message>
+    <message>
+        <source>Refuses servers that do not log in. Requires quorum.auth.learnerRequireSasl.</source>
+        <translation>拒绝未登录的服务器。需要 quorum.auth.learnerRequireSasl。</translation>
+    </message>
+    <message>
+        <source>Name of the JAAS section that this server uses to log in to other servers.</source>
+        <translation>此服务器用于登录其他服务器的 JAAS 配置节的名称。</translation>
+    </message>
+    <message>
+        <source>Name of the JAAS section that this server uses to authenticate other servers.</source>
+        <translation>此服务器用于认证其他服务器的 JAAS 配置节的名称。</translation>
+    </message>
+    <message>
+        <source>Kerberos principal of the other servers. `_HOST` is replaced by each server&apos;s host name.</source>
+        <translation>其他服务器的 Kerberos 主体。`_HOST` 会替换为各服务器的主机名。</translation>
+    </message>
+    <message>
+        <source>Writes an audit log of all requests to change znodes.</source>
+        <translation>把所有修改节点的请求写入审计日志。</translation>
+    </message>
+    <message>
+        <source>File for the audit log. Its directory must exist, and each server needs its own file.</source>
+        <translation>审计日志文件。其所在目录必须已存在，且每台服务器需要各自的文件。</translation>
+    </message>
+    <message>
+        <source>Size at which the audit log is rotated.</source>
+        <translation>审计日志达到此大小时轮转。</translation>
+    </message>
+    <message>
+        <source>files</source>
+        <translation>文件数</translation>
+    </message>
+    <message>
+        <source>Number of rotated audit logs to keep.</source>
+        <translation>保留的已轮转审计日志的数量。</translation>
+    </message>
+    <message>
+        <source>the server obtains new Kerberos tickets from its keytab before the old ones expire</source>
+        <translation>服务器会在旧票据过期之前从 keytab 获取新的 Kerberos 票据</translation>
+    </message>
+    <message>
+        <source>Kerberos uses the host names in the server.N lines as they are written</source>
+        <translation>Kerberos 按原样使用 server.N 行中的主机名</translation>
+    </message>
+    <message>
+        <source>the Kerberos configuration is needed only if a JAAS section uses Kerberos</source>
+        <translation>只有 JAAS 配置节使用 Kerberos 时才需要 Kerberos 配置</translation>
+    </message>
+    <message>
+        <source>a sasl ACL matches only the user that it names</source>
+        <translation>sasl ACL 只匹配其中指定的用户</translation>
+    </message>
+    <message>
+        <source>this setting applies only to clients</source>
+        <translation>此设置只对客户端有效</translation>
+    </message>
+    <message>
+        <source>custom Java classes cannot be loaded; the audit log is written to audit.file</source>
+        <translation>无法加载自定义 Java 类；审计日志会写入 audit.file</translation>
+    </message>
+    <message>
+        <source>unknown key store format; use PEM, PKCS12 or JKS</source>
+        <translation>未知的密钥库格式；请使用 PEM、PKCS12 或 JKS</translation>
+    </message>
+    <message>
+        <source>%1; %2</source>
+        <translation>%1；%2</translation>
+    </message>
+    <message>
+        <source>the connection is not authenticated</source>
+        <translation>连接未通过认证</translation>
+    </message>
+    <message>
+        <source>the server accepted a session</source>
+        <translation>服务器已接受会话</translation>
+    </message>
+    <message>
+        <source>If all previous steps passed, check the server&apos;s log. The ensemble may have no quorum, or this machine may have reached maxClientCnxns.</source>
+        <translation>如果前面各步均已通过，请查看服务器的日志。可能是集群未达到法定人数，或本机的连接数已达到 maxClientCnxns。</translation>
+    </message>
+    <message>
+        <source>the server requires authentication with a scheme other than sasl</source>
+        <translation>服务器要求使用 sasl 以外的方案认证</translation>
+    </message>
+    <message>
+        <source>Add credentials for a scheme in the server&apos;s enforce.auth.schemes, such as a digest user or a client certificate.</source>
+        <translation>请为服务器 enforce.auth.schemes 中的某个方案添加凭据，例如 digest 用户或客户端证书。</translation>
+    </message>
+    <message>
+        <source>the server requires SASL authentication, and uses DIGEST-MD5</source>
+        <translation>服务器要求 SASL 认证，使用的机制是 DIGEST-MD5</translation>
+    </message>
+    <message>
+        <source>Set up SASL for this connection with a user name and a password, or import a JAAS file.</source>
+        <translation>请为此连接设置 SASL 的用户名和密码，或导入 JAAS 文件。</translation>
+    </message>
+    <message>
+        <source>the server requires SASL authentication, and uses Kerberos</source>
+        <translation>服务器要求 SASL 认证，使用的机制是 Kerberos</translation>
+    </message>
+    <message>
+        <source>Set up SASL for this connection with Kerberos, or import a JAAS file. You need a ticket from kinit, or a keytab.</source>
+        <translation>请为此连接设置 Kerberos 方式的 SASL，或导入 JAAS 文件。您需要用 kinit 获取票据，或提供 keytab。</translation>
+    </message>
+    <message>
+        <source>Set up SASL for this connection, or import the JAAS file of another client.</source>
+        <translation>请为此连接设置 SASL，或导入其他客户端的 JAAS 文件。</translation>
+    </message>
+    <message>
+        <source>the server uses Kerberos, but this connection uses DIGEST-MD5</source>
+        <translation>服务器使用 Kerberos，而此连接使用 DIGEST-MD5</translation>
+    </message>
+    <message>
+        <source>Switch this connection to Kerberos. You need a ticket from kinit, or a keytab.</source>
+        <translation>请将此连接改为 Kerberos。您需要用 kinit 获取票据，或提供 keytab。</translation>
+    </message>
+    <message>
+        <source>the server uses DIGEST-MD5, but this connection uses Kerberos</source>
+        <translation>服务器使用 DIGEST-MD5，而此连接使用 Kerberos</translation>
+    </message>
+    <message>
+        <source>Switch this connection to DIGEST-MD5, and enter a user name and a password.</source>
+        <translation>请将此连接改为 DIGEST-MD5，并输入用户名和密码。</translation>
+    </message>
+    <message>
+        <source>the server has no SASL, or FIPS mode disables DIGEST-MD5 there</source>
+        <translation>服务器未启用 SASL，或其 FIPS 模式禁用了 DIGEST-MD5</translation>
+    </message>
+    <message>
+        <source>If the server&apos;s JAAS file has a Server section, start the server with -Dzookeeper.fips-mode=false; FIPS mode is the default in ZooKeeper 3.9. Otherwise, turn SASL off for this connection.</source>
+        <translation>如果服务器的 JAAS 文件中有 Server 节，请用 -Dzookeeper.fips-mode=false 启动服务器；ZooKeeper 3.9 默认启用 FIPS 模式。否则，请关闭此连接的 SASL。</translation>
+    </message>
+    <message>
+        <source>the server has no SASL, or it ignored the Kerberos ticket</source>
+        <translation>服务器未启用 SASL，或忽略了 Kerberos 票据</translation>
+    </message>
+    <message>
+        <source>Turn SASL off for this connection, or add a Server section to the server&apos;s JAAS file. With allowSaslFailedClients, only the server&apos;s log shows why it ignored a ticket.</source>
+        <translation>请关闭此连接的 SASL，或在服务器的 JAAS 文件中添加 Server 节。启用 allowSaslFailedClients 时，忽略票据的原因只记录在服务器的日志中。</translation>
+    </message>
+    <message>
+        <source>the server rejected the user name or the password</source>
+        <translation>服务器拒绝了用户名或密码</translation>
+    </message>
+    <message>
+        <source>Check both. The Server section of the server&apos;s JAAS file must have the option user_NAME with that password.</source>
+        <translation>请检查用户名和密码。服务器 JAAS 文件的 Server 节中必须有 user_NAME 选项，且其值为该密码。</translation>
+    </message>
+    <message>
+        <source>Run klist to see your tickets. For a keytab, run klist -k to see its principals and key versions.</source>
+        <translation>请运行 klist 查看您的票据。如果使用 keytab，请运行 klist -k 查看其中的主体和密钥版本。</translation>
+    </message>
+    <message>
+        <source>The correct service principal is in the Server section of the server&apos;s JAAS file. Enter it in this connection&apos;s SASL settings.</source>
+        <translation>正确的服务主体写在服务器 JAAS 文件的 Server 节中。请将它填入此连接的 SASL 设置。</translation>
+    </message>
+    <message>
+        <source>Kerberos normally allows a difference of five minutes. After you have corrected the clocks, run kinit again.</source>
+        <translation>Kerberos 通常允许五分钟的时钟偏差。校准时钟后，请重新运行 kinit。</translation>
+    </message>
+    <message>
+        <source>Check your VPN connection and the KDC&apos;s address in krb5.conf. Kerberos contacts the KDC directly, not through an SSH tunnel or a proxy.</source>
+        <translation>请检查 VPN 连接以及 krb5.conf 中的 KDC 地址。Kerberos 直接访问 KDC，不经过 SSH 隧道或代理。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s log may have the exact cause. With Kerberos, also check with kvno that the server&apos;s keytab has its current key.</source>
+        <translation>服务器的日志中可能有确切原因。如果使用 Kerberos，还请用 kvno 确认服务器的 keytab 中有其当前密钥。</translation>
+    </message>
+    <message>
+        <source>logged in as %1 with DIGEST-MD5</source>
+        <translation>已通过 DIGEST-MD5 以 %1 的身份登录</translation>
+    </message>
+    <message>
+        <source>logged in with Kerberos</source>
+        <translation>已通过 Kerberos 登录</translation>
+    </message>
+    <message>
+        <source>logged in as %1 with Kerberos</source>
+        <translation>已通过 Kerberos 以 %1 的身份登录</translation>
+    </message>
+    <message>
+        <source>the server cannot run without its audit log (audit.enable=true): %1</source>
+        <translation>没有审计日志，服务器无法运行（audit.enable=true）：%1</translation>
+    </message>
+    <message>
+        <source>deleting the oldest audit log, %1; to keep more entries, increase audit.retainCount</source>
+        <translation>正在删除最旧的审计日志 %1；要保留更多记录，请增大 audit.retainCount</translation>
+    </message>
+    <message>
+        <source>TLS between servers requires ssl.quorum.keyStore.location and ssl.quorum.trustStore.location</source>
+        <translation>服务器之间的 TLS 需要设置 ssl.quorum.keyStore.location 和 ssl.quorum.trustStore.location</translation>
+    </message>
+    <message>
+        <source>SASL between servers requires quorum.auth.enableSasl=true and the JAAS sections %1 and %2</source>
+        <translation>服务器之间的 SASL 需要 quorum.auth.enableSasl=true 以及 JAAS 配置节 %1 和 %2</translation>
+    </message>
+    <message>
+        <source>The JAAS section %1 cannot be used: %2</source>
+        <translation>无法使用 JAAS 配置节 %1：%2</translation>
+    </message>
+    <message>
+        <source>TLS for connections from other servers: %1</source>
+        <translation>来自其他服务器的连接的 TLS：%1</translation>
+    </message>
+    <message>
+        <source>TLS for connections to other servers: %1</source>
+        <translation>连向其他服务器的连接的 TLS：%1</translation>
+    </message>
+    <message>
+        <source>too many handshakes are in progress</source>
+        <translation>正在进行的握手过多</translation>
+    </message>
+    <message>
+        <source>closed the quorum connection from %1: %2</source>
+        <translation>已关闭来自 %1 的 quorum 连接：%2</translation>
+    </message>
+    <message>
+        <source>the handshake on the %1 of server %2 failed: %3</source>
+        <translation>与服务器 %2 握手失败（%1）：%3</translation>
+    </message>
+    <message>
+        <source>SASL, not encrypted</source>
+        <translation>SASL，未加密</translation>
+    </message>
+    <message>
+        <source>not encrypted, no SASL</source>
+        <translation>未加密，无 SASL</translation>
+    </message>
+    <message>
+        <source>%1 and SASL</source>
+        <translation>%1 和 SASL</translation>
+    </message>
+    <message>
+        <source>connected to the %1 of server %2 (%3)</source>
+        <translation>已连接到服务器 %2 的%1（%3）</translation>
+    </message>
+    <message>
+        <source>accepted a connection to the %1 from %2 (%3)</source>
+        <translation>已在%1接受来自 %2 的连接（%3）</translation>
+    </message>
+    <message>
+        <source>further failed connections between servers in the last minute: %1</source>
+        <translation>最近一分钟内服务器之间其他失败的连接数：%1</translation>
+    </message>
+    <message>
+        <source>the peer did not log in, but quorum.auth.serverRequireSasl requires it; check quorum.auth.learnerRequireSasl and the log on that server</source>
+        <translation>对端没有登录，但 quorum.auth.serverRequireSasl 要求登录；请检查该服务器的 quorum.auth.learnerRequireSasl 和日志</translation>
+    </message>
+    <message>
+        <source>SASL authentication failed: %1</source>
+        <translation>SASL 认证失败：%1</translation>
+    </message>
+    <message>
+        <source>the peer sent too much data during the handshake</source>
+        <translation>对端在握手期间发送了过多数据</translation>
+    </message>
+    <message>
+        <source>the peer is not using TLS; set sslQuorum=true on that server, or set portUnification=true on this server during the migration</source>
+        <translation>对端没有使用 TLS；请在该服务器上设置 sslQuorum=true，或在迁移期间在本服务器上设置 portUnification=true</translation>
+    </message>
+    <message>
+        <source>the peer uses TLS, but this server does not; set sslQuorum=true or portUnification=true on this server</source>
+        <translation>对端使用 TLS，但本服务器没有使用；请在本服务器上设置 sslQuorum=true 或 portUnification=true</translation>
+    </message>
+    <message>
+        <source>the peer tried to log in with SASL; set quorum.auth.enableSasl=true on this server</source>
+        <translation>对端尝试使用 SASL 登录；请在本服务器上设置 quorum.auth.enableSasl=true</translation>
+    </message>
+    <message>
+        <source>the peer sent too many SASL packets</source>
+        <translation>对端发送了过多 SASL 数据包</translation>
+    </message>
+    <message>
+        <source>the peer rejected this server&apos;s SASL login; check the section %1 of the JAAS file, and the log on that server</source>
+        <translation>对端拒绝了本服务器的 SASL 登录；请检查 JAAS 文件的配置节 %1 和该服务器的日志</translation>
+    </message>
+    <message>
+        <source>the peer ended the SASL exchange without proving its identity</source>
+        <translation>对端没有证明自己的身份就结束了 SASL 交互</translation>
+    </message>
+    <message>
+        <source>the connection was closed during the SASL login (%1); check that quorum.auth.enableSasl=true is set on that server, and read its log</source>
+        <translation>连接在 SASL 登录期间被关闭（%1）；请确认该服务器设置了 quorum.auth.enableSasl=true，并查看其日志</translation>
+    </message>
+    <message>
+        <source>the peer abandoned the handshake</source>
+        <translation>对端放弃了握手</translation>
+    </message>
+    <message>
+        <source>the Kerberos login timed out; check that the KDC is reachable</source>
+        <translation>Kerberos 登录超时；请检查能否访问 KDC</translation>
+    </message>
+    <message>
+        <source>the peer did not respond to the SASL login; check that quorum.auth.enableSasl=true is set on that server</source>
+        <translation>对端没有响应 SASL 登录；请确认该服务器设置了 quorum.auth.enableSasl=true</translation>
+    </message>
+    <message>
+        <source>the handshake timed out</source>
+        <translation>握手超时</translation>
+    </message>
+    <message>
+        <source>cannot verify the host name in the peer&apos;s certificate (%1): %2</source>
+        <translation>无法验证对端证书（%1）中的主机名：%2</translation>
+    </message>
+    <message>
+        <source>the peer&apos;s certificate (%1) does not match the host %2; reissue it for that host (ssl.quorum.hostnameVerification=false disables this check)</source>
+        <translation>对端的证书（%1）与主机 %2 不匹配；请为该主机重新签发证书（ssl.quorum.hostnameVerification=false 可关闭此检查）</translation>
+    </message>
+    <message>
+        <source>the peer&apos;s certificate (%1) does not match its address %2; reissue it for that address, or for the host name in its server.N line (ssl.quorum.clientHostnameVerification=false disables this check)</source>
+        <translation>对端的证书（%1）与其地址 %2 不匹配；请为该地址或其 server.N 行中的主机名重新签发证书（ssl.quorum.clientHostnameVerification=false 可关闭此检查）</translation>
+    </message>
+    <message>
+        <source>the peer did not send a SASL packet; check that quorum.auth.enableSasl=true is set on that server</source>
+        <translation>对端发送的不是 SASL 数据包；请确认该服务器设置了 quorum.auth.enableSasl=true</translation>
+    </message>
+    <message>
+        <source>the peer sent the invalid SASL status %1</source>
+        <translation>对端发送了无效的 SASL 状态 %1</translation>
+    </message>
+    <message>
+        <source>the peer sent a SASL token with the invalid length %1; the limit is %2 bytes</source>
+        <translation>对端发送的 SASL 令牌长度 %1 无效；上限为 %2 字节</translation>
+    </message>
+    <message>
+        <source>the peer logged in as %1, but asked to act as %2</source>
+        <translation>对端以 %1 的身份登录，却请求以 %2 的身份操作</translation>
+    </message>
+    <message>
+        <source>the Kerberos principal %1 does not belong to a member of the ensemble; use NAME/HOST@REALM, with HOST as it appears in a server.N line</source>
+        <translation>Kerberos 主体 %1 不属于集群的任何成员；请使用 NAME/HOST@REALM，其中 HOST 须与某个 server.N 行中的写法一致</translation>
+    </message>
+    <message>
+        <source>Clients cannot be authenticated with the JAAS section %1. %2</source>
+        <translation>无法使用 JAAS 配置节 %1 认证客户端。%2</translation>
+    </message>
+    <message>
+        <source>Cannot create the lab&apos;s certificates (%1). Check this system&apos;s OpenSSL configuration.</source>
+        <translation>无法创建实验集群的证书（%1）。请检查本系统的 OpenSSL 配置。</translation>
+    </message>
+    <message>
+        <source>the JAAS file %1 has no section named Client</source>
+        <translation>JAAS 文件 %1 中没有名为 Client 的节</translation>
+    </message>
+    <message>
+        <source>The lab in %1 already exists and is not secured with %2. Only a new lab can be secured, so create one with another name.</source>
+        <translation>%1 中的实验集群已存在，且没有启用 %2。只有新建的实验集群才能启用安全功能，请用其他名称新建一个。</translation>
+    </message>
+    <message>
+        <source>Cannot load the lab&apos;s credentials: %1. Restore the file, or create a new lab.</source>
+        <translation>无法加载实验集群的凭据：%1。请恢复该文件，或新建一个实验集群。</translation>
+    </message>
+    <message>
+        <source>The monitor has no session, so it cannot check the sizes of znodes: %1</source>
+        <translation>监控没有会话，因此无法检查节点的大小：%1</translation>
+    </message>
+    <message>
+        <source>the JKS file is larger than %1 MB</source>
+        <translation>JKS 文件大于 %1 MB</translation>
+    </message>
+    <message>
+        <source>version %1 of the JKS format is not supported</source>
+        <translation>不支持版本 %1 的 JKS 格式</translation>
+    </message>
+    <message>
+        <source>Too many Kerberos authentications are in progress. Try again later.</source>
+        <translation>正在进行的 Kerberos 认证过多。请稍后重试。</translation>
+    </message>
+    <message>
+        <source>%2.ciphersuites: unknown cipher suite %1; run &quot;openssl ciphers -stdname&quot; to list the valid names</source>
+        <translation>%2.ciphersuites：未知的加密套件 %1；运行“openssl ciphers -stdname”可列出有效的名称</translation>
+    </message>
+    <message>
+        <source>%2.ciphersuites cannot be used: %1</source>
+        <translation>无法使用 %2.ciphersuites：%1</translation>
+    </message>
+    <message>
+        <source>no cipher suite in %1.ciphersuites works with %1.enabledProtocols; TLSv1.3 needs a TLS_AES_* or TLS_CHACHA20_* suite, and TLSv1.2 needs one of the others</source>
+        <translation>%1.ciphersuites 中没有适用于 %1.enabledProtocols 的加密套件；TLSv1.3 需要 TLS_AES_* 或 TLS_CHACHA20_* 套件，TLSv1.2 需要其他套件</translation>
+    </message>
+    <message>
+        <source>%1 was not issued by a certificate authority in %4.trustStore.location %2 (%3)</source>
+        <translation>%1不是由 %4.trustStore.location %2 中的证书颁发机构签发的（%3）</translation>
+    </message>
+    <message>
+        <source>the peer requires a client certificate; set %1.keyStore.location</source>
+        <translation>对端要求提供客户端证书；请设置 %1.keyStore.location</translation>
+    </message>
+    <message>
+        <source>the TLS handshake failed: either there is no common protocol version and cipher suite, or the server requires a client certificate (%1.keyStore.location)</source>
+        <translation>TLS 握手失败：双方没有共同支持的协议版本和加密套件，或者服务器要求提供客户端证书 (%1.keyStore.location)</translation>
+    </message>
+    <message>
+        <source>the peer supports none of the enabled TLS versions; compare %1.enabledProtocols on both sides</source>
+        <translation>对端不支持任何已启用的 TLS 版本；请比较两端的 %1.enabledProtocols</translation>
+    </message>
+    <message>
+        <source>there is no common cipher suite; compare %1.ciphersuites on both sides</source>
+        <translation>没有双方都支持的加密套件；请比较两端的 %1.ciphersuites</translation>
+    </message>
+    <message>
+        <source>the client sent no certificate, but %1.clientAuth=need requires one</source>
+        <translation>客户端没有发送证书，但 %1.clientAuth=need 要求提供证书</translation>
+    </message>
+    <message>
+        <source>the file was damaged by a program that treated it as text; copy it again in binary mode</source>
+        <translation>文件被某个程序当作文本处理，已经损坏；请以二进制方式重新复制</translation>
+    </message>
+    <message>
+        <source>the file is encoded in Base64; decode it with &quot;base64 -d&quot;</source>
+        <translation>文件经过 Base64 编码；请用“base64 -d”解码</translation>
+    </message>
+    <message>
+        <source>the file is not in PEM, PKCS12 or JKS format</source>
+        <translation>文件不是 PEM、PKCS12 或 JKS 格式</translation>
+    </message>
+    <message>
+        <source>the file requires a password</source>
+        <translation>该文件需要密码</translation>
+    </message>
+    <message>
+        <source>the file requires a password; set %1.password or %1.passwordPath</source>
+        <translation>该文件需要密码；请设置 %1.password 或 %1.passwordPath</translation>
+    </message>
+    <message>
+        <source>the password is wrong; it ends with a space or an empty line, which counts as part of it</source>
+        <translation>密码错误；密码末尾有空格或空行，它们也被视为密码的一部分</translation>
+    </message>
+    <message>
+        <source>a certificate of the entry &quot;%1&quot; cannot be parsed: %2</source>
+        <translation>无法解析条目“%1”的证书：%2</translation>
+    </message>
+    <message>
+        <source>the key &quot;%1&quot; has a different password than the store; change it to the store&apos;s password with &quot;keytool -keypasswd&quot;</source>
+        <translation>密钥“%1”的密码与密钥库的密码不同；请用“keytool -keypasswd”将其改为密钥库的密码</translation>
+    </message>
+    <message>
+        <source>%1 files are not supported; convert the file with &quot;keytool -importkeystore -srckeystore %2 -srcstoretype %1 -destkeystore %2.p12 -deststoretype PKCS12&quot; and use %2.p12</source>
+        <translation>不支持 %1 文件；请用“keytool -importkeystore -srckeystore %2 -srcstoretype %1 -destkeystore %2.p12 -deststoretype PKCS12”转换，然后使用 %2.p12</translation>
+    </message>
+    <message>
+        <source>The directive &quot;%1&quot; of the DIGEST-MD5 token is missing or invalid.</source>
+        <translation>DIGEST-MD5 令牌中的指令“%1”缺失或无效。</translation>
+    </message>
+    <message>
+        <source>The SASL token has %1 bytes. The limit is %2.</source>
+        <translation>SASL 令牌有 %1 字节，上限为 %2。</translation>
+    </message>
+    <message>
+        <source>The SASL token is not a valid DIGEST-MD5 token. Check that the client and the server use the same mechanism.</source>
+        <translation>该 SASL 令牌不是有效的 DIGEST-MD5 令牌。请确认客户端和服务器使用相同的机制。</translation>
+    </message>
+    <message>
+        <source>OpenSSL cannot generate random numbers. Check its configuration.</source>
+        <translation>OpenSSL 无法生成随机数。请检查其配置。</translation>
+    </message>
+    <message>
+        <source>The server did not prove that it knows the password. Check that the address belongs to the right server.</source>
+        <translation>服务器未能证明它知道密码。请确认该地址属于正确的服务器。</translation>
+    </message>
+    <message>
+        <source>DIGEST-MD5 needs a user name and a password. In a JAAS file, set the options username and password.</source>
+        <translation>DIGEST-MD5 需要用户名和密码。请在 JAAS 文件中设置 username 和 password 选项。</translation>
+    </message>
+    <message>
+        <source>The client uses Kerberos, but this server uses DIGEST-MD5. Configure the same mechanism on both.</source>
+        <translation>客户端使用 Kerberos，但此服务器使用 DIGEST-MD5。请为双方配置相同的机制。</translation>
+    </message>
+    <message>
+        <source>The user &quot;%1&quot; is unknown, or the password is wrong.</source>
+        <translation>用户“%1”不存在，或密码错误。</translation>
+    </message>
+    <message>
+        <source>DIGEST-MD5 is not available, because this system&apos;s OpenSSL does not allow MD5, as in FIPS mode. Use Kerberos or TLS client certificates instead.</source>
+        <translation>DIGEST-MD5 不可用，因为此系统的 OpenSSL 不允许使用 MD5（例如处于 FIPS 模式）。请改用 Kerberos 或 TLS 客户端证书。</translation>
+    </message>
+    <message>
+        <source>SASL authentication failed.</source>
+        <translation>SASL 认证失败。</translation>
+    </message>
+    <message>
+        <source>A SASL token arrived after the exchange had ended.</source>
+        <translation>认证过程结束后又收到了 SASL 令牌。</translation>
+    </message>
+    <message>
+        <source>The client&apos;s ticket does not match the key of %1 (%2). Check the service principal that the client uses, and that the server&apos;s keytab is up to date.</source>
+        <translation>客户端的票据与 %1 的密钥不匹配（%2）。请检查客户端使用的服务主体，并确认服务器的 keytab 是最新的。</translation>
+    </message>
+    <message>
+        <source>The Kerberos library cannot be loaded (%1). Install MIT Kerberos, which is libgssapi-krb5-2 on Debian and krb5-libs on Fedora, and start the program again.</source>
+        <translation>无法加载 Kerberos 库（%1）。请安装 MIT Kerberos（Debian 上为 libgssapi-krb5-2，Fedora 上为 krb5-libs），然后重新启动程序。</translation>
+    </message>
+    <message>
+        <source>A server needs a keytab to accept Kerberos tickets. Set useKeyTab=true and keyTab in its JAAS section.</source>
+        <translation>服务器需要 keytab 才能接受 Kerberos 票据。请在其 JAAS 节中设置 useKeyTab=true 和 keyTab。</translation>
+    </message>
+    <message>
+        <source>The keytab %1 cannot be used (%2). Check the path, and that this user may read the file.</source>
+        <translation>无法使用 keytab %1（%2）。请检查路径，并确认当前用户可以读取该文件。</translation>
+    </message>
+    <message>
+        <source>the value of %1 refers to a ${property} that is not defined. Define it with -D, or write the value itself.</source>
+        <translation>%1 的值引用了未定义的 ${property}。请用 -D 定义该属性，或直接写出它的值。</translation>
+    </message>
+    <message>
+        <source>the properties in the value of %1 are too long.</source>
+        <translation>%1 的值中引用的属性过长。</translation>
+    </message>
+    <message>
+        <source>the properties in the value of %1 are empty.</source>
+        <translation>%1 的值中引用的属性为空。</translation>
+    </message>
+    <message>
+        <source>The JAAS configuration must be a local file. Download it, and specify its path instead of a URL.</source>
+        <translation>JAAS 配置必须是本地文件。请先下载，然后指定其路径而不是 URL。</translation>
+    </message>
+    <message>
+        <source>the login module %1 is not supported. Use DigestLoginModule or Krb5LoginModule.</source>
+        <translation>不支持登录模块 %1。请使用 DigestLoginModule 或 Krb5LoginModule。</translation>
+    </message>
+    <message>
+        <source>the login module %1 is ignored.</source>
+        <translation>已忽略登录模块 %1。</translation>
+    </message>
+    <message>
+        <source>the section uses Kerberos, so its passwords are ignored.</source>
+        <translation>该节使用 Kerberos，因此其中的密码会被忽略。</translation>
+    </message>
+    <message>
+        <source>the section %1 has no credentials. A client needs the options username and password, and a server needs user_NAME=&quot;password&quot;.</source>
+        <translation>%1 节中没有凭据。客户端需要 username 和 password 选项，服务器需要 user_NAME=&quot;password&quot;。</translation>
+    </message>
+    <message>
+        <source>the option is not valid UTF-8. Save the file as UTF-8.</source>
+        <translation>该选项不是有效的 UTF-8。请把文件保存为 UTF-8 编码。</translation>
+    </message>
+    <message>
+        <source>Java requires quotation marks around the value of %1.</source>
+        <translation>Java 要求给 %1 的值加上引号。</translation>
+    </message>
+    <message>
+        <source>a backslash in the value of %1 starts an escape sequence. For a backslash itself, write two.</source>
+        <translation>%1 的值中的反斜杠表示转义序列的开始。要表示反斜杠本身，请写两个。</translation>
+    </message>
+    <message>
+        <source>the option %1 is repeated. The last value is used.</source>
+        <translation>选项 %1 重复出现，将使用最后一个值。</translation>
+    </message>
+    <message>
+        <source>the option %1 has no effect here.</source>
+        <translation>选项 %1 在此处不起作用。</translation>
+    </message>
+    <message>
+        <source>the options username and password must be used together.</source>
+        <translation>username 和 password 选项必须同时使用。</translation>
+    </message>
+    <message>
+        <source>Kerberos needs useTicketCache=true, or useKeyTab=true with keyTab=&quot;FILE&quot;. IBM&apos;s module calls them useDefaultCcache and useKeytab.</source>
+        <translation>Kerberos 需要 useTicketCache=true，或者 useKeyTab=true 加 keyTab=&quot;FILE&quot;。在 IBM 的模块中，它们名为 useDefaultCcache 和 useKeytab。</translation>
+    </message>
+    <message>
+        <source>a path or principal contains a null character. For a backslash itself, write two.</source>
+        <translation>路径或主体中含有空字符。要表示反斜杠本身，请写两个。</translation>
+    </message>
+    <message>
+        <source>the keytab is used, so the ticket cache is ignored.</source>
+        <translation>已使用 keytab，因此票据缓存会被忽略。</translation>
+    </message>
+    <message>
+        <source>the section %1 appears twice. Remove or rename one of them.</source>
+        <translation>%1 节出现了两次。请删除或重命名其中一个。</translation>
+    </message>
+    <message>
+        <source>expected the name of a section and &quot;{&quot;, as in: Client {</source>
+        <translation>此处应为节的名称和“{”，例如：Client {</translation>
+    </message>
+    <message>
+        <source>the section that starts here has no closing &quot;}&quot;.</source>
+        <translation>从此处开始的节缺少结尾的“}”。</translation>
+    </message>
+    <message>
+        <source>expected the class of a login module, followed by required, requisite, sufficient or optional. Only a module&apos;s last option is followed by &quot;;&quot;.</source>
+        <translation>此处应为登录模块的类名，后跟 required、requisite、sufficient 或 optional。只有模块的最后一个选项后面才写“;”。</translation>
+    </message>
+    <message>
+        <source>expected an option such as name=&quot;value&quot;, or the &quot;;&quot; that ends a module. Put double quotation marks around names and values with special characters.</source>
+        <translation>此处应为 name=&quot;value&quot; 形式的选项，或结束模块的“;”。含有特殊字符的名称和值请加上双引号。</translation>
+    </message>
+    <message>
+        <source>expected a value in double quotation marks after &quot;=&quot;.</source>
+        <translation>“=”后面应为放在双引号中的值。</translation>
+    </message>
+    <message>
+        <source>the closing quotation mark is missing. Inside a value, write \&quot; for a quotation mark and \\ for a backslash.</source>
+        <translation>缺少结尾的引号。在值中，引号请写作 \&quot;，反斜杠请写作 \\。</translation>
+    </message>
+    <message>
+        <source>the comment that starts here has no closing &quot;*/&quot;.</source>
+        <translation>从此处开始的注释缺少结尾的“*/”。</translation>
+    </message>
+    <message>
+        <source>The peer requires a SASL security layer, which ZooKeeper does not support. Set its quality of protection to &quot;auth&quot;, and use TLS for encryption.</source>
+        <translation>对方要求使用 SASL 安全层，但 ZooKeeper 不支持。请把对方的保护级别 (QOP) 设为“auth”，并使用 TLS 加密。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid host name for a Kerberos principal.</source>
+        <translation>“%1”不是可用于 Kerberos 主体的有效主机名。</translation>
+    </message>
+    <message>
+        <source>The server did not respond to the Kerberos ticket. Check that the server uses Kerberos.</source>
+        <translation>服务器没有响应 Kerberos 票据。请确认服务器使用的是 Kerberos。</translation>
+    </message>
+    <message>
+        <source>The client sent an unexpected Kerberos token.</source>
+        <translation>客户端发送了意外的 Kerberos 令牌。</translation>
+    </message>
+    <message>
+        <source>This server uses Kerberos, but the client did not send a Kerberos ticket. Configure the same mechanism on both.</source>
+        <translation>此服务器使用 Kerberos，但客户端没有发送 Kerberos 票据。请为双方配置相同的机制。</translation>
+    </message>
+    <message>
+        <source>Anonymous Kerberos tickets are not accepted.</source>
+        <translation>不接受匿名的 Kerberos 票据。</translation>
+    </message>
+    <message>
+        <source>There is no valid Kerberos ticket (%1). Run kinit, or use a keytab.</source>
+        <translation>没有有效的 Kerberos 票据（%1）。请运行 kinit，或使用 keytab。</translation>
+    </message>
+    <message>
+        <source>The KDC has no ticket for the service principal %1 (%2). Connect with the host name that is in the server&apos;s principal, or specify that principal.</source>
+        <translation>KDC 无法签发服务主体 %1 的票据（%2）。请使用服务器主体中的主机名连接，或直接指定该主体。</translation>
+    </message>
+    <message>
+        <source>The clocks of the client, the server and the KDC differ too much (%1). Synchronise them, for example with NTP.</source>
+        <translation>客户端、服务器和 KDC 的时钟相差过大（%1）。请同步时钟，例如使用 NTP。</translation>
+    </message>
+    <message>
+        <source>The Kerberos KDC cannot be reached (%1). Check the network, the realm&apos;s name and its entry in krb5.conf.</source>
+        <translation>无法连接 Kerberos KDC（%1）。请检查网络、领域名称及其在 krb5.conf 中的配置。</translation>
+    </message>
+    <message>
+        <source>The server did not prove that it is %1 (%2). Check that the address belongs to the right server.</source>
+        <translation>服务器未能证明它是 %1（%2）。请确认该地址属于正确的服务器。</translation>
+    </message>
+    <message>
+        <source>The peer sent an invalid Kerberos token (%1).</source>
+        <translation>对方发送了无效的 Kerberos 令牌（%1）。</translation>
+    </message>
+    <message>
+        <source>Kerberos authentication failed (%1).</source>
+        <translation>Kerberos 认证失败（%1）。</translation>
+    </message>
+    <message>
+        <source>On macOS, Kerberos logins use the default ticket cache only. Run kinit, with -k and -t for a keytab, and remove the keytab or cache from the settings.</source>
+        <translation>在 macOS 上，Kerberos 登录只能使用默认的票据缓存。请运行 kinit（使用 keytab 时加上 -k 和 -t），并从设置中移除 keytab 或缓存。</translation>
+    </message>
+    <message>
+        <source>On macOS, a server must name its principal. Set principal in its JAAS section.</source>
+        <translation>在 macOS 上，服务器必须指定其主体。请在其 JAAS 节中设置 principal。</translation>
+    </message>
+    <message>
+        <source>You are signed in to Windows as %1, not as %2. Remove the principal from the settings, or start the program with runas /netonly.</source>
+        <translation>您登录 Windows 的身份是 %1，而不是 %2。请从设置中移除主体，或用 runas /netonly 启动程序。</translation>
+    </message>
+    <message>
+        <source>Your Windows logon has no Kerberos ticket (%1). Sign in with a domain account, or start the program with runas /netonly.</source>
+        <translation>当前的 Windows 登录没有 Kerberos 票据（%1）。请使用域账户登录，或用 runas /netonly 启动程序。</translation>
+    </message>
+    <message>
+        <source>On Windows, Kerberos logins use your Windows logon only. Remove the keytab or ticket cache from the settings.</source>
+        <translation>在 Windows 上，Kerberos 登录只能使用当前的 Windows 登录。请从设置中移除 keytab 或票据缓存。</translation>
+    </message>
+    <message>
+        <source>A server on Windows cannot accept Kerberos tickets. Use DIGEST-MD5, or run the server on Linux.</source>
+        <translation>Windows 上的服务器不能接受 Kerberos 票据。请使用 DIGEST-MD5，或在 Linux 上运行服务器。</translation>
+    </message>
+    <message>
+        <source>The Kerberos configuration cannot be loaded (%1). Check /etc/krb5.conf, or the file that KRB5_CONFIG names.</source>
+        <translation>无法加载 Kerberos 配置（%1）。请检查 /etc/krb5.conf，或 KRB5_CONFIG 指定的文件。</translation>
+    </message>
+    <message>
+        <source>The keytab %1 contains no keys. Export it again.</source>
+        <translation>keytab %1 中没有密钥。请重新导出。</translation>
+    </message>
+    <message>
+        <source>The keytab %1 has no key for %2. Use one of its principals: %3</source>
+        <translation>keytab %1 中没有 %2 的密钥。请使用其中的某个主体：%3</translation>
+    </message>
+    <message>
+        <source>The ticket cache %1 belongs to %2, not to %3. Run kinit for that principal.</source>
+        <translation>票据缓存 %1 属于 %2，而不是 %3。请为后者运行 kinit。</translation>
+    </message>
+    <message>
+        <source>The KDC did not accept the key of %1 from the keytab %2 (%3). Check that the principal exists and that the keytab is up to date.</source>
+        <translation>KDC 没有接受 keytab %2 中 %1 的密钥（%3）。请确认该主体存在，且 keytab 是最新的。</translation>
+    </message>
+    <message>
+        <source>The auth_to_local rules have %1 bytes. The limit is %2.</source>
+        <translation>auth_to_local 规则有 %1 字节，上限为 %2。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid auth_to_local rule. A rule is DEFAULT, or looks like RULE:[2:$1@$0](zookeeper@EXAMPLE.COM)s/@.*//.</source>
+        <translation>“%1”不是有效的 auth_to_local 规则。规则应为 DEFAULT，或形如 RULE:[2:$1@$0](zookeeper@EXAMPLE.COM)s/@.*//。</translation>
+    </message>
+    <message>
+        <source>The format &quot;%1&quot; of an auth_to_local rule may refer only to $0 to $%2.</source>
+        <translation>auth_to_local 规则的格式“%1”只能引用 $0 到 $%2。</translation>
+    </message>
+    <message>
+        <source>A principal can have at most %1 bytes.</source>
+        <translation>主体最多只能有 %1 字节。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid Kerberos principal. Use NAME@REALM or NAME/HOST@REALM.</source>
+        <translation>“%1”不是有效的 Kerberos 主体。请使用 NAME@REALM 或 NAME/HOST@REALM。</translation>
+    </message>
+    <message>
+        <source>An auth_to_local rule maps %1 to &quot;%2&quot;, but the result must be a name without / or @.</source>
+        <translation>某条 auth_to_local 规则把 %1 映射为“%2”，但结果必须是不含 / 或 @ 的名称。</translation>
+    </message>
+    <message>
+        <source>No auth_to_local rule applies to %1.</source>
+        <translation>没有适用于 %1 的 auth_to_local 规则。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid regular expression.</source>
+        <translation>“%1”不是有效的正则表达式。</translation>
+    </message>
+    <message>
+        <source>The regular expression &quot;%1&quot; of an auth_to_local rule needs too many steps for this name, or its result is too long. Simplify the rule.</source>
+        <translation>auth_to_local 规则的正则表达式“%1”处理此名称所需的步数过多，或结果过长。请简化该规则。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid replacement. Use $1 for a group of the regular expression, and \$ for a dollar sign.</source>
+        <translation>“%1”不是有效的替换文本。请用 $1 表示正则表达式的分组，用 \$ 表示美元符号。</translation>
+    </message>
+    <message>
+        <source>The Kerberos ticket of %1 in %2 has expired. Run kinit.</source>
+        <translation>%2 中 %1 的 Kerberos 票据已过期。请运行 kinit。</translation>
+    </message>
+    <message>
+        <source>the client sent too much data before it authenticated</source>
+        <translation>客户端在认证之前发送了过多数据</translation>
+    </message>
+    <message>
+        <source>the SASL name %1 is used unchanged: %2</source>
+        <translation>SASL 名称 %1 将原样使用：%2</translation>
+    </message>
+    <message>
+        <source>The connection already has too many identities.</source>
+        <translation>该连接的身份已经过多。</translation>
+    </message>
+    <message>
+        <source>client %1 logged in with SASL as %2</source>
+        <translation>客户端 %1 已通过 SASL 以 %2 的身份登录</translation>
+    </message>
+    <message>
+        <source>the SASL login failed: %1</source>
+        <translation>SASL 登录失败：%1</translation>
+    </message>
+    <message>
+        <source>client %1 failed to log in with SASL, but allowSaslFailedClients keeps it connected: %2</source>
+        <translation>客户端 %1 的 SASL 登录失败，但由于设置了 allowSaslFailedClients，连接仍然保持：%2</translation>
+    </message>
+    <message>
+        <source>the client sent a request without authenticating (accepted schemes: %1)</source>
+        <translation>客户端未经认证就发送了请求（接受的方案：%1）</translation>
+    </message>
+    <message>
+        <source>the client did not authenticate within its session timeout</source>
+        <translation>客户端未在会话超时之内完成认证</translation>
+    </message>
+    <message>
+        <source>%1 contains no JAAS sections</source>
+        <translation>%1 不包含任何 JAAS 节</translation>
+    </message>
+    <message>
+        <source>%1 has more than %2 sections; copy the one that you need to a separate file</source>
+        <translation>%1 包含的节超过 %2 个；请把所需的节复制到单独的文件中</translation>
     </message>
 </context>
 <context>
@@ -8118,10 +9101,6 @@
         <translation>管理</translation>
     </message>
     <message>
-        <source>Enter a scheme: world, auth, digest, ip or x509.</source>
-        <translation>请输入 scheme：world、auth、digest、ip 或 x509。</translation>
-    </message>
-    <message>
         <source>Scheme</source>
         <translation>Scheme</translation>
     </message>
@@ -8169,6 +9148,54 @@
         <source>Description</source>
         <translation>说明</translation>
     </message>
+    <message>
+        <source>Every client</source>
+        <translation>所有客户端</translation>
+    </message>
+    <message>
+        <source>All identities of the connection that sets the ACL</source>
+        <translation>设置此 ACL 的连接的所有身份</translation>
+    </message>
+    <message>
+        <source>no id is needed</source>
+        <translation>无需填写 ID</translation>
+    </message>
+    <message>
+        <source>A user with a password, sent with addauth</source>
+        <translation>通过 addauth 提供密码的用户</translation>
+    </message>
+    <message>
+        <source>user:hash</source>
+        <translation>用户名:哈希值</translation>
+    </message>
+    <message>
+        <source>A user who logs in with SASL, by password or Kerberos</source>
+        <translation>通过 SASL（密码或 Kerberos）登录的用户</translation>
+    </message>
+    <message>
+        <source>user name or Kerberos principal</source>
+        <translation>用户名或 Kerberos 主体</translation>
+    </message>
+    <message>
+        <source>Clients at an address or in a network</source>
+        <translation>来自某个地址或网络的客户端</translation>
+    </message>
+    <message>
+        <source>The subject of a client&apos;s TLS certificate</source>
+        <translation>客户端 TLS 证书的主题</translation>
+    </message>
+    <message>
+        <source>CN=name,O=organisation</source>
+        <translation>CN=名称,O=组织</translation>
+    </message>
+    <message>
+        <source>Enter a scheme: world, auth, digest, sasl, ip or x509.</source>
+        <translation>请输入方案：world、auth、digest、sasl、ip 或 x509。</translation>
+    </message>
+    <message>
+        <source>For the sasl scheme, the id must be a user name, or a Kerberos principal such as “hbase/host@EXAMPLE.COM”.</source>
+        <translation>对于 sasl 方案，ID 必须是用户名或 Kerberos 主体，例如“hbase/host@EXAMPLE.COM”。</translation>
+    </message>
 </context>
 <context>
     <name>viv::AclPage</name>
@@ -8183,10 +9210,6 @@
     <message>
         <source>Id</source>
         <translation>Id</translation>
-    </message>
-    <message>
-        <source>anyone, user:hash, 10.0.0.0/8</source>
-        <translation>anyone, user:hash, 10.0.0.0/8</translation>
     </message>
     <message>
         <source>A&amp;dd</source>
@@ -8271,6 +9294,18 @@
     <message>
         <source>Us&amp;e this id</source>
         <translation>使用此 id(&amp;E)</translation>
+    </message>
+    <message>
+        <source>This ACL does not grant this connection the admin permission. After you apply it, you cannot change or undo it from here.</source>
+        <translation>此 ACL 未授予此连接管理权限。应用之后，您将无法通过此连接更改或撤销它。</translation>
+    </message>
+    <message>
+        <source>&amp;Me</source>
+        <translation>我(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Use the identity of this connection</source>
+        <translation>使用此连接的身份</translation>
     </message>
 </context>
 <context>
@@ -8875,6 +9910,81 @@
     <message>
         <source>Your changes appear here, and can be undone until you close this connection.</source>
         <translation>您所做的更改会显示在这里，关闭此连接前可以撤销。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ClientSettingsDialog</name>
+    <message>
+        <source>Client settings</source>
+        <translation>客户端设置</translation>
+    </message>
+    <message>
+        <source>This lab is not secured, so a client needs only the connect string.</source>
+        <translation>此实验集群未启用安全功能，客户端只需要连接字符串。</translation>
+    </message>
+    <message>
+        <source>This lab requires %1. These settings refer to its credential files, which only your user account can read.</source>
+        <translation>此实验集群要求使用 %1。以下设置引用了它的凭据文件，这些文件只有您的账户可以读取。</translation>
+    </message>
+    <message>
+        <source>Kind of client</source>
+        <translation>客户端类型</translation>
+    </message>
+    <message>
+        <source>&amp;viv shell</source>
+        <translation>viv shell(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Run this command in a terminal.</source>
+        <translation>请在终端中运行此命令。</translation>
+    </message>
+    <message>
+        <source>&amp;Java</source>
+        <translation>Java(&amp;J)</translation>
+    </message>
+    <message>
+        <source>Add these options to the java command, or to CLIENT_JVMFLAGS for zkCli.sh.</source>
+        <translation>请把这些选项添加到 java 命令中；使用 zkCli.sh 时，添加到 CLIENT_JVMFLAGS 中。</translation>
+    </message>
+    <message>
+        <source>A Java client needs no options for this lab.</source>
+        <translation>Java 客户端连接此实验集群不需要任何选项。</translation>
+    </message>
+    <message>
+        <source>&amp;Python</source>
+        <translation>Python(&amp;P)</translation>
+    </message>
+    <message>
+        <source>This program uses the package kazoo.</source>
+        <translation>此程序使用 kazoo 包。</translation>
+    </message>
+    <message>
+        <source>Connect string</source>
+        <translation>连接字符串</translation>
+    </message>
+    <message>
+        <source>Copy the connect string</source>
+        <translation>复制连接字符串</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>%1 (the console&apos;s user)</source>
+        <translation>%1（控制台使用的用户）</translation>
+    </message>
+    <message>
+        <source>%1 (a superuser, who bypasses ACLs)</source>
+        <translation>%1（超级用户，不受 ACL 限制）</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>用户(&amp;U)</translation>
+    </message>
+    <message>
+        <source>C&amp;opy</source>
+        <translation>复制(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -9719,6 +10829,22 @@ If they are not kept on disk, they are lost when the tab closes.</source>
 健康历史包含服务器的指标及其客户端的地址。
 如果不保存在磁盘上，关闭标签页后它们就会丢失。</translation>
     </message>
+    <message>
+        <source>SASL/Ker&amp;beros</source>
+        <translation>SASL/Kerberos(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Enter the user name and the password on the SASL/Kerberos tab.</source>
+        <translation>请在“SASL/Kerberos”标签页中输入用户名和密码。</translation>
+    </message>
+    <message>
+        <source>Choose the keytab file on the SASL/Kerberos tab.</source>
+        <translation>请在“SASL/Kerberos”标签页中选择 keytab 文件。</translation>
+    </message>
+    <message>
+        <source>SASL/Ker&amp;beros (on)</source>
+        <translation>SASL/Kerberos（已启用）(&amp;B)</translation>
+    </message>
 </context>
 <context>
     <name>viv::ConnectionTabs</name>
@@ -9804,6 +10930,54 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Enter the SSH host for the tunnel.</source>
         <translation>请输入隧道的 SSH 主机。</translation>
+    </message>
+    <message>
+        <source>The server rejected an identity.</source>
+        <translation>服务器拒绝了一个身份。</translation>
+    </message>
+    <message>
+        <source>The server requires a login.</source>
+        <translation>服务器要求登录。</translation>
+    </message>
+    <message>
+        <source>The user name or the password is wrong.</source>
+        <translation>用户名或密码错误。</translation>
+    </message>
+    <message>
+        <source>There is no valid Kerberos ticket.</source>
+        <translation>没有有效的 Kerberos 票据。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s Kerberos principal is wrong.</source>
+        <translation>服务器的 Kerberos 主体不正确。</translation>
+    </message>
+    <message>
+        <source>The clocks differ too much for Kerberos.</source>
+        <translation>时钟相差过大，无法使用 Kerberos。</translation>
+    </message>
+    <message>
+        <source>The server does not offer SASL.</source>
+        <translation>服务器不提供 SASL。</translation>
+    </message>
+    <message>
+        <source>Authentication failed.</source>
+        <translation>认证失败。</translation>
+    </message>
+    <message>
+        <source>&amp;Log in…</source>
+        <translation>登录(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Enter pass&amp;word…</source>
+        <translation>输入密码(&amp;W)…</translation>
+    </message>
+    <message>
+        <source>Edit &amp;login…</source>
+        <translation>编辑登录(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Enter the user name on the SASL/Kerberos tab.</source>
+        <translation>请在“SASL/Kerberos”标签页中输入用户名。</translation>
     </message>
 </context>
 <context>
@@ -9971,6 +11145,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Moving labs to the background…</source>
         <translation>正在将实验集群移到后台…</translation>
+    </message>
+    <message>
+        <source>Lab “%1” already exists without the protection that --tls or --sasl requests. Create a secured lab under another name with --lab NAME.</source>
+        <translation>实验集群“%1”已存在，但没有 --tls 或 --sasl 所要求的保护。请用 --lab NAME 以其他名称创建安全的实验集群。</translation>
     </message>
 </context>
 <context>
@@ -10416,6 +11594,10 @@ What to do: %2</source>
         <source>This lab is empty. Connect string:</source>
         <translation>此实验集群为空。连接字符串：</translation>
     </message>
+    <message>
+        <source>Client settings…</source>
+        <translation>客户端设置…</translation>
+    </message>
 </context>
 <context>
     <name>viv::EnsembleList</name>
@@ -10598,6 +11780,14 @@ This lab runs in another process.</source>
     <message>
         <source>Server %1 and its directory will be deleted. The other servers keep their copies of the data. %2</source>
         <translation>将删除服务器 %1 及其目录。其他服务器仍保留各自的数据副本。%2</translation>
+    </message>
+    <message>
+        <source>Show the settings that other programs need to connect to this lab</source>
+        <translation>显示其他程序连接此实验集群所需的设置</translation>
+    </message>
+    <message>
+        <source>Secured with %1</source>
+        <translation>已启用 %1</translation>
     </message>
 </context>
 <context>
@@ -11559,6 +12749,26 @@ This lab runs in another process.</source>
         <source>A lab with this name already exists.</source>
         <translation>已有同名的实验集群。</translation>
     </message>
+    <message>
+        <source>Security</source>
+        <translation>安全</translation>
+    </message>
+    <message>
+        <source>Require T&amp;LS</source>
+        <translation>要求 TLS(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Generates certificates, and encrypts the connections of clients and between servers</source>
+        <translation>生成证书，并加密客户端连接和服务器之间的连接</translation>
+    </message>
+    <message>
+        <source>Require a S&amp;ASL login</source>
+        <translation>要求 SASL 登录(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Generates users with passwords (DIGEST-MD5) for clients and for the servers</source>
+        <translation>为客户端和服务器生成带密码的用户（DIGEST-MD5）</translation>
+    </message>
 </context>
 <context>
     <name>viv::LabMenu</name>
@@ -11645,6 +12855,10 @@ This lab runs in another process.</source>
     <message>
         <source>Close lab (servers keep running)</source>
         <translation>关闭实验集群（服务器继续运行）</translation>
+    </message>
+    <message>
+        <source>Client settings…</source>
+        <translation>客户端设置…</translation>
     </message>
 </context>
 <context>
@@ -11848,6 +13062,22 @@ This lab runs in another process.</source>
     <message>
         <source>%1 An even number of servers adds no fault tolerance.</source>
         <translation>%1 偶数台服务器并不能提高容错能力。</translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation>安全</translation>
+    </message>
+    <message>
+        <source>TLS and SASL</source>
+        <translation>TLS 和 SASL</translation>
+    </message>
+    <message>
+        <source>TLS</source>
+        <translation>TLS</translation>
+    </message>
+    <message>
+        <source>SASL</source>
+        <translation>SASL</translation>
     </message>
 </context>
 <context>
@@ -12223,10 +13453,6 @@ This lab runs in another process.</source>
         <translation>关闭会话过期的消息</translation>
     </message>
     <message>
-        <source>Authentication failed: %1. Reconnect with different credentials.</source>
-        <translation>认证失败：%1。请使用其他凭据重新连接。</translation>
-    </message>
-    <message>
         <source>Disconnected for %1.</source>
         <translation>连接已断开 %1。</translation>
     </message>
@@ -12261,6 +13487,14 @@ This lab runs in another process.</source>
     <message>
         <source>The session may have expired. The console will check after it reconnects.</source>
         <translation>会话可能已过期，重新连接后才能确定。</translation>
+    </message>
+    <message>
+        <source>Tr&amp;y again</source>
+        <translation>重试(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Waiting for the SASL login.</source>
+        <translation>正在等待 SASL 登录。</translation>
     </message>
 </context>
 <context>
@@ -13204,6 +14438,10 @@ This lab runs in another process.</source>
         <source>%1 is protected: either its ACL does not grant read access to %2, or the password is wrong.</source>
         <translation>%1 受保护：其 ACL 未授予 %2 读取权限，或者密码有误。</translation>
     </message>
+    <message>
+        <source>%1 is protected: its ACL does not grant read access to %2.</source>
+        <translation>%1 受保护：其 ACL 未授予 %2 读取权限。</translation>
+    </message>
 </context>
 <context>
     <name>viv::NodeTree</name>
@@ -13344,10 +14582,6 @@ This lab runs in another process.</source>
         <translation>刷新此子树 (F5)</translation>
     </message>
     <message>
-        <source>Authentication failed. Reconnect with a different user or password.</source>
-        <translation>认证失败。请用其他用户名或密码重新连接。</translation>
-    </message>
-    <message>
         <source>No server has responded yet. %1
 
 Check the hosts and ports, and make sure that a server is running. The console keeps trying to connect.</source>
@@ -13478,6 +14712,14 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>These znodes were copied from a connection that is now closed. Reconnect and copy them again.</source>
         <translation>复制这些节点时所用的连接已关闭。请重新连接并再次复制。</translation>
+    </message>
+    <message>
+        <source>The znodes cannot be shown because authentication failed.</source>
+        <translation>认证失败，无法显示节点。</translation>
+    </message>
+    <message>
+        <source>Logging in…</source>
+        <translation>正在登录…</translation>
     </message>
 </context>
 <context>
@@ -14329,6 +15571,171 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>%1 ms, %2</source>
         <translation>%1 毫秒，%2</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SaslPage</name>
+    <message>
+        <source>Keytab file</source>
+        <translation>keytab 文件</translation>
+    </message>
+    <message>
+        <source>Keytabs (*.keytab *.kt)</source>
+        <translation>keytab 文件 (*.keytab *.kt)</translation>
+    </message>
+    <message>
+        <source>Use the servers&apos; can&amp;onical host names from DNS</source>
+        <translation>使用 DNS 中服务器的规范主机名(&amp;O)</translation>
+    </message>
+    <message>
+        <source>SASL method</source>
+        <translation>SASL 方式</translation>
+    </message>
+    <message>
+        <source>JAAS section</source>
+        <translation>JAAS 节</translation>
+    </message>
+    <message>
+        <source>SASL user name</source>
+        <translation>SASL 用户名</translation>
+    </message>
+    <message>
+        <source>SASL password</source>
+        <translation>SASL 密码</translation>
+    </message>
+    <message>
+        <source>Kerberos principal</source>
+        <translation>Kerberos 主体</translation>
+    </message>
+    <message>
+        <source>Ticket cache</source>
+        <translation>票据缓存</translation>
+    </message>
+    <message>
+        <source>Service name or server principal</source>
+        <translation>服务名或服务器主体</translation>
+    </message>
+    <message>
+        <source>Server realm</source>
+        <translation>服务器领域</translation>
+    </message>
+    <message>
+        <source>No SASL</source>
+        <translation>不使用 SASL</translation>
+    </message>
+    <message>
+        <source>Password (DIGEST-MD5)</source>
+        <translation>密码（DIGEST-MD5）</translation>
+    </message>
+    <message>
+        <source>Kerberos with the ticket cache</source>
+        <translation>Kerberos（票据缓存）</translation>
+    </message>
+    <message>
+        <source>Kerberos with a keytab</source>
+        <translation>Kerberos（keytab）</translation>
+    </message>
+    <message>
+        <source>default: the cache that kinit uses</source>
+        <translation>默认：kinit 使用的缓存</translation>
+    </message>
+    <message>
+        <source>default: zookeeper; or a whole server principal</source>
+        <translation>默认：zookeeper；也可输入完整的服务器主体</translation>
+    </message>
+    <message>
+        <source>With a service name, each server must have the principal SERVICE/HOST.
+A text that contains / or @ is the principal of all servers.</source>
+        <translation>输入服务名时，每台服务器的主体必须是 SERVICE/HOST。
+包含 / 或 @ 的文本会被当作所有服务器的主体。</translation>
+    </message>
+    <message>
+        <source>only if it differs from your own realm</source>
+        <translation>仅在与您自己的领域不同时填写</translation>
+    </message>
+    <message>
+        <source>Turn this off if the servers&apos; principals contain the host names as you typed them.</source>
+        <translation>如果服务器主体中的主机名就是您输入的名称，请关闭此选项。</translation>
+    </message>
+    <message>
+        <source>Import &amp;JAAS file…</source>
+        <translation>导入 JAAS 文件(&amp;J)…</translation>
+    </message>
+    <message>
+        <source>&amp;Method</source>
+        <translation>方式(&amp;M)</translation>
+    </message>
+    <message>
+        <source>JAAS se&amp;ction</source>
+        <translation>JAAS 节(&amp;C)</translation>
+    </message>
+    <message>
+        <source>User &amp;name</source>
+        <translation>用户名(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Keytab &amp;file</source>
+        <translation>keytab 文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Principal</source>
+        <translation>主体(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Ticket cac&amp;he</source>
+        <translation>票据缓存(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice</source>
+        <translation>服务(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Server &amp;realm</source>
+        <translation>服务器领域(&amp;R)</translation>
+    </message>
+    <message>
+        <source>default: the first principal in the keytab</source>
+        <translation>默认：keytab 中的第一个主体</translation>
+    </message>
+    <message>
+        <source>default: the principal of your ticket</source>
+        <translation>默认：您的票据的主体</translation>
+    </message>
+    <message>
+        <source>Select a method if the servers require SASL, as they often do for Hadoop, HBase and Kafka. If your applications use a JAAS file, you can import its login.</source>
+        <translation>如果服务器要求 SASL（Hadoop、HBase 和 Kafka 的集群通常如此），请选择一种方式。如果您的应用使用 JAAS 文件，可以导入其中的登录信息。</translation>
+    </message>
+    <message>
+        <source>The password is not sent to the server. SASL does not encrypt the connection, so use TLS or an SSH tunnel on untrusted networks.</source>
+        <translation>密码不会发送给服务器。SASL 不加密连接，因此在不可信的网络上请使用 TLS 或 SSH 隧道。</translation>
+    </message>
+    <message>
+        <source>Import a JAAS file</source>
+        <translation>导入 JAAS 文件</translation>
+    </message>
+    <message>
+        <source>JAAS files (*.conf *.config *.jaas);;All files (*)</source>
+        <translation>JAAS 文件 (*.conf *.config *.jaas);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
+    <message>
+        <source>Nothing was imported: %1</source>
+        <translation>未导入任何内容：%1</translation>
+    </message>
+    <message>
+        <source>Imported the section “%1” from %2.</source>
+        <translation>已从 %2 导入“%1”节。</translation>
+    </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>警告：%1</translation>
     </message>
 </context>
 <context>
@@ -16024,10 +17431,6 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>已断开 %1（第 %2 次尝试）</translation>
     </message>
     <message>
-        <source>authentication failed: reconnect with different credentials</source>
-        <translation>认证失败：请使用其他凭据重新连接</translation>
-    </message>
-    <message>
         <source>The session timeout granted by the server (requested: %1)</source>
         <translation>服务器协商后的会话超时（请求值：%1）</translation>
     </message>
@@ -16046,6 +17449,18 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>
             <numerusform>%Ln 个未完成请求</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>logging in…</source>
+        <translation>正在登录…</translation>
+    </message>
+    <message>
+        <source>authentication failed</source>
+        <translation>认证失败</translation>
+    </message>
+    <message>
+        <source>Logged in with SASL as %1</source>
+        <translation>已通过 SASL 以 %1 的身份登录</translation>
     </message>
 </context>
 <context>
@@ -16272,20 +17687,12 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>使用 T&amp;LS</translation>
     </message>
     <message>
-        <source>Certificates (*.pem *.crt *.cer *.p12)</source>
-        <translation>证书 (*.pem *.crt *.cer *.p12)</translation>
-    </message>
-    <message>
         <source>Client certificate</source>
         <translation>客户端证书</translation>
     </message>
     <message>
         <source>Keys (*.pem *.key)</source>
         <translation>密钥 (*.pem *.key)</translation>
-    </message>
-    <message>
-        <source>C&amp;ertificate (PEM)</source>
-        <translation>证书 (PEM)(&amp;E)</translation>
     </message>
     <message>
         <source>&amp;Key (PEM)</source>
@@ -16336,12 +17743,36 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>如果不验证主机名，任何持有同一颁发机构所签证书的人都能冒充服务器，读取您发送的内容，包括密码。</translation>
     </message>
     <message>
-        <source>T&amp;rusted CAs (PEM)</source>
-        <translation>受信任的 CA (PEM)(&amp;R)</translation>
-    </message>
-    <message>
         <source>Key &amp;password</source>
         <translation>密钥密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Certificates and stores (*.pem *.crt *.cer *.p12 *.pfx *.jks *.keystore *.truststore)</source>
+        <translation>证书和密钥库 (*.pem *.crt *.cer *.p12 *.pfx *.jks *.keystore *.truststore)</translation>
+    </message>
+    <message>
+        <source>only for PKCS12</source>
+        <translation>仅用于 PKCS12</translation>
+    </message>
+    <message>
+        <source>Trust store password</source>
+        <translation>信任库密码</translation>
+    </message>
+    <message>
+        <source>T&amp;rusted CAs</source>
+        <translation>受信任的 CA(&amp;R)</translation>
+    </message>
+    <message>
+        <source>C&amp;ertificate</source>
+        <translation>证书(&amp;E)</translation>
+    </message>
+    <message>
+        <source>A file in PEM, PKCS12 or JKS format</source>
+        <translation>PEM、PKCS12 或 JKS 格式的文件</translation>
+    </message>
+    <message>
+        <source>Trust store pass&amp;word</source>
+        <translation>信任库密码(&amp;W)</translation>
     </message>
 </context>
 <context>

@@ -144,7 +144,7 @@ class Reader {
     struct Saved {
         int line = 0;
         QVariantMap values;
-        QStringList forced; // Flags that are turned on because an entry is not understood.
+        QStringList forced;       // Flags that are turned on because an entry is not understood.
         bool mayWantSasl = false; // An unknown key appears to configure SASL.
     };
 
