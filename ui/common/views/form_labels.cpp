@@ -31,7 +31,10 @@ class FormLabelAligner : public QObject {
         constexpr int kFieldPadding = 20; // A field that is higher than one line plus this has several lines.
         auto* label = event->type() == QEvent::Show ? qobject_cast<QLabel*>(watched) : nullptr;
         if (const QLayoutItem* field = label != nullptr ? formFieldOf(*label) : nullptr) {
-            const int own = label->sizeHint().height(), wanted = field->sizeHint().height();
+            // If a hidden row is shown, its field is still hidden here, and the layout item then has no size.
+            const QSize size = field->widget() != nullptr && field->isEmpty() ? field->widget()->sizeHint()
+                                                                              : field->sizeHint();
+            const int own = label->sizeHint().height(), wanted = size.height();
             if (wanted > own && wanted <= own + kFieldPadding) label->setMinimumHeight(wanted);
         }
         return QObject::eventFilter(watched, event);

@@ -13,6 +13,11 @@ QString saslNameOf(const zk::client::Options& options) {
     return fromUtf8(login.mechanism == zk::SaslLogin::Mechanism::Digest ? login.user : login.principal);
 }
 
+bool isAuthFailure(const zk::Error& error) {
+    return zk::client::is(error, zk::jute::ErrorCode::AuthFailed) ||
+           zk::client::is(error, zk::jute::ErrorCode::SessionClosedRequireSaslAuth);
+}
+
 QString authProblemTitle(AuthProblem problem) {
     switch (problem) {
     case AuthProblem::IdentityRejected: return Connections::tr("The server rejected an identity.");

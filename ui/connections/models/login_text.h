@@ -11,6 +11,9 @@ namespace viv {
 // Kerberos principal. A server may map a principal to a shorter name, which whoAmI() returns.
 QString saslNameOf(const zk::client::Options& options);
 
+// Returns true if a request failed because the session's authentication did. The banner above the tree
+// explains that, so other places need not repeat the cause.
+bool isAuthFailure(const zk::Error& error);
 // Returns one short sentence that names the problem. Status::lastError has the details and the remedy.
 QString authProblemTitle(zk::client::AuthProblem problem);
 // Returns the label of the button that opens the Connect dialog to correct the problem.
