@@ -18,9 +18,16 @@ Result<void> checkStoreOption(const std::string& option, const std::string& file
     const auto context = net::TlsContext::make(options, net::TlsContext::Side::Client);
     if (context) return {};
     // If the file cannot be parsed, prefer this error, which does not mention an ssl.* key.
-    const auto parsed = net::certificatesIn(KeyStore{file, {}, {}, {}});
+    const auto parsed =
+        net::certificatesIn(options.keyStore.location.empty() ? options.trustStore : options.keyStore);
     const Sentence cause = parsed ? context.error().sentence() : parsed.error().sentence();
     return Error{Errc::Malformed, Core::tr("%1: %2", option, cause)};
+}
+
+// Replaces the store with a file from the command line. A password is kept unless it is for another file.
+void useStoreFile(KeyStore& store, const std::string& file) {
+    if (!store.location.empty()) store = {};
+    store.location = file;
 }
 
 } // namespace
@@ -47,8 +54,8 @@ Result<config::ClientSettings> clientSettingsOf(const TlsArguments& arguments, c
     if (!settings) return settings.error();
     for (const Sentence& warning : settings->warnings)
         std::cerr << "Warning: " << warning << "\n";
-    if (!arguments.trust.empty()) settings->tls->trustStore = {arguments.trust, {}, {}, {}};
-    if (!arguments.own.empty()) settings->tls->keyStore = {arguments.own, {}, {}, {}};
+    if (!arguments.trust.empty()) useStoreFile(settings->tls->trustStore, arguments.trust);
+    if (!arguments.own.empty()) useStoreFile(settings->tls->keyStore, arguments.own);
     return settings;
 }
 
