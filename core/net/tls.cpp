@@ -15,7 +15,8 @@ Error refusal(const Sentence& sentence) {
     return {Errc::Malformed, sentence};
 }
 
-Result<void> useKey(SSL_CTX* context, const TlsOptions& options, TlsContext::Side side, const std::string& keyPrefix) {
+Result<void> useKey(SSL_CTX* context, const TlsOptions& options, TlsContext::Side side,
+                    const std::string& keyPrefix) {
     if (options.keyStore.location.empty()) return {};
     auto store = readStore(options.keyStore, keyPrefix + ".keyStore", side);
     if (!store) return store.error();
