@@ -44,6 +44,11 @@ constexpr Status errorOf(Status major) {
     return major & 0xFFFF0000;
 }
 
+// MIT Kerberos replaces a minor status of 0 with a number of its own, starting at 100001.
+constexpr bool hasDetail(Status minor) {
+    return minor != 0 && minor / 1000 != 100;
+}
+
 // Copies and releases a buffer that the library has filled.
 std::string take(Bytes& bytes) {
     std::string copy;
@@ -139,9 +144,9 @@ class Context final : public KerberosContext {
     }
 
     Error refusal(Status major, Status minor, const std::string& cause) const {
-        const Errc kind = errorOf(major) == kDefectiveToken
-                              ? Errc::Malformed
-                              : kindOf(static_cast<std::int32_t>(minor), Accept);
+        // MIT Kerberos gives no detail for a token that it cannot decode.
+        const bool isGarbled = errorOf(major) == kDefectiveToken || !hasDetail(minor);
+        const Errc kind = isGarbled ? Errc::Malformed : kindOf(static_cast<std::int32_t>(minor), Accept);
         if (kind == Errc::WrongPrincipal)
             return Error{kind, Core::tr("The client's ticket does not match the key of %1 (%2). Check the "
                                         "service principal that the client uses, and that the server's "
@@ -185,7 +190,6 @@ Result<void> load() {
 }
 
 Errc kindOf(std::int32_t code, Usage side) {
-    if (code >> 8 == 1859794432 >> 8) return Errc::Malformed; // The table of ASN.1 errors.
     // The numbers up to 127 are those of RFC 4120. MIT Kerberos and Heimdal share the others too.
     constexpr std::int64_t first = -1765328384;
     switch (code - first) {
@@ -232,9 +236,7 @@ std::string describe(Status major, Status minor) {
         if (words.ends_with('\0')) words.pop_back();
         return words;
     };
-    // MIT Kerberos replaces a minor status of 0 with a number of its own, starting at 100001.
-    const bool hasMinor = minor != 0 && minor / 1000 != 100;
-    const std::string specific = hasMinor ? message(minor, 2) : std::string();
+    const std::string specific = hasDetail(minor) ? message(minor, 2) : std::string();
     return specific.empty() ? message(major, 1) : specific;
 }
 
