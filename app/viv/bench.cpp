@@ -189,18 +189,40 @@ void addCeiling(CLI::App& bench, const std::shared_ptr<BenchArguments>& argument
     });
 }
 
+// Adds --server and --json.
+void addServerOptions(CLI::App& command, BenchArguments& arguments) {
+    command.add_option("--server", arguments.servers, "Servers to benchmark, as HOST:PORT,...[/chroot]")
+        ->capture_default_str();
+    command.add_flag("--json", arguments.json, "Print the result as one line of JSON");
+}
+
+void addOutage(CLI::App& bench, const std::shared_ptr<BenchArguments>& arguments, Action& chosen) {
+    CLI::App* const outage = bench.add_subcommand(
+        "outage", "Write continuously and report the longest time without a successful write");
+    addServerOptions(*outage, *arguments);
+    outage->add_option("--seconds", arguments->seconds, "Duration of the measurement, in seconds")
+        ->check(CLI::Range(0.01, 600.0))
+        ->capture_default_str();
+    outage->add_flag("--steps", arguments->steps,
+                     "Start three temporary servers instead of using --server, kill the leader, and time "
+                     "each recovery step");
+    addJaasOption(*outage, arguments->jaasFile);
+    outage->callback([arguments, &chosen] {
+        chosen = [arguments] {
+            return runWithoutTls(*arguments, "outage", [&](const std::optional<SaslOptions>& sasl) {
+                return runOutage(*arguments, sasl);
+            });
+        };
+    });
+}
+
 } // namespace
 
 void addBenchCommand(CLI::App& program, Action& chosen) {
     const auto arguments = std::make_shared<BenchArguments>();
     CLI::App* const bench = program.add_subcommand("bench", "Benchmark a ZooKeeper server");
     bench->require_subcommand(0, 1);
-    const auto common = [&](CLI::App* command) {
-        command->add_option("--server", arguments->servers, "Servers to benchmark, as HOST:PORT,...[/chroot]")
-            ->capture_default_str();
-        command->add_flag("--json", arguments->json, "Print the result as one line of JSON");
-    };
-    common(bench);
+    addServerOptions(*bench, *arguments);
     bench
         ->add_option("--workload", arguments->workload,
                      "Request types to send; mixed is 90% reads and 10% writes")
@@ -241,24 +263,7 @@ void addBenchCommand(CLI::App& program, Action& chosen) {
 
     addNodes(*bench, arguments, chosen);
     addCeiling(*bench, arguments, chosen);
-
-    CLI::App* const outage = bench->add_subcommand(
-        "outage", "Write continuously and report the longest time without a successful write");
-    common(outage);
-    outage->add_option("--seconds", arguments->seconds, "Duration of the measurement, in seconds")
-        ->check(CLI::Range(0.01, 600.0))
-        ->capture_default_str();
-    outage->add_flag("--steps", arguments->steps,
-                     "Start three temporary servers instead of using --server, kill the leader, and time "
-                     "each recovery step");
-    addJaasOption(*outage, arguments->jaasFile);
-    outage->callback([arguments, &chosen] {
-        chosen = [arguments] {
-            return runWithoutTls(*arguments, "outage", [&](const std::optional<SaslOptions>& sasl) {
-                return runOutage(*arguments, sasl);
-            });
-        };
-    });
+    addOutage(*bench, arguments, chosen);
     // Set last, so that the subcommands do not inherit it.
     bench->footer("The benchmark creates its znodes under /viv-bench and deletes them at the end.");
 }
