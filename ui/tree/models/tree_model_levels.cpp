@@ -1,6 +1,7 @@
 // How a level comes: how many names is asked first, then they are listed, arranged, here or on a thread of
 // the pool, and published. Of a large first listing the first rows are shown while the rest is sorted.
 #include "ui/bridge/text.h"
+#include "ui/connections/models/login_text.h"
 #include "ui/tree/models/tree_model.h"
 
 #include <QThreadPool>
@@ -127,7 +128,7 @@ void TreeModel::loadFailed(TreeNode* node, const zk::Error& error) {
     changed(node);
     Q_EMIT loading(path, {});
     // A znode that has gone disappears with its parent's next reading.
-    if (code != zk::jute::ErrorCode::NoNode) Q_EMIT failed(sentence, path);
+    if (code != zk::jute::ErrorCode::NoNode && !isAuthFailure(error)) Q_EMIT failed(sentence, path);
     const bool wasOnTheWay = !revealing_.empty() && revealing_.starts_with(path);
     if (wasOnTheWay) revealing_.clear();
     if (code == zk::jute::ErrorCode::NoAuth)

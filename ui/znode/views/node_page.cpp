@@ -255,7 +255,9 @@ void NodePage::showStat(const zk::jute::Stat& stat) {
 void NodePage::showWhyNot(const zk::Error& error) {
     const std::string path = this->path();
     const ErrorCode code = zk::client::toErrorCode(error);
-    const QString why = failureSentence(Deed::Read, path, error);
+    const QString why = isAuthFailure(error)
+                            ? tr("%1 cannot be read because authentication failed.").arg(fromUtf8(path))
+                            : failureSentence(Deed::Read, path, error);
     const bool gone = code == ErrorCode::NoNode && (shownPath_ == path || edit_->modified());
     if (edit_->modified()) {
         display(edit_->base().stat);

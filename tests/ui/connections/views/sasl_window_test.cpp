@@ -97,6 +97,11 @@ class SaslWindow : public LabWindow {
     std::string textOf(const char* label) {
         return visible<QLabel>(label) != nullptr ? visible<QLabel>(label)->text().toStdString() : "";
     }
+    void pollEverySecond() {
+        MonitorSettings settings = health().settings();
+        settings.intervalSeconds = 1;
+        health().setSettings(settings);
+    }
     // The monitor reads the znodes with its own session.
     bool monitorHasNoSession() {
         return std::ranges::any_of(health().report()->gaps, [](const zk::health::Gap& gap) {
@@ -112,7 +117,8 @@ class SaslWindow : public LabWindow {
     // If VIV_PICTURES names a directory, writes a screenshot into it.
     static void savePicture(QWidget& widget, const char* name) {
         if (const QString into = qEnvironmentVariable("VIV_PICTURES"); !into.isEmpty()) {
-            QTest::qWait(0);
+            for (int level = 0; level < 8; ++level) // Each pass updates one level of layouts.
+                QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
             widget.grab().save(QDir(into).filePath(QLatin1String(name) + QStringLiteral(".png")));
         }
     }
@@ -132,6 +138,7 @@ TEST_F(SaslWindow, AServerThatRequiresSaslIsNamedAndTheLoginIsOffered) {
     EXPECT_EQ(visible<QPushButton>("retryLogin"), nullptr);
     EXPECT_NE(visible<QPushButton>("diagnoseLink"), nullptr);
     savePicture(console->window(), "sasl-required");
+    EXPECT_EQ(notice().toStdString(), "") << "the cause is shown only once";
     press("changeLink");
     EXPECT_TRUE(field<QComboBox>("saslMethod")->isVisible());
     savePicture(*shown<ConnectDialog>(), "sasl-none");
@@ -185,6 +192,7 @@ TEST_F(SaslWindow, TryAgainRepeatsTheLoginOfTheTabAndOfItsMonitor) {
     startServer(false);
     logIn(secret);
     ASSERT_TRUE(failsWith(Problem::ServerWithoutSasl));
+    pollEverySecond();
     ASSERT_TRUE(wait([this] { return monitorHasNoSession(); }));
     console->window().resize(952, 500);
     savePicture(console->window(), "sasl-retry");
@@ -276,6 +284,7 @@ TEST_F(SaslWindow, ASecuredLabConnectsByItselfAndOffersClientSettings) {
     EXPECT_TRUE(session->options().tls && session->options().sasl);
     ASSERT_TRUE(go("/zookeeper"));
     EXPECT_TRUE(activityConnects(console->lab()->dialer()));
+    pollEverySecond();
     EXPECT_TRUE(wait([this] { return health().report()->surveyed && health().report()->quorum.exists; }));
     EXPECT_FALSE(monitorHasNoSession());
     EXPECT_EQ(visible<QPushButton>("labSecurity")->text(), QStringLiteral("Secured with TLS and SASL"));
