@@ -14442,6 +14442,10 @@ This lab runs in another process.</source>
         <source>%1 is protected: its ACL does not grant read access to %2.</source>
         <translation>%1 受保护：其 ACL 未授予 %2 读取权限。</translation>
     </message>
+    <message>
+        <source>%1 cannot be read because authentication failed.</source>
+        <translation>认证失败，无法读取 %1。</translation>
+    </message>
 </context>
 <context>
     <name>viv::NodeTree</name>
