@@ -186,9 +186,11 @@ std::vector<Key> auditKeys() {
         {"audit.file", "dataDir/zookeeper_audit.log", words<readText>(ZK_AT(audit.file)),
          Core::tr("File for the audit log. Its directory must exist, and each server needs its own file.")},
         {"audit.fileSizeLimitInKb", "10240",
-         number(ZK_AT(audit.fileSizeLimitKilobytes), {0, INT_MAX, Core::tr("kilobytes; 0 means no limit")}),
+         config::number(ZK_AT(audit.fileSizeLimitKilobytes),
+                        {0, INT_MAX, Core::tr("kilobytes; 0 means no limit")}),
          Core::tr("Size at which the audit log is rotated.")},
-        {"audit.retainCount", "10", number(ZK_AT(audit.retainCount), {1, kMostAuditFiles, Core::tr("files")}),
+        {"audit.retainCount", "10",
+         config::number(ZK_AT(audit.retainCount), {1, kMostAuditFiles, Core::tr("files")}),
          Core::tr("Number of rotated audit logs to keep.")},
     };
 }
