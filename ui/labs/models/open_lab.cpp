@@ -13,7 +13,6 @@
 namespace viv {
 
 using zk::ensemble::ServerView;
-using zk::ensemble::Verb;
 using zk::trace::Event;
 
 OpenLab::OpenLab(zk::ensemble::Stage& stage, Options asked, QObject* parent)
@@ -90,7 +89,7 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
     onView();
     Q_EMIT this->opened();
     if (starting_)
-        ensemble_->actOnAll(Verb::Start, [this](bool) {
+        ensemble_->actOnAll(zk::ensemble::Verb::Start, [this](bool) {
             starting_ = false;
             onView();
         });
@@ -119,8 +118,8 @@ void OpenLab::setSession(Session* session) {
     connect(session, &QObject::destroyed, [needed = dialer_] {}); // Keeps the dialer alive for the session.
     connect(session, &Session::remedyAsked, this, [this] {
         if (!ensemble_) return;
-        ensemble_->actOnAll(Verb::Resume);
-        ensemble_->actOnAll(Verb::Start);
+        ensemble_->actOnAll(zk::ensemble::Verb::Resume);
+        ensemble_->actOnAll(zk::ensemble::Verb::Start);
     });
     updateSession();
 }
