@@ -29,7 +29,9 @@ bool isMoved(storage::Disk& disk, const std::string& directory, const std::strin
 }
 
 Result<Server> readServer(storage::Disk& disk, const std::string& directory, Sid sid) {
-    Server server{directory, directory + "/zoo.cfg", {}};
+    Server server;
+    server.directory = directory;
+    server.configFile = directory + "/zoo.cfg";
     const auto text = storage::readFile(disk, server.configFile);
     if (!text) return text.error();
     const std::string lab = storage::parentOf(directory);

@@ -53,9 +53,15 @@ Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Serv
     const config::Server& last = members.at(servers.back().sid());
     std::uint16_t quorum = last.quorum.port == 0 ? kQuorumPort - 1 : last.quorum.port,
                   election = last.election.port == 0 ? kElectionPort - 1 : last.election.port;
+    // Only the lab on the usual client port takes the usual ports, so that two labs can grow at the same
+    // time.
+    const bool anyPorts = wasStandalone && clientEndpoint(first).port != kClientPort;
+    const auto takeAfter = [&](std::uint16_t port) {
+        return ports.take(anyPorts ? std::uint16_t{0} : static_cast<std::uint16_t>(port + 1));
+    };
     for (auto& [each, member] : members) {
-        if (member.quorum.port == 0) member.quorum.port = quorum = ports.take(quorum + 1);
-        if (member.election.port == 0) member.election.port = election = ports.take(election + 1);
+        if (member.quorum.port == 0) member.quorum.port = quorum = takeAfter(quorum);
+        if (member.election.port == 0) member.election.port = election = takeAfter(election);
     }
     servers.push_back(std::move(added));
     for (Server& server : servers) {

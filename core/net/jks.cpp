@@ -33,7 +33,7 @@ class JksReader {
         rest_.remove_prefix(size);
         return taken;
     }
-    template <class Integer>
+    template <typename Integer>
     Integer number() {
         const std::string_view bytes = take(sizeof(Integer));
         return bytes.size() == sizeof(Integer) ? loadBigEndian<Integer>(bytes.data()) : Integer{};

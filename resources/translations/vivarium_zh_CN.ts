@@ -190,17 +190,6 @@
     </message>
 </context>
 <context>
-    <name>Co</name>
-    <message>
-        <source>the JKS file is incomplete or damaged; copy it again in binary mode</source>
-        <translation>JKS 文件不完整或已损坏；请以二进制方式重新复制</translation>
-    </message>
-    <message>
-        <source>the JKS file contains more than %1 keys and certificates</source>
-        <translation>JKS 文件包含的密钥和证书超过 %1 个</translation>
-    </message>
-</context>
-<context>
     <name>CompareText</name>
     <message>
         <source>… The rest is not shown.</source>
@@ -6914,6 +6903,14 @@
     <message>
         <source>%1 has more than %2 sections; copy the one that you need to a separate file</source>
         <translation>%1 包含的节超过 %2 个；请把所需的节复制到单独的文件中</translation>
+    </message>
+    <message>
+        <source>the JKS file is incomplete or damaged; copy it again in binary mode</source>
+        <translation>JKS 文件不完整或已损坏；请以二进制方式重新复制</translation>
+    </message>
+    <message>
+        <source>the JKS file contains more than %1 keys and certificates</source>
+        <translation>JKS 文件包含的密钥和证书超过 %1 个</translation>
     </message>
 </context>
 <context>

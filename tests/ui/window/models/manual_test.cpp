@@ -79,7 +79,7 @@ TEST(ManualTest, StandardTermsFindTheRelevantPages) {
     const std::pair<const char*, std::vector<const char*>> searches[] = {
         {"comment", {"configuration.md", "settings.md", "troubleshooting.md"}},
         {"compressed", {"values.md", "recordings.md", "troubleshooting.md"}},
-        {"not supported", {"access.md", "configuration.md", "connections.md", "console.md"}}};
+        {"not supported", {"access.md", "configuration.md", "connections.md", "tls.md"}}};
     for (const auto& [term, files] : searches) {
         const QString words = QString::fromLatin1(term);
         QStringList found;
