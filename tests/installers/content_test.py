@@ -48,7 +48,8 @@ class Content(unittest.TestCase):
         pages = list(self.documents.rglob("*.md"))
         self.assertIn(self.documents / "help/install.md", pages)
         for page in pages:
-            for link in re.findall(r"\]\(([^)\s]+)\)", page.read_text(encoding="utf-8")):
+            prose = re.sub(r"^```.*?^```", "", page.read_text(encoding="utf-8"), flags=re.M | re.S)
+            for link in re.findall(r"\]\(([^)\s]+)\)", prose):
                 if not re.match(r"[a-z]+:|#", link):
                     target = page.parent / link.split("#")[0]
                     self.assertTrue(target.exists(), f"{page.relative_to(self.documents)}: {link}")
