@@ -31,14 +31,14 @@ LogPrefetch::~LogPrefetch() {
 }
 
 void LogPrefetch::read(const std::vector<std::string>& paths) {
-    constexpr std::size_t kPiece = std::size_t{1} << 20;
+    constexpr std::size_t kPrefetchBytes = std::size_t{1} << 20;
     const std::unique_ptr<storage::Disk> disk = storage::systemDisk();
     for (const std::string& path : paths) {
         const auto file = disk->openToRead(path);
         if (!file) continue;
-        for (std::uint64_t offset = 0;; offset += kPiece) {
+        for (std::uint64_t offset = 0;; offset += kPrefetchBytes) {
             if (stopping_ || bytesRead_ >= kMostBytes) return;
-            const auto piece = (*file)->read(offset, kPiece);
+            const auto piece = (*file)->read(offset, kPrefetchBytes);
             if (!piece || piece->empty()) break;
             bytesRead_ += piece->size();
         }
