@@ -30,12 +30,13 @@ Sid majorityFor(const ElectionScene& scene) {
 }
 
 bool isTold(const Given& given, const Situation& now) {
-    return std::ranges::any_of(now.said, [&](const Said& said) {
+    const auto matches = [&](const Said& said) {
         return !said.typed && said.client == given.client &&
                std::ranges::all_of(given.words, [&](const std::string& word) {
                    return said.text.find(word) != std::string::npos;
                });
-    });
+    };
+    return std::ranges::any_of(now.said, matches) || std::ranges::any_of(now.saidEarly, matches);
 }
 
 bool isToldNothing(const Given& given, const Situation& now) {

@@ -37,6 +37,8 @@ struct Situation {
     std::span<const Said> said;          // Since the start of the step.
     Duration passed{0};                  // Since the step's last action finished.
     std::span<const Message> messages{}; // Since the end of the previous step, without repetitions.
+    // Output of earlier steps that also counts as received in this step, because it may have arrived early.
+    std::span<const Said> saidEarly{};
 };
 
 struct Condition {

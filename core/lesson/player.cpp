@@ -90,6 +90,10 @@ bool endsAtAnEvent(const std::vector<Condition>& until) {
 // states: real servers are LOOKING for less than a millisecond. In a step that follows the protocol,
 // the clients' output waits in the same queue, so that a response after the step's end counts for the next
 // step.
+//
+// Real servers may also do things in another order than a lesson shows them: the leader can respond before
+// the slower follower has logged the write. On real servers, a step without actions therefore also counts the
+// messages and output of the protocol steps that precede it.
 class Player::Watch : public ensemble::Observer {
   public:
     Watch(const Seats& seats, Timeline* timeline) : timeline_(timeline) {
@@ -170,12 +174,19 @@ class Player::Watch : public ensemble::Observer {
     void beginStep(const Step& step) {
         const std::lock_guard lock(mutex_);
         stepFrom_ = saidRead_ = saidEnd();
-        if (!isIdle(step)) queuesOutput_ = followsProtocol(step.until);
+        if (isIdle(step)) return;
+        if (timeline_ == nullptr && queuesOutput_ && step.acts.empty()) {
+            for (const Message& message : previousMessages_)
+                addOnce(stepMessages_, message);
+        } else {
+            earlyFrom_ = stepFrom_;
+        }
+        queuesOutput_ = followsProtocol(step.until);
     }
     // Forgets the messages that have been read, and will ignore the unread ones that are older than `from`.
     void countMessagesFrom(Instant from) {
         const std::lock_guard lock(mutex_);
-        stepMessages_.clear();
+        previousMessages_ = std::exchange(stepMessages_, {});
         messagesFrom_ = from;
     }
     std::vector<Said> saidInStep() {
@@ -186,7 +197,7 @@ class Player::Watch : public ensemble::Observer {
     void takeAllAsOneStep() {
         const std::lock_guard lock(mutex_);
         readAll();
-        stepFrom_ = 0;
+        earlyFrom_ = stepFrom_ = 0;
         stepMessages_ = allMessages_;
     }
 
@@ -201,7 +212,8 @@ class Player::Watch : public ensemble::Observer {
     std::size_t saidEnd() const { return queuesOutput_ ? saidRead_ : said_.size(); }
     Situation situation() const {
         return {scene_, std::span(said_).subspan(stepFrom_, saidEnd() - stepFrom_),
-                std::max(now(), latest_) - since_, stepMessages_};
+                std::max(now(), latest_) - since_, stepMessages_,
+                std::span(said_).subspan(earlyFrom_, stepFrom_ - earlyFrom_)};
     }
     void readNext() {
         if (const auto* const event = std::get_if<trace::Event>(&unread_.front())) {
@@ -233,9 +245,10 @@ class Player::Watch : public ensemble::Observer {
     std::deque<std::variant<trace::Event, std::size_t>> unread_; // A number is a new size of said_.
     ensemble::ElectionScene scene_;                              // The state after all events read so far.
     ClientTracker tracker_;
-    std::vector<Message> allMessages_, stepMessages_;
+    std::vector<Message> allMessages_, stepMessages_, previousMessages_;
     std::vector<Said> said_;
     std::size_t stepFrom_ = 0; // The index in said_ at which this step starts.
+    std::size_t earlyFrom_ = 0; // The index in said_ at which Situation::saidEarly starts.
     std::size_t saidRead_ = 0; // The number of entries in said_ that have left the queue.
     Instant latest_{}, since_{}, messagesFrom_{};
     const std::vector<Condition>* until_ = nullptr;

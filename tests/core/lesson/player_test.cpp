@@ -179,6 +179,16 @@ TEST(Player, FollowsAWriteOnRealServers) {
     EXPECT_EQ(play(lesson, *local::openReal(lesson.simulation())).problem, "");
 }
 
+// With server 1 paused, the response and the other follower's ACK are certain to arrive before it has logged.
+TEST(Player, AcceptsEventsThatRealServersProduceEarly) {
+    const Lesson lesson =
+        lessonOf(kStart + "- {title: Connect, do: [A@3: ls /], until: all have the same log}\n"
+                          "- {title: W, do: [pause 1, A: create /x, resume 1], until: 1 has logged /x}\n"
+                          "- {title: Explain}\n"
+                          "- {title: C, until: [3 has received ACK from 2, A receives Created]}\n");
+    EXPECT_EQ(play(lesson, *local::openReal(lesson.simulation())).problem, "");
+}
+
 TEST(Player, DoesNotCountTheMessagesOfAnEarlierStep) {
     const Story story = storyOf(kStart + "- {title: W, do: [A@3: create /x], until: A receives Created}\n"
                                          "- {title: P, until: 3 has sent PROPOSAL, within: 10 ms}\n");
