@@ -115,13 +115,14 @@ foreach(sibling launch vivarium)
   set(zk_below_${sibling} local ${zk_below_local})
 endforeach()
 set(zk_below_lesson shell ensemble ${zk_below_shell} ${zk_below_ensemble})
-set(zk_below_bridge formats health undo shell acts ensemble ${zk_below_ensemble})
+set(zk_below_inspect formats ensemble ${zk_below_formats} ${zk_below_ensemble})
+set(zk_below_bridge inspect formats health undo shell acts ensemble ${zk_below_ensemble})
 set(zk_below_models bridge recording lesson ${zk_below_bridge})
 set(zk_below_views models ${zk_below_models})
 
 # With VIV_QUICK_BUILD, only the server and the client are fully optimised. Modules that loop over large trees, values or
 # recordings get -O1. Everything else, including widgets and tests, is not optimised.
-set(zk_hot base jute trace tree storage election zab admin client server net host load)
+set(zk_hot base jute trace tree storage election zab admin client server net host load inspect)
 set(zk_optimised ${zk_hot} ensemble sim acts undo shell formats recording health models)
 
 # zk_quick_build(TARGET): marks a target whose speed does not matter.

@@ -37,7 +37,7 @@ file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/plurals.qrc
 
 zk_module(bridge
   SOURCES ${bridge} ${CMAKE_CURRENT_BINARY_DIR}/plurals.qrc
-  DEPENDS shell formats health undo ensemble
+  DEPENDS inspect shell formats health undo ensemble
   EXTERNAL Qt6::Core Qt6::Network Qt6Keychain::Qt6Keychain)
 target_compile_definitions(zk_bridge PUBLIC QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII)
 

@@ -18,7 +18,7 @@ THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "futu
 THREAD_PLACES = ("core/net/", "core/host/", "core/control/", "core/local/", "core/launch/",
                  "core/sim/job_runner", "core/sim/worker.h", "core/sim/sim_ensemble",
                  "core/ensemble/mailbox.h", "core/ensemble/observers", "core/ensemble/group", "core/lesson/player",
-                 "core/undo/shared_log", "core/vivarium/", "core/examine/", "core/monitor/",
+                 "core/undo/shared_log", "core/inspect/past_dialer", "core/vivarium/", "core/examine/", "core/monitor/",
                  "core/sasl/tickets_linux", "core/sasl/kerberos_macos",
                  "ui/bridge/", "app/", "tests/")
 ASIO_PLACES = ("core/net/", "core/host/end_signals", "core/local/held_ports", "core/launch/", "app/", "tests/")

@@ -1,0 +1,10 @@
+# Read-only access to a server's data directory: its transactions, its past trees, and checks of its files.
+zk_module(inspect
+  SOURCES
+    files.cpp
+
+    past_tree.cpp
+
+    check.cpp
+  DEPENDS ensemble formats
+  EXTERNAL Boost::json fmt::fmt)

@@ -1,0 +1,42 @@
+// Finds the snapshots and transaction logs of one server, from any path that a user might give for them.
+#pragma once
+
+#include "base/ids.h"
+#include "base/result.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace zk::inspect {
+
+struct Location {
+    // A dataDir, its version-2 directory, one snapshot or log, a zoo.cfg, or a lab or one of its servers.
+    std::string path;
+    std::string logPath = {}; // The dataLogDir or its version-2 directory, if the logs are kept separately.
+    bool operator==(const Location&) const = default;
+};
+
+struct DataFile {
+    std::string path;
+    Zxid zxid; // From the file's name, or from its contents if it has been renamed.
+    std::uint64_t bytes = 0;
+    std::int64_t modifiedMs = 0; // In milliseconds since 1970.
+};
+
+struct Files {
+    std::string name; // A short name to show, such as that of the directory.
+    // The directories that hold the files, normally named version-2. The epoch files are in the first.
+    std::string snapshotDirectory, logDirectory;
+    std::vector<DataFile> snapshots, logs; // Oldest first.
+    std::optional<Sid> myid;
+    bool singleFile = false; // True if the location names one snapshot or log.
+};
+
+// Lists the files at the location. For a lab, it chooses the server whose data is the most recent. It fails
+// if there is neither a snapshot nor a log, with an error that says what was expected.
+Result<Files> findFiles(const Location& location);
+// Like findFiles(), but returns the files of every server if the location is a lab.
+Result<std::vector<Files>> findMembers(const Location& location);
+
+} // namespace zk::inspect

@@ -1,0 +1,17 @@
+// Converts between the zxids and times of a data directory and the text that users type and read.
+#pragma once
+
+#include "inspect/directory.h"
+
+namespace zk::inspect {
+
+// Parses a zxid ("0x700000012", a decimal number, or "7·18" and "7.18" for epoch and counter) or a time
+// ("2026-03-01 20:14:07", ISO 8601 with a zone, or "20:14" on the last day of the logs that has this time).
+// Returns the zxid, or that of the last transaction which is not later than the time. Times without a zone
+// are local. Fails with the available range if the moment is outside it.
+Result<Zxid> parseMoment(std::string_view text, const DataDirectory& directory);
+
+// Returns the local time as ISO 8601, with milliseconds and the offset from UTC.
+std::string isoTime(WallTime time);
+
+} // namespace zk::inspect

@@ -1,0 +1,52 @@
+// An Operation is one row of the transaction table. A multi has a row for each of its parts, and a
+// closeSession has one more row for each ephemeral znode that it lists.
+#pragma once
+
+#include "inspect/directory.h"
+
+#include <iosfwd>
+
+namespace zk::inspect {
+
+struct Operation {
+    Zxid zxid;
+    WallTime time;
+    SessionId session = 0;
+    // One of create, delete, setData, setACL, check, reconfig, createSession, closeSession and error.
+    std::string_view op;
+    std::string path;    // Empty if the operation has none.
+    jute::OpCode txn{};  // The type of the whole transaction, such as Multi.
+    std::string details; // Text that is not translated, such as "ephemeral, 12 bytes" or "NodeExists".
+};
+std::vector<Operation> operationsOf(const jute::Txn& txn);
+
+// Selects operations. Each condition that is set must be true, for any one of its values.
+struct Filter {
+    std::vector<std::string> subtrees; // The path is one of these, or below one.
+    std::vector<std::string> words;    // The path contains all of these.
+    std::vector<std::string> ops;
+    std::vector<SessionId> sessions;
+    std::optional<WallTime> fromTime, toTime; // All four limits are inclusive.
+    std::optional<Zxid> fromZxid, toZxid;
+    bool operator==(const Filter&) const = default;
+};
+// Parses text such as "op:delete path:/app session:0x1000a from:20:14 to:0x700000012 word".
+Result<Filter> parseFilter(std::string_view text, const DataDirectory& directory);
+
+// The operations that match a filter. It is immutable, and stores only a few bytes per row.
+class Selection {
+  public:
+    static Result<std::shared_ptr<const Selection>> of(std::shared_ptr<const DataDirectory> directory,
+                                                       const Filter& filter, const OnProgress& progress = {});
+    std::size_t size() const;
+    // Reads up to `count` rows from the disk.
+    Result<std::vector<Operation>> rows(std::size_t first, std::size_t count) const;
+    // Returns the first row whose zxid is at least `zxid`, or size().
+    std::size_t rowOf(Zxid zxid) const;
+
+    enum class Format { Text, JsonLines, Csv };
+    // Writes all rows.
+    Result<void> write(std::ostream& out, Format format, const OnProgress& progress = {}) const;
+};
+
+} // namespace zk::inspect

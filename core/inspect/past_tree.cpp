@@ -1,0 +1,1 @@
+#include "inspect/past_tree.h"

@@ -1,0 +1,37 @@
+// Summarises the write activity of a data directory for a chart. The functions do not read the disk.
+#pragma once
+
+#include "inspect/directory.h"
+
+namespace zk::inspect {
+
+// Many deletions in a short time, by one session.
+struct Burst {
+    Position first = 0, last = 0;
+    std::size_t deletes = 0;
+    SessionId session = 0;
+    std::string path; // The deepest common ancestor of the deleted znodes.
+};
+// Returns the most significant bursts, in order. This function reads the deletions from the disk.
+Result<std::vector<Burst>> findBursts(const DataDirectory& directory, const OnProgress& progress = {});
+
+struct Landmark {
+    enum class Kind { Epoch, Snapshot, Gap };
+    Kind kind = Kind::Epoch;
+    Zxid zxid;
+    WallTime time;
+};
+
+struct Timeline {
+    WallTime from, to;
+    struct Bar {
+        std::uint32_t transactions = 0, deletes = 0;
+    };
+    std::vector<Bar> bars; // Equal intervals between `from` and `to`.
+    std::vector<Landmark> landmarks;
+};
+// Returns the activity in a range of time, or in the whole directory if no range is given.
+Timeline timelineOf(const DataDirectory& directory, std::size_t bars,
+                    std::optional<std::pair<WallTime, WallTime>> range = {});
+
+} // namespace zk::inspect

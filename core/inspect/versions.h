@@ -1,0 +1,70 @@
+// Finds what happened to znodes over time: the versions of one znode, deleted znodes, and later changes.
+#pragma once
+
+#include "inspect/past_tree.h"
+
+namespace zk::inspect {
+
+// A znode after one change.
+struct Version {
+    enum class Change {
+        Snapshot, // The state in the oldest snapshot. The change that led to it is no longer in the logs.
+        Created,
+        ValueSet,
+        AclSet,
+        Deleted,
+        Expired, // It was deleted with its session, or as an empty container or an expired TTL znode.
+    };
+    Change change = Change::Created;
+    Zxid zxid;
+    WallTime time;
+    SessionId session = 0; // 0 if it is unknown.
+    // Null if the value is unknown. Versions with the same value share it.
+    std::shared_ptr<const Buffer> value;
+    std::optional<std::vector<jute::Acl>> acl; // Empty if it is unknown.
+    std::int32_t version = 0;                  // The version of the value.
+    bool ephemeral = false;
+    bool afterGap = false; // True if transactions are missing between the previous version and this one.
+};
+
+struct Versions {
+    std::vector<Version> list; // Oldest first.
+    std::size_t omitted = 0;   // The number of older versions that exceeded the limits.
+};
+struct VersionLimits {
+    std::size_t versions = 10'000, bytes = 64 << 20;
+    std::optional<Zxid> upTo = {}; // Later versions are ignored.
+};
+// Returns the newest versions of a znode, across deletions and new creations of the same path.
+Result<Versions> versionsOf(const DataDirectory& directory, const std::string& path,
+                            VersionLimits limits = {}, const OnProgress& progress = {});
+
+struct Deletion {
+    std::string path;
+    Zxid zxid;
+    WallTime time;
+    SessionId session = 0;
+    std::size_t znodes = 1; // Includes the descendants that were deleted along with it.
+    // The last zxid at which the subtree was still complete. A recursive delete takes many transactions.
+    Zxid lastIntact;
+    bool ephemeral = false; // True if it is known to have been deleted with its session.
+    bool recreated = false; // True if the path was created again later.
+};
+// Returns the latest deletions whose path contains `text`, ignoring case, newest first. Znodes that were
+// deleted along with a matching ancestor are not listed separately.
+Result<std::vector<Deletion>> findDeleted(const DataDirectory& directory, std::string_view text,
+                                          std::size_t limit, const OnProgress& progress = {});
+
+// Describes what happened to the znodes of a past tree between its zxid and the end of the logs.
+class LaterChanges {
+  public:
+    static Result<std::shared_ptr<const LaterChanges>> of(std::shared_ptr<const PastTree> tree,
+                                                          const OnProgress& progress = {});
+    struct Mark {
+        bool deleted = false, changed = false;          // These describe the znode itself.
+        std::size_t deletedBelow = 0, changedBelow = 0; // The second includes znodes that were created.
+    };
+    Mark markOf(std::string_view path) const;
+};
+
+} // namespace zk::inspect
