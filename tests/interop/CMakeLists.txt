@@ -35,7 +35,7 @@ if(TARGET vivarium_console)
   list(APPEND suites console)
   set(window_test "WINDOW_TEST=$<TARGET_FILE:window_test>;")
 endif()
-set(ports 22000)
+set(ports 20200)
 function(interop_test name suite)
   add_test(NAME interop.${name} COMMAND ${INTEROP_PYTHON} -W ignore ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
   set_tests_properties(interop.${name} PROPERTIES LABELS interop TIMEOUT 600 COST 100 # the longest ones begin first
