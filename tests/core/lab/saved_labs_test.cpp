@@ -63,11 +63,11 @@ TEST_F(SavedLabsTest, ANewOneHasItsPortsFrom2181OnAndKeepsThem) {
     ASSERT_EQ(sentence(labs.create(with)), "");
     EXPECT_EQ(labs.list()->front().clientPorts, (std::vector<std::uint16_t>{2181, 2182}));
     with.name = "b";
-    with.clientPort = 21500;
+    with.clientPort = 19500;
     ASSERT_EQ(sentence(labs.create(with)), "");
     with.directory = *labs.directoryOf("b");
     with.clientPort.reset();
-    EXPECT_EQ(openLab(with)->ensemble->view().connectString, "127.0.0.1:21500,127.0.0.1:21501");
+    EXPECT_EQ(openLab(with)->ensemble->view().connectString, "127.0.0.1:19500,127.0.0.1:19501");
 }
 
 TEST_F(SavedLabsTest, ANewOneLeavesThePortsOfTheOthersAlone) {

@@ -255,10 +255,10 @@ TEST(Lab, OneServerStandsAlone) {
 TEST(Lab, IsLaidOutAsTheTutorialsDo) {
     Directory directory;
     auto with = options(directory);
-    with.clientPort = 21381;
+    with.clientPort = 19381;
     auto lab = openLab(with);
     ASSERT_TRUE(lab.has_value()) << lab.error().message();
-    EXPECT_EQ(lab->ensemble->view().connectString, "127.0.0.1:21381,127.0.0.1:21382,127.0.0.1:21383");
+    EXPECT_EQ(lab->ensemble->view().connectString, "127.0.0.1:19381,127.0.0.1:19382,127.0.0.1:19383");
     for (Sid sid = 1; sid <= 3; ++sid) {
         const std::string server = directory / ("lab/server" + std::to_string(sid));
         std::ifstream myid(server + "/data/myid");
