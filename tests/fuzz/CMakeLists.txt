@@ -2,7 +2,7 @@
 # which replays the corpora; the test asan.decoders runs the sanitizers' build of it.
 set(sources targets.cpp record_targets.cpp election_targets.cpp storage_targets.cpp tree_targets.cpp text_targets.cpp
     session_targets.cpp control_targets.cpp zab_targets.cpp node_targets.cpp security_targets.cpp
-    ${PROJECT_SOURCE_DIR}/core/net/jks.cpp # It needs nothing else from its module.
+    ${PROJECT_SOURCE_DIR}/core/net/jks.cpp ${PROJECT_SOURCE_DIR}/core/host/peer_sasl.cpp # They need nothing else from their modules.
     # The decoders of the control port: without Asio, which they do not need.
     ${PROJECT_SOURCE_DIR}/core/control/control_records.cpp ${PROJECT_SOURCE_DIR}/core/control/control_events.cpp)
 set(modules sim ensemble server zab election storage tree config admin client sasl trace jute base)

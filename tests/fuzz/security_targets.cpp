@@ -2,6 +2,7 @@
 #include "input.h"
 #include "targets.h"
 
+#include "host/peer_sasl.h"
 #include "net/jks.h"
 #include "sasl/digest_md5.h"
 #include "sasl/jaas.h"
@@ -54,6 +55,22 @@ void digestClient(std::string_view bytes) {
     if (!response) return requireOneLine(response.error());
     const bool proven = client->step(bytes.substr(end)).has_value();
     require(client->isComplete() == proven);
+}
+
+// The bytes are what a server receives from an unauthenticated peer. Each packet is as large as its encoding.
+void peerSasl(std::string_view bytes) {
+    std::string input(bytes);
+    for (;;) {
+        const std::size_t before = input.size();
+        const auto packet = host::takePeerSasl(input);
+        if (!packet) return requireOneLine(packet.error());
+        const std::optional<host::PeerSaslPacket>& taken = *packet;
+        if (!taken) return require(input.size() == before);
+        require(host::encodePeerSasl(*taken).size() == before - input.size());
+        const std::string name = taken->token.value_or("");
+        const auto allowed = host::authorizePeer(SaslLogin::Mechanism::Kerberos, name, name, {"zk1"});
+        if (!allowed) requireOneLine(allowed.error());
+    }
 }
 
 // Every login that was understood is the same after it is written and read again.

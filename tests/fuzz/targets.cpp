@@ -26,6 +26,7 @@ const std::vector<Target>& targets() {
         {"session", session},
         {"digest_server", digestServer},
         {"digest_client", digestClient},
+        {"peer_sasl", peerSasl},
         {"jaas_file", jaasFile},
         {"auth_to_local", authToLocal},
         {"control", control},

@@ -48,6 +48,7 @@ void session(std::string_view bytes);
 // sasl
 void digestServer(std::string_view bytes);
 void digestClient(std::string_view bytes);
+void peerSasl(std::string_view bytes);
 void jaasFile(std::string_view bytes);
 void authToLocal(std::string_view bytes);
 // net
