@@ -87,6 +87,13 @@ void appendUtf8(std::string& out, char32_t code) {
         out.push_back(static_cast<char>(0x80 | (code >> 6 * index & 0x3F)));
 }
 
+std::string lowered(std::string_view text) {
+    std::string lower(text);
+    for (char& c : lower)
+        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    return lower;
+}
+
 bool isUtf8(std::string_view text) {
     while (!text.empty()) {
         const Character one = firstCharacter(text);

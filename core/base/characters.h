@@ -14,6 +14,8 @@ namespace zk {
 void appendUtf8(std::string& out, char32_t code);
 // Returns true if the text is valid UTF-8.
 bool isUtf8(std::string_view text);
+// Returns the text with its ASCII letters in lower case, whatever the locale.
+std::string lowered(std::string_view text);
 
 // Each of the next four functions returns the end of an error message, such as "＝ is a full-width character;
 // write =", or nothing if it finds no such character.

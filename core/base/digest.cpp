@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 
+#include <openssl/crypto.h>
 #include <openssl/evp.h>
 
 namespace zk {
@@ -15,6 +16,10 @@ std::string messageDigest(std::string_view algorithm, std::string_view bytes) {
                                   bytes.size(), digest, &size);
     ZK_ASSERT(done == 1);
     return {reinterpret_cast<const char*>(digest), size};
+}
+
+bool isSameSecret(std::string_view one, std::string_view other) {
+    return one.size() == other.size() && CRYPTO_memcmp(one.data(), other.data(), one.size()) == 0;
 }
 
 } // namespace zk

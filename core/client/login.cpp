@@ -1,5 +1,7 @@
 #include "client/login.h"
 
+#include "base/characters.h"
+
 #include <algorithm>
 
 namespace zk::client {
@@ -12,10 +14,8 @@ namespace {
 constexpr int kLoginTokenLimit = 8;
 
 bool namesThisMachine(const std::string& host) {
-    const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; };
     const bool isAddress = host.find_first_not_of("0123456789.") == std::string::npos;
-    return std::ranges::equal(host, std::string_view("localhost"), {}, lower) || host == "::1" ||
-           (isAddress && host.starts_with("127."));
+    return lowered(host) == "localhost" || host == "::1" || (isAddress && host.starts_with("127."));
 }
 
 AuthProblem problemOfStep(const boost::system::error_code& code) {

@@ -247,10 +247,4 @@ std::optional<bool> truth(std::string_view value) {
     return std::nullopt;
 }
 
-std::string lowered(std::string text) {
-    for (char& c : text)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c + 32);
-    return text;
-}
-
 } // namespace zk::config

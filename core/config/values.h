@@ -2,6 +2,7 @@
 // key's row (see config/keys.h). The text() functions format the fields again.
 #pragma once
 
+#include "base/characters.h"
 #include "base/tls_options.h"
 #include "config/config.h"
 
@@ -47,7 +48,5 @@ std::string versionText(std::uint64_t version);
 
 // Parses "true" or "false", ignoring case.
 std::optional<bool> truth(std::string_view value);
-// Converts ASCII letters to lower case.
-std::string lowered(std::string text);
 
 } // namespace zk::config

@@ -1,5 +1,6 @@
 #include "host/peer_sasl.h"
 
+#include "base/characters.h"
 #include "jute/archive.h"
 #include "sasl/exchange.h"
 #include "sasl/names.h"
@@ -14,8 +15,7 @@ constexpr std::size_t kPeerSaslHeaderBytes = 16; // The magic bytes, the status 
 constexpr std::size_t kPeerNameBytesShown = 200;
 
 bool isSameHostName(std::string_view one, std::string_view other) {
-    const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
-    return std::ranges::equal(one, other, {}, lower, lower);
+    return lowered(one) == lowered(other);
 }
 
 std::string shownPeerName(const std::string& name) {

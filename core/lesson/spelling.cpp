@@ -26,8 +26,7 @@ bool isSmallLetter(char each) {
 }
 
 bool equalIgnoringCase(std::string_view one, std::string_view other) {
-    const auto upper = [](char each) { return isSmallLetter(each) ? char(each - 'a' + 'A') : each; };
-    return std::ranges::equal(one, other, {}, upper, upper);
+    return lowered(one) == lowered(other);
 }
 
 // Returns the fixed words that a line of these forms can contain.

@@ -6,7 +6,6 @@
 #include "base/digest.h"
 #include "sasl/mechanism.h"
 
-#include <openssl/crypto.h>
 #include <openssl/err.h>
 #include <openssl/evp.h>
 #include <openssl/rand.h>
@@ -69,7 +68,7 @@ class Directives {
     }
     bool readPair(std::string_view& text) {
         constexpr std::string_view spaces = " \t\r\n";
-        const std::string name = lowerCase(readWord(text));
+        const std::string name = lowered(readWord(text));
         skip(text, spaces);
         if (name.empty() || !text.starts_with('=')) return false;
         text.remove_prefix(1);
@@ -95,7 +94,7 @@ std::string quotedValue(std::string_view value) {
 
 bool listContains(std::string list, const std::string& item) {
     std::erase_if(list, [](char c) { return c == ' ' || c == '\t'; });
-    return ("," + lowerCase(list) + ",").find("," + item + ",") != std::string::npos;
+    return ("," + lowered(list) + ",").find("," + item + ",") != std::string::npos;
 }
 
 // Converts UTF-8 to ISO 8859-1 if every character fits. Otherwise returns it unchanged.
@@ -142,11 +141,6 @@ struct DigestInput {
     }
 };
 
-bool isSameProof(const std::string& received, const std::string& expected) {
-    return received.size() == expected.size() &&
-           CRYPTO_memcmp(received.data(), expected.data(), expected.size()) == 0;
-}
-
 // Checks that the mechanism is available, and generates the nonce if it is empty.
 Result<void> prepareNonce(std::string& nonce) {
     if (auto allowed = checkMd5(); !allowed) return allowed;
@@ -176,7 +170,7 @@ class DigestClient final : public CheckedExchange {
         if (round == 0) return begin();
         const auto directives = Directives::parse(token);
         if (round == 1) return directives ? respond(*directives) : Result<Token>(directives.error());
-        if (!directives || !isSameProof(directives->get("rspauth"), input_.inLatin1().serverProof()))
+        if (!directives || !isSameSecret(directives->get("rspauth"), input_.inLatin1().serverProof()))
             return Error{Errc::ServerNotProven,
                          Core::tr("The server did not prove that it knows the password. Check that the "
                                   "address belongs to the right server.")};
@@ -197,8 +191,8 @@ class DigestClient final : public CheckedExchange {
         input_.realm = challenge.get("realm");
         const bool utf8 = challenge.has("charset");
         if (input_.nonce.empty()) return invalidDirective("nonce");
-        if (lowerCase(challenge.get("algorithm")) != "md5-sess") return invalidDirective("algorithm");
-        if (utf8 && lowerCase(challenge.get("charset")) != "utf-8") return invalidDirective("charset");
+        if (lowered(challenge.get("algorithm")) != "md5-sess") return invalidDirective("algorithm");
+        if (utf8 && lowered(challenge.get("charset")) != "utf-8") return invalidDirective("charset");
         if (!listContains(challenge.get("qop", "auth"), "auth")) return invalidDirective("qop");
         std::string response = utf8 ? "charset=utf-8," : "";
         response += "username=" + quotedValue(utf8 ? input_.user : latin1IfPossible(input_.user));
@@ -245,8 +239,8 @@ class DigestServer final : public CheckedExchange {
         if (response.get("cnonce").empty()) return "cnonce";
         if (response.get("nc", "00000001") != "00000001") return "nc";
         if (response.get("qop", "auth") != "auth") return "qop";
-        if (lowerCase(response.get("charset", "utf-8")) != "utf-8") return "charset";
-        if (lowerCase(response.get("digest-uri")) != lowerCase(uri_)) return "digest-uri";
+        if (lowered(response.get("charset", "utf-8")) != "utf-8") return "charset";
+        if (lowered(response.get("digest-uri")) != lowered(uri_)) return "digest-uri";
         if (!isUtf8(response.get("authzid"))) return "authzid";
         if (!response.has("response")) return "response";
         return nullptr;
@@ -267,8 +261,8 @@ class DigestServer final : public CheckedExchange {
         if (response.has("authzid")) utf8.authzid = response.get("authzid");
         // Java and Cyrus SASL hash ISO 8859-1, as the RFC requires. pure-sasl hashes UTF-8.
         const DigestInput latin1 = utf8.inLatin1();
-        const bool inLatin1 = isSameProof(response.get("response"), latin1.clientProof());
-        const bool inUtf8 = isSameProof(response.get("response"), utf8.clientProof());
+        const bool inLatin1 = isSameSecret(response.get("response"), latin1.clientProof());
+        const bool inUtf8 = isSameSecret(response.get("response"), utf8.clientProof());
         if (known == users_.end() || !(inLatin1 || inUtf8))
             return Error{
                 Errc::WrongPassword,

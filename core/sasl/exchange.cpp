@@ -60,13 +60,6 @@ std::string printable(std::string_view text) {
     return withoutControls(shortened(text, 300));
 }
 
-std::string lowerCase(std::string_view text) {
-    std::string lower(text);
-    for (char& c : lower)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    return lower;
-}
-
 Target targetOf(const SaslOptions& options, const std::string& host) {
     Target target;
     target.principal = options.serverPrincipal.empty() ? options.service + "/_HOST" : options.serverPrincipal;

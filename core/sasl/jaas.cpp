@@ -96,7 +96,7 @@ std::string jaasName(std::string_view name) {
 } // namespace
 
 std::string pathOfFileUrl(std::string_view location, bool decodePercent) {
-    if (lowerCase(location.substr(0, 5)) != "file:") return std::string(location);
+    if (lowered(location.substr(0, 5)) != "file:") return std::string(location);
     location.remove_prefix(5);
     if (location.starts_with("//localhost/")) location.remove_prefix(11);
     if (location.starts_with("///")) location.remove_prefix(2);
@@ -104,7 +104,7 @@ std::string pathOfFileUrl(std::string_view location, bool decodePercent) {
     std::string path;
     for (std::size_t at = 0; at < location.size(); ++at) {
         const bool isEscape = decodePercent && location[at] == '%' && at + 2 < location.size();
-        const auto byte = isEscape ? fromHex(lowerCase(location.substr(at + 1, 2))) : std::nullopt;
+        const auto byte = isEscape ? fromHex(lowered(location.substr(at + 1, 2))) : std::nullopt;
         path += byte ? byte->front() : location[at];
         if (byte) at += 2;
     }

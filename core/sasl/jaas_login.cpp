@@ -136,7 +136,7 @@ class SectionReader {
         options_.erase(found);
         return value;
     }
-    bool takeTrue(const std::string& key) { return lowerCase(take(key).value_or("")) == "true"; }
+    bool takeTrue(const std::string& key) { return lowered(take(key).value_or("")) == "true"; }
 
     Error errorAt(int line, const Sentence& message) const {
         return Error{Errc::Malformed, atJaasLine(file_, line, message)};

@@ -62,7 +62,7 @@ class JaasParser {
         JaasModule login;
         login.line = line_;
         login.className = readName();
-        login.flag = lowerCase(readName());
+        login.flag = lowered(readName());
         if (login.className.empty() || (login.flag != "required" && login.flag != "requisite" &&
                                         login.flag != "sufficient" && login.flag != "optional"))
             fail(Core::tr("expected the class of a login module, followed by required, requisite, sufficient "

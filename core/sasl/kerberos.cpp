@@ -27,7 +27,7 @@ Result<std::string> servicePrincipal(const Target& target) {
     const auto parts = parsePrincipal(text);
     if (!parts) return Error{Errc::WrongPrincipal, parts.error().detail};
     if (parts->host != "_HOST") return text;
-    std::string host = lowerCase(target.canonicalizeHost ? canonicalHost(target.host) : target.host);
+    std::string host = lowered(target.canonicalizeHost ? canonicalHost(target.host) : target.host);
     if (host.ends_with('.')) host.pop_back();
     // A name from DNS must not be able to choose the realm.
     if (host.empty() || host.find_first_of("/@\\") != std::string::npos)

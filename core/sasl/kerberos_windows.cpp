@@ -100,8 +100,8 @@ class SspiContext final : public KerberosContext {
         if (queried != SEC_E_OK) return failure(Errc::NoTicket, queried);
         const std::string user = fromWide(names.sUserName);
         sspi()->FreeContextBuffer(names.sUserName);
-        const std::string wanted = lowerCase(principal);
-        if (lowerCase(user) == wanted || lowerCase(user).starts_with(wanted + "@")) return {};
+        const std::string wanted = lowered(principal);
+        if (lowered(user) == wanted || lowered(user).starts_with(wanted + "@")) return {};
         return Error{Errc::NoTicket,
                      Core::tr("You are signed in to Windows as %1, not as %2. Remove the principal from the "
                               "settings, or start the program with runas /netonly.",

@@ -1,6 +1,7 @@
 // What the mechanisms share. This header is private to the module.
 #pragma once
 
+#include "base/characters.h"
 #include "sasl/exchange.h"
 
 namespace zk::sasl {
@@ -31,7 +32,5 @@ class CheckedExchange : public Exchange {
 bool isKerberosToken(std::string_view token);
 // Returns text from a peer or a library in a form that is safe for a log: short, and on one line.
 std::string printable(std::string_view text);
-// Returns the text with its ASCII letters in lower case.
-std::string lowerCase(std::string_view text);
 
 } // namespace zk::sasl

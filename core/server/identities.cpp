@@ -1,24 +1,13 @@
 #include "server/identities.h"
 
+#include "base/digest.h"
+
 #include <algorithm>
 
 namespace zk::server {
 
 using tree::makeId;
 using tree::Scheme;
-
-namespace {
-
-// The time that this takes does not depend on where the texts differ.
-bool isSameDigest(std::string_view one, std::string_view other) {
-    if (one.size() != other.size()) return false;
-    volatile int difference = 0;
-    for (std::size_t at = 0; at < one.size(); ++at)
-        difference = difference | (one[at] ^ other[at]);
-    return difference == 0;
-}
-
-} // namespace
 
 tree::Schemes enabledSchemes(const config::ServerConfig& config) {
     return tree::Schemes()
@@ -30,7 +19,7 @@ tree::Schemes enabledSchemes(const config::ServerConfig& config) {
 std::vector<jute::Id> digestIdentities(const config::ServerConfig& config, std::string_view userAndPassword) {
     if (!config.digestScheme) return {};
     const jute::Id user = makeId(Scheme::Digest, tree::digestId(userAndPassword, config.digestAlgorithm));
-    if (isSameDigest(user.id, config.superDigest)) return {makeId(Scheme::Super), user};
+    if (isSameSecret(user.id, config.superDigest)) return {makeId(Scheme::Super), user};
     return {user};
 }
 

@@ -1,5 +1,6 @@
 #include "undo/history.h"
 
+#include "base/characters.h"
 #include "base/digest.h"
 #include "base/path.h"
 #include "undo/record_file.h"
@@ -103,11 +104,6 @@ void prune(const std::string& folder, std::int64_t oldestMs) {
 } // namespace
 
 std::string historyKey(const client::ConnectString& connect, const std::string& tunnelHost) {
-    const auto lowered = [](std::string host) {
-        for (char& each : host)
-            if (each >= 'A' && each <= 'Z') each = static_cast<char>(each - 'A' + 'a');
-        return host;
-    };
     std::set<std::string> addresses;
     for (client::Address address : connect.servers) {
         address.host = lowered(address.host);

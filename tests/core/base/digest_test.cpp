@@ -12,6 +12,13 @@ std::string digestHex(std::string_view algorithm, std::string_view bytes) {
     return toHex(messageDigest(algorithm, bytes));
 }
 
+TEST(Secrets, AreTheSameOnlyIfEveryByteIs) {
+    EXPECT_TRUE(isSameSecret("secret", "secret"));
+    EXPECT_TRUE(isSameSecret({}, {}));
+    EXPECT_FALSE(isSameSecret("secret", "secreT"));
+    EXPECT_FALSE(isSameSecret("secret", "secrets"));
+}
+
 TEST(Md5, TheStandardsExamples) {
     EXPECT_EQ(digestHex("MD5", ""), "d41d8cd98f00b204e9800998ecf8427e");
     EXPECT_EQ(digestHex("MD5", "a"), "0cc175b9c0f1b6a831c399e269772661");
