@@ -216,10 +216,10 @@ function(zk_program name)
   zk_quick_build(${name})
 endfunction()
 
-# zk_test(NAME SOURCES file... DEPENDS module... EXTERNAL target...)
+# zk_test(NAME SOURCES file... DEPENDS module... EXTERNAL target... PROPERTIES name value...)
 # One test program per module, NAME_test; every test case is known to CTest under the label NAME.
 function(zk_test name)
-  cmake_parse_arguments(arg "" "" "SOURCES;DEPENDS;EXTERNAL" ${ARGN})
+  cmake_parse_arguments(arg "" "" "SOURCES;DEPENDS;EXTERNAL;PROPERTIES" ${ARGN})
   add_executable(${name}_test ${arg_SOURCES})
   zk_link_modules(${name}_test ${arg_DEPENDS})
   target_link_libraries(${name}_test PRIVATE zk_options ${arg_EXTERNAL} GTest::gtest_main)
@@ -239,7 +239,7 @@ function(zk_test name)
     add_test(NAME ${name} COMMAND ${name}_test --gtest_brief=1)
     set_tests_properties(${name} PROPERTIES LABELS ${name} TIMEOUT 1200)
   else()
-    gtest_discover_tests(${name}_test TEST_PREFIX ${name}. PROPERTIES LABELS ${name} TIMEOUT ${timeout}
+    gtest_discover_tests(${name}_test TEST_PREFIX ${name}. PROPERTIES LABELS ${name} TIMEOUT ${timeout} ${arg_PROPERTIES}
       DISCOVERY_TIMEOUT 60)
   endif()
 endfunction()

@@ -3,4 +3,6 @@ if(NOT WIN32)
 endif()
 zk_test(lab
   SOURCES layout_test.cpp saved_labs_test.cpp secured_test.cpp ${of_system}
-  DEPENDS local)
+  DEPENDS local
+  # A saved lab does not hold its ports while it is closed, so a test that runs beside these could take one.
+  PROPERTIES RUN_SERIAL ON)
