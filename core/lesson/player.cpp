@@ -402,6 +402,18 @@ Sentence Player::carryOut(const Act::OfClient& act, Played&) {
     return {};
 }
 
+// Real servers that were just started may take different times to join. One that joined after a client's
+// write would receive a snapshot, unlike in the simulation. Without a quorum, this function times out.
+void Player::awaitStartedServers() {
+    const auto isJoining = [](const ensemble::ServerView& server) {
+        return ensemble::isAwake(server.state) && !server.serving;
+    };
+    const Instant since = now();
+    while (std::ranges::any_of(on_.ensemble->view().servers, isJoining) && now() - since < kResponseTimeout &&
+           !watch_->givenUp)
+        pass();
+}
+
 // --- Steps ---
 
 Played Player::play(const Step& step) {
@@ -414,8 +426,13 @@ Played Player::play(const Step& step) {
     played.from = now();
     const bool ofProtocol = followsProtocol(step.until);
     watch_->beginStep(step);
+    bool startedServers = false; // True if the previous action did.
     for (const Act& act : step.acts) {
         if (watch_->givenUp) break; // The user has taken over the ensemble.
+        if (startedServers && std::holds_alternative<Act::OfClient>(act.what) && !on_.ensemble->timeline())
+            awaitStartedServers();
+        const auto* const onServers = std::get_if<Act::OnServers>(&act.what);
+        startedServers = onServers != nullptr && onServers->verb == ensemble::Verb::Start;
         const bool alreadyMet = watch_->beginAct(step.until);
         // The step may have to end while the last action's request is still in progress.
         awaitsResponse_ = !ofProtocol || alreadyMet || &act != &step.acts.back();

@@ -60,6 +60,7 @@ class Player {
     Sentence carryOut(const Act::OfClient& act, Played& played);
     Client& connect(const Act::OfClient& act);
     void submit(Client& sender, std::function<void(client::Client&)> request);
+    void awaitStartedServers();
     Sentence await(const Step& step);
 
     const std::uint64_t seed_;
