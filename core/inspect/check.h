@@ -1,0 +1,105 @@
+// Checks the files of a data directory, and predicts whether a server would start on them.
+//
+// The rules for Apache ZooKeeper are those of FileSnap.deserialize, FileTxnLog.FileTxnIterator,
+// FileTxnSnapLog.restore and QuorumPeer.loadDataBase. Those for Vivarium are the ones of storage::Store and
+// server::recover, which are not called because they modify the directory. Tests compare both predictions
+// with the real servers. The prediction assumes a valid configuration with the default storage settings.
+#pragma once
+
+#include "inspect/directory.h"
+
+namespace zk::inspect {
+
+inline constexpr std::uint32_t kDefaultMaxBuffer = 0xfffff;
+
+struct CheckOptions {
+    std::uint32_t maxBuffer = kDefaultMaxBuffer; // The server's jute.maxbuffer, in bytes.
+};
+
+struct Finding {
+    enum class Severity {
+        Note,    // This also occurs in a healthy directory.
+        Warning, // Something is wrong, but servers start with all data.
+        Error,   // A server does not start, or its data is incomplete or inconsistent.
+    };
+    enum class Kind {
+        Unreadable,
+        LogHeader,
+        TornTail,
+        LogRecord,
+        OutOfOrder,
+        Gap,
+        Oversized,
+        Snapshot,
+        NoSnapshot,
+        FuzzySnapshot,
+        Digest,
+        Epoch,
+        Layout,
+    };
+    Severity severity = Severity::Note;
+    Kind kind = Kind::Unreadable;
+    std::string file;                         // The path of a file or directory.
+    std::optional<std::uint64_t> offset = {}; // In bytes. Empty if the finding concerns the whole file.
+    std::optional<Zxid> zxid = {};            // The nearest transaction that can be read, if there is one.
+    Sentence problem = {}, consequence = {}, remedy = {};
+};
+// These return the names that JSON output uses, such as "warning" and "torn-tail".
+std::string_view name(Finding::Severity severity);
+std::string_view name(Finding::Kind kind);
+
+// What one kind of server does when it starts on the directory.
+struct Verdict {
+    // Apache38 stands for 3.8.0 to 3.9.2, and Apache39 for 3.9.3 and later.
+    enum class Server { Apache38, Apache39, Vivarium };
+    enum class Outcome {
+        Starts,
+        StartsIncomplete, // It starts, but lacks transactions that were logged.
+        Fails,
+    };
+    Server server = Server::Vivarium;
+    bool member = false; // True for a member of an ensemble, and false for a standalone server.
+    Outcome outcome = Outcome::Starts;
+    Sentence reason = {}; // The problem that causes the outcome. Empty if the server starts normally.
+};
+// These return the names that JSON output uses, such as "apache-3.8" and "fails".
+std::string_view name(Verdict::Server server);
+std::string_view name(Verdict::Outcome outcome);
+// These return the text that users read.
+Sentence describe(Verdict::Server server);
+Sentence describe(Verdict::Outcome outcome);
+
+// The latest state that the files can reproduce without skipping a transaction.
+struct Recoverable {
+    std::optional<DataFile> snapshot; // The snapshot to start from. Empty if the logs start at an empty tree.
+    Position first = 0, end = 0;      // The transactions to apply to it, excluding `end`.
+    Zxid zxid;                        // The zxid of the resulting tree.
+    std::size_t znodes = 0;
+    std::vector<Sentence> doubts; // The reasons why the tree may not be exact.
+};
+
+// The maximum number of findings that are listed for each combination of kind and severity.
+inline constexpr std::size_t kMaxFindingsOfAKind = 20;
+
+struct CheckReport {
+    CheckOptions options;
+    std::vector<Finding> findings; // The most severe come first.
+    std::size_t omittedFindings = 0;
+    // Each server as a standalone server and then as a member. Empty if only a single file was checked.
+    std::vector<Verdict> verdicts;
+    std::optional<Recoverable> recoverable; // Empty if there is no state to start from.
+    std::size_t digestsCompared = 0;
+
+    // Returns true if there are no findings other than notes.
+    bool sound() const;
+    // Returns the result in one sentence.
+    Sentence summary() const;
+};
+
+// Verifies every snapshot, and replays the logs on the newest intact one. It holds one tree in memory at a
+// time. Damage is reported in the findings, so the function fails only if it is cancelled, or if a log is
+// deleted or changed in the meantime.
+Result<CheckReport> check(const DataDirectory& directory, CheckOptions options = {},
+                          const OnProgress& progress = {});
+
+} // namespace zk::inspect
