@@ -5,6 +5,6 @@ zk_module(inspect
 
     past_tree.cpp
 
-    check.cpp
+    check.cpp check_epochs.cpp check_logs.cpp check_snapshots.cpp diverge.cpp diverge_trees.cpp repair.cpp
   DEPENDS ensemble formats
   EXTERNAL Boost::json fmt::fmt)

@@ -1,0 +1,228 @@
+#include "inspect/check_run.h"
+
+#include "storage/txn_log.h"
+
+#include <algorithm>
+
+namespace zk::inspect {
+namespace {
+
+Sentence describeStoppedServers(ServerSet stops) {
+    switch (stops) {
+    case kAllServers: return Core::tr("No server starts.");
+    case kApacheServers: return Core::tr("Apache ZooKeeper does not start.");
+    case kApache38Servers:
+        return Core::tr("Apache ZooKeeper before 3.9.3 does not start. Later versions and Vivarium delete "
+                        "the file and start.");
+    case kVivariumServers: return Core::tr("Vivarium does not start.");
+    case kMemberServers: return Core::tr("No server starts as a member of an ensemble.");
+    case kMemberServers& kApacheServers:
+        return Core::tr("Apache ZooKeeper does not start as a member of an ensemble.");
+    case kMemberServers& kVivariumServers:
+        return Core::tr("Vivarium does not start as a member of an ensemble.");
+    default: return Core::tr("Some servers do not start.");
+    }
+}
+
+Sentence describeStartupEffect(StartupEffect effect, const std::string& apacheError) {
+    const Sentence loss = Core::tr("A server that starts on these files lacks some of the logged changes.");
+    if (effect.stops == 0) return loss;
+    Sentence text = describeStoppedServers(effect.stops);
+    if (!apacheError.empty())
+        text = Core::tr("%1 %2", text, Core::tr("Apache ZooKeeper logs the error “%1”.", apacheError));
+    return (effect.incomplete & ~effect.stops) != 0 ? Core::tr("%1 %2", text, loss) : text;
+}
+
+} // namespace
+
+CheckRun::CheckRun(const DataDirectory& checked, CheckOptions options, const OnProgress& onProgress)
+    : directory(checked), progress(onProgress) {
+    report.options = options;
+    if (checked.files().singleFile) return;
+    using enum Verdict::Server;
+    for (const Verdict::Server server : {Apache38, Apache39, Vivarium})
+        for (const bool member : {false, true})
+            report.verdicts.push_back({server, member});
+}
+
+void CheckRun::add(Finding finding, StartupEffect effect) {
+    if ((effect.stops & kApacheServers) == 0) finding.apacheError.clear();
+    if (effect.stops != 0 || effect.incomplete != 0) {
+        finding.severity = Finding::Severity::Error;
+        finding.consequence = describeStartupEffect(effect, finding.apacheError);
+    }
+    for (std::size_t index = 0; index < report.verdicts.size(); ++index) {
+        Verdict& verdict = report.verdicts[index];
+        Verdict::Outcome outcome = Verdict::Outcome::Starts;
+        if ((effect.incomplete >> index & 1U) != 0) outcome = Verdict::Outcome::StartsIncomplete;
+        if ((effect.stops >> index & 1U) != 0) outcome = Verdict::Outcome::Fails;
+        if (outcome <= verdict.outcome) continue;
+        verdict.outcome = outcome;
+        verdict.reason = finding.problem;
+    }
+    if (++counts_[{finding.kind, finding.severity}] > kMaxFindingsOfAKind)
+        ++report.omittedFindings;
+    else
+        report.findings.push_back(std::move(finding));
+}
+
+// BinaryInputArchive adds jute.maxbuffer.extrasize, which defaults to jute.maxbuffer.
+std::uint64_t CheckRun::apacheLimit() const {
+    const std::uint64_t maxBuffer = report.options.maxBuffer;
+    return std::min<std::uint64_t>(maxBuffer + std::max<std::uint64_t>(maxBuffer, 1024), INT32_MAX);
+}
+
+// A new epoch may follow any zxid, but not if the name of a snapshot shows that the old epoch was longer.
+bool CheckRun::continues(Zxid last, Zxid next) const {
+    if (next == last.next()) return true;
+    return storage::follows(last, next) && std::ranges::none_of(damagedSnapshots, [&](Zxid named) {
+               return named > last && named < next && named.counter() != 0;
+           });
+}
+
+Position CheckRun::endOfHistory(Zxid snapshot) const {
+    Position end = directory.size();
+    for (const Damage& damage : directory.damage())
+        if (mayHideTransactions(directory, damage, snapshot)) end = std::min(end, damage.next);
+    Zxid last = snapshot;
+    Position position = directory.countUpTo(snapshot);
+    for (; position < end && continues(last, directory.zxidAt(position)); ++position)
+        last = directory.zxidAt(position);
+    return position;
+}
+
+bool mayHideTransactions(const DataDirectory& directory, const Damage& damage, Zxid after) {
+    constexpr std::uint64_t kSmallestRecord = 45;
+    switch (damage.kind) {
+    case Damage::Kind::NoHeader:
+    case Damage::Kind::OutOfOrder: return false;
+    case Damage::Kind::TornTail:
+        // After a crash, nothing is lost. A file that has been cut short leaves a gap.
+        if (std::ranges::count(directory.gaps(), damage.next, &Gap::next) == 0) return false;
+        break;
+    case Damage::Kind::BadHeader:
+        if (damage.bytes < kSmallestRecord) return false;
+        break;
+    default: break;
+    }
+    // A later log that starts at or before the next zxid has everything that follows.
+    const std::vector<DataFile>& logs = directory.files().logs;
+    if (damage.log + 1 < logs.size() && logs[damage.log + 1].zxid <= after.next()) return false;
+    if (damage.next == directory.size()) return true;
+    const Zxid last = damage.next == 0 ? after : std::max(after, directory.zxidAt(damage.next - 1));
+    return directory.zxidAt(damage.next) > last.next();
+}
+
+Sentence resynchroniseOrRepair() {
+    return Core::tr("If the rest of the ensemble has a quorum, move version-2 aside and let the server "
+                    "resynchronise. Otherwise restore a backup, or repair the directory into a copy.");
+}
+
+Result<CheckReport> check(const DataDirectory& directory, CheckOptions options, const OnProgress& progress) {
+    CheckRun run(directory, options, progress);
+    const bool wholeDirectory = !directory.files().singleFile;
+    if (wholeDirectory) checkLayout(run);
+    if (const auto done = checkSnapshots(run); !done) return done.error();
+    if (const auto done = checkLogs(run); !done) return done.error();
+    if (wholeDirectory) checkEpochs(run);
+    run.report.omittedFindings += directory.unlistedDamage();
+    std::ranges::stable_sort(run.report.findings, std::greater(), &Finding::severity);
+    return std::move(run.report);
+}
+
+bool CheckReport::sound() const {
+    return std::ranges::all_of(findings,
+                               [](const Finding& each) { return each.severity == Finding::Severity::Note; });
+}
+
+Sentence CheckReport::summary() const {
+    if (verdicts.empty())
+        return sound() ? Core::tr("The file is sound.") : Core::tr("The file has problems.");
+    if (sound()) return Core::tr("The directory is sound. A server would start on it with all data.");
+    const auto count = [this](Verdict::Outcome outcome) {
+        return static_cast<std::size_t>(std::ranges::count(verdicts, outcome, &Verdict::outcome));
+    };
+    const std::size_t failing = count(Verdict::Outcome::Fails);
+    const bool incomplete = count(Verdict::Outcome::StartsIncomplete) > 0;
+    if (failing == verdicts.size()) return Core::tr("No server would start on this directory.");
+    if (failing > 0 && incomplete)
+        return Core::tr("Some servers would not start on this directory, and others would lack data.");
+    if (failing > 0) return Core::tr("Some servers would not start on this directory.");
+    if (incomplete) return Core::tr("A server would start on this directory, but data would be missing.");
+    return Core::tr("A server would start on this directory, but the files have problems.");
+}
+
+std::string_view name(Finding::Severity severity) {
+    switch (severity) {
+    case Finding::Severity::Note: return "note";
+    case Finding::Severity::Warning: return "warning";
+    case Finding::Severity::Error: break;
+    }
+    return "error";
+}
+
+std::string_view name(Finding::Kind kind) {
+    switch (kind) {
+    case Finding::Kind::Unreadable: return "unreadable";
+    case Finding::Kind::LogHeader: return "log-header";
+    case Finding::Kind::TornTail: return "torn-tail";
+    case Finding::Kind::LogRecord: return "log-record";
+    case Finding::Kind::OutOfOrder: return "out-of-order";
+    case Finding::Kind::Gap: return "gap";
+    case Finding::Kind::Oversized: return "oversized";
+    case Finding::Kind::Snapshot: return "snapshot";
+    case Finding::Kind::NoSnapshot: return "no-snapshot";
+    case Finding::Kind::FuzzySnapshot: return "fuzzy-snapshot";
+    case Finding::Kind::Digest: return "digest";
+    case Finding::Kind::Epoch: return "epoch";
+    case Finding::Kind::Layout: break;
+    }
+    return "layout";
+}
+
+std::string_view name(Verdict::Server server) {
+    switch (server) {
+    case Verdict::Server::Apache38: return "apache-3.8";
+    case Verdict::Server::Apache39: return "apache-3.9.3";
+    case Verdict::Server::Vivarium: break;
+    }
+    return "vivarium";
+}
+
+std::string_view name(Verdict::Outcome outcome) {
+    switch (outcome) {
+    case Verdict::Outcome::Starts: return "starts";
+    case Verdict::Outcome::StartsIncomplete: return "incomplete";
+    case Verdict::Outcome::Fails: break;
+    }
+    return "fails";
+}
+
+Sentence describe(Finding::Severity severity) {
+    switch (severity) {
+    case Finding::Severity::Note: return Core::tr("Note");
+    case Finding::Severity::Warning: return Core::tr("Warning");
+    case Finding::Severity::Error: break;
+    }
+    return Core::tr("Error");
+}
+
+Sentence describe(Verdict::Server server) {
+    switch (server) {
+    case Verdict::Server::Apache38: return Core::tr("Apache ZooKeeper 3.8 to 3.9.2");
+    case Verdict::Server::Apache39: return Core::tr("Apache ZooKeeper 3.9.3 and later");
+    case Verdict::Server::Vivarium: break;
+    }
+    return Core::tr("Vivarium");
+}
+
+Sentence describe(Verdict::Outcome outcome) {
+    switch (outcome) {
+    case Verdict::Outcome::Starts: return Core::tr("Starts");
+    case Verdict::Outcome::StartsIncomplete: return Core::tr("Starts, but lacks data");
+    case Verdict::Outcome::Fails: break;
+    }
+    return Core::tr("Does not start");
+}
+
+} // namespace zk::inspect

@@ -43,10 +43,13 @@ struct Finding {
     std::optional<std::uint64_t> offset = {}; // In bytes. Empty if the finding concerns the whole file.
     std::optional<Zxid> zxid = {};            // The nearest transaction that can be read, if there is one.
     Sentence problem = {}, consequence = {}, remedy = {};
+    std::string apacheError = {}; // A part of the error that Apache ZooKeeper logs, if this finding stops it.
 };
 // These return the names that JSON output uses, such as "warning" and "torn-tail".
 std::string_view name(Finding::Severity severity);
 std::string_view name(Finding::Kind kind);
+// Returns the text that users read.
+Sentence describe(Finding::Severity severity);
 
 // What one kind of server does when it starts on the directory.
 struct Verdict {
@@ -75,7 +78,8 @@ struct Recoverable {
     Position first = 0, end = 0;      // The transactions to apply to it, excluding `end`.
     Zxid zxid;                        // The zxid of the resulting tree.
     std::size_t znodes = 0;
-    std::vector<Sentence> doubts; // The reasons why the tree may not be exact.
+    std::vector<std::string> oversized; // The znodes whose values Apache ZooKeeper cannot load.
+    std::vector<Sentence> doubts;       // The reasons why the tree may not be exact.
 };
 
 // The maximum number of findings that are listed for each combination of kind and severity.
@@ -89,6 +93,7 @@ struct CheckReport {
     std::vector<Verdict> verdicts;
     std::optional<Recoverable> recoverable; // Empty if there is no state to start from.
     std::size_t digestsCompared = 0;
+    bool misplacedFiles = false; // True if logs are in the snapshot directory, or the other way round.
 
     // Returns true if there are no findings other than notes.
     bool sound() const;

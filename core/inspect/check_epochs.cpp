@@ -1,0 +1,132 @@
+// Checks the epoch files, and that the other files are where servers look for them.
+#include "inspect/check_run.h"
+
+#include "storage/epochs.h"
+#include "storage/txn_log.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace zk::inspect {
+namespace {
+
+struct EpochFile {
+    bool exists = false;
+    std::optional<std::int64_t> epoch = {}; // Empty if the server cannot parse the file.
+};
+struct EpochFiles {
+    EpochFile current, temporary, accepted;
+};
+
+// Reads a file like QuorumPeer.readLongFromFile, which takes the first line and allows no spaces in it.
+EpochFile readEpochLikeApache(storage::Disk& disk, const std::string& path) {
+    const auto text = storage::readFile(disk, path);
+    if (!text) return {text.error().code != storage::Errc::Missing};
+    std::string_view line = std::string_view(*text).substr(0, text->find_first_of("\r\n"));
+    if (line.starts_with('+')) line.remove_prefix(1);
+    std::int64_t epoch = 0;
+    const auto [end, failure] = std::from_chars(line.data(), line.data() + line.size(), epoch);
+    if (failure != std::errc() || end != line.data() + line.size()) return {true};
+    return {true, epoch};
+}
+
+EpochFile readEpochLikeVivarium(storage::Disk& disk, const std::string& path) {
+    const auto epoch = storage::readEpoch(disk, path);
+    return epoch ? EpochFile{epoch->has_value(), *epoch} : EpochFile{true};
+}
+
+Finding epochFinding(const std::string& file, Sentence problem, std::int64_t correct, const char* error) {
+    return {.kind = Finding::Kind::Epoch,
+            .file = file,
+            .problem = std::move(problem),
+            .remedy = Core::tr("Write the number %1 into %2, or repair the directory into a copy.", correct,
+                               fileNameIn(file)),
+            .apacheError = error};
+}
+
+// Returns the reason why a member that has loaded everything up to `last` refuses the epoch files.
+std::optional<Finding> epochObjection(const CheckRun& run, bool apache) {
+    const std::string folder = run.directory.files().snapshotDirectory + "/";
+    const auto read = [&](const char* file) {
+        return (apache ? readEpochLikeApache : readEpochLikeVivarium)(*run.disk, folder + file);
+    };
+    // A running server raises acceptedEpoch first, so it is read last.
+    const EpochFiles files{read("currentEpoch"), read("currentEpoch.tmp"), read("acceptedEpoch")};
+    const Zxid last = apache ? run.apache.last : run.vivarium.last;
+    const std::int64_t logged = std::max<std::int64_t>(last.epoch(), 0);
+    std::int64_t current = files.current.epoch.value_or(logged);
+    const std::int64_t accepted = files.accepted.epoch.value_or(logged);
+    const auto invalid = [&](const std::string& file, std::int64_t correct) {
+        return epochFinding(folder + file, Core::tr("%1 does not contain a valid epoch.", file), correct, "");
+    };
+    if (files.current.exists && !files.current.epoch) return invalid("currentEpoch", logged);
+    if (files.accepted.exists && !files.accepted.epoch)
+        return invalid("acceptedEpoch", std::max(current, logged));
+    if (logged > current) {
+        if (apache && files.temporary.exists && !files.temporary.epoch)
+            return invalid("currentEpoch.tmp", logged);
+        if (apache && files.temporary.epoch)
+            current = *files.temporary.epoch;
+        else if (!apache && (files.temporary.epoch == logged || logged <= accepted))
+            current = logged;
+        else
+            return epochFinding(folder + "currentEpoch",
+                                Core::tr("The current epoch (%1) is older than the last zxid, %2, whose "
+                                         "epoch is %3.",
+                                         current, hex(last), logged),
+                                logged, "is older than the last zxid");
+    }
+    if (accepted >= current) return std::nullopt;
+    return epochFinding(
+        folder + "acceptedEpoch",
+        Core::tr("The accepted epoch (%1) is less than the current epoch (%2).", accepted, current), current,
+        "is less than the current epoch");
+}
+
+// Apache's Util.getZxidFromName ignores everything after a second dot.
+bool isStrayCopy(std::string_view prefix, std::string_view file) {
+    if (storage::zxidOfName(prefix, file) || file.ends_with(".tmp")) return false;
+    return storage::zxidOfName(prefix, file.substr(0, file.find('.', prefix.size() + 1))).has_value();
+}
+
+// Checks the directory in which the files with `prefix` belong, and those with `foreignPrefix` do not.
+void checkFolderLayout(CheckRun& run, const std::string& folder, std::string_view prefix,
+                       std::string_view foreignPrefix, const std::string& otherFolder) {
+    const auto names = run.disk->list(folder);
+    if (!names) return;
+    for (const std::string& file : *names) {
+        if (isStrayCopy(prefix, file))
+            run.add({.severity = Finding::Severity::Warning,
+                     .kind = Finding::Kind::Layout,
+                     .file = folder + "/" + file,
+                     .problem = Core::tr("%1 looks like a renamed copy of a data file.", file),
+                     .consequence = Core::tr("Apache ZooKeeper reads it despite the suffix. This check and "
+                                             "Vivarium ignore it, so the result may not apply to Apache."),
+                     .remedy = Core::tr("Move the file out of the directory.")});
+        if (folder == otherFolder || !file.starts_with(std::string(foreignPrefix) + ".")) continue;
+        run.report.misplacedFiles = true;
+        run.add({.kind = Finding::Kind::Layout,
+                 .file = folder + "/" + file,
+                 .problem = Core::tr("%1 is not in %2, where the server expects it.", file, otherFolder),
+                 .remedy = Core::tr("Move the file there, or correct dataDir and dataLogDir."),
+                 .apacheError = "Check if dataLogDir and dataDir configuration is correct"},
+                {storage::zxidOfName(foreignPrefix, file) ? kAllServers : kApacheServers});
+    }
+}
+
+} // namespace
+
+void checkLayout(CheckRun& run) {
+    const Files& files = run.directory.files();
+    checkFolderLayout(run, files.snapshotDirectory, "snapshot", "log", files.logDirectory);
+    checkFolderLayout(run, files.logDirectory, "log", "snapshot", files.snapshotDirectory);
+}
+
+void checkEpochs(CheckRun& run) {
+    const std::optional<Finding> apache = epochObjection(run, true), vivarium = epochObjection(run, false);
+    if (apache && vivarium && apache->problem == vivarium->problem) return run.add(*apache, {kMemberServers});
+    if (apache) run.add(*apache, {kMemberServers & kApacheServers});
+    if (vivarium) run.add(*vivarium, {kMemberServers & kVivariumServers});
+}
+
+} // namespace zk::inspect

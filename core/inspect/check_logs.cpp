@@ -1,0 +1,308 @@
+// Checks the transaction logs: what each kind of server does at every damaged place, gaps, and records that
+// Apache ZooKeeper refuses although they are intact.
+#include "inspect/check_run.h"
+
+#include "base/checksum.h"
+#include "storage/txn_log.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace zk::inspect {
+namespace {
+
+constexpr std::uint64_t kCheckedLogHeaderBytes = 16, kCheckedRecordPrefixBytes = 12;
+
+// What Apache's FileTxnIterator does at one place in a log.
+struct ApacheReaction {
+    enum class Kind { ReadsOn, SkipsRestOfLog, Fails };
+    Kind kind = Kind::ReadsOn;
+    const char* error = "";
+    ServerSet stops = kApacheServers;
+};
+
+ApacheReaction apacheReactionToHeader(storage::File& file, bool isLastLog) {
+    using enum ApacheReaction::Kind;
+    const auto header = file.read(0, kCheckedLogHeaderBytes);
+    if (!header) return {Fails};
+    if (header->size() < kCheckedLogHeaderBytes)
+        return {Fails, "EOFException", header->empty() && isLastLog ? kApache38Servers : kApacheServers};
+    if (!header->starts_with("ZKLG")) return {Fails, "invalid magic number"};
+    return {ReadsOn};
+}
+
+ApacheReaction apacheReactionToRecord(storage::File& file, std::uint64_t offset, std::uint64_t limit) {
+    using enum ApacheReaction::Kind;
+    const auto prefix = file.read(offset, kCheckedRecordPrefixBytes);
+    if (!prefix) return {Fails};
+    if (prefix->size() < kCheckedRecordPrefixBytes) return {SkipsRestOfLog};
+    const auto length = loadBigEndian<std::int32_t>(prefix->data() + 8);
+    if (length == 0) return {SkipsRestOfLog};
+    if (length == -1) return {Fails, "NullPointerException"};
+    const auto size = static_cast<std::size_t>(length);
+    if (length < 0 || size > limit) return {Fails, "Unreasonable length"};
+    const auto mark = file.read(offset + kCheckedRecordPrefixBytes + size, 1);
+    if (!mark) return {Fails};
+    if (*mark != "B") return {SkipsRestOfLog};
+    const auto bytes = file.read(offset + kCheckedRecordPrefixBytes, size);
+    if (!bytes) return {Fails};
+    if (adler32(*bytes) != loadBigEndian<std::uint64_t>(prefix->data())) return {Fails, "CRC check failed"};
+    // If the record is valid, a running server has completed it since the directory was opened.
+    return {jute::decodeTxn(*bytes) ? ReadsOn : Fails};
+}
+
+Finding findingOfDamage(const Damage& damage, const DataDirectory& directory) {
+    const DataFile& log = directory.files().logs[damage.log];
+    Finding finding{.severity = Finding::Severity::Warning,
+                    .kind = Finding::Kind::LogRecord,
+                    .file = log.path,
+                    .offset = damage.offset,
+                    .problem = damage.text,
+                    .consequence = Core::tr("This alone does not stop a server, but the history may be "
+                                            "incomplete."),
+                    .remedy = resynchroniseOrRepair()};
+    if (directory.size() > 0) finding.zxid = directory.zxidAt(damage.next > 0 ? damage.next - 1 : 0);
+    switch (damage.kind) {
+    case Damage::Kind::Unreadable:
+        finding.kind = Finding::Kind::Unreadable;
+        finding.remedy = Core::tr("Check the file's permissions and the disk, and run the check again.");
+        break;
+    case Damage::Kind::NoHeader:
+        finding.remedy = Core::tr("The file contains no transactions. Move it out of the directory, or "
+                                  "repair the directory into a copy.");
+        [[fallthrough]];
+    case Damage::Kind::BadHeader: finding.kind = Finding::Kind::LogHeader; break;
+    case Damage::Kind::TornTail: finding.kind = Finding::Kind::TornTail; break;
+    case Damage::Kind::OutOfOrder:
+        finding.kind = Finding::Kind::OutOfOrder;
+        finding.consequence = Core::tr("If a server replays this part of the log, Apache ZooKeeper applies "
+                                       "these transactions and Vivarium skips them.");
+        finding.remedy = Core::tr("Compare this directory with those of the other members.");
+        break;
+    default: break;
+    }
+    return finding;
+}
+
+class LogChecker {
+  public:
+    explicit LogChecker(CheckRun& run);
+    Result<void> checkDamage();
+    Result<void> checkRecords();
+
+  private:
+    // What is known about one log.
+    struct Log {
+        Position first = 0, end = 0;
+        std::vector<std::size_t> damage; // Indexes into DataDirectory::damage().
+        Position apacheEnd = 0;          // Apache ZooKeeper reads the transactions before this position.
+    };
+    // Returns the index of the first log that a server reads after it has loaded this snapshot.
+    std::size_t firstLogRead(const LoadedRange& loaded, std::size_t logCount) const;
+    void followApache(std::size_t index);
+    Result<void> followVivarium(std::size_t index, bool isLast);
+    void reportGap(Position position, Zxid last, bool replayed);
+    void reportRefusedRecord(Position position);
+
+    CheckRun& run_;
+    const DataDirectory& directory_;
+    std::vector<Log> logs_;
+    std::vector<StartupEffect> effects_; // These two have one element for each damaged place.
+    std::vector<const char*> apacheErrors_;
+    Position vivariumEnd_; // Vivarium discards the transactions from here on as a torn tail.
+};
+
+LogChecker::LogChecker(CheckRun& run)
+    : run_(run), directory_(run.directory), logs_(directory_.files().logs.size()),
+      effects_(directory_.damage().size()), apacheErrors_(effects_.size(), ""),
+      vivariumEnd_(directory_.size()) {
+    Position first = 0;
+    for (std::size_t index = 0; index < logs_.size(); ++index) {
+        Position end = directory_.size();
+        for (Position low = first; low < end;) {
+            const Position middle = low + (end - low) / 2;
+            if (directory_.placeOf(middle).log <= index)
+                low = middle + 1;
+            else
+                end = middle;
+        }
+        logs_[index].first = logs_[index].apacheEnd = std::exchange(first, end);
+        logs_[index].end = end;
+    }
+    for (std::size_t index = 0; index < effects_.size(); ++index)
+        if (const Damage& damage = directory_.damage()[index]; damage.kind != Damage::Kind::OutOfOrder)
+            logs_[damage.log].damage.push_back(index);
+}
+
+std::size_t LogChecker::firstLogRead(const LoadedRange& loaded, std::size_t logCount) const {
+    std::size_t index = 0;
+    while (index + 1 < logCount && loaded.snapshot >= directory_.files().logs[index + 1].zxid)
+        ++index;
+    return index;
+}
+
+void LogChecker::followApache(std::size_t index) {
+    Log& log = logs_[index];
+    log.apacheEnd = log.end;
+    for (const std::size_t place : log.damage) {
+        const Damage& damage = directory_.damage()[place];
+        ApacheReaction reaction{ApacheReaction::Kind::Fails};
+        if (const auto file = run_.disk->openToRead(directory_.files().logs[index].path)) {
+            if (damage.offset < kCheckedLogHeaderBytes)
+                reaction = apacheReactionToHeader(**file, index + 1 == logs_.size());
+            else
+                reaction = apacheReactionToRecord(**file, damage.offset, run_.apacheLimit());
+        }
+        if (reaction.kind == ApacheReaction::Kind::ReadsOn) continue;
+        log.apacheEnd = std::clamp(damage.next, log.first, log.end);
+        if (reaction.kind == ApacheReaction::Kind::Fails) {
+            effects_[place].stops |= reaction.stops;
+            apacheErrors_[place] = reaction.error;
+        } else if (log.apacheEnd < log.end && directory_.zxidAt(log.end - 1) > run_.apache.snapshot) {
+            effects_[place].incomplete |= kApacheServers;
+        }
+        break;
+    }
+    if (log.apacheEnd > log.first)
+        run_.apache.last = std::max(run_.apache.last, directory_.zxidAt(log.apacheEnd - 1));
+}
+
+// Reads a damaged log with the server's own reader. A torn tail needs no second reading, and the log of a
+// running server may have changed there.
+Result<void> LogChecker::followVivarium(std::size_t index, bool isLast) {
+    const Log& log = logs_[index];
+    if (log.damage.empty() || directory_.damage()[log.damage.front()].kind == Damage::Kind::TornTail)
+        return {};
+    const DataFile& file = directory_.files().logs[index];
+    const Sentence stage = Core::tr("Checking %1", fileNameIn(file.path));
+    std::uint64_t reportAt = 0;
+    jute::Txn txn;
+    const auto take = [&](Zxid zxid, std::string_view bytes, std::uint64_t end) -> Result<void> {
+        if (end >= reportAt) {
+            if (run_.progress && !run_.progress({stage, end, file.bytes})) return cancelled();
+            reportAt = end + (1 << 20);
+        }
+        return zxid > run_.vivarium.snapshot ? jute::decodeTxn(bytes, txn) : Result<void>();
+    };
+    const auto scan = storage::scanLog(*run_.disk, file.path, take,
+                                       isLast ? storage::LastWrite::Interrupted : storage::LastWrite::Done);
+    if (!scan && isCancelled(scan.error())) return scan.error();
+    StartupEffect& effect = effects_[log.damage.front()];
+    if (!scan) {
+        effect.stops |= kVivariumServers;
+    } else if (isLast) {
+        const Position kept = scan->last ? directory_.countUpTo(*scan->last) : log.first;
+        if (kept < log.end) effect.incomplete |= kVivariumServers;
+        vivariumEnd_ = std::min(vivariumEnd_, kept);
+    }
+    return {};
+}
+
+Result<void> LogChecker::checkDamage() {
+    for (std::size_t index = firstLogRead(run_.apache, logs_.size()); index < logs_.size(); ++index)
+        followApache(index);
+    // Vivarium first deletes the last logs if they contain no transaction, and cuts a torn tail.
+    std::size_t count = logs_.size();
+    for (; count > 0; --count) {
+        if (const auto done = followVivarium(count - 1, true); !done) return done;
+        if (std::min(vivariumEnd_, logs_[count - 1].end) > logs_[count - 1].first) break;
+    }
+    for (std::size_t index = firstLogRead(run_.vivarium, count); index + 1 < count; ++index)
+        if (const auto done = followVivarium(index, false); !done) return done;
+    if (vivariumEnd_ > 0)
+        run_.vivarium.last = std::max(run_.vivarium.last, directory_.zxidAt(vivariumEnd_ - 1));
+
+    for (std::size_t index = 0; index < effects_.size(); ++index) {
+        const Damage& damage = directory_.damage()[index];
+        StartupEffect effect = effects_[index];
+        if (mayHideTransactions(directory_, damage, run_.vivarium.snapshot.value_or(Zxid())))
+            effect.incomplete = kAllServers;
+        Finding finding = findingOfDamage(damage, directory_);
+        finding.apacheError = apacheErrors_[index];
+        if (damage.kind == Damage::Kind::TornTail && effect.stops == 0 && effect.incomplete == 0) {
+            finding.severity = Finding::Severity::Note;
+            finding.consequence = Core::tr("This is normal if the server is running or was killed. Servers "
+                                           "ignore the record, which was never acknowledged.");
+            finding.remedy = {};
+        }
+        run_.add(std::move(finding), effect);
+    }
+    return {};
+}
+
+// `replayed` is true if the gap follows the snapshot from which the servers start.
+void LogChecker::reportGap(Position position, Zxid last, bool replayed) {
+    const RecordPlace place = directory_.placeOf(position);
+    Finding finding{.kind = Finding::Kind::Gap,
+                    .file = directory_.files().logs[place.log].path,
+                    .offset = place.offset,
+                    .zxid = directory_.zxidAt(position),
+                    .problem = Core::tr("The transactions between zxid %1 and zxid %2 are missing.",
+                                        hex(last), hex(directory_.zxidAt(position)))};
+    if (!replayed) {
+        finding.consequence = Core::tr("A later snapshot contains their changes, so only the history is "
+                                       "incomplete. This is normal after a member has received a snapshot "
+                                       "from the leader.");
+        return run_.add(std::move(finding));
+    }
+    finding.remedy = resynchroniseOrRepair();
+    run_.add(std::move(finding), {position < vivariumEnd_ ? kVivariumServers : 0, kAllServers});
+}
+
+void LogChecker::reportRefusedRecord(Position position) {
+    const RecordPlace place = directory_.placeOf(position);
+    const std::string zxid = hex(directory_.zxidAt(position));
+    Finding finding{.severity = Finding::Severity::Warning,
+                    .kind = Finding::Kind::Oversized,
+                    .file = directory_.files().logs[place.log].path,
+                    .offset = place.offset,
+                    .zxid = directory_.zxidAt(position),
+                    .consequence = Core::tr("Apache ZooKeeper cannot read this record, but does not need it "
+                                            "to start.")};
+    if (place.bytes > run_.apacheLimit()) {
+        finding.problem = Core::tr("Transaction %1 has %2 bytes. With jute.maxbuffer=%3, Apache ZooKeeper "
+                                   "reads at most %4 bytes.",
+                                   zxid, place.bytes, run_.report.options.maxBuffer, run_.apacheLimit());
+        finding.remedy = Core::tr("Set jute.maxbuffer to at least %1 on all servers, or repair the directory "
+                                  "into a copy.",
+                                  place.bytes);
+        finding.apacheError = "Unreasonable length";
+    } else {
+        finding.kind = Finding::Kind::LogRecord;
+        finding.problem = Core::tr("Transaction %1 is a version check outside a multi.", zxid);
+        finding.remedy = resynchroniseOrRepair();
+        finding.apacheError = "Unsupported Txn";
+    }
+    run_.add(std::move(finding), {position < logs_[place.log].apacheEnd ? kApacheServers : 0});
+}
+
+Result<void> LogChecker::checkRecords() {
+    const Sentence stage = Core::tr("Checking the transactions");
+    const std::optional<Zxid> snapshot = run_.vivarium.snapshot;
+    const std::uint64_t limit = run_.apacheLimit();
+    std::optional<Zxid> last;
+    for (Position position = 0; position < directory_.size(); ++position) {
+        if (position % 65536 == 0 && run_.progress && !run_.progress({stage, position, directory_.size()}))
+            return cancelled();
+        const Zxid zxid = directory_.zxidAt(position);
+        const std::optional<Zxid> applied = std::max(last, snapshot);
+        if (zxid > snapshot && applied && !run_.continues(*applied, zxid))
+            reportGap(position, *applied, true);
+        else if (last && !storage::follows(*last, zxid))
+            reportGap(position, *last, false);
+        if (directory_.placeOf(position).bytes > limit || directory_.typeAt(position) == jute::OpCode::Check)
+            reportRefusedRecord(position);
+        last = zxid;
+    }
+    return {};
+}
+
+} // namespace
+
+Result<void> checkLogs(CheckRun& run) {
+    LogChecker checker(run);
+    if (const auto done = checker.checkDamage(); !done) return done;
+    return checker.checkRecords();
+}
+
+} // namespace zk::inspect

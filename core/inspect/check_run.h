@@ -1,0 +1,80 @@
+// The state that the stages of a check share. Only the check and the repair include this header.
+#pragma once
+
+#include "inspect/check.h"
+#include "storage/disk.h"
+#include "tree/data_tree.h"
+
+#include <map>
+
+namespace zk::inspect {
+
+// A set of servers. Each Verdict::Server has one bit for a standalone server, followed by one for a member.
+using ServerSet = unsigned;
+inline constexpr ServerSet kApache38Servers = 0b11, kApacheServers = 0b1111, kVivariumServers = 0b110000,
+                           kMemberServers = 0b101010, kAllServers = 0b111111;
+
+// What a finding does to the servers that start on the directory.
+struct StartupEffect {
+    ServerSet stops = 0;
+    ServerSet incomplete = 0; // These lack data, unless something stops them.
+};
+
+// The point up to which one kind of server has loaded the directory.
+struct LoadedRange {
+    std::optional<Zxid> snapshot; // Empty if the server finds no snapshot that it can load.
+    Zxid last;
+};
+
+struct CheckRun {
+    CheckRun(const DataDirectory& checked, CheckOptions options, const OnProgress& onProgress);
+
+    // Records a finding. If it has an effect, it becomes an error, and the effect replaces its consequence.
+    void add(Finding finding, StartupEffect effect = {});
+    // Returns the size of the largest record or value that Apache ZooKeeper reads from a file.
+    std::uint64_t apacheLimit() const;
+    // Returns true if no transaction can be missing between the two.
+    bool continues(Zxid last, Zxid next) const;
+    // Returns the position of the first transaction that cannot be applied to the snapshot with this zxid,
+    // because an earlier one is missing. Returns the number of transactions if all can be applied.
+    Position endOfHistory(Zxid snapshot) const;
+
+    const DataDirectory& directory;
+    const OnProgress& progress;
+    const std::unique_ptr<storage::Disk> disk = storage::systemDisk(); // Used only for reading.
+    CheckReport report;
+    std::vector<Zxid> damagedSnapshots; // Those that are newer than the newest intact one, in order.
+    LoadedRange apache, vivarium;
+
+  private:
+    std::map<std::pair<Finding::Kind, Finding::Severity>, std::size_t> counts_;
+};
+
+// The stages, in the order in which they run.
+void checkLayout(CheckRun& run);
+Result<void> checkSnapshots(CheckRun& run);
+Result<void> checkLogs(CheckRun& run);
+void checkEpochs(CheckRun& run);
+
+// Returns true if the damaged bytes may have held a transaction that follows the zxid `after`.
+bool mayHideTransactions(const DataDirectory& directory, const Damage& damage, Zxid after);
+
+// A snapshot that has been loaded into a tree.
+struct CheckedSnapshot {
+    std::unique_ptr<tree::DataTree> tree;
+    // The digest that the tree must have at `digestZxid`, when the server finished writing the snapshot.
+    std::optional<std::uint64_t> digest = {};
+    Zxid digestZxid = {};
+};
+// Returns an empty tree if there is no file. Fails if the file is damaged, or with cancelled().
+Result<CheckedSnapshot> loadCheckedSnapshot(const std::optional<DataFile>& file, const OnProgress& progress);
+
+// Returns the last component of a path.
+inline std::string fileNameIn(std::string_view path) {
+    return std::string(path.substr(path.find_last_of("/\\") + 1));
+}
+
+// Returns the remedy for data that is lost or damaged.
+Sentence resynchroniseOrRepair();
+
+} // namespace zk::inspect

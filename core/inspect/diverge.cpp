@@ -1,0 +1,288 @@
+#include "inspect/diverge.h"
+
+#include "base/path.h"
+#include "inspect/check_run.h"
+#include "inspect/past_tree.h"
+#include "storage/txn_log.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace zk::inspect {
+namespace {
+
+using MemberDirectories = std::vector<std::shared_ptr<const DataDirectory>>;
+
+// Returns a hash of each transaction. The digest is left out, because a member may have digests disabled.
+Result<std::vector<std::size_t>> hashTransactions(const DataDirectory& directory,
+                                                  const OnProgress& progress) {
+    std::vector<std::size_t> hashes;
+    hashes.reserve(directory.size());
+    std::string bytes;
+    const auto hash = [&](Position, const jute::Txn& txn) {
+        bytes.clear();
+        jute::Writer out(bytes);
+        jute::write(out, txn.header);
+        jute::write(out, txn.body);
+        hashes.push_back(std::hash<std::string>()(bytes));
+        return true;
+    };
+    if (const auto done = directory.scan(0, directory.size(), hash, progress); !done) return done.error();
+    return hashes;
+}
+
+// Returns true if a snapshot is named after a zxid between the transactions at `next - 1` and `next`. The
+// member then probably received its state from a leader, whatever its log contains.
+bool hasSnapshotBefore(const DataDirectory& directory, Position next) {
+    const Zxid after = directory.zxidAt(next - 1);
+    return std::ranges::any_of(directory.files().snapshots, [&](const DataFile& snapshot) {
+        return snapshot.zxid > after && (next == directory.size() || snapshot.zxid < directory.zxidAt(next));
+    });
+}
+
+// Returns true if the member went straight from the transaction before `next` into a new epoch.
+bool leftEpochBefore(const DataDirectory& directory, Position next) {
+    if (next == 0 || next == directory.size()) return false;
+    const Zxid last = directory.zxidAt(next - 1);
+    return storage::follows(last, directory.zxidAt(next)) && !hasSnapshotBefore(directory, next) &&
+           std::ranges::none_of(directory.damage(), [&](const Damage& damage) {
+               return damage.next == next && mayHideTransactions(directory, damage, last);
+           });
+}
+
+bool isSameMember(const Files& one, const Files& other) {
+    const auto anyFile = [](const Files& files) {
+        return pathOf(files.logs.empty() ? files.snapshotDirectory : files.logs.back().path);
+    };
+    std::error_code ignored;
+    if (one.singleFile || other.singleFile)
+        return !one.logs.empty() && std::filesystem::equivalent(anyFile(one), anyFile(other), ignored);
+    return std::filesystem::equivalent(pathOf(one.snapshotDirectory), pathOf(other.snapshotDirectory),
+                                       ignored);
+}
+
+class MemberComparer {
+  public:
+    MemberComparer(const MemberDirectories& members, const OnProgress& progress)
+        : members_(members), progress_(progress) {}
+    Result<MemberComparison> run();
+
+  private:
+    void listMembers();
+    Result<void> compareLogs(std::size_t left, std::size_t right);
+    // Examines transactions that `owner` has from `position` on, and that `other` has skipped before
+    // `otherNext`. Returns the position of the owner's next transaction that has to be compared.
+    Position examineUnshared(std::size_t owner, Position position, std::size_t other, Position otherNext);
+    Result<void> compareStates(std::size_t behind, std::size_t ahead);
+    void record(Divergence divergence);
+    Result<void> listOperations(Zxid from);
+    void describeResult();
+    const std::string& nameOf(std::size_t member) const { return result_.members[member].name; }
+
+    const MemberDirectories& members_;
+    const OnProgress& progress_;
+    std::vector<std::vector<std::size_t>> hashes_;
+    std::vector<bool> compared_; // True for a member that has something in common with another.
+    MemberComparison result_;
+};
+
+void MemberComparer::listMembers() {
+    for (const auto& member : members_) {
+        const Files& files = member->files();
+        const bool unique = std::ranges::count_if(members_, [&files](const auto& other) {
+                                return other->files().name == files.name;
+                            }) == 1;
+        result_.members.push_back({unique ? files.name : files.snapshotDirectory,
+                                   member->size() > 0 ? std::optional(member->zxidAt(0)) : std::nullopt,
+                                   member->lastZxid(),
+                                   {}});
+        if (std::ranges::any_of(member->damage(), [&](const Damage& damage) {
+                return mayHideTransactions(*member, damage, {});
+            }))
+            result_.notes.push_back(Core::tr("Parts of the logs of %1 cannot be read, and were not compared.",
+                                             result_.members.back().name));
+    }
+    compared_.resize(members_.size());
+}
+
+void MemberComparer::record(Divergence divergence) {
+    if (!result_.divergence || divergence.zxid < result_.divergence->zxid)
+        result_.divergence = std::move(divergence);
+}
+
+Position MemberComparer::examineUnshared(std::size_t owner, Position position, std::size_t other,
+                                         Position otherNext) {
+    const DataDirectory &has = *members_[owner], &lacks = *members_[other];
+    const Position end = has.countUpTo(Zxid(lacks.zxidAt(otherNext).value - 1));
+    if (!leftEpochBefore(lacks, otherNext)) return end;
+    const Zxid zxid = has.zxidAt(position);
+    if (!hasSnapshotBefore(has, end))
+        record({end == has.size() ? Divergence::Kind::Uncommitted : Divergence::Kind::Missing, zxid, owner,
+                other});
+    else if (result_.notes.size() < kMaxFindingsOfAKind)
+        result_.notes.push_back(Core::tr("%1 logged transaction %2, which %3 does not have. A later snapshot "
+                                         "has replaced it.",
+                                         nameOf(owner), hex(zxid), nameOf(other)));
+    return end;
+}
+
+Result<void> MemberComparer::compareLogs(std::size_t left, std::size_t right) {
+    const DataDirectory &one = *members_[left], &other = *members_[right];
+    const Sentence stage = Core::tr("Comparing the logs");
+    std::size_t steps = 0;
+    for (Position here = 0, there = 0; here < one.size() && there < other.size();) {
+        if (steps++ % 65536 == 0 && progress_ && !progress_({stage, here, one.size()})) return cancelled();
+        const Zxid zxid = one.zxidAt(here), otherZxid = other.zxidAt(there);
+        if (result_.divergence && std::min(zxid, otherZxid) >= result_.divergence->zxid) break;
+        if (zxid < otherZxid) {
+            here = examineUnshared(left, here, right, there);
+        } else if (otherZxid < zxid) {
+            there = examineUnshared(right, there, left, here);
+        } else {
+            ++result_.transactionsCompared;
+            compared_[left] = compared_[right] = true;
+            if (hashes_[left][here++] != hashes_[right][there++])
+                record({Divergence::Kind::Transaction, zxid, left, right});
+        }
+    }
+    return {};
+}
+
+// Trees that cannot be built exactly at the same zxid are not compared.
+Result<void> MemberComparer::compareStates(std::size_t behind, std::size_t ahead) {
+    const Zxid zxid = members_[behind]->lastZxid();
+    std::vector<std::shared_ptr<const PastTree>> trees;
+    for (const std::size_t member : {ahead, behind}) {
+        auto past = PastTree::at(members_[member], zxid, progress_);
+        if (!past && isCancelled(past.error())) return past.error();
+        if (!past || (*past)->accuracy() != Accuracy::Exact || (*past)->zxid() != zxid) return {};
+        trees.push_back(std::move(*past));
+    }
+    ++result_.treesCompared;
+    compared_[behind] = compared_[ahead] = true;
+    Divergence divergence{Divergence::Kind::Tree, zxid, behind, ahead};
+    const auto take = [&divergence](const ZnodeDifference& difference) {
+        divergence.znodes.push_back(difference);
+        return divergence.znodes.size() < kMaxDivergentZnodes;
+    };
+    if (const auto done = compareTrees(trees[1]->tree(), trees[0]->tree(), "/", take, progress_); !done)
+        return done;
+    if (!divergence.znodes.empty()) record(std::move(divergence));
+    return {};
+}
+
+Result<void> MemberComparer::listOperations(Zxid from) {
+    for (std::size_t index = 0; index < members_.size(); ++index) {
+        const DataDirectory& member = *members_[index];
+        std::vector<Operation>& operations = result_.members[index].operations;
+        const auto take = [&operations](Position, const jute::Txn& txn) {
+            for (Operation& operation : operationsOf(txn))
+                if (operations.size() < kMaxDivergentOperations) operations.push_back(std::move(operation));
+            return operations.size() < kMaxDivergentOperations;
+        };
+        Position first = member.countUpTo(from);
+        if (first > 0 && member.zxidAt(first - 1) == from) --first;
+        if (const auto done = member.scan(first, member.size(), take); !done) return done;
+    }
+    return {};
+}
+
+void MemberComparer::describeResult() {
+    if (!result_.divergence) {
+        const bool anything = result_.transactionsCompared > 0 || result_.treesCompared > 0;
+        result_.summary = anything ? Core::tr("The members have not diverged.")
+                                   : Core::tr("The members have no zxid in common, so nothing was compared.");
+        for (std::size_t index = 0; anything && index < members_.size(); ++index)
+            if (!compared_[index])
+                result_.notes.push_back(Core::tr("%1 has no zxid in common with another member, and was not "
+                                                 "compared.",
+                                                 nameOf(index)));
+        return;
+    }
+    const std::string zxid = hex(result_.divergence->zxid);
+    const std::string &first = nameOf(result_.divergence->first),
+                      &second = nameOf(result_.divergence->second);
+    result_.advice = Core::tr("Decide which member has the correct data. Stop the other one, move its "
+                              "version-2 directory aside, and let it resynchronise.");
+    switch (result_.divergence->kind) {
+    case Divergence::Kind::Transaction:
+        result_.summary = Core::tr("%1 and %2 have different transactions at zxid %3.", first, second, zxid);
+        break;
+    case Divergence::Kind::Missing:
+        result_.summary = Core::tr("%1 has transaction %2, but %3 does not.", first, zxid, second);
+        break;
+    case Divergence::Kind::Uncommitted:
+        result_.summary = Core::tr("%1 has transaction %2, but %3 has started a new epoch without it.", first,
+                                   zxid, second);
+        result_.advice = Core::tr("This is normal if %1 stopped before the transaction was committed. It "
+                                  "discards the transaction when it rejoins the ensemble.",
+                                  first);
+        break;
+    case Divergence::Kind::Tree:
+        result_.summary = Core::tr("The logs agree, but the trees of %1 and %2 differ at zxid %3. The cause "
+                                   "is in a snapshot, or is older than the logs that they share.",
+                                   first, second, zxid);
+        break;
+    }
+}
+
+Result<MemberComparison> MemberComparer::run() {
+    listMembers();
+    for (const auto& member : members_) {
+        auto hashes = hashTransactions(*member, progress_);
+        if (!hashes) return hashes.error();
+        hashes_.push_back(std::move(*hashes));
+    }
+    for (std::size_t left = 0; left < members_.size(); ++left)
+        for (std::size_t right = left + 1; right < members_.size(); ++right)
+            if (const auto done = compareLogs(left, right); !done) return done.error();
+    hashes_.clear();
+    if (result_.divergence) {
+        if (const auto done = listOperations(result_.divergence->zxid); !done) return done.error();
+    }
+    std::vector<std::size_t> order(members_.size());
+    std::iota(order.begin(), order.end(), 0);
+    std::ranges::stable_sort(order, {}, [this](std::size_t index) { return members_[index]->lastZxid(); });
+    for (std::size_t index = 0; index + 1 < order.size() && !result_.divergence; ++index)
+        if (const auto done = compareStates(order[index], order[index + 1]); !done) return done.error();
+    describeResult();
+    return std::move(result_);
+}
+
+} // namespace
+
+std::string_view name(Divergence::Kind kind) {
+    switch (kind) {
+    case Divergence::Kind::Transaction: return "transaction";
+    case Divergence::Kind::Missing: return "missing";
+    case Divergence::Kind::Uncommitted: return "uncommitted";
+    case Divergence::Kind::Tree: break;
+    }
+    return "tree";
+}
+
+Result<MemberComparison> compareMembers(const MemberDirectories& members, const OnProgress& progress) {
+    if (members.size() < 2)
+        return Error{storage::Errc::Missing,
+                     Core::tr("A comparison needs the directories of at least two members, or a lab with "
+                              "several servers.")};
+    return MemberComparer(members, progress).run();
+}
+
+Result<MemberDirectories> openMembers(const std::vector<Location>& locations, const OnProgress& progress) {
+    MemberDirectories members;
+    for (const Location& location : locations) {
+        auto found = findMembers(location, progress);
+        if (!found) return found.error();
+        for (Files& files : *found) {
+            const auto isSame = [&files](const auto& member) { return isSameMember(member->files(), files); };
+            if (std::ranges::any_of(members, isSame)) continue;
+            auto member = DataDirectory::open(std::move(files), progress);
+            if (!member) return member.error();
+            members.push_back(std::move(*member));
+        }
+    }
+    return members;
+}
+
+} // namespace zk::inspect

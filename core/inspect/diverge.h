@@ -1,0 +1,69 @@
+// Finds where the histories of several members differ, and which znodes differ between two trees.
+#pragma once
+
+#include "inspect/operations.h"
+#include "tree/data_tree.h"
+
+namespace zk::inspect {
+
+struct ZnodeDifference {
+    enum class Kind { OnlyLeft, OnlyRight, Changed };
+    Kind kind = Kind::Changed;
+    std::string path;
+    // These describe a Changed znode, and at least one of them is true.
+    bool value = false, acl = false;
+    bool recreated = false; // The two were created by different transactions.
+    bool rewritten = false; // The value or ACL has another version, but is the same.
+};
+// Calls `take` in tree order for each znode at or below `root` that differs, until it returns false. A znode
+// does not differ merely because its children do. The znodes below /zookeeper are compared only if `root` is
+// there, because servers change them without a transaction.
+Result<void> compareTrees(const tree::DataTree& left, const tree::DataTree& right, const std::string& root,
+                          const std::function<bool(const ZnodeDifference&)>& take,
+                          const OnProgress& progress = {});
+
+inline constexpr std::size_t kMaxDivergentOperations = 10, kMaxDivergentZnodes = 100;
+
+struct Divergence {
+    enum class Kind {
+        Transaction, // The two members have different transactions with this zxid.
+        Missing,     // Only the first has this transaction, although both have continued in a later epoch.
+        Uncommitted, // The first member's log ends with transactions that a later epoch has left out.
+        Tree,        // No logged transaction differs, but the trees at this zxid do.
+    };
+    Kind kind = Kind::Transaction;
+    Zxid zxid;
+    std::size_t first = 0, second = 0; // The indexes of the two members.
+    // For Tree, the first kMaxDivergentZnodes differences. The first member is the left side.
+    std::vector<ZnodeDifference> znodes = {};
+};
+// Returns the name that JSON output uses, such as "uncommitted".
+std::string_view name(Divergence::Kind kind);
+
+struct MemberComparison {
+    struct Member {
+        std::string name;                // Unique among the members.
+        std::optional<Zxid> firstLogged; // Empty if it has no transactions.
+        Zxid last;
+        // If there is a divergence, the first kMaxDivergentOperations operations from its zxid on.
+        std::vector<Operation> operations;
+    };
+    std::vector<Member> members;
+    std::optional<Divergence> divergence;   // The one with the lowest zxid.
+    std::uint64_t transactionsCompared = 0; // Summed over all pairs of members.
+    std::size_t treesCompared = 0;          // The number of pairs whose trees were compared.
+    Sentence summary, advice;               // The advice is empty if there is no divergence.
+    std::vector<Sentence> notes;
+};
+
+// Compares the logs of each pair of members. If they agree, it also compares the trees at the last zxid that
+// two members share, with two trees in memory. A member that is behind, has purged its logs, or has received
+// a snapshot from the leader has not diverged. Fails if there are fewer than two different directories.
+Result<MemberComparison> compareMembers(const std::vector<std::shared_ptr<const DataDirectory>>& members,
+                                        const OnProgress& progress = {});
+
+// Reads the logs of all members at these locations. A directory that occurs twice is opened once.
+Result<std::vector<std::shared_ptr<const DataDirectory>>> openMembers(const std::vector<Location>& locations,
+                                                                      const OnProgress& progress = {});
+
+} // namespace zk::inspect

@@ -1,0 +1,54 @@
+// Repairs a data directory into a new copy. The original is only read.
+//
+// The copy contains one snapshot of the latest state that can be reproduced without skipping a transaction,
+// the epoch files and myid. Transactions after a gap are never applied, because the result would be a tree
+// that never existed.
+#pragma once
+
+#include "inspect/check.h"
+
+namespace zk::inspect {
+
+// Consecutive transactions that the copy lacks.
+struct LostRange {
+    Zxid first, last;
+    bool readable = false; // True if they can still be read in the original.
+
+    std::uint64_t count() const { return std::uint64_t{last.counter()} - first.counter() + 1; }
+};
+
+inline constexpr std::size_t kMaxLostRanges = 100, kMaxLostPaths = 1000;
+
+struct RepairPlan {
+    Recoverable state; // The values of `state.oversized` are replaced with empty ones.
+    struct Epochs {
+        std::int64_t current = 0, accepted = 0;
+    };
+    std::optional<Epochs> epochs; // Empty if the original has no epoch files.
+
+    // The first kMaxLostRanges ranges. The two totals also include the others.
+    std::vector<LostRange> lostRanges;
+    std::uint64_t lostReadable = 0, lostMissing = 0;
+    // The first kMaxLostPaths paths that the lost, readable transactions change, sorted.
+    std::vector<std::string> lostPaths;
+    bool morePaths = false;
+
+    // These describe the plan to the user. If `losses` is empty, the copy has all of the original's data.
+    Sentence contents;
+    std::vector<Sentence> losses, notes;
+};
+
+// Works out what a repair keeps and loses. `report` must be the result of checking `directory`. Fails if
+// there is no state to recover, or if files are in the wrong directory.
+Result<RepairPlan> planRepair(const DataDirectory& directory, const CheckReport& report,
+                              const OnProgress& progress = {});
+
+// Fails unless `destination` is outside the original, and is an empty directory or does not exist.
+Result<void> checkRepairDestination(const Files& original, const std::string& destination);
+
+// Writes the copy as a dataDir that only this user can read. Its version-2 directory appears only when it is
+// complete and durable. If the function fails or is cancelled, it deletes what it has written.
+Result<void> repairInto(const DataDirectory& directory, const RepairPlan& plan,
+                        const std::string& destination, const OnProgress& progress = {});
+
+} // namespace zk::inspect
