@@ -31,6 +31,7 @@ std::string askAndWait(const Request& request) {
 void addServerCommand(CLI::App& program, Action& chosen);
 void addShellCommand(CLI::App& program, Action& chosen);
 void addHealthCommand(CLI::App& program, Action& chosen);
+void addInspectCommand(CLI::App& program, Action& chosen);
 void addBenchCommand(CLI::App& program, Action& chosen);
 void addEnsembleCommand(CLI::App& program, Action& chosen);
 void addSimulateCommand(CLI::App& program, Action& chosen);

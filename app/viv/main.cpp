@@ -24,7 +24,8 @@ Exit status:
   1    failure; the cause is printed on standard error
   2    invalid command line
   3    cannot connect to a server (viv shell and viv health only)
-  4    the ensemble has a warning or a critical finding (viv health only)
+  4    the ensemble has a warning or a critical finding (viv health);
+       the data directory has a problem (viv inspect check)
   127  unknown shell command (viv shell only)
   130  the command was interrupted (viv shell only))";
 
@@ -58,6 +59,7 @@ int main(int count, char** arguments) {
     zk::viv::addServerCommand(program, chosen);
     zk::viv::addShellCommand(program, chosen);
     zk::viv::addHealthCommand(program, chosen);
+    zk::viv::addInspectCommand(program, chosen);
     zk::viv::addEnsembleCommand(program, chosen);
     zk::viv::addBenchCommand(program, chosen);
     zk::viv::addSimulateCommand(program, chosen);

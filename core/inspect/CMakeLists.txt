@@ -1,10 +1,11 @@
 # Read-only access to a server's data directory: its transactions, its past trees, and checks of its files.
 zk_module(inspect
   SOURCES
-    files.cpp
+    directory.cpp files.cpp filter.cpp log_indexer.cpp moment.cpp operations.cpp operations_text.cpp single_file.cpp
+    timeline.cpp txn_decoder.cpp txn_index.cpp
 
     past_tree.cpp
 
     check.cpp check_epochs.cpp check_logs.cpp check_snapshots.cpp diverge.cpp diverge_trees.cpp repair.cpp
-  DEPENDS ensemble formats
+  DEPENDS ensemble formats shell
   EXTERNAL Boost::json fmt::fmt)

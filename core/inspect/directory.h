@@ -9,8 +9,15 @@
 #include "jute/txn.h"
 
 #include <memory>
+#include <span>
+
+namespace zk::storage {
+class Disk;
+}
 
 namespace zk::inspect {
+
+class TxnIndex;
 
 // The number of a transaction in a DataDirectory, counted from 0.
 using Position = std::uint32_t;
@@ -25,7 +32,7 @@ struct Damage {
         Checksum,
         BadLength,
         Undecodable, // The checksum is correct, but the bytes are not a valid transaction.
-        OutOfOrder,  // The zxid is not above the previous one.
+        OutOfOrder,  // The zxid is not above the previous one, or a later log replaces the record.
     };
     Kind kind = Kind::Unreadable;
     std::size_t log = 0;                 // The index in Files::logs.
@@ -34,7 +41,8 @@ struct Damage {
     Sentence text;                       // Names the file, the offset and the problem.
 };
 
-// Transactions are missing between these two zxids, which are themselves known.
+// Transactions are missing between these two zxids, which are themselves known. At a change of epoch the
+// zxids cannot show this, so a gap is listed there if a damaged record or a snapshot lies between the two.
 struct Gap {
     Zxid after, before;
     Position next = 0; // The position of `before`.
@@ -51,10 +59,16 @@ class DataDirectory {
   public:
     // Reads all logs once. Damaged parts are skipped and listed in damage(). Snapshots are not read.
     static Result<std::shared_ptr<const DataDirectory>> open(Files files, const OnProgress& progress = {});
+    // Like the function above, but reads from `disk` instead of the file system.
+    static Result<std::shared_ptr<const DataDirectory>> open(std::shared_ptr<storage::Disk> disk, Files files,
+                                                             const OnProgress& progress = {});
     ~DataDirectory();
 
     const Files& files() const;
+    // The damage in the order of the logs. At most kMostDamage places are listed, and the others are counted.
+    static constexpr std::size_t kMostDamage = 10'000;
     const std::vector<Damage>& damage() const;
+    std::size_t unlistedDamage() const;
     const std::vector<Gap>& gaps() const;
 
     // Returns the number of transactions. A position that is passed to any function must be below it.
@@ -71,22 +85,32 @@ class DataDirectory {
     // Returns the highest zxid of any transaction or snapshot name.
     Zxid lastZxid() const;
 
-    // These two fail if a log has been deleted or changed since the directory was opened.
+    // Returns the earliest and the latest time of any transaction, or nothing if there is none.
+    std::optional<std::pair<WallTime, WallTime>> timeRange() const;
+
+    // These fail if a log has been deleted or changed since the directory was opened.
     Result<jute::Txn> read(Position position) const;
     // Calls `take` for the transactions from `first` up to but excluding `end`, until it returns false. The
     // transaction is valid only during the call.
     using Take = std::function<bool(Position position, const jute::Txn& txn)>;
     Result<void> scan(Position first, Position end, const Take& take, const OnProgress& progress = {}) const;
+    // Like the function above, but reads only these positions. It is fastest if they are in order.
+    Result<void> scan(std::span<const Position> positions, const Take& take,
+                      const OnProgress& progress = {}) const;
 
     // Returns, in order and without reading the disk, all transactions that name this path, also inside a
     // multi or a closeSession. The result may include a few others.
     std::vector<Position> candidatesFor(std::string_view path) const;
+    // Like candidatesFor(), but returns the transactions of one session and one type.
+    std::vector<Position> candidatesOfSession(SessionId session, jute::OpCode type) const;
+
+    // For use within this module.
+    const TxnIndex& index() const { return *index_; }
 
   private:
-    struct Index;
-    explicit DataDirectory(std::unique_ptr<Index> index);
+    explicit DataDirectory(std::unique_ptr<TxnIndex> index);
 
-    const std::unique_ptr<const Index> index_;
+    const std::unique_ptr<const TxnIndex> index_;
 };
 
 } // namespace zk::inspect

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/ids.h"
-#include "base/result.h"
+#include "inspect/progress.h"
 
 #include <optional>
 #include <string>
@@ -22,6 +22,8 @@ struct DataFile {
     Zxid zxid; // From the file's name, or from its contents if it has been renamed.
     std::uint64_t bytes = 0;
     std::int64_t modifiedMs = 0; // In milliseconds since 1970.
+    // True if the name contains no zxid. For a snapshot, `zxid` is then the highest one that it mentions.
+    bool renamed = false;
 };
 
 struct Files {
@@ -34,9 +36,10 @@ struct Files {
 };
 
 // Lists the files at the location. For a lab, it chooses the server whose data is the most recent. It fails
-// if there is neither a snapshot nor a log, with an error that says what was expected.
-Result<Files> findFiles(const Location& location);
+// if there is neither a snapshot nor a log, with an error that says what was expected. It takes long only for
+// a renamed snapshot, which it must read to find the zxid.
+Result<Files> findFiles(const Location& location, const OnProgress& progress = {});
 // Like findFiles(), but returns the files of every server if the location is a lab.
-Result<std::vector<Files>> findMembers(const Location& location);
+Result<std::vector<Files>> findMembers(const Location& location, const OnProgress& progress = {});
 
 } // namespace zk::inspect

@@ -11,6 +11,15 @@ namespace zk::inspect {
 // are local. Fails with the available range if the moment is outside it.
 Result<Zxid> parseMoment(std::string_view text, const DataDirectory& directory);
 
+// A zxid or a time as a user typed it. It may be outside the directory's range.
+struct TypedMoment {
+    std::optional<Zxid> zxid;
+    // If `zxid` is empty, the first and the last millisecond that the text covers. "20:14" covers a minute.
+    WallTime first, last;
+};
+// Parses the same text as parseMoment(), and fails only if it is invalid.
+Result<TypedMoment> readMoment(std::string_view text, const DataDirectory& directory);
+
 // Returns the local time as ISO 8601, with milliseconds and the offset from UTC.
 std::string isoTime(WallTime time);
 

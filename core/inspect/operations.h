@@ -8,11 +8,14 @@
 
 namespace zk::inspect {
 
+struct TxnPart;
+
 struct Operation {
     Zxid zxid;
     WallTime time;
     SessionId session = 0;
-    // One of create, delete, setData, setACL, check, reconfig, createSession, closeSession and error.
+    // One of create, delete, setData, setACL, check, reconfig, createSession, closeSession and error. A multi
+    // without any operation has the single row "multi".
     std::string_view op;
     std::string path;    // Empty if the operation has none.
     jute::OpCode txn{};  // The type of the whole transaction, such as Multi.
@@ -23,17 +26,22 @@ std::vector<Operation> operationsOf(const jute::Txn& txn);
 // Selects operations. Each condition that is set must be true, for any one of its values.
 struct Filter {
     std::vector<std::string> subtrees; // The path is one of these, or below one.
-    std::vector<std::string> words;    // The path contains all of these.
-    std::vector<std::string> ops;
+    std::vector<std::string> words;    // The path contains all of these, ignoring the case of ASCII letters.
+    std::vector<std::string> ops;      // "multi" selects all operations that are part of a multi.
     std::vector<SessionId> sessions;
     std::optional<WallTime> fromTime, toTime; // All four limits are inclusive.
     std::optional<Zxid> fromZxid, toZxid;
-    bool operator==(const Filter&) const = default;
+    bool operator==(const Filter& other) const;
 };
 // Parses text such as "op:delete path:/app session:0x1000a from:20:14 to:0x700000012 word".
 Result<Filter> parseFilter(std::string_view text, const DataDirectory& directory);
+// Adds one condition, such as the key "op" with the value "create,delete". The keys are path, op, session,
+// from and to. Fails if the key or the value is invalid.
+Result<void> addCondition(Filter& filter, std::string_view key, std::string_view value,
+                          const DataDirectory& directory);
 
-// The operations that match a filter. It is immutable, and stores only a few bytes per row.
+// The operations that match a filter. It is immutable, and stores at most one bit per operation of the
+// directory.
 class Selection {
   public:
     static Result<std::shared_ptr<const Selection>> of(std::shared_ptr<const DataDirectory> directory,
@@ -45,8 +53,21 @@ class Selection {
     std::size_t rowOf(Zxid zxid) const;
 
     enum class Format { Text, JsonLines, Csv };
-    // Writes all rows.
+    // Writes all rows. It fails with Errc::Io of the storage module as soon as `out` does.
     Result<void> write(std::ostream& out, Format format, const OnProgress& progress = {}) const;
+
+  private:
+    explicit Selection(std::shared_ptr<const DataDirectory> directory) : directory_(std::move(directory)) {}
+    Result<void> select(const Filter& filter, const OnProgress& progress);
+    // Returns how many of `count` operations, from number `first` of the directory on, are selected.
+    std::size_t countSelected(std::uint64_t first, std::size_t count) const;
+    // Calls `take` for each row from `first` on, until it returns false.
+    using TakeRow = std::function<bool(const jute::TxnHeader& header, const TxnPart& part)>;
+    Result<void> visit(std::size_t first, const TakeRow& take) const;
+
+    std::shared_ptr<const DataDirectory> directory_;
+    std::vector<bool> selected_; // For each operation of the directory. It is empty if all are selected.
+    std::vector<std::size_t> rowsBefore_; // For each block of the index, followed by the total.
 };
 
 } // namespace zk::inspect

@@ -1,18 +1,19 @@
-// Summarises the write activity of a data directory for a chart. The functions do not read the disk.
+// Summarises the write activity of a data directory for a chart. Only findBursts() reads the disk.
 #pragma once
 
 #include "inspect/directory.h"
 
 namespace zk::inspect {
 
-// Many deletions in a short time, by one session.
+// Many deletions in a short time, by one session: at least five more than it created, with no pause of more
+// than five seconds.
 struct Burst {
     Position first = 0, last = 0;
     std::size_t deletes = 0;
     SessionId session = 0;
     std::string path; // The deepest common ancestor of the deleted znodes.
 };
-// Returns the most significant bursts, in order. This function reads the deletions from the disk.
+// Returns the 20 most significant bursts, in order. This function reads the deletions from the disk.
 Result<std::vector<Burst>> findBursts(const DataDirectory& directory, const OnProgress& progress = {});
 
 struct Landmark {
@@ -28,7 +29,7 @@ struct Timeline {
         std::uint32_t transactions = 0, deletes = 0;
     };
     std::vector<Bar> bars; // Equal intervals between `from` and `to`.
-    std::vector<Landmark> landmarks;
+    std::vector<Landmark> landmarks; // In the order of their zxids. A gap has the zxid that follows it.
 };
 // Returns the activity in a range of time, or in the whole directory if no range is given.
 Timeline timelineOf(const DataDirectory& directory, std::size_t bars,

@@ -4,7 +4,7 @@ else()
   set(of_system direct_io_other.cpp)
 endif()
 zk_module(storage
-  SOURCES disk.cpp disk_posix.cpp disk_windows.cpp memory_disk.cpp txn_log.cpp snapshot_file.cpp epochs.cpp store.cpp
+  SOURCES disk.cpp disk_posix.cpp disk_windows.cpp memory_disk.cpp log_file.cpp txn_log.cpp snapshot_file.cpp epochs.cpp store.cpp
           compression.cpp ${of_system}
   DEPENDS jute)
 # Snapshots that Apache compressed with snappy; gzip is always there.

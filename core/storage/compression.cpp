@@ -177,6 +177,11 @@ Compression compressionOf(std::string_view name) {
     return name.ends_with(".snappy") ? Compression::Snappy : Compression::None;
 }
 
+Compression compressionOfContents(std::string_view start) {
+    if (start.starts_with("\x1f\x8b")) return Compression::Gz;
+    return start.starts_with("\x82S") ? Compression::Snappy : Compression::None;
+}
+
 std::string snapshotName(Zxid zxid, Compression method) {
     return nameOf("snapshot", zxid) + std::string(extensionOf(method));
 }

@@ -21,6 +21,8 @@ bool isBuilt(Compression method);
 std::string_view extensionOf(Compression method);
 // By the extension of a file's name.
 Compression compressionOf(std::string_view name);
+// Returns the compression that the first two bytes of a file indicate.
+Compression compressionOfContents(std::string_view start);
 // "snapshot.100000001.gz"
 std::string snapshotName(Zxid zxid, Compression method);
 

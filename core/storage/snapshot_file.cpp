@@ -37,12 +37,22 @@ bool beginsAsSnapshot(std::string_view bytes) {
     return in.i32() == kSnapshotMagic && in.i32() == kSnapshotVersion && in.ok();
 }
 
+// A server goes by the name of a snapshot. The contents decide only if the file has been renamed.
+Result<Compression> snapshotCompression(File& file, const std::string& path) {
+    if (zxidOfName("snapshot", path.substr(path.rfind('/') + 1))) return compressionOf(path);
+    const auto start = file.read(0, 2);
+    if (!start) return start.error();
+    return compressionOfContents(*start);
+}
+
 // Hands the file's bytes on piece by piece, unpacked.
 Result<void> readThrough(Disk& disk, const std::string& path,
                          const std::function<Result<void>(std::string_view)>& take) {
     const auto file = disk.openToRead(path);
     if (!file) return file.error();
-    const auto unpacker = decompressorFor(compressionOf(path), path);
+    const auto method = snapshotCompression(**file, path);
+    if (!method) return method.error();
+    const auto unpacker = decompressorFor(*method, path);
     if (!unpacker) return unpacker.error();
     std::string plain;
     for (std::uint64_t at = 0;;) {
@@ -169,7 +179,7 @@ Result<bool> looksWhole(Disk& disk, const std::string& path) {
     if (const Compression method = compressionOf(path); method != Compression::None) {
         const auto begins = (*file)->read(0, 2);
         if (!begins) return begins.error();
-        return *begins == (method == Compression::Gz ? "\x1f\x8b" : "\x82S");
+        return compressionOfContents(*begins) == method;
     }
     const auto magic = (*file)->read(0, 4);
     if (!magic) return magic.error();

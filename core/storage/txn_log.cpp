@@ -3,25 +3,18 @@
 #include "base/bytes.h"
 #include "base/checksum.h"
 #include "storage/compression.h"
+#include "storage/log_file.h"
 
 #include <algorithm>
 #include <charconv>
-#include <cstring>
 
 namespace zk::storage {
 
 namespace {
 
-constexpr std::int32_t kLogMagic = 0x5A4B4C47; // "ZKLG"
 constexpr std::int32_t kLogVersion = 2;
-constexpr std::size_t kLogHeader = 16;
-constexpr std::size_t kHeaderUsed = 8;                   // magic and version; nobody reads the database id
-constexpr std::size_t kRecordHeader = 12, kChecksum = 8; // which begins it
-constexpr std::size_t kTxnHeader = 32;
-constexpr std::size_t kZxidInTxn = 12, kTimeInTxn = 20;
-constexpr char kEndOfRecord = 0x42;
+constexpr std::size_t kHeaderUsed = 8; // magic and version; nobody reads the database id
 constexpr std::uint64_t kReserveAhead = 4096;
-constexpr std::size_t kWindow = 1 << 20;
 constexpr std::uint64_t kSector = 512; // bytes that every drive writes all or none of
 // One write holds what came while the one before it was synced. No disk takes so long, in milliseconds.
 constexpr std::int64_t kLongestWriteMs = 60 * 1000;
@@ -33,37 +26,19 @@ std::string fileHeader() {
     return header;
 }
 
-bool allZero(std::string_view bytes) {
-    return bytes.empty() ||
-           (bytes[0] == 0 && std::memcmp(bytes.data(), bytes.data() + 1, bytes.size() - 1) == 0);
-}
-
-// A record that begins at the start of `bytes`, if one does and is whole.
-struct Record {
-    enum class State { Whole, Torn, BadChecksum } state = State::Torn;
-    Zxid zxid;
-    std::string_view txn; // of a BadChecksum too
-};
-
-// One log being read, through a window over the file.
+// Reads one log for a server, and decides whether it ends cleanly, is torn or is corrupt.
 class LogReader {
   public:
     LogReader(File& file, std::string path, std::uint64_t size, LastWrite lastWrite)
-        : file_(file), path_(std::move(path)), size_(size), lastWrite_(lastWrite) {}
+        : log_(file, std::move(path), size), lastWrite_(lastWrite) {}
 
     Result<LogScan> scan(const TakeRecord& take);
     // Whole records from `offset` on, which it moves along; false where the log ends well behind them.
     Result<bool> readOn(std::uint64_t& offset, std::size_t bytes, const TakeRecord& take);
 
   private:
-    // Up to `size` bytes at `offset`: fewer only at the end of the file. Valid until the next call.
-    Result<std::string_view> view(std::uint64_t offset, std::size_t size);
-    Result<Record> recordAt(std::uint64_t offset);
     // Says what stands after the last whole record: nothing, a torn tail, or damage.
     Result<LogScan> finish(LogScan scan);
-    // The offset of the first whole record, newer than `newerThan`, that begins after `offset`.
-    Result<std::optional<std::uint64_t>> recordAfter(std::uint64_t offset, Zxid newerThan);
-    Result<bool> zeroFrom(std::uint64_t offset);
     // Did a sector of the last write, from `from` up to `to`, never reach the disk?
     Result<bool> lacksSector(std::uint64_t from, std::uint64_t to);
     // The same for the sector in which a record begins, where that holds but a part of its checksum.
@@ -71,65 +46,25 @@ class LogReader {
     // May the records from `offset` on, up to the next that is not whole, have come in one write?
     Result<bool> isOneWrite(std::uint64_t offset);
     LogScan torn(LogScan scan) const {
-        scan.torn = Core::tr("%1 ends with an incomplete record at offset %2", path_, scan.end);
+        scan.torn = Core::tr("%1 ends with an incomplete record at offset %2", log_.path(), scan.end);
         return scan;
     }
     Error corrupt(std::uint64_t offset, const Sentence& what) const {
-        return {Errc::Corrupt, Core::tr("%1 is corrupt at offset %2: %3; %4", path_, offset, what, remedy())};
+        return {Errc::Corrupt,
+                Core::tr("%1 is corrupt at offset %2: %3; %4", log_.path(), offset, what, remedy())};
     }
 
     Error badChecksum(std::uint64_t offset) const {
         return corrupt(offset, Core::tr("the record's checksum does not match"));
     }
 
-    File& file_;
-    std::string path_;
-    std::uint64_t size_;
+    LogFile log_;
     LastWrite lastWrite_;
-    std::string window_;
-    std::uint64_t windowAt_ = 0;
 };
-
-Result<std::string_view> LogReader::view(std::uint64_t offset, std::size_t size) {
-    const std::uint64_t have = offset < size_ ? size_ - offset : 0;
-    size = static_cast<std::size_t>(std::min<std::uint64_t>(size, have));
-    if (offset < windowAt_ || offset + size > windowAt_ + window_.size()) {
-        auto bytes = file_.read(offset, std::max(size, kWindow));
-        if (!bytes) return bytes.error();
-        window_ = std::move(*bytes);
-        windowAt_ = offset;
-        if (window_.size() < size)
-            return Error{Errc::Io, Core::tr("%1 was truncated while it was being read", path_)};
-    }
-    return std::string_view(window_).substr(static_cast<std::size_t>(offset - windowAt_), size);
-}
-
-Result<Record> LogReader::recordAt(std::uint64_t offset) {
-    const auto header = view(offset, kRecordHeader);
-    if (!header) return header.error();
-    if (header->size() < kRecordHeader) return Record{};
-    const auto checksum = loadBigEndian<std::uint64_t>(header->data());
-    const auto length = loadBigEndian<std::int32_t>(header->data() + 8);
-    if (length <= 0 || offset + kRecordHeader + static_cast<std::uint64_t>(length) + 1 > size_)
-        return Record{};
-    const std::size_t whole = kRecordHeader + static_cast<std::size_t>(length) + 1;
-    if (whole > kWindow) { // the mark first: a length that is garbage must not make us read a great deal
-        const auto mark = file_.read(offset + whole - 1, 1);
-        if (!mark) return mark.error();
-        if (*mark != std::string_view(&kEndOfRecord, 1)) return Record{};
-    }
-    const auto bytes = view(offset, whole);
-    if (!bytes) return bytes.error();
-    if (bytes->back() != kEndOfRecord) return Record{};
-    const auto txn = bytes->substr(kRecordHeader, static_cast<std::size_t>(length));
-    if (adler32(txn) != checksum || txn.size() < kTxnHeader)
-        return Record{Record::State::BadChecksum, {}, txn};
-    return Record{Record::State::Whole, Zxid(loadBigEndian<std::int64_t>(txn.data() + kZxidInTxn)), txn};
-}
 
 Result<LogScan> LogReader::scan(const TakeRecord& take) {
     LogScan scan;
-    const auto header = view(0, kLogHeader);
+    const auto header = log_.view(0, kLogHeader);
     if (!header) return header.error();
     const std::string usual = fileHeader();
     if (!header->starts_with(std::string_view(usual).substr(0, kHeaderUsed))) {
@@ -141,11 +76,11 @@ Result<LogScan> LogReader::scan(const TakeRecord& take) {
     if (header->size() < kLogHeader) return finish(scan);
     scan.end = kLogHeader;
     for (;;) {
-        const auto record = recordAt(scan.end);
+        const auto record = log_.recordAt(scan.end);
         if (!record) return record.error();
-        if (record->state == Record::State::Torn) return finish(scan);
+        if (record->state == LogRecord::State::Torn) return finish(scan);
         const std::uint64_t end = scan.end + kRecordHeader + record->txn.size() + 1;
-        if (record->state == Record::State::BadChecksum) {
+        if (record->state == LogRecord::State::BadChecksum) {
             const auto begins = lacksBeginning(scan.end, record->txn);
             if (!begins) return begins.error();
             const auto lacking = *begins ? isOneWrite(end) : lacksSector(scan.end, end);
@@ -162,15 +97,15 @@ Result<LogScan> LogReader::scan(const TakeRecord& take) {
 Result<bool> LogReader::readOn(std::uint64_t& offset, std::size_t bytes, const TakeRecord& take) {
     offset = std::max<std::uint64_t>(offset, kLogHeader);
     for (const std::uint64_t enough = offset + bytes; offset < enough;) {
-        const auto record = recordAt(offset);
+        const auto record = log_.recordAt(offset);
         if (!record) return record.error();
-        if (record->state == Record::State::Torn) {
-            const auto rest = view(offset, kRecordHeader);
+        if (record->state == LogRecord::State::Torn) {
+            const auto rest = log_.view(offset, kRecordHeader);
             if (!rest) return rest.error();
             if (allZero(*rest)) return false;
             return Error{Errc::Corrupt, *torn({offset, {}, {}}).torn};
         }
-        if (record->state == Record::State::BadChecksum) return badChecksum(offset);
+        if (record->state == LogRecord::State::BadChecksum) return badChecksum(offset);
         const std::uint64_t end = offset + kRecordHeader + record->txn.size() + 1;
         if (auto done = take(record->zxid, record->txn, end); !done) return done.error();
         offset = end;
@@ -179,10 +114,13 @@ Result<bool> LogReader::readOn(std::uint64_t& offset, std::size_t bytes, const T
 }
 
 Result<LogScan> LogReader::finish(LogScan scan) {
-    const auto clean = zeroFrom(scan.end);
+    const auto clean = log_.isZero(scan.end, log_.size());
     if (!clean) return clean.error();
     if (*clean) return scan;
-    const auto next = recordAfter(scan.end, scan.last.value_or(Zxid(-1)));
+    const auto next = log_.findRecord(scan.end + 1, log_.size(), [&scan](std::string_view headers) {
+        const Zxid zxid(loadBigEndian<std::int64_t>(headers.data() + kRecordHeader + kZxidInTxn));
+        return zxid > scan.last.value_or(Zxid(-1));
+    });
     if (!next) return next.error();
     if (!*next) return torn(scan);
     const auto lacking = lacksSector(scan.end, **next);
@@ -197,7 +135,7 @@ Result<bool> LogReader::lacksBeginning(std::uint64_t from, std::string_view txn)
     const std::uint64_t missing = kSector - from % kSector; // bytes
     if (lastWrite_ == LastWrite::Done || missing >= kChecksum) return false;
     const std::uint64_t left = adler32(txn) & (UINT64_MAX >> (8 * missing));
-    const auto found = view(from, kChecksum);
+    const auto found = log_.view(from, kChecksum);
     if (!found) return found.error();
     return loadBigEndian<std::uint64_t>(found->data()) == left;
 }
@@ -208,7 +146,7 @@ Result<bool> LogReader::lacksSector(std::uint64_t from, std::uint64_t to) {
     if (lastWrite_ == LastWrite::Done) return false;
     for (std::uint64_t at = from; at < to;) {
         const std::uint64_t end = (at / kSector + 1) * kSector;
-        const auto bytes = view(at, static_cast<std::size_t>(end - at));
+        const auto bytes = log_.view(at, static_cast<std::size_t>(end - at));
         if (!bytes) return bytes.error();
         if (bytes->size() >= kChecksum && allZero(*bytes)) return isOneWrite(to);
         at = end;
@@ -221,44 +159,14 @@ Result<bool> LogReader::lacksSector(std::uint64_t from, std::uint64_t to) {
 Result<bool> LogReader::isOneWrite(std::uint64_t offset) {
     std::optional<std::int64_t> first; // the time of a transaction, in milliseconds
     for (;;) {
-        const auto record = recordAt(offset);
+        const auto record = log_.recordAt(offset);
         if (!record) return record.error();
-        if (record->state != Record::State::Whole) return true;
+        if (record->state != LogRecord::State::Whole) return true;
         const auto time = loadBigEndian<std::int64_t>(record->txn.data() + kTimeInTxn);
         if (time - first.value_or(time) > kLongestWriteMs) return false;
         if (!first) first = time;
         offset += kRecordHeader + record->txn.size() + 1;
     }
-}
-
-Result<bool> LogReader::zeroFrom(std::uint64_t offset) {
-    while (offset < size_) {
-        const auto bytes = view(offset, kWindow);
-        if (!bytes) return bytes.error();
-        if (!allZero(*bytes)) return false;
-        offset += bytes->size();
-    }
-    return true;
-}
-
-Result<std::optional<std::uint64_t>> LogReader::recordAfter(std::uint64_t offset, Zxid newerThan) {
-    constexpr std::size_t kStep = kWindow - kRecordHeader;
-    for (std::uint64_t at = offset + 1; at + kRecordHeader + kTxnHeader + 1 <= size_; at += kStep) {
-        const auto bytes = file_.read(at, kWindow);
-        if (!bytes) return bytes.error();
-        if (allZero(*bytes)) continue;
-        for (std::size_t index = 0; index < kStep && index + kRecordHeader <= bytes->size(); ++index) {
-            // The checksum is a long of 32 bits: four zeros begin every record.
-            if (loadBigEndian<std::uint32_t>(bytes->data() + index) != 0) continue;
-            if (loadBigEndian<std::int32_t>(bytes->data() + index + 8) < static_cast<int>(kTxnHeader))
-                continue;
-            const auto record = recordAt(at + index);
-            if (!record) return record.error();
-            if (record->state == Record::State::Whole && record->zxid > newerThan)
-                return std::optional<std::uint64_t>(at + index);
-        }
-    }
-    return std::optional<std::uint64_t>();
 }
 
 } // namespace

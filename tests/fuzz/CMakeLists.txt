@@ -5,6 +5,11 @@ set(sources targets.cpp record_targets.cpp election_targets.cpp storage_targets.
     ${PROJECT_SOURCE_DIR}/core/net/jks.cpp ${PROJECT_SOURCE_DIR}/core/host/peer_sasl.cpp # They need nothing else from their modules.
     # The decoders of the control port: without Asio, which they do not need.
     ${PROJECT_SOURCE_DIR}/core/control/control_records.cpp ${PROJECT_SOURCE_DIR}/core/control/control_events.cpp)
+# The log reader and the filter parser of inspect, without the modules that the rest of it needs.
+foreach(file directory filter log_indexer moment operations timeline txn_decoder txn_index)
+  list(APPEND sources ${PROJECT_SOURCE_DIR}/core/inspect/${file}.cpp)
+endforeach()
+list(APPEND sources inspect_targets.cpp ${PROJECT_SOURCE_DIR}/core/shell/local_time_$<IF:$<BOOL:${WIN32}>,windows,posix>.cpp)
 set(modules sim ensemble server zab election storage tree config admin client sasl trace jute base)
 
 if(VIV_FUZZ)

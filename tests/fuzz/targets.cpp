@@ -34,6 +34,8 @@ const std::vector<Target>& targets() {
         {"leader", leader},
         {"learner", learner},
         {"data_directory", dataDirectory, {"log.", "snapshot."}, 32},
+        {"inspect_log", inspectLog, {"log."}, 64},
+        {"inspect_filter", inspectFilter},
         {"node_client", nodeClient, {}, 2},
         {"node_sasl", nodeSasl, {}, 4},
         {"node_quorum", nodeQuorum, {}, 4},

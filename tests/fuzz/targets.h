@@ -40,6 +40,9 @@ void epochFile(std::string_view bytes);
 void snapshotBody(std::string_view bytes);
 void treeApply(std::string_view bytes);
 void accessControl(std::string_view bytes);
+// inspect
+void inspectLog(std::string_view bytes);
+void inspectFilter(std::string_view bytes);
 // config, admin, client
 void zooCfg(std::string_view bytes);
 void monitorWords(std::string_view bytes);

@@ -189,7 +189,7 @@ class DirectoryBuilder {
     std::int32_t nextCversion(const std::string& znode) const {
         const tree::Znode* const parent =
             tree::isValidPath(znode) ? tree_.find(tree::parentOf(znode)) : nullptr;
-        return parent ? parent->stat().cversion + 1 : -1;
+        return parent ? parent->persisted().cversion + 1 : -1;
     }
 
     const BuilderOptions options_;

@@ -1,0 +1,178 @@
+// Parses the text form of a Filter.
+#include "inspect/operations.h"
+
+#include "inspect/moment.h"
+#include "inspect/txn_decoder.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace zk::inspect {
+
+namespace {
+
+std::string lowerFilterText(std::string_view text) {
+    std::string lower(text);
+    for (char& letter : lower)
+        if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
+    return lower;
+}
+
+// Removes the first of the spellings with which the text starts. Returns false if it starts with none.
+bool skipFilterText(std::string_view& text, std::initializer_list<std::string_view> spellings) {
+    for (const std::string_view spelling : spellings)
+        if (text.starts_with(spelling)) {
+            text.remove_prefix(spelling.size());
+            return true;
+        }
+    return false;
+}
+
+// Splits the text at spaces outside quotation marks. A missing closing mark is accepted, because the console
+// filters while the user types. The full-width forms of a Chinese keyboard work too.
+std::vector<std::string> splitFilterTerms(std::string_view text) {
+    std::vector<std::string> terms(1);
+    for (bool quoted = false; !text.empty();) {
+        if (skipFilterText(text, {"\"", "\u201c", "\u201d"})) {
+            quoted = !quoted;
+        } else if (!quoted && skipFilterText(text, {" ", "\t", "\r", "\n", "\u00a0", "\u3000"})) {
+            terms.emplace_back();
+        } else {
+            terms.back() += text.front();
+            text.remove_prefix(1);
+        }
+    }
+    std::erase(terms, std::string());
+    return terms;
+}
+
+std::vector<std::string> splitFilterValues(std::string_view text) {
+    std::vector<std::string> values(1);
+    while (!text.empty()) {
+        if (skipFilterText(text, {",", "\uff0c", " "})) {
+            values.emplace_back();
+        } else {
+            values.back() += text.front();
+            text.remove_prefix(1);
+        }
+    }
+    std::erase(values, std::string());
+    return values;
+}
+
+Result<void> addOpCondition(Filter& filter, const std::string& typed) {
+    const std::string wanted = lowerFilterText(typed);
+    std::string known;
+    for (const std::string_view op : kOpKindNames) {
+        if (lowerFilterText(op) == wanted || (wanted == "set" && op == "setData")) {
+            filter.ops.emplace_back(op);
+            return {};
+        }
+        known.append(known.empty() ? "" : ", ").append(op);
+    }
+    return Error{Errc::Malformed,
+                 Core::tr("Unknown operation \"%1\". Use one of these: %2.", shortened(typed, 100), known)};
+}
+
+// Java prints a session ID in decimal as a negative number if the server's ID is above 127.
+Result<void> addSessionCondition(Filter& filter, const std::string& typed) {
+    const std::string lower = lowerFilterText(typed);
+    std::string_view digits = lower;
+    const bool isHex =
+        skipFilterText(digits, {"0x"}) || digits.find_first_of("abcdef") != std::string_view::npos;
+    const bool negative = !isHex && skipFilterText(digits, {"-"});
+    std::uint64_t value = 0;
+    const auto [end, failure] =
+        std::from_chars(digits.data(), digits.data() + digits.size(), value, isHex ? 16 : 10);
+    if (failure != std::errc() || end != digits.data() + digits.size())
+        return Error{Errc::Malformed,
+                     Core::tr("\"%1\" is not a valid session ID. Use an ID such as 0x100000a2b3c0001.",
+                              shortened(typed, 100))};
+    filter.sessions.push_back(static_cast<SessionId>(negative ? 0 - value : value));
+    return {};
+}
+
+Result<void> addPathCondition(Filter& filter, std::string_view path) {
+    if (!path.starts_with('/'))
+        return Error{Errc::Malformed,
+                     Core::tr("The path \"%1\" must start with a slash.", shortened(path, 100))};
+    while (path.size() > 1 && path.ends_with('/'))
+        path.remove_suffix(1);
+    filter.subtrees.emplace_back(path);
+    return {};
+}
+
+Result<void> addLimitCondition(Filter& filter, bool isStart, std::string_view text,
+                               const DataDirectory& directory) {
+    const auto moment = readMoment(text, directory);
+    if (!moment) return moment.error();
+    if (moment->zxid)
+        (isStart ? filter.fromZxid : filter.toZxid) = moment->zxid;
+    else
+        (isStart ? filter.fromTime : filter.toTime) = isStart ? moment->first : moment->last;
+    return {};
+}
+
+// Returns the key of a term such as "op:delete" and removes it from the term, or returns nothing for a word.
+std::optional<std::string_view> takeFilterKey(std::string_view& term) {
+    for (const std::string_view key : {"path", "op", "session", "from", "to"}) {
+        if (lowerFilterText(term.substr(0, key.size())) != key) continue;
+        std::string_view rest = term.substr(key.size());
+        if (!skipFilterText(rest, {":", "\uff1a"})) continue;
+        term = rest;
+        return key;
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+bool Filter::operator==(const Filter& other) const {
+    const auto ms = [](const std::optional<WallTime>& time) {
+        return time ? std::optional(time->ms) : std::nullopt;
+    };
+    return subtrees == other.subtrees && words == other.words && ops == other.ops &&
+           sessions == other.sessions && ms(fromTime) == ms(other.fromTime) &&
+           ms(toTime) == ms(other.toTime) && fromZxid == other.fromZxid && toZxid == other.toZxid;
+}
+
+Result<void> addCondition(Filter& filter, std::string_view key, std::string_view value,
+                          const DataDirectory& directory) {
+    if (key == "path") return addPathCondition(filter, value);
+    if (key == "from" || key == "to") return addLimitCondition(filter, key == "from", value, directory);
+    if (key != "op" && key != "session")
+        return Error{Errc::Malformed, Core::tr("Unknown filter \"%1\".", key)};
+    std::vector<std::string> values = splitFilterValues(value);
+    if (values.empty()) values.emplace_back(value);
+    for (const std::string& each : values)
+        if (auto added = key == "op" ? addOpCondition(filter, each) : addSessionCondition(filter, each);
+            !added)
+            return added;
+    return {};
+}
+
+Result<Filter> parseFilter(std::string_view text, const DataDirectory& directory) {
+    Filter filter;
+    const std::vector<std::string> terms = splitFilterTerms(text);
+    for (std::size_t at = 0; at < terms.size(); ++at) {
+        std::string_view term = terms[at];
+        const auto key = takeFilterKey(term);
+        if (!key) {
+            filter.words.emplace_back(term);
+            continue;
+        }
+        std::string value(term);
+        if (value.empty()) { // There may be a space after the colon.
+            if (at + 1 == terms.size()) break;
+            value = terms[++at];
+        }
+        // A date and a time need no quotation marks.
+        if ((*key == "from" || *key == "to") && at + 1 < terms.size() &&
+            readMoment(value + " " + terms[at + 1], directory))
+            value += " " + terms[++at];
+        if (auto added = addCondition(filter, *key, value, directory); !added) return added.error();
+    }
+    return filter;
+}
+
+} // namespace zk::inspect
