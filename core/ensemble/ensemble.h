@@ -53,6 +53,9 @@ struct ServerView : Seat {
     std::int64_t epoch = 0;
     Zxid zxid;
     Sentence problem; // a plain sentence where it cannot run: the port is taken, the directory read-only
+    std::uint64_t configVersion = 0; // The version of its member list. It is 0 if that is unknown.
+    // False if the server is about to join or a client has removed it. `observer` is then true.
+    bool isMember = true;
 
     bool operator==(const ServerView&) const = default;
 };
@@ -118,8 +121,8 @@ class Ensemble {
     virtual void actOnAll(Verb verb, std::function<void(Sentence)> done) = 0;
     // From now on `to` hears nothing of `from`, or again what it says. Answered as act() is.
     virtual void actOnLink(LinkVerb verb, Sid from, Sid to, std::function<void(Sentence)> done) = 0;
-    // Adds a server to the ensemble, whether it runs or not: the others' configuration is rewritten, one
-    // after another, while they serve on. The new one starts where the others run.
+    // Adds a server. In a running ensemble, the new server starts and joins by reconfiguration, and no other
+    // server restarts unless it is standalone. In a stopped ensemble, only the files change.
     virtual void addServer(bool observer, std::function<void(Sentence)> done) = 0;
     // Takes a server out of the ensemble, and removes its data, which the others have, too. Refused where
     // those that stay would have no quorum, and for the last one. Nothing acknowledged is lost.
@@ -162,6 +165,10 @@ struct LabOptions {
     // These apply to a new lab. It gets its own certificates and users, and requires them of clients and
     // between its servers. An existing lab that lacks the requested protection is not opened or cloned.
     bool tls = false, sasl = false;
+    // Stage::createLab() calls this on its own thread for each server, to write a snapshot and the epochs
+    // into a dataDir that holds only myid. If it fails, the lab is deleted. The servers ignore any member
+    // list in that data.
+    std::function<Result<void>(const std::string& dataDir)> initialData = {};
 };
 
 // What a simulated ensemble is to be. The same options and the same acts at the same moments give the same
