@@ -22,7 +22,10 @@ std::string viewText(const ensemble::EnsembleView& view) {
     for (const ensemble::ServerView& server : view.servers) {
         text += fmt::format("server {}  {:<10}  {}:{}  epoch {}  zxid {}{}\n", server.sid,
                             trace::name(server.state), server.host, server.clientPort, server.epoch,
-                            hex(server.zxid), server.observer ? "  observer" : "");
+                            hex(server.zxid),
+                            !server.isMember  ? "  not a member"
+                            : server.observer ? "  observer"
+                                              : "");
         if (!server.problem.empty()) text += "          " + server.problem.english() + "\n";
         for (const auto [from, to] : view.cuts)
             if (to == server.sid)

@@ -23,8 +23,8 @@ struct ServerRecord {
 };
 
 // The servers' problems stand in it in English, for programs of every version, and once more behind it, in a
-// vector, with their data apart. Then come the links that are cut, the servers' seats, and for a secured lab
-// an AccessRecord. Older programs leave unread what is behind.
+// vector, with their data apart. Then come the links that are cut, the servers' seats, an AccessRecord and
+// the servers' MembershipRecords. Older programs leave unread what is behind.
 struct ViewRecord {
     std::string name, directory, connectString;
     std::vector<ServerRecord> servers;
@@ -41,6 +41,12 @@ struct SeatRecord {
     bool inGroup = false;
     std::int64_t silenceMs = 0;
     ZK_FIELDS(SeatRecord, weight, group, inGroup, silenceMs);
+};
+
+struct MembershipRecord {
+    std::int64_t configVersion = 0;
+    bool isMember = true;
+    ZK_FIELDS(MembershipRecord, configVersion, isMember);
 };
 
 // What a client needs for a secured lab. It is sent only to a program that has shown the token, and the
@@ -248,7 +254,8 @@ std::string encodeView(const ensemble::EnsembleView& view) {
     }
     std::string bytes = jute::encode(record);
     const bool isPlain = std::ranges::all_of(view.servers, [](const ensemble::ServerView& server) {
-        return server.problem.empty() && server.weight == 1 && !server.group && server.silence == Duration(0);
+        return server.problem.empty() && server.weight == 1 && !server.group &&
+               server.silence == Duration(0) && server.configVersion == 0 && server.isMember;
     });
     const bool isSecured = view.clientTls || view.clientSasl;
     if (view.cuts.empty() && isPlain && !isSecured) return bytes;
@@ -261,7 +268,11 @@ std::string encodeView(const ensemble::EnsembleView& view) {
     std::vector<SeatRecord> seats;
     std::ranges::transform(view.servers, std::back_inserter(seats), recordOf);
     jute::write(out, seats);
-    if (isSecured) jute::write(out, accessOf(view));
+    jute::write(out, accessOf(view));
+    std::vector<MembershipRecord> memberships;
+    for (const ensemble::ServerView& one : view.servers)
+        memberships.push_back({static_cast<std::int64_t>(one.configVersion), one.isMember});
+    jute::write(out, memberships);
     return bytes;
 }
 
@@ -277,9 +288,12 @@ Result<ensemble::EnsembleView> decodeView(std::string_view bytes) {
     if (in.left() > 0) jute::read(in, seats);
     AccessRecord access;
     if (in.left() > 0) jute::read(in, access);
+    std::vector<MembershipRecord> memberships;
+    if (in.left() > 0) jute::read(in, memberships);
     if (!in.ok()) return jute::malformed(ViewRecord::kName, in.offset());
     problems.resize(record.servers.size());
     seats.resize(record.servers.size());
+    memberships.resize(record.servers.size());
     ensemble::EnsembleView view;
     view.name = std::move(record.name);
     view.directory = std::move(record.directory);
@@ -303,6 +317,8 @@ Result<ensemble::EnsembleView> decodeView(std::string_view bytes) {
         server.directory = std::move(one.directory);
         server.epoch = one.epoch;
         server.zxid = one.zxid;
+        server.configVersion = static_cast<std::uint64_t>(memberships[view.servers.size()].configVersion);
+        server.isMember = memberships[view.servers.size()].isMember;
         const Sentence& problem = problems[view.servers.size()];
         server.problem = problem ? problem : Sentence::data(std::move(one.problem));
         view.servers.push_back(std::move(server));

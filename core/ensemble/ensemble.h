@@ -165,6 +165,7 @@ struct LabOptions {
     // These apply to a new lab. It gets its own certificates and users, and requires them of clients and
     // between its servers. An existing lab that lacks the requested protection is not opened or cloned.
     bool tls = false, sasl = false;
+    bool extendedTypes = false; // If true, the servers of a new lab support znodes with a TTL.
     // Stage::createLab() calls this on its own thread for each server, to write a snapshot and the epochs
     // into a dataDir that holds only myid. If it fails, the lab is deleted. The servers ignore any member
     // list in that data.

@@ -43,14 +43,15 @@ bool isOwnLog(std::string_view name) {
 bool isData(std::string_view name) {
     if (name.starts_with(storage::kUnfinishedPrefix)) name.remove_prefix(storage::kUnfinishedPrefix.size());
     return storage::zxidOfName("log", name) || storage::zxidOfName("snapshot", name) ||
-           isOneOf(without(name, ".tmp"), {"currentEpoch", "acceptedEpoch"});
+           isOneOf(without(name, ".tmp"), {"currentEpoch", "acceptedEpoch", "membership"});
 }
 
 bool isOwnFile(Place place, std::string_view name) {
     switch (place) {
     case Place::Lab:
         return isOneOf(name, {"ensemble.json", "ensemble.json.new", kLock, kTemporaryMark}) || isOwnLog(name);
-    case Place::Server: return without(name, ".tmp") == "zoo.cfg";
+    case Place::Server:
+        return without(name, ".tmp") == "zoo.cfg" || isDynamicConfigName(without(name, ".tmp"));
     case Place::Data: return isOneOf(name, {"myid", "myid.tmp", kLock});
     case Place::Version: return isData(name);
     case Place::Credentials: return isCredentialsName(without(name, ".tmp"));
@@ -69,6 +70,16 @@ bool isOwnDirectory(Place place, std::string_view name) {
     return false;
 }
 
+// A server makes this backup when it first writes a dynamic file. Without one, the backup is the user's.
+bool isServersBackup(const fs::path& file) {
+    if (file.filename() != "zoo.cfg.bak") return false;
+    std::error_code error;
+    for (fs::directory_iterator each(file.parent_path(), error); !error && each != fs::directory_iterator();
+         each.increment(error))
+        if (isDynamicConfigName(each->path().filename().generic_string())) return true;
+    return false;
+}
+
 Result<void> look(const fs::path& directory, Place place, Files& found) {
     std::error_code error;
     fs::directory_iterator each(directory, error);
@@ -81,7 +92,8 @@ Result<void> look(const fs::path& directory, Place place, Files& found) {
             const auto next = name == kCredentialsName ? Place::Credentials
                                                        : static_cast<Place>(static_cast<int>(place) + 1);
             if (auto looked = look(each->path(), next, found); !looked) return looked;
-        } else if (!fs::is_regular_file(status) || !isOwnFile(place, name)) {
+        } else if (!fs::is_regular_file(status) ||
+                   !(isOwnFile(place, name) || (place == Place::Server && isServersBackup(each->path())))) {
             found.foreign.push_back(path);
         } else if (place != Place::Version) {
             found.rest.push_back(path);

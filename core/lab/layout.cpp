@@ -1,5 +1,6 @@
 #include "lab/layout.h"
 
+#include "lab/member_list.h"
 #include "lab/secured.h"
 
 #include <algorithm>
@@ -39,6 +40,9 @@ Result<Server> readServer(storage::Disk& disk, const std::string& directory, Sid
         const bool moved = isMoved(disk, directory, path.substr(0, path.rfind('/')));
         auto read = storage::readFile(disk, moved ? dataDirectory(directory) + "/myid" : path);
         if (!read && isCredentialsPath(path)) read = storage::readFile(disk, credentialsPathIn(lab, path));
+        if (const std::string name = path.substr(path.find_last_of("/\\") + 1);
+            !read && isDynamicConfigName(name))
+            read = storage::readFile(disk, directory + "/" + name); // The lab has been moved.
         if (!read) return std::nullopt;
         return std::move(*read);
     };
@@ -69,6 +73,7 @@ std::vector<Server> made(const std::string& lab, const ensemble::LabOptions& opt
     }
     for (Server& server : servers) {
         if (count > 1) server.config.servers = all;
+        server.config.extendedTypes = options.extendedTypes;
         protect(server.config, lab, {options.tls, options.sasl});
     }
     return servers;
@@ -91,20 +96,26 @@ void choosePorts(std::vector<Server>& servers, std::optional<std::uint16_t> clie
         else
             port = ports.keep(clientPort ? static_cast<std::uint16_t>(*clientPort + index) : port);
     }
-    std::map<Sid, config::Server> all = servers.front().config.servers;
+    updateClientPorts(servers);
+    config::Members members = membersOf(servers);
+    for (const config::Server& external : externalMembers(servers))
+        ports.keep(external.quorum.port), ports.keep(external.election.port);
     std::uint16_t step = 0;
-    for (auto& [sid, server] : all) {
-        const auto usual = [&](std::uint16_t port, std::optional<std::uint16_t> asked, std::uint16_t first) {
-            if (port != 0) return port;
-            const bool any = asked == 0 || (!asked && clientPort == 0);
-            return any ? std::uint16_t{0} : static_cast<std::uint16_t>(asked.value_or(first) + step);
-        };
-        server.quorum.port = ports.take(usual(server.quorum.port, options.quorumPort, kQuorumPort));
-        server.election.port = ports.take(usual(server.election.port, options.electionPort, kElectionPort));
+    const auto usual = [&](std::uint16_t port, std::optional<std::uint16_t> asked, std::uint16_t first) {
+        if (port != 0) return port;
+        const bool any = asked == 0 || (!asked && clientPort == 0);
+        return any ? std::uint16_t{0} : static_cast<std::uint16_t>(asked.value_or(first) + step);
+    };
+    for (Server& server : servers) {
+        auto& lines = server.isMember ? members.servers : server.config.servers;
+        const auto found = lines.find(server.sid());
+        if (found == lines.end()) continue;
+        config::Server& line = found->second;
+        line.quorum.port = ports.take(usual(line.quorum.port, options.quorumPort, kQuorumPort));
+        line.election.port = ports.take(usual(line.election.port, options.electionPort, kElectionPort));
         ++step;
     }
-    for (Server& server : servers)
-        server.config.servers = all;
+    assignMembers(servers, std::move(members));
 }
 
 Error contradiction(Sentence text) {
@@ -134,6 +145,7 @@ ensemble::ServerView viewOf(const Server& server) {
     ensemble::ServerView view;
     view.sid = server.sid();
     view.observer = server.observer();
+    view.isMember = server.isMember;
     const config::ServerConfig& config = server.config;
     if (const auto weight = config.weights.find(view.sid); weight != config.weights.end())
         view.weight = weight->second;
@@ -168,6 +180,13 @@ std::optional<Sid> sidOfDirectory(std::string_view name) {
     return sid;
 }
 
+bool isDynamicConfigName(std::string_view name) {
+    constexpr std::string_view kStart = "zoo.cfg.dynamic.";
+    if (!name.starts_with(kStart) || name.size() == kStart.size()) return false;
+    name.remove_prefix(kStart.size());
+    return name == "next" || name.find_first_not_of("0123456789abcdef") == std::string_view::npos;
+}
+
 std::string dataDirectory(const std::string& serverDirectory) {
     return serverDirectory + "/data";
 }
@@ -185,6 +204,9 @@ Result<std::vector<Server>> readLayout(storage::Disk& disk, const std::string& l
         servers.push_back(std::move(*server));
     }
     std::sort(servers.begin(), servers.end(), [](const auto& a, const auto& b) { return a.sid() < b.sid(); });
+    const config::Members members = membersOf(servers);
+    for (Server& server : servers)
+        server.isMember = members.servers.empty() || members.servers.contains(server.sid());
     return servers;
 }
 
@@ -196,9 +218,11 @@ Result<void> moveLayout(storage::Disk& disk, const std::string& at, const std::s
         server.config.dataDir = dataDirectory(directory + server.directory.substr(at.size()));
         relocateCredentials(server.config, directory);
         if (otherPorts) clientEndpoint(server.config).port = 0;
+    }
+    updateClientPorts(*servers);
+    for (const Server& server : *servers)
         if (auto saved = storage::replaceFile(disk, server.configFile, config::write(server.config)); !saved)
             return saved;
-    }
     return {};
 }
 
@@ -237,7 +261,9 @@ Result<std::vector<Server>> openLayout(storage::Disk& disk, const std::string& d
     std::vector<std::string> before;
     for (const Server& server : servers)
         before.push_back(config::write(server.config));
+    const config::Members members = membersOf(servers);
     choosePorts(servers, clientPort, options, isFree);
+    if (!isNew && membersOf(servers) != members) overrideStoredMembers(disk, servers);
     for (std::size_t index = 0; index < servers.size(); ++index) {
         if (!isNew && !servers[index].moved && before[index] == config::write(servers[index].config))
             continue;

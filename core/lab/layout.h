@@ -20,8 +20,10 @@ struct Server {
     std::string directory, configFile;
     config::ServerConfig config;
     bool moved = false; // the configuration on the disk names the place where the lab stood before
+    bool isMember = true; // False if the ensemble's member list lacks it. See lab/member_list.h.
     Sid sid() const { return config.self.value_or(1); }
-    bool observer() const { return !config.standalone() && config.role() == config::Role::Observer; }
+    // Returns true if the server does not vote.
+    bool observer() const { return !isMember || config.role() == config::Role::Observer; }
 };
 
 // Returns true if the server accepts clients only over TLS.
@@ -58,6 +60,9 @@ Result<std::vector<Server>> openLayout(storage::Disk& disk, const std::string& d
 
 // What is known of it while it does not run.
 ensemble::ServerView viewOf(const Server& server);
+
+// Returns true for the name of a file in which a server that was run by hand has recorded a reconfiguration.
+bool isDynamicConfigName(std::string_view name);
 
 // What a new server of a lab is told, but for its ports and members.
 Server newServer(const std::string& lab, Sid sid, int tickTimeMs);

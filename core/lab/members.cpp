@@ -1,5 +1,6 @@
 #include "lab/members.h"
 
+#include "lab/member_list.h"
 #include "lab/secured.h"
 #include "storage/store.h"
 
@@ -30,29 +31,33 @@ Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Serv
                                       "other servers' configuration files manually.",
                                       servers.front().configFile));
     // Servers keep their ids, so the new one gets the highest id, whatever its role.
-    const Sid sid = servers.back().sid() + 1;
-    std::map<Sid, config::Server> members = first.servers;
+    config::Members list = membersOf(servers);
+    std::map<Sid, config::Server>& members = list.servers;
     if (members.empty()) members[servers.front().sid()] = memberOf(servers.front().sid(), false);
+    const Sid sid = std::max(servers.back().sid(), members.rbegin()->first) + 1;
     members[sid] = memberOf(sid, observer);
     Ports ports(isFree);
     for (const auto& [each, member] : members)
         ports.keep(member.quorum.port), ports.keep(member.election.port);
     for (const Server& server : servers) {
         ports.keep(server.config.client.port);
+        ports.keep(viewOf(server).quorumPort), ports.keep(viewOf(server).electionPort);
         if (server.config.secureClient) ports.keep(server.config.secureClient->port);
     }
     Server added = newServer(lab, sid, static_cast<int>(first.tickTime.count()));
     const config::ServerConfig& previous = servers.back().config;
     const bool wasStandalone = previous.standalone();
     inheritProtection(added.config, previous);
+    added.config.extendedTypes = previous.extendedTypes;
+    added.config.reconfigEnabled = previous.reconfigEnabled;
     if (added.config.plainClients)
         added.config.client.port = ports.take(static_cast<std::uint16_t>(previous.client.port + 1));
     if (added.config.secureClient)
         added.config.secureClient->port =
             ports.take(static_cast<std::uint16_t>(previous.secureClient->port + 1));
-    const config::Server& last = members.at(servers.back().sid());
-    std::uint16_t quorum = last.quorum.port == 0 ? kQuorumPort - 1 : last.quorum.port,
-                  election = last.election.port == 0 ? kElectionPort - 1 : last.election.port;
+    const ensemble::ServerView last = viewOf(servers.back());
+    std::uint16_t quorum = last.quorumPort == 0 ? kQuorumPort - 1 : last.quorumPort,
+                  election = last.electionPort == 0 ? kElectionPort - 1 : last.electionPort;
     // Only the lab on the usual client port takes the usual ports, so that two labs can grow at the same
     // time.
     const bool anyPorts = wasStandalone && clientEndpoint(first).port != kClientPort;
@@ -64,35 +69,34 @@ Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Serv
         if (member.election.port == 0) member.election.port = election = takeAfter(election);
     }
     servers.push_back(std::move(added));
-    for (Server& server : servers) {
-        server.config.self = server.sid();
-        server.config.servers = members;
+    assignMembers(servers, std::move(list));
+    for (Server& server : servers)
         if (wasStandalone) updatePeerProtection(server.config);
-    }
     return servers;
 }
 
 Result<std::vector<Server>> withoutServer(std::vector<Server> servers, Sid sid) {
-    const auto gone =
-        std::find_if(servers.begin(), servers.end(), [&](const Server& one) { return one.sid() == sid; });
-    if (gone == servers.end())
+    config::Members members = membersOf(servers);
+    if (std::erase_if(servers, [sid](const Server& one) { return one.sid() == sid; }) +
+            members.servers.erase(sid) ==
+        0)
         return Error{storage::Errc::Missing, Core::tr("There is no server %1 in this ensemble.", sid)};
-    servers.erase(gone);
     if (servers.empty())
         return invalidChange(Core::tr("Cannot remove the only server of a lab. Delete the lab instead."));
     if (std::all_of(servers.begin(), servers.end(), [](const Server& one) { return one.observer(); }))
         return invalidChange(Core::tr(
             "Cannot remove server %1: it is the only voting server, and an observer cannot become leader.",
             sid));
-    for (Server& server : servers) {
-        server.config.self = server.sid(); // A server that becomes standalone keeps its id.
-        server.config.servers.erase(sid);
-        server.config.groups.erase(sid);
-        server.config.weights.erase(sid);
-        if (servers.size() > 1) continue;
-        server.config.servers.clear();
-        updatePeerProtection(server.config);
-    }
+    members.groups.erase(sid);
+    members.weights.erase(sid);
+    assignMembers(servers, std::move(members));
+    return servers;
+}
+
+std::vector<Server> standaloneIfAlone(std::vector<Server> servers) {
+    if (servers.size() != 1 || servers.front().config.servers.size() != 1) return servers;
+    assignMembers(servers, {}); // The server keeps its id.
+    updatePeerProtection(servers.front().config);
     return servers;
 }
 
@@ -100,14 +104,9 @@ Result<std::vector<Server>> withClientPorts(std::vector<Server> servers, std::ui
     if (first == 0 || first + servers.size() - 1 > kLastPort)
         return invalidChange(
             Core::tr("Client ports must be between 1 and %1. Choose another starting port.", kLastPort));
-    std::map<Sid, std::uint16_t> given;
     for (std::size_t index = 0; index < servers.size(); ++index)
-        given[servers[index].sid()] = static_cast<std::uint16_t>(first + index);
-    for (Server& server : servers) {
-        clientEndpoint(server.config).port = given.at(server.sid());
-        for (auto& [sid, member] : server.config.servers)
-            if (member.client && given.contains(sid)) member.client->port = given.at(sid);
-    }
+        clientEndpoint(servers[index].config).port = static_cast<std::uint16_t>(first + index);
+    updateClientPorts(servers);
     return servers;
 }
 
@@ -118,8 +117,8 @@ Result<void> saveLayout(storage::Disk& disk, const std::vector<Server>& servers)
 }
 
 Quorum quorumOf(const std::vector<Server>& servers) {
-    const config::ServerConfig& first = servers.front().config;
-    return first.standalone() ? Quorum({servers.front().sid()}) : first.quorum();
+    const config::Members members = membersOf(servers);
+    return members.servers.empty() ? Quorum({servers.front().sid()}) : members.quorum();
 }
 
 Sentence missingHistory(storage::Disk& disk, const std::vector<Server>& before,

@@ -1,8 +1,8 @@
 // Computes the configurations of a lab after a change of members or ports. The process that hosts the lab
-// restarts the servers.
+// applies them.
 //
-// Adding or removing one member at a time is safe: every old majority overlaps every new one, so the next
-// leader has all acknowledged writes.
+// Adding or removing one member at a time is safe even in a stopped lab: every old majority overlaps every
+// new one, so the next leader has all acknowledged writes.
 #pragma once
 
 #include "lab/layout.h"
@@ -14,6 +14,8 @@ Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Serv
                                         const PortIsFree& isFree);
 // Fails with Missing if there is no such server, and with Contradiction if no voter would remain.
 Result<std::vector<Server>> withoutServer(std::vector<Server> servers, Sid sid);
+// Makes the only server of an ensemble standalone. Returns any other lab unchanged.
+std::vector<Server> standaloneIfAlone(std::vector<Server> servers);
 // Assigns consecutive client ports from `first`. Fails with Contradiction if any would be invalid.
 Result<std::vector<Server>> withClientPorts(std::vector<Server> servers, std::uint16_t first);
 

@@ -3,6 +3,8 @@
 #include "base/path.h"
 #include "lab/files.h"
 #include "lab/layout.h"
+#include "lab/member_list.h"
+#include "lab/members.h"
 #include "lab/pass.h"
 #include "lab/secured.h"
 #include "lab/user_folder.h"
@@ -119,6 +121,29 @@ Result<void> copyFile(storage::Disk& disk, const std::string& from, const std::s
         if (auto written = (*copy)->write(at, *piece); !written) return written;
         at += piece->size();
     }
+}
+
+Result<void> writeInitialData(storage::Disk& disk, std::vector<Server> servers,
+                              const ensemble::LabOptions& options) {
+    if (!options.initialData) return {};
+    for (const Server& server : servers)
+        if (auto written = options.initialData(server.config.dataDir); !written) return written;
+    overrideStoredMembers(disk, servers);
+    return saveLayout(disk, servers);
+}
+
+// A copy must not contact the servers that a client has added to the original.
+Result<void> removeExternalMembers(storage::Disk& disk, const std::string& lab) {
+    auto servers = readLayout(disk, lab);
+    if (!servers) return servers.error();
+    const std::vector<config::Server> external = externalMembers(*servers);
+    if (external.empty()) return {};
+    for (const config::Server& member : external) {
+        servers = withoutServer(std::move(*servers), member.sid);
+        if (!servers) return servers.error();
+    }
+    overrideStoredMembers(disk, *servers);
+    return saveLayout(disk, *servers);
 }
 
 } // namespace
@@ -281,9 +306,9 @@ Result<void> SavedLabs::create(const ensemble::LabOptions& options) const {
     auto lock = disk_->lock(*directory);
     if (!lock) return lock.error();
     const auto servers = openLayout(*disk_, *directory, withPorts(options, *directory), isFree_);
-    if (servers) return {};
-    (void)removeLab(*directory, std::move(*lock));
-    return servers.error();
+    auto created = servers ? writeInitialData(*disk_, *servers, options) : Result<void>(servers.error());
+    if (!created) (void)removeLab(*directory, std::move(*lock));
+    return created;
 }
 
 Result<void> SavedLabs::rename(const std::string& name, const std::string& newName) const {
@@ -346,6 +371,7 @@ Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOption
     }
     lock->reset();
     if (auto named = disk_->rename(draft, *to); !named) return named;
+    if (auto detached = removeExternalMembers(*disk_, *to); !detached) return detached;
     if (!copy.clientPort) return {};
     const auto ports = openLayout(*disk_, *to, copy, isFree_);
     return ports ? Result<void>() : ports.error();

@@ -30,6 +30,7 @@ constexpr std::size_t kFirstLineMax = 4096;
 
 struct ProcessServer::Process {
     process::child child; // The destructor kills the process if it is still running.
+    std::string token;
     std::shared_ptr<control::AttachedEnsemble> server;
     ensemble::Subscription watching, transactions; // `transactions` is set only while it has listeners.
 };
@@ -47,13 +48,26 @@ ProcessServer::~ProcessServer() {
 
 ensemble::ServerView ProcessServer::view() const {
     const std::lock_guard lock(mutex_);
-    if (process_) return process_->server->view().servers.front();
     ensemble::ServerView view = lab::viewOf(configured());
+    if (process_) { // The child's role and peer ports are those that it started with.
+        ensemble::ServerView running = process_->server->view().servers.front();
+        view.inferred = running.inferred;
+        static_cast<ensemble::Seat&>(running) = static_cast<const ensemble::Seat&>(view);
+        running.isMember = view.isMember;
+        running.quorumPort = view.quorumPort;
+        running.electionPort = view.electionPort;
+        return running;
+    }
     view.state = rest_.state;
     view.epoch = rest_.epoch;
     view.zxid = rest_.zxid;
     view.problem = rest_.problem;
     return view;
+}
+
+std::string ProcessServer::ownerPassword() const {
+    const std::lock_guard lock(mutex_);
+    return process_ ? process_->token : std::string();
 }
 
 void ProcessServer::start(Done done) {
@@ -171,6 +185,7 @@ Sentence ProcessServer::launch() {
     auto attached = control::attach(pass->port, pass->token, kResponseTimeout);
     if (!attached)
         return Core::tr("The process of server %1 failed to initialise: %2", sid(), attached.error());
+    started->token = pass->token;
     started->server = std::move(*attached);
     started->watching = started->server->subscribe(*this);
     {

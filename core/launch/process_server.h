@@ -34,6 +34,7 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
     void cut(const ensemble::Links& links, Done done) override;
     void status(std::function<void(std::optional<admin::NodeStatus>)> done) override;
     ensemble::ServerView view() const override;
+    std::string ownerPassword() const override;
 
   private:
     struct Process;

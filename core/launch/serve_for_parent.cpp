@@ -23,9 +23,11 @@ constexpr std::string_view kServes = "serves";
 // servers, so links refer to servers outside this process, and the membership cannot be changed.
 class OnlyServer : public ensemble::Group {
   public:
-    explicit OnlyServer(const lab::Server& server) : Group({}, server.directory), sid_(server.sid()) {
-        setMembers({std::make_shared<local::HostedServer>(server, ports_, std::nullopt, observers_,
-                                                          [this] { observers_.changed(); })});
+    OnlyServer(const lab::Server& server, const std::string& password)
+        : Group({}, server.directory), sid_(server.sid()) {
+        setMembers({std::make_shared<local::HostedServer>(
+            server, ports_, std::nullopt, observers_, [this] { observers_.changed(); },
+            config::ElectionWay::Prompt, password)});
     }
     ~OnlyServer() override {
         thread_.finish();
@@ -74,8 +76,8 @@ std::optional<int> serveForParent(int argc, char** argv) {
     const auto parsed = host::loadConfig(file);
     if (!parsed) return printError(parsed.error());
     host::Quit quit;
-    OnlyServer server({pathOf(file).parent_path().generic_string(), file, parsed->config});
-    const std::string token = lab::newToken();
+    const std::string token = lab::newToken(); // It is also the password of the lab's superuser.
+    OnlyServer server({pathOf(file).parent_path().generic_string(), file, parsed->config}, token);
     const auto control = control::ControlServer::open(server, token);
     if (!control) return printError(control.error());
     (*control)->onLeft([&quit] { quit.request(); });

@@ -1,3 +1,4 @@
 zk_module(local
-  SOURCES embedded.cpp file_budget.cpp held_ports.cpp hosted_server.cpp lab.cpp lab_member.cpp rollout.cpp
+  SOURCES embedded.cpp embedded_members.cpp file_budget.cpp held_ports.cpp hosted_server.cpp lab.cpp lab_member.cpp
+          reconfigurer.cpp rollout.cpp
   DEPENDS host control)

@@ -1,10 +1,9 @@
-// Configurations are written first, so that whoever starts a server meanwhile gives it the new one.
 #include "local/embedded.h"
 
 #include "base/path.h"
-#include "lab/files.h"
+#include "config/server_line.h"
+#include "lab/member_list.h"
 #include "lab/members.h"
-#include "local/file_budget.h"
 #include "net/sockets.h"
 
 #include <filesystem>
@@ -13,15 +12,22 @@
 
 namespace zk::local {
 
-using ensemble::Verb;
-
 namespace {
 
-std::set<Sid> sidsOf(const std::vector<lab::Server>& servers) {
-    std::set<Sid> sids;
-    for (const lab::Server& server : servers)
-        sids.insert(server.sid());
-    return sids;
+// The lab cannot tell whether such a member runs.
+ensemble::ServerView externalView(const config::Server& member) {
+    ensemble::ServerView view;
+    view.sid = member.sid;
+    view.observer = member.role == config::Role::Observer;
+    view.inferred = true;
+    view.host = member.quorum.host;
+    view.clientPort = member.client ? member.client->port : std::uint16_t{0};
+    view.quorumPort = member.quorum.port;
+    view.electionPort = member.election.port;
+    view.problem =
+        Core::tr("A client added this server (%1). The lab does not run it, and its state is unknown.",
+                 config::text(member.quorum));
+    return view;
 }
 
 // Why nobody can listen there; empty where a server could.
@@ -54,6 +60,10 @@ EmbeddedEnsemble::~EmbeddedEnsemble() {
 ensemble::EnsembleView EmbeddedEnsemble::view() const {
     ensemble::EnsembleView whole = Group::view();
     access_.addTo(whole);
+    const std::lock_guard lock(externalMutex_);
+    for (const ensemble::ServerView& server : external_)
+        whole.servers.insert(
+            std::ranges::upper_bound(whole.servers, server.sid, {}, &ensemble::ServerView::sid), server);
     return whole;
 }
 
@@ -83,29 +93,12 @@ Sentence EmbeddedEnsemble::sleeper() const {
     return {};
 }
 
-// Why the members cannot change now; empty where they can.
-Sentence EmbeddedEnsemble::hindrance(const Servers& before, const Servers& after) const {
-    if (Sentence paused = sleeper(); !paused.empty()) return paused;
-    if (rollout_.running().empty())
-        return lab::quorumOf(before).voters() == lab::quorumOf(after).voters()
-                   ? Sentence()
-                   : lab::missingHistory(*disk_, before, after);
-    std::set<Sid> serving = rollout_.serving();
-    const Quorum now = lab::quorumOf(before), then = lab::quorumOf(after);
-    if (!now.contains(serving))
-        return Core::tr(
-            "Cannot add or remove a server while the ensemble has no quorum. Start more servers first.");
-    for (const Sid sid : then.voters())
-        if (!now.isVoter(sid)) serving.insert(sid); // it starts with the change
-    if (then.contains(serving)) return {};
-    return Core::tr("This change would leave the ensemble with no quorum. Start more servers first.");
-}
-
 // Those that are there already go on.
 void EmbeddedEnsemble::take(const Servers& servers) {
     const auto changed = [this] {
         rollout_.changed();
         observers_.changed();
+        scheduleFollow();
     };
     Members members;
     for (const lab::Server& server : servers) {
@@ -119,70 +112,19 @@ void EmbeddedEnsemble::take(const Servers& servers) {
         members.push_back(std::move(member));
     }
     setMembers(std::move(members));
+    {
+        const std::lock_guard lock(externalMutex_);
+        external_.clear();
+        for (const config::Server& member : lab::externalMembers(servers))
+            external_.push_back(externalView(member));
+    }
     changed();
 }
 
-Sentence EmbeddedEnsemble::add(bool observer) {
-    const auto before = lab::readLayout(*disk_, directory_);
-    if (!before) return before.error().sentence();
-    if (const auto fits =
-            checkFileBudget(before->size() + 1, rollout_.running().size(), makeMember_ && !memory_);
-        !fits)
-        return fits.error().sentence();
-    const auto after = lab::withAnother(directory_, *before, observer, net::portIsFree);
-    if (!after) return after.error().sentence();
-    if (Sentence problem = hindrance(*before, *after); !problem.empty()) return problem;
-    const bool runs = !rollout_.running().empty();
-    const Sid added = after->back().sid();
-    Sentence problem;
-    if (const auto saved = lab::saveLayout(*disk_, *after); !saved) problem = saved.error().sentence();
-    if (problem.empty()) take(*after);
-    if (problem.empty() && runs) problem = rollout_.act(Verb::Start, added);
-    if (!problem.empty()) { // nobody has noticed yet
-        (void)lab::saveLayout(*disk_, *before);
-        take(*before);
-        (void)removeFiles(after->back());
-        return problem;
-    }
-    if (!runs) return {};
-    return rollout_.renew(sidsOf(*after), lab::quorumOf(*before), lab::quorumOf(*after));
-}
-
-Sentence EmbeddedEnsemble::remove(Sid sid) {
-    const auto before = lab::readLayout(*disk_, directory_);
-    if (!before) return before.error().sentence();
-    const auto after = lab::withoutServer(*before, sid);
-    if (!after) return after.error().sentence();
-    if (Sentence problem = hindrance(*before, *after); !problem.empty()) return problem;
-    if (const auto saved = lab::saveLayout(*disk_, *after); !saved) {
-        (void)lab::saveLayout(*disk_, *before);
-        return saved.error().sentence();
-    }
-    if (!rollout_.running().empty()) {
-        // Members that do not know it any more would not follow it.
-        const auto member = find(sid);
-        if (member && member->view().state == trace::ServerState::Leading)
-            (void)rollout_.act(Verb::Stop, sid);
-        if (Sentence problem = rollout_.renew(sidsOf(*after), lab::quorumOf(*before), lab::quorumOf(*after));
-            !problem.empty())
-            return problem; // its data may be needed
-        (void)rollout_.act(Verb::Stop, sid);
-    }
-    take(*after);
-    const auto gone = std::find_if(before->begin(), before->end(),
-                                   [&](const lab::Server& server) { return server.sid() == sid; });
-    const auto removed = removeFiles(*gone);
-    return removed ? Sentence() : removed.error().sentence();
-}
-
-Result<void> EmbeddedEnsemble::removeFiles(const lab::Server& server) const {
-    if (!memory_) return lab::removeServerFiles(server.directory);
-    host::VolatileDisk(*memory_).removeBelow(server.directory);
-    return {};
-}
-
+// The files are written first, so that a server that is started in the meantime gets its new port.
 Sentence EmbeddedEnsemble::move(std::uint16_t first) {
     if (Sentence paused = sleeper(); !paused.empty()) return paused;
+    follow();
     const auto before = lab::readLayout(*disk_, directory_);
     if (!before) return before.error().sentence();
     const auto after = lab::withClientPorts(*before, first);
@@ -201,9 +143,15 @@ Sentence EmbeddedEnsemble::move(std::uint16_t first) {
         if (has != bound.end()) continue;
         if (Sentence problem = portProblem(server); !problem.empty()) return problem;
     }
+    const Quorum quorum = lab::quorumOf(*after);
+    // If a client has put the ports into the member list, a running server would hand the old ones back.
+    if (lab::membersOf(*after) != lab::membersOf(*before)) {
+        const Sentence problem = rollout_.whileStopped([&] { return rewrite(*before, *after); });
+        return problem || !quorum.contains(rollout_.running()) ? problem : rollout_.awaitServing(moved);
+    }
     if (const auto saved = lab::saveLayout(*disk_, *after); !saved) return saved.error().sentence();
     take(*after);
-    return rollout_.renew(moved, lab::quorumOf(*after), lab::quorumOf(*after), crossing);
+    return rollout_.renew(moved, quorum, crossing);
 }
 
 } // namespace zk::local

@@ -2,11 +2,14 @@
 // how it grows, shrinks and moves to other ports while it serves on.
 #pragma once
 
+#include "ensemble/reconfiguration.h"
 #include "lab/secured.h"
 #include "local/hosted_server.h"
 #include "local/rollout.h"
 #include "net/loop_thread.h"
 
+#include <atomic>
+#include <mutex>
 #include <optional>
 
 namespace zk::local {
@@ -28,16 +31,24 @@ class EmbeddedEnsemble : public ensemble::Group {
 
   private:
     void post(std::function<void()> work) override { worker_.post(std::move(work)); }
+    void scheduleFollow();
 
     // --- On the thread of changes_, which alone changes the members ---
     using Servers = std::vector<lab::Server>;
     void change(std::function<Sentence()> work, std::function<void(Sentence)> done);
-    Sentence add(bool observer);
-    Sentence remove(Sid sid);
     Sentence move(std::uint16_t first);
     Sentence sleeper() const;
-    Sentence hindrance(const Servers& before, const Servers& after) const;
     void take(const Servers& servers);
+    // These are in embedded_members.cpp. Those that return a Sentence return an error, or an empty message.
+    Sentence add(bool observer);
+    Sentence join(const Servers& before, const lab::Server& added);
+    Sentence remove(Sid sid);
+    Sentence discard(Sid sid);
+    Sentence quorumProblem(const Servers& before, const Servers& after) const;
+    Sentence rewrite(const Servers& before, Servers after);
+    Result<config::Members> reconfigure(const ensemble::MemberEdit& edit);
+    Sentence record(const config::Members& members);
+    void follow();
     Result<void> removeFiles(const lab::Server& server) const;
 
     const std::string directory_;
@@ -46,6 +57,10 @@ class EmbeddedEnsemble : public ensemble::Group {
     const std::optional<host::VolatileDisk> memory_;
     const std::unique_ptr<storage::Disk> disk_;
     const MakeMember makeMember_;
+    mutable std::mutex externalMutex_;
+    std::vector<ensemble::ServerView> external_; // The members that have no directory in the lab.
+    std::atomic<bool> followScheduled_ = false;
+    std::uint64_t followedVersion_ = 0; // The version of the last member list that follow() has handled.
     Rollout rollout_{*this};
     net::LoopThread changes_; // of members and ports, one after another
     net::LoopThread worker_;  // for answers that come from no server

@@ -1,6 +1,7 @@
 #include "local/hosted_server.h"
 
 #include "host/config_file.h"
+#include "lab/member_list.h"
 
 namespace zk::local {
 
@@ -10,8 +11,9 @@ std::unique_ptr<storage::Disk> openDisk(const std::optional<host::VolatileDisk>&
 
 HostedServer::HostedServer(lab::Server server, HeldPorts& ports, std::optional<host::VolatileDisk> memory,
                            ensemble::Observers& observers, std::function<void()> changed,
-                           config::ElectionWay election)
+                           config::ElectionWay election, std::string password)
     : LabMember(std::move(server), ports, observers), memory_(std::move(memory)), election_(election),
+      password_(std::move(password)),
       host_(sid(), *this, std::move(changed), [this] { return openDisk(memory_); }) {}
 
 void HostedServer::start(Done done) {
@@ -20,6 +22,7 @@ void HostedServer::start(Done done) {
         if (!parsed) return parsed;
         parsed->config.keepsHistory = !memory_;
         parsed->config.electionWay = election_;
+        lab::allowReconfiguration(parsed->config, password_);
         ports_.release(parsed->config);
         return parsed;
     };
@@ -49,6 +52,7 @@ ensemble::ServerView HostedServer::view() const {
     if (memory_) view.directory.clear();
     view.epoch = host.epoch;
     view.zxid = host.zxid;
+    view.configVersion = host.configVersion;
     view.problem = host.problem;
     return view;
 }

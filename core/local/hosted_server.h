@@ -3,6 +3,7 @@
 
 #include "host/host.h"
 #include "host/volatile_disk.h"
+#include "lab/pass.h"
 #include "local/lab_member.h"
 
 namespace zk::local {
@@ -12,7 +13,8 @@ class HostedServer : public LabMember, private trace::Sink {
     // See MakeMember. If `memory` is set, the server's files are stored there and the view has no directory.
     HostedServer(lab::Server server, HeldPorts& ports, std::optional<host::VolatileDisk> memory,
                  ensemble::Observers& observers, std::function<void()> changed,
-                 config::ElectionWay election = config::ElectionWay::Prompt);
+                 config::ElectionWay election = config::ElectionWay::Prompt,
+                 std::string password = lab::newToken());
 
     void start(Done done) override;
     void stop(Done done) override { host_.stop(std::move(done)); }
@@ -25,6 +27,7 @@ class HostedServer : public LabMember, private trace::Sink {
         host_.status(std::move(done));
     }
     ensemble::ServerView view() const override;
+    std::string ownerPassword() const override { return password_; }
 
   private:
     void event(const trace::Event& event) override { observers_.event(event); }
@@ -32,6 +35,7 @@ class HostedServer : public LabMember, private trace::Sink {
 
     const std::optional<host::VolatileDisk> memory_;
     const config::ElectionWay election_;
+    const std::string password_;
     host::Host host_; // Declared last, because its thread uses the fields above.
 };
 

@@ -17,6 +17,8 @@ class LabMember : public ensemble::Member {
         const std::lock_guard lock(serverMutex_);
         server_ = std::move(server);
     }
+    // Returns the password of the lab's superuser on the running server. See lab/member_list.h.
+    virtual std::string ownerPassword() const = 0;
 
   protected:
     LabMember(lab::Server server, HeldPorts& ports, ensemble::Observers& observers)

@@ -102,15 +102,29 @@ Sid Rollout::next(const std::set<Sid>& left) const {
     return others.empty() ? *left.begin() : *others.begin();
 }
 
-Sentence Rollout::renew(std::set<Sid> servers, const Quorum& before, const Quorum& after, bool together) {
+Sentence Rollout::restartTogether(const std::set<Sid>& servers, const std::function<Sentence()>& between) {
+    for (const Sid sid : servers)
+        (void)act(Verb::Stop, sid);
+    Sentence problems = between();
+    for (const Sid sid : servers)
+        problems = ensemble::joined(problems, act(Verb::Start, sid));
+    return problems;
+}
+
+Sentence Rollout::whileStopped(const std::function<Sentence()>& work) {
+    return restartTogether(running(), work);
+}
+
+void Rollout::pause(Duration duration) {
+    std::unique_lock lock(mutex_);
+    wakeUp_.wait_for(lock, duration, [this] { return closed_; });
+}
+
+Sentence Rollout::renew(std::set<Sid> servers, const Quorum& quorum, bool together) {
     std::set<Sid> left = common(servers, running());
-    if (together || !canSpareOne(before) || !canSpareOne(after)) {
-        for (const Sid sid : left)
-            (void)act(Verb::Stop, sid);
-        Sentence problems;
-        for (const Sid sid : left)
-            problems = ensemble::joined(problems, act(Verb::Start, sid));
-        if (!problems.empty() || !after.contains(running())) return problems;
+    if (together || !canSpareOne(quorum)) {
+        const Sentence problems = restartTogether(left, [] { return Sentence(); });
+        if (!problems.empty() || !quorum.contains(running())) return problems;
         return awaitServing(servers);
     }
     while (!left.empty()) {
@@ -122,14 +136,12 @@ Sentence Rollout::renew(std::set<Sid> servers, const Quorum& before, const Quoru
     return awaitServing(servers);
 }
 
-// Does not wait for servers that are stopped or paused in the meantime.
-Sentence Rollout::awaitServing(const std::set<Sid>& servers) {
+Sentence Rollout::awaitServing(const std::set<Sid>& servers, std::uint64_t configVersion) {
     std::set<Sid> late;
     const auto allServe = [&] {
-        const std::set<Sid> up = serving();
         late = sidsOf(ensemble_, [&](const ServerView& server) {
-            return servers.contains(server.sid) && !up.contains(server.sid) &&
-                   ensemble::isAwake(server.state);
+            return servers.contains(server.sid) && ensemble::isAwake(server.state) &&
+                   (!server.serving || server.configVersion < configVersion);
         });
         return late.empty();
     };

@@ -1,6 +1,5 @@
-// Rollout applies a changed configuration to a running ensemble by restarting its servers. If the quorum
-// survives the loss of any one server, it restarts them one at a time, the leader last. Otherwise it restarts
-// them together, which interrupts service for one election.
+// Rollout restarts the servers of a running lab and waits for them. A restart is needed for what a reconfig
+// request cannot do: to change the lab's client ports, and to give a standalone server its first peer.
 //
 // Its calls block until the servers respond. The owner must make them from a single thread.
 #pragma once
@@ -32,14 +31,22 @@ class Rollout {
     std::set<Sid> serving() const;
     // Performs the operation and waits for it. Returns an error message, or an empty one on success.
     Sentence act(ensemble::Verb verb, Sid sid);
-    // Restarts those of `servers` that are running, and waits until they serve clients. `before` and `after`
-    // are the voters of the old and the new configuration.
-    Sentence renew(std::set<Sid> servers, const Quorum& before, const Quorum& after, bool together = false);
+    // Restarts those of `servers` that are running, and waits until they serve clients. If the quorum
+    // survives the loss of any one server, they restart one at a time, the leader last. Otherwise they
+    // restart together.
+    Sentence renew(std::set<Sid> servers, const Quorum& quorum, bool together = false);
+    // Stops the running servers, calls `work`, and starts them again even if it fails. Returns all errors.
+    Sentence whileStopped(const std::function<Sentence()>& work);
+    // Waits until these servers serve clients with a member list of at least this version. It does not wait
+    // for servers that are stopped or paused.
+    Sentence awaitServing(const std::set<Sid>& servers, std::uint64_t configVersion = 0);
+    // Waits for this long, or until close() is called.
+    void pause(Duration duration);
 
   private:
     bool canSpareOne(const Quorum& quorum) const;
     Sid next(const std::set<Sid>& left) const;
-    Sentence awaitServing(const std::set<Sid>& servers);
+    Sentence restartTogether(const std::set<Sid>& servers, const std::function<Sentence()>& between);
 
     ensemble::Ensemble& ensemble_;
     const Duration rejoinTimeout_;

@@ -41,6 +41,7 @@ LEFT_OUT = {
     "HistoryChartsTest.*": NO_SERVER,
     "SpacePages.*": NO_SERVER,
     "NightCall.*": "needs three servers, and has its own test below",
+    "MemberWindow.*": "starts three servers of ours, and changes their members",
     "RealConnection.*": "starts servers of ours, with TLS and behind an sshd",
     "LiveLink.OneThatFailsIsDiagnosedFromItsStripAndSaysWhatToDo": NO_SERVER,
     "LiveLink.TheConnectDialogDiagnosesWhatIsTypedBeforeAnythingIsSaved": NO_SERVER,

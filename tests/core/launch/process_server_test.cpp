@@ -73,6 +73,18 @@ TEST_F(ProcessLab, AProcessThatSomebodyElseKillsIsSeenAndStartsAgain) {
     EXPECT_EQ(read("/kept"), "value");
 }
 
+TEST_F(ProcessLab, GrowsAndShrinksWithoutRestartingAProcess) {
+    auto options = local::options(directory);
+    options.tickTimeMs = 2000;
+    lab = local::openLab(options, {}, inProcesses(VIV_PROGRAM))->ensemble;
+    ASSERT_EQ(all(*lab, Verb::Start), "");
+    const long third = process(3);
+    local::expectResizingWithoutRestarts(*lab);
+    EXPECT_EQ(process(3), third);
+    EXPECT_NE(process(4), 0);
+    EXPECT_FALSE(lab->view().servers.back().observer);
+}
+
 TEST_F(ProcessLab, PausesResumesAndStopsInOrder) {
     start(1);
     ASSERT_EQ(one(*lab, Verb::Pause, 1), "");

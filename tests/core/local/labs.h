@@ -91,4 +91,44 @@ class Watching : public ensemble::Observer {
     std::atomic<int> changes = 0;
 };
 
+// Adds two servers to a running lab of three, and removes one of them and an original follower. Expects that
+// no other server starts, that there is no election, and that a session on each remaining server stays
+// connected.
+inline void expectResizingWithoutRestarts(ensemble::Ensemble& ensemble) {
+    ASSERT_TRUE(isUp(ensemble, 2));
+    const Sid leaving = leader(ensemble) == 1 ? 2 : 1;
+    std::vector<std::unique_ptr<BlockingSession>> sessions;
+    const auto interruptions = std::make_shared<int>(0);
+    for (Sid sid = 1; sid <= 3; ++sid) {
+        if (sid == leaving) continue;
+        client::Options options = clientOf(ensemble, sid);
+        options.sessionTimeout = 60s; // It sends no pings while the test waits.
+        sessions.push_back(
+            std::make_unique<BlockingSession>(options, [interruptions](const client::Status& status) {
+                *interruptions += status.state != client::SessionState::Connected;
+            }));
+        ASSERT_TRUE(createSoon(*sessions.back(), "/before", ""));
+    }
+    *interruptions = 0;
+    Watching watching;
+    const ensemble::Subscription subscription = ensemble.subscribe(watching);
+    const auto change = [&](const std::function<void(std::function<void(Sentence)>)>& request) {
+        EXPECT_EQ(outcome(request), "") << watching.record.text();
+        for (const auto& session : sessions)
+            EXPECT_TRUE(create(*session, "/after", "", jute::CreateMode::PersistentSequential).has_value());
+    };
+    change([&](auto done) { ensemble.addServer(false, done); });
+    change([&](auto done) { ensemble.addServer(true, done); });
+    EXPECT_TRUE(isUp(ensemble, 3, 1));
+    change([&](auto done) { ensemble.removeServer(leaving, done); });
+    change([&](auto done) { ensemble.removeServer(5, done); });
+    EXPECT_TRUE(isUp(ensemble, 2));
+    EXPECT_EQ(*interruptions, 0);
+    EXPECT_FALSE(watching.record.has([leaving](const trace::Event& event) {
+        const auto* const changed = event.as<trace::StateChanged>();
+        return event.server <= 3 && event.server != leaving && changed != nullptr &&
+               changed->state != ServerState::Leading && changed->state != ServerState::Following;
+    })) << watching.record.text();
+}
+
 } // namespace zk::local

@@ -1,6 +1,8 @@
 // Labs that grow, shrink and move to other ports, with clients on them.
 #include "labs.h"
 
+#include "ensemble/reconfiguration.h"
+#include "lab/member_list.h"
 #include "local/rollout.h"
 
 #include <fstream>
@@ -144,6 +146,61 @@ TEST_F(Members, ThroughTheControlPortToo) {
     EXPECT_TRUE(eventually([&] { return (*attached)->view().servers.size() == 3U; }));
 }
 
+TEST_F(Members, NoServerRestartsAndNoClientIsDisconnected) {
+    using Data = ensemble::LabOptions::Data;
+    for (const auto& [data, secured] :
+         {std::pair(Data::Temporary, false), {Data::Memory, false}, {Data::Temporary, true}}) {
+        ensemble::LabOptions with = temporaryLab();
+        with.data = data;
+        with.servers = 3;
+        with.tls = with.sasl = secured;
+        const auto lab = openLab(with);
+        ASSERT_TRUE(lab.has_value()) << lab.error().message();
+        ASSERT_EQ(all(*lab->ensemble, Verb::Start), "");
+        expectResizingWithoutRestarts(*lab->ensemble);
+    }
+}
+
+TEST_F(Members, AnOrdinaryClientCannotReconfigure) {
+    const auto attempt = [](const ensemble::Ensemble& ensemble) {
+        client::Options options = clientOf(ensemble);
+        options.identities = {lab::ownerIdentity("")};
+        BlockingSession session(options);
+        const auto changed = session.ask<ensemble::Configuration>(
+            [](client::Client& client, auto done) {
+                ensemble::reconfigure(client, {.leaving = "1"}, lab::kFirstVersion, done);
+            },
+            kPatience);
+        return changed ? jute::ErrorCode::Ok : client::toErrorCode(changed.error());
+    };
+    ensemble::Ensemble& ensemble = start();
+    EXPECT_EQ(attempt(ensemble), jute::ErrorCode::NoAuth);
+
+    ASSERT_EQ(all(ensemble, Verb::Stop), "");
+    for (const auto& server : ensemble.view().servers)
+        std::ofstream(server.directory + "/zoo.cfg", std::ios::app) << "skipACL=yes\n";
+    ASSERT_EQ(all(ensemble, Verb::Start), "");
+    ASSERT_TRUE(isUp(ensemble, 2));
+    EXPECT_EQ(attempt(ensemble), jute::ErrorCode::ReconfigDisabled);
+    EXPECT_NE(add(ensemble).find("Stop the lab"), std::string::npos);
+    EXPECT_EQ(ensemble.view().servers.size(), 3U);
+    EXPECT_FALSE(std::filesystem::exists(directory / "lab/server4"));
+}
+
+TEST_F(Members, AServerThatMissedAChangeLearnsOfIt) {
+    ensemble::Ensemble& ensemble = start();
+    const Sid absent = leader(ensemble) == 1 ? 2 : 1;
+    ASSERT_EQ(one(ensemble, Verb::Pause, absent), "");
+    ASSERT_EQ(add(ensemble), "");
+    ASSERT_EQ(one(ensemble, Verb::Crash, absent), "");
+    ASSERT_EQ(add(ensemble), "");
+    ASSERT_EQ(one(ensemble, Verb::Start, absent), "");
+    ASSERT_TRUE(isUp(ensemble, 4));
+    const auto servers = ensemble.view().servers;
+    for (const auto& server : servers)
+        EXPECT_EQ(server.configVersion, servers.back().configVersion) << server.sid;
+}
+
 TEST_F(Members, OneServerBecomesThreeAndOneAgain) {
     ensemble::Ensemble& ensemble = start(1);
     {
@@ -160,9 +217,11 @@ TEST_F(Members, OneServerBecomesThreeAndOneAgain) {
     ASSERT_EQ(remove(ensemble, 1), "");
     ASSERT_EQ(remove(ensemble, 2), "");
     ASSERT_EQ(ensemble.view().servers.size(), 1U);
-    EXPECT_EQ(ensemble.view().servers.front().state, ServerState::Standalone);
+    EXPECT_TRUE(isUp(ensemble, 0)) << "it remains an ensemble, because it has not restarted";
     EXPECT_EQ(missingOn(ensemble, 3, {"/alone", "/three"}), "");
     EXPECT_NE(remove(ensemble, 3), "") << "it is the last";
+    ASSERT_EQ(add(ensemble), "");
+    EXPECT_EQ(missingOn(ensemble, 4, {"/alone", "/three"}), "");
 }
 
 TEST_F(Members, AnObserverComesAndGoes) {
@@ -227,7 +286,7 @@ TEST_F(Members, ARejoinTimeoutNamesTheCutLinksAndHowToRestoreThem) {
     ASSERT_TRUE(eventually([&] { return ensemble.view().servers.front().state == ServerState::Looking; }));
     const Quorum voters(std::set<Sid>{1, 2, 3});
     Rollout rollout(ensemble, std::chrono::milliseconds(50));
-    const std::string message = rollout.renew(std::set<Sid>{1}, voters, voters).english();
+    const std::string message = rollout.renew(std::set<Sid>{1}, voters).english();
     for (const char* expected : {"Server 1 is still not serving", "from server 2 to server 1 is cut",
                                  "viv ensemble heal 2 1", "viv ensemble heal 3 1"})
         EXPECT_NE(message.find(expected), std::string::npos) << message;

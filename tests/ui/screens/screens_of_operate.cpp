@@ -9,6 +9,7 @@
 #include "ui/operate/views/activity_page.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/operate/views/gaps_dialog.h"
+#include "ui/operate/views/member_dialog.h"
 #include "ui/operate/views/monitor_settings_dialog.h"
 #include "ui/operate/views/operate_workspace.h"
 #include "ui/operate/views/sessions_page.h"
@@ -213,10 +214,24 @@ void treeScreens(Tour& tour) {
     tour.look("operate-compare", tour.window());
 }
 
+void memberScreens(Tour& tour) {
+    QWidget& page = openPage(tour, OperatePage::Health);
+    selectFirstRow(tour, "members");
+    tour.lookAtContextMenu("menu-member", *tour.child<QTreeView>("members", &page));
+    for (const auto& [button, name] :
+         {std::pair("addMember", "operate-add-member"), {"removeMember", "operate-remove-member"}}) {
+        tour.press(button, &page);
+        auto* dialog = tour.dialog<MemberDialog>();
+        ASSERT_TRUE(tour.wait([&] { return tour.child<QPushButton>("applyMembers", dialog)->isEnabled(); }));
+        tour.look(name, *dialog);
+        tour.closeDialogs();
+    }
+}
+
 } // namespace
 
 void operateScreens(Tour& tour) {
-    const auto staging = startForeignEnsemble(tour.stage(), 1),
+    const auto staging = startForeignEnsemble(tour.stage(), 3),
                payments = startForeignEnsemble(tour.stage(), 1);
     openAs(tour, "staging", *staging);
     tour.create("/app/config/db", "{\n  \"host\": \"10.0.1.7\",\n  \"port\": 5432,\n  \"pool\": 4\n}\n");
@@ -224,6 +239,7 @@ void operateScreens(Tour& tour) {
     InventedEnsemble(tour, 3, false).publishAll(tour.monitors.last());
     openPage(tour, OperatePage::Health);
     tour.look("operate-healthy", tour.window());
+    memberScreens(tour);
     tour.window().showWorkspace(nullptr);
 
     openAs(tour, "payments", *payments);

@@ -177,7 +177,7 @@ void OpenLab::onView() {
 void OpenLab::findPortConflicts() {
     portProblems_.clear();
     for (const ServerView& server : servers_.servers())
-        if (!server.problem.empty() && !zk::ensemble::isRunning(server.state) &&
+        if (!server.problem.empty() && !server.inferred && !zk::ensemble::isRunning(server.state) &&
             isPortInUse(server.host, server.clientPort))
             portProblems_ += fromCore(server.problem);
 }

@@ -16,22 +16,26 @@ void Standing::setServers(const std::vector<zk::ensemble::ServerView>& servers, 
     voting_.clear();
     running_ = paused_ = 0;
     leader_ = 0;
+    standalone_ = false;
     bool anyUp = false;
+    int unknown = 0;
     for (const auto& server : servers) {
         const bool up = zk::ensemble::isAwake(server.state);
         anyUp = anyUp || up;
         if (server.observer) continue;
         voting_.insert(server.sid);
         running_ += up;
+        unknown += server.inferred && !up;
+        standalone_ = standalone_ || server.state == ServerState::Standalone;
         paused_ += server.state == ServerState::Paused;
         if (server.state == ServerState::Leading || server.state == ServerState::Standalone)
             leader_ = server.sid;
     }
     voters_ = int(voting_.size());
     state_ = !anyUp && paused_ == 0 ? (starting ? State::Starting : State::Stopped)
-             : running_ < needed()  ? State::Lacking
-             : leader_ == 0         ? State::Electing
-                                    : State::Serving;
+             : running_ + (leader_ != 0 ? unknown : 0) < needed() ? State::Lacking
+             : leader_ == 0                                       ? State::Electing
+                                                                  : State::Serving;
 }
 
 void Standing::take(const std::vector<Event>& events) {
@@ -85,7 +89,8 @@ QString Standing::reasonFor(Sid winner) const {
 QString Standing::summary() const {
     if (state_ == State::Stopped) return tr("Stopped");
     if (state_ == State::Starting) return tr("Starting\u2026");
-    if (voters_ == 1) return running_ == 1 ? tr("Standalone server") : tr("Server not running");
+    if (standalone_) return tr("Standalone server");
+    if (voters_ == 1 && running_ == 0) return tr("Server not running");
     return needed() == 1 ? tr("%1 of %2 running").arg(running_).arg(voters_)
                          : tr("%1 of %2 running, quorum %3").arg(running_).arg(voters_).arg(needed());
 }

@@ -37,6 +37,8 @@ class Standing {
     int voters() const { return voters_; }
     int running() const { return running_; }
     int needed() const { return voters_ / 2 + 1; }
+    // Returns true if the lab runs one server in standalone mode.
+    bool isStandalone() const { return standalone_; }
     // Returns, for example, "2 of 4 running, quorum 3".
     QString summary() const;
     // Returns, for example, "Leader: server 3 (same epoch, same zxid, largest id)". Empty without a leader.
@@ -51,6 +53,7 @@ class Standing {
     };
     QString reasonFor(zk::Sid winner) const;
 
+    bool standalone_ = false;
     State state_ = State::Stopped;
     int voters_ = 0, running_ = 0, paused_ = 0;
     zk::Sid leader_ = 0;

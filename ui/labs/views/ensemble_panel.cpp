@@ -294,7 +294,9 @@ void EnsemblePanel::offerPorts(OpenLab* lab, std::uint16_t first) {
 
 void EnsemblePanel::askToAdd(bool observer) {
     if (!lab_) return;
-    const QString joins = tr("The other servers will restart one at a time to load the new configuration.");
+    const QString joins = lab_->standing().isStandalone()
+                              ? tr("The standalone server will restart to form an ensemble.")
+                              : tr("No other server has to restart.");
     question_->ask(
         observer ? tr("An observer serves clients but does not vote. %1").arg(joins)
                  : tr("%1 %2").arg(quorumText(lab_->standing().voters() + 1), joins),

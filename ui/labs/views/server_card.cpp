@@ -169,7 +169,9 @@ void ServerCard::setServer(const ServerView& server) {
                         .arg(server.clientPort)
                         .arg(server.quorumPort)
                         .arg(server.electionPort)
-                        .arg(server.observer ? tr("   observer") : QString()));
+                        .arg(!server.isMember  ? tr("   not a member")
+                             : server.observer ? tr("   observer")
+                                               : QString()));
     ports_->setToolTip(tr("Client port %1, quorum port %2, election port %3")
                            .arg(server.clientPort)
                            .arg(server.quorumPort)

@@ -38,6 +38,7 @@ class EnsembleHealth : public QObject {
     // Returns the monitor, and starts it if necessary.
     zk::health::Monitor& monitor();
     HealthArchive& archive();
+    zk::health::MonitorService& service() const { return service_; }
     // Returns the directory for files about this ensemble, which may not exist yet, or an empty string.
     const QString& directory() const;
     // Returns the lags, states and commit rate of the last minute, for the charts in Browse.

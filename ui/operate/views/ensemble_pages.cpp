@@ -133,6 +133,7 @@ QWidget* EnsemblePages::makeHealthPage() {
     auto* made = new HealthPage(health_, this);
     connect(made, &HealthPage::pageRequested, this, &EnsemblePages::investigate);
     connect(made, &HealthPage::settingsRequested, this, &EnsemblePages::showSettings);
+    connect(made, &HealthPage::membersChanged, this, &EnsemblePages::saved);
     connect(&made->charts(), &HistoryCharts::saved, this, &EnsemblePages::saved);
     connect(&made->charts(), &HistoryCharts::failed, this, &EnsemblePages::failed);
     connect(range_, &QComboBox::currentIndexChanged, made,

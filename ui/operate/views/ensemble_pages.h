@@ -39,7 +39,7 @@ class EnsemblePages : public QFrame {
   Q_SIGNALS:
     // Emitted when the user wants to open a znode in Browse.
     void znodeRequested(viv::Session* session, const std::string& path);
-    // These report the result of saving a file.
+    // These report the result of saving a file or of changing the members.
     void saved(const QString& message);
     void failed(const QString& message);
 

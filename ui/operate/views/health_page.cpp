@@ -7,6 +7,7 @@
 #include "ui/operate/views/finding_cards.h"
 #include "ui/operate/views/gaps_dialog.h"
 #include "ui/operate/views/history_charts.h"
+#include "ui/operate/views/member_dialog.h"
 #include "ui/operate/views/members_table.h"
 
 #include <QDateTime>
@@ -49,11 +50,10 @@ QWidget* HealthPage::makeContent() {
     sources_->setObjectName(QStringLiteral("sources"));
     sources_->setFont(scaled(font(), 0.88));
     makeQuiet(*sources_);
+    QLayout* membersHead = makeMembersHead(content);
     members_ = new MembersTable(content);
+    connect(members_, &MembersTable::changeRequested, this, &HealthPage::changeMembers);
 
-    auto* membersHead = new QHBoxLayout;
-    membersHead->addWidget(makeHealthCaption(tr("MEMBERS"), content), 1);
-    membersHead->addWidget(sources_);
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins(20, 12, 20, 4);
     column->setSpacing(0);
@@ -65,6 +65,32 @@ QWidget* HealthPage::makeContent() {
     column->addSpacing(12);
     column->addWidget(makeHistory(content), 1);
     return content;
+}
+
+QLayout* HealthPage::makeMembersHead(QWidget* parent) {
+    auto* row = new QHBoxLayout;
+    row->addWidget(makeHealthCaption(tr("MEMBERS"), parent));
+    row->addSpacing(12);
+    const auto addLink = [this, parent, row](const char* name, const QString& text, MemberDialog::Kind kind) {
+        auto* link = new QPushButton(text, parent);
+        link->setObjectName(QLatin1String(name));
+        makeLink(*link);
+        connect(link, &QPushButton::clicked, this, [this, kind] { changeMembers(kind); });
+        row->addWidget(link);
+        return link;
+    };
+    addLink("addMember", MembersTable::tr("Add member…"), MemberDialog::Kind::Add);
+    addLink("removeMember", MembersTable::tr("Remove member…"), MemberDialog::Kind::Remove);
+    changeRole_ = addLink("changeRole", MembersTable::tr("Change role…"), MemberDialog::Kind::ChangeRole);
+    row->addStretch(1);
+    row->addWidget(sources_);
+    return row;
+}
+
+void HealthPage::changeMembers(MemberDialog::Kind kind) {
+    auto* dialog = new MemberDialog(health_, kind, members_->selectedId(), this);
+    connect(dialog, &MemberDialog::applied, this, &HealthPage::membersChanged);
+    dialog->open();
 }
 
 // The scroll area scrolls as soon as a widget does not get its preferred height. The preferred height of this
@@ -142,6 +168,8 @@ void HealthPage::refresh() {
     const zk::health::Report& report = *health_.report();
     findings_->setReport(report);
     members_->setReport(health_.report());
+    members_->setRolesChangeable(health_.lab() == nullptr);
+    changeRole_->setVisible(health_.lab() == nullptr);
     sources_->setText(sourcesText());
     footer_->setVisible(!report.gaps.empty());
     if (!report.gaps.empty()) {

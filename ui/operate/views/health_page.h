@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+#include "ensemble/reconfiguration.h"
 #include "ui/operate/models/ensemble_health.h"
 
 class QLabel;
@@ -31,12 +32,16 @@ class HealthPage : public QWidget {
     // Emitted when the user wants to open the page that helps to investigate a finding.
     void pageRequested(const zk::health::Finding& finding);
     void settingsRequested();
+    // Emitted when the user has changed the members, with a message that describes the result.
+    void membersChanged(const QString& message);
 
   protected:
     void showEvent(QShowEvent* event) override;
 
   private:
     QWidget* makeContent();
+    QLayout* makeMembersHead(QWidget* parent);
+    void changeMembers(zk::ensemble::MemberEdit::Kind kind);
     QWidget* makeHistory(QWidget* parent);
     QWidget* makeFooter();
     QString sourcesText() const;
@@ -49,7 +54,7 @@ class HealthPage : public QWidget {
     HistoryCharts* charts_ = nullptr;
     EventsTable* events_ = nullptr;
     QLabel *sources_ = nullptr, *gaps_ = nullptr;
-    QWidget* footer_ = nullptr;
+    QWidget *footer_ = nullptr, *changeRole_ = nullptr;
 };
 
 } // namespace viv

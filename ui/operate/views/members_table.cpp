@@ -1,9 +1,13 @@
 #include "ui/operate/views/members_table.h"
 
+#include "ui/common/models/shortcuts.h"
 #include "ui/common/models/state_look.h"
+#include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
 #include <QHeaderView>
+#include <QKeyEvent>
+#include <QMenu>
 #include <QPainter>
 #include <QScrollBar>
 #include <QStyledItemDelegate>
@@ -95,6 +99,35 @@ void MembersTable::setReport(std::shared_ptr<const zk::health::Report> report) {
         needed = std::max(needed, std::min(wanted, limit));
     }
     fitColumns();
+}
+
+std::optional<zk::Sid> MembersTable::selectedId() const {
+    if (!currentIndex().isValid()) return std::nullopt;
+    return model_->report().members[std::size_t(currentIndex().row())].id;
+}
+
+void MembersTable::addMenuEntries(QMenu& menu, const QModelIndex& cell) {
+    using Kind = zk::ensemble::MemberEdit::Kind;
+    setCurrentIndex(cell);
+    const auto add = [this, &menu](const QIcon& picture, const QString& text, Kind kind) {
+        menu.addAction(picture, text, this, [this, kind] { Q_EMIT changeRequested(kind); });
+    };
+    add(icon(QStringLiteral("add")), tr("Add member…"), Kind::Add);
+    add(icon(QStringLiteral("trash")), tr("Remove member…"), Kind::Remove);
+    if (rolesChangeable_) add(icon(QStringLiteral("observer")), tr("Change role…"), Kind::ChangeRole);
+    menu.addSeparator();
+}
+
+void MembersTable::keyPressEvent(QKeyEvent* event) {
+    using Kind = zk::ensemble::MemberEdit::Kind;
+    const QKeySequence pressed(
+        QKeyCombination(event->modifiers() & ~Qt::KeypadModifier, Qt::Key(event->key())));
+    if (pressed == QKeySequence(Qt::Key_Insert))
+        Q_EMIT changeRequested(Kind::Add);
+    else if (keysOf(Shortcut::Delete).contains(pressed))
+        Q_EMIT changeRequested(Kind::Remove);
+    else
+        Table::keyPressEvent(event);
 }
 
 void MembersTable::resizeEvent(QResizeEvent* event) {

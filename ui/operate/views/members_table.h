@@ -2,6 +2,7 @@
 // figures that findings are about.
 #pragma once
 
+#include "ensemble/reconfiguration.h"
 #include "ui/common/views/table.h"
 #include "ui/operate/models/members_model.h"
 
@@ -15,14 +16,25 @@ class MembersTable : public Table {
 
     void setReport(std::shared_ptr<const zk::health::Report> report);
     const MembersModel& members() const { return *model_; }
+    // Returns the id of the selected member, or nothing if there is no selection or its id is unknown.
+    std::optional<zk::Sid> selectedId() const;
+    // Sets whether the context menu offers to change a member's role.
+    void setRolesChangeable(bool changeable) { rolesChangeable_ = changeable; }
+
+  Q_SIGNALS:
+    // Emitted for an entry of the context menu, and for the Insert and Delete keys.
+    void changeRequested(zk::ensemble::MemberEdit::Kind kind);
 
   protected:
+    void addMenuEntries(QMenu& menu, const QModelIndex& cell) override;
+    void keyPressEvent(QKeyEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
   private:
     void fitColumns();
 
     MembersModel* model_;
+    bool rolesChangeable_ = true;
     // The width that each column needs. It never shrinks, so that the columns do not move with every report.
     std::array<int, MembersModel::Columns> needed_{};
 };

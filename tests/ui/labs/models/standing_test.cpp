@@ -41,6 +41,7 @@ TEST(Standing, CountsThoseThatRunAndThoseThatAreNeeded) {
         {{kStopped, kStopped, kStopped}, State::Stopped, "Stopped"},
         {{ServerState::Paused, ServerState::Paused, kFollowing}, State::Lacking, "1 of 3 running, quorum 2"},
         {{ServerState::Standalone}, State::Serving, "Standalone server"},
+        {{kLeading}, State::Serving, "1 of 1 running"},
     };
     for (const Row& row : rows) {
         Standing standing;

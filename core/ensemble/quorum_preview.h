@@ -1,0 +1,52 @@
+// Compares the quorum of an ensemble before and after a change of members. The functions keep no state and
+// may be called on any thread.
+#pragma once
+
+#include "config/config.h"
+
+#include <set>
+
+namespace zk::ensemble {
+
+// What is known about the servers at the moment.
+struct MemberStates {
+    enum class State {
+        Down,
+        Unsynchronised, // It runs, but is not connected to this ensemble's leader.
+        Serving,
+    };
+    std::map<Sid, State> servers = {}; // A server whose state is unknown has no entry.
+    std::optional<Sid> leader = {};
+    // A lab starts a new server itself, can shrink to one voter, and can be changed while it is stopped.
+    bool isLab = false;
+};
+
+struct QuorumSummary {
+    std::set<Sid> voters, observers;
+    std::set<Sid> running, unknown; // The voters that are serving, and those whose state is unknown.
+
+    std::size_t quorum() const { return voters.size() / 2 + 1; }
+    // Returns how many voters may fail, if all of them are running.
+    std::size_t tolerated() const { return voters.size() - quorum(); }
+};
+
+struct QuorumWarning {
+    enum class Kind { QuorumLost, JoinerNotReady, LeaderLeaves, NoSpareVoter, SingleVoter, EvenCount };
+    Kind kind = Kind::QuorumLost;
+    Sentence text;
+};
+
+struct QuorumPreview {
+    QuorumSummary before, after;
+    std::vector<QuorumWarning> warnings; // The most serious one is first.
+};
+
+// Fails, with a message for the user, if `before` is standalone or uses groups, or if `after` has no voter.
+Result<QuorumPreview> previewQuorum(const config::Members& before, const config::Members& after,
+                                    const MemberStates& states);
+
+// Proposes a new participant that resembles the member with the highest id. If all members have the same
+// host, it has that host and the next ports. Otherwise it has the same ports and an empty host.
+config::Server suggestedMember(const config::Members& members);
+
+} // namespace zk::ensemble

@@ -1,0 +1,272 @@
+#include "ui/operate/models/member_change.h"
+
+#include "ui/bridge/guarded.h"
+#include "ui/bridge/text.h"
+#include "ui/labs/models/open_lab.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace viv {
+namespace {
+
+// A read fails if the connection is lost, which happens when the leader changes.
+constexpr int kConfigurationReadAttempts = 5;
+
+std::optional<zk::ensemble::MemberStates::State> previewStateOf(zk::health::State polled) {
+    using State = zk::ensemble::MemberStates::State;
+    if (polled == zk::health::State::Unknown) return std::nullopt;
+    if (polled == zk::health::State::Looking || polled == zk::health::State::Standalone)
+        return State::Unsynchronised;
+    return zk::health::isServing(polled) ? State::Serving : State::Down;
+}
+
+} // namespace
+
+MemberChange::MemberChange(EnsembleHealth& health, QObject* parent)
+    : QObject(parent), health_(health), isLab_(health.lab() != nullptr) {
+    connect(&health, &EnsembleHealth::updated, this, &MemberChange::update);
+    connect(&health.session(), &Session::lockChanged, this, &MemberChange::changed);
+    connect(&health.session(), &Session::statusChanged, this, &MemberChange::changed);
+    connect(&health.session(), &Session::identified, this, [this] {
+        if (!std::exchange(needsAuthentication_, false)) return;
+        failure_.clear();
+        if (!current_) load();
+        Q_EMIT changed();
+    });
+    if (isLab_) connect(health.lab(), &OpenLab::changed, this, &MemberChange::loadLab);
+}
+
+const zk::config::Members& MemberChange::members() const {
+    static const zk::config::Members none;
+    return current_ ? current_->members : none;
+}
+
+void MemberChange::load() {
+    if (isLab_) return loadLab();
+    read(kConfigurationReadAttempts,
+         [this](zk::Result<zk::ensemble::Configuration> configuration) { take(std::move(configuration)); });
+}
+
+void MemberChange::loadLab() {
+    if (applying_ || health_.lab() == nullptr) return;
+    zk::ensemble::Configuration configuration;
+    std::map<zk::Sid, zk::config::Server> all;
+    for (const zk::ensemble::ServerView& server : health_.lab()->servers().servers()) {
+        all[server.sid] = {server.sid,
+                           {server.host, server.quorumPort},
+                           {server.host, server.electionPort},
+                           server.observer ? zk::config::Role::Observer : zk::config::Role::Participant,
+                           zk::config::Endpoint{server.host, server.clientPort}};
+        if (server.isMember) configuration.members.servers[server.sid] = all[server.sid];
+        if (server.group) configuration.members.groups[server.sid] = *server.group;
+    }
+    const bool differs = all != servers_;
+    current_ = std::move(configuration);
+    servers_ = std::move(all);
+    if (differs) Q_EMIT loaded();
+    update();
+}
+
+void MemberChange::read(int attemptsLeft, std::function<void(zk::Result<zk::ensemble::Configuration>)> done) {
+    const auto received = guarded(
+        this, [this, attemptsLeft, done = std::move(done)](zk::Result<zk::ensemble::Configuration> result) {
+            if (!result && attemptsLeft > 1 &&
+                zk::client::is(result.error(), zk::jute::ErrorCode::ConnectionLoss))
+                return read(attemptsLeft - 1, done);
+            done(std::move(result));
+        });
+    health_.session().use(
+        [received](zk::client::Client& client) { zk::ensemble::readConfiguration(client, received); });
+}
+
+void MemberChange::take(zk::Result<zk::ensemble::Configuration> configuration) {
+    if (configuration) {
+        current_ = std::move(*configuration);
+        servers_ = current_->members.servers;
+        Q_EMIT loaded();
+        return update();
+    }
+    const zk::Error& error = configuration.error();
+    current_.reset();
+    preview_.reset();
+    needsAuthentication_ = zk::client::is(error, zk::jute::ErrorCode::NoAuth);
+    invalid_ =
+        zk::client::is(error, zk::jute::ErrorCode::NoNode)
+            ? tr("This server has no /zookeeper/config. Changing the members requires ZooKeeper 3.5 or "
+                 "later.")
+            : tr("Cannot read /zookeeper/config: %1").arg(fromCore(error.sentence()));
+    Q_EMIT changed();
+}
+
+void MemberChange::setEdit(const Edit& edit) {
+    if (applying_ || (edit.kind == edit_.kind && edit.server == edit_.server)) return;
+    edit_ = edit;
+    if (!needsAuthentication_) failure_.clear();
+    update();
+}
+
+void MemberChange::checkJoiner(const std::optional<zk::client::Address>& address) {
+    joinerMonitor_.reset();
+    joinerState_ = zk::health::State::Unknown;
+    const int generation = ++joinerGeneration_;
+    const auto isTaken = [&](const zk::health::Member& member) {
+        return member.address == address && member.id && members().servers.contains(*member.id);
+    };
+    if (std::ranges::any_of(health_.report()->members, isTaken)) {
+        joinerState_ = zk::health::State::Down; // The server that would respond is another one.
+    } else if (address) {
+        // With a fixed membership and no survey, the monitor opens no session and sends no password.
+        zk::health::MonitorOptions options = health_.options();
+        options.addedMembers.clear();
+        options.adminPort.reset();
+        options.survey = false;
+        options.interval = std::chrono::seconds(1);
+        options.membership.emplace().members.emplace_back().address = *address;
+        joinerMonitor_ = health_.service().start(
+            std::move(options),
+            guarded(this, [this, generation](const std::shared_ptr<const zk::health::Report>& report) {
+                if (generation != joinerGeneration_ || report->members.empty()) return;
+                joinerState_ = report->members.front().state;
+                update();
+            }));
+    }
+    update();
+}
+
+QString MemberChange::joinerSettings(std::uint16_t securePort) const {
+    if (!current_ || !preview_) return {};
+    return fromUtf8(zk::ensemble::joinerSettings(*current_, edit_.server, securePort));
+}
+
+zk::ensemble::MemberStates MemberChange::labStates() const {
+    using State = zk::ensemble::MemberStates::State;
+    zk::ensemble::MemberStates states{.isLab = true};
+    if (health_.lab() == nullptr) return states;
+    bool running = false;
+    for (const zk::ensemble::ServerView& server : health_.lab()->servers().servers()) {
+        if (server.inferred) continue;
+        running = running || zk::ensemble::isRunning(server.state);
+        states.servers[server.sid] = !zk::ensemble::isRunning(server.state) ? State::Down
+                                     : server.serving && zk::ensemble::isAwake(server.state)
+                                         ? State::Serving
+                                         : State::Unsynchronised;
+        if (server.state == zk::trace::ServerState::Leading) states.leader = server.sid;
+    }
+    if (edit_.kind == Edit::Kind::Add)
+        states.servers[edit_.server.sid] = running ? State::Serving : State::Down;
+    return states;
+}
+
+zk::ensemble::MemberStates MemberChange::states() const {
+    if (isLab_) return labStates();
+    zk::ensemble::MemberStates states;
+    for (const zk::health::Member& member : health_.report()->members) {
+        const auto state = previewStateOf(member.state);
+        if (!member.id || !state) continue;
+        states.servers[*member.id] = *state;
+        if (member.state == zk::health::State::Leading) states.leader = member.id;
+    }
+    // A new server that leads belongs to another ensemble.
+    const auto joiner = previewStateOf(joinerState_ == zk::health::State::Leading ? zk::health::State::Looking
+                                                                                  : joinerState_);
+    if (joiner && !members().servers.contains(edit_.server.sid)) states.servers[edit_.server.sid] = *joiner;
+    return states;
+}
+
+void MemberChange::update() {
+    if (!current_ || applying_) return;
+    const zk::config::Members& before = current_->members;
+    auto preview = zk::ensemble::previewQuorum(before, edit_.appliedTo(before), states());
+    if (preview && !isLab_) {
+        if (auto request = zk::ensemble::requestFor(*current_, edit_))
+            request_ = std::move(*request);
+        else
+            preview = request.error();
+    }
+    invalid_ = preview ? QString() : fromCore(preview.error().sentence());
+    preview_ = preview ? std::optional(std::move(*preview)) : std::nullopt;
+    Q_EMIT changed();
+}
+
+// Returns why no change can be sent at the moment, or an empty string.
+QString MemberChange::obstacle() const {
+    if (health_.session().readOnly())
+        return tr("This connection is read-only. Unlock it to change the members.");
+    if (isLab_) {
+        const OpenLab* lab = health_.lab();
+        return lab != nullptr && lab->ensemble() != nullptr && !lab->isClosed()
+                   ? QString()
+                   : tr("The lab has been closed.");
+    }
+    return health_.session().connected() ? QString()
+                                         : tr("The console is not connected. The members can change only "
+                                              "while the ensemble has a quorum.");
+}
+
+QString MemberChange::problem() const {
+    if (applying_) return {};
+    const QString now = invalid_.isEmpty() ? obstacle() : invalid_;
+    return oneAfterTheOther({failure_, now});
+}
+
+bool MemberChange::canApply() const {
+    return preview_ && !applying_ && obstacle().isEmpty();
+}
+
+void MemberChange::apply() {
+    if (!canApply()) return;
+    applying_ = true;
+    needsAuthentication_ = false;
+    failure_.clear();
+    Q_EMIT changed();
+    if (isLab_) return applyToLab();
+    const auto done = guarded(this, [this](const zk::Result<zk::ensemble::Configuration>& result) {
+        result ? finish({}) : refused(result.error());
+    });
+    health_.session().use(
+        [request = request_, version = members().version, done](zk::client::Client& client) {
+            zk::ensemble::reconfigure(client, request, version, done);
+        });
+}
+
+void MemberChange::applyToLab() {
+    LiveEnsemble& lab = *health_.lab()->ensemble();
+    const auto refusals =
+        connect(&lab, &LiveEnsemble::refused, this, [this](const QString& why) { failure_ = why; });
+    const auto done = guarded(this, [this, refusals](bool worked) {
+        disconnect(refusals);
+        finish(worked ? QString() : failure_);
+        if (!worked) loadLab();
+    });
+    if (edit_.kind == Edit::Kind::Add)
+        lab.addServer(edit_.server.role == zk::config::Role::Observer, done);
+    else
+        lab.removeServer(edit_.server.sid, done);
+}
+
+void MemberChange::refused(const zk::Error& error) {
+    using zk::jute::ErrorCode;
+    const QString failure = fromCore(zk::ensemble::explainReconfigError(error));
+    const bool lost = zk::client::is(error, ErrorCode::ConnectionLoss);
+    needsAuthentication_ = zk::client::is(error, ErrorCode::NoAuth);
+    if (!lost && !zk::client::is(error, ErrorCode::BadVersion)) return finish(failure);
+    // A change of the leader or of our server's role closes the connection, often before the response.
+    read(kConfigurationReadAttempts, [this, lost, failure](zk::Result<zk::ensemble::Configuration> now) {
+        if (lost && now && edit_.isAppliedIn(now->members)) return finish({});
+        applying_ = false;
+        take(std::move(now));
+        finish(failure);
+    });
+}
+
+void MemberChange::finish(const QString& failure) {
+    applying_ = false;
+    failure_ = failure;
+    if (failure.isEmpty())
+        Q_EMIT applied();
+    else
+        Q_EMIT changed();
+}
+
+} // namespace viv
