@@ -1,0 +1,31 @@
+// VersionsPage is the History tab of a znode. It lists the versions in a data directory, and shows how the
+// selected one differs from the one before. It reads in the background, and only while it is visible. GUI
+// thread only.
+#pragma once
+
+#include <QWidget>
+
+#include "inspect/versions.h"
+
+namespace viv {
+
+class VersionsPage : public QWidget {
+    Q_OBJECT
+
+  public:
+    explicit VersionsPage(QWidget* parent = nullptr);
+
+    // Lists the versions of this znode. It does nothing if both arguments are unchanged. If only the
+    // directory is new, the list and its selection remain until the new versions have been read.
+    void showVersions(std::shared_ptr<const zk::inspect::DataDirectory> directory, const std::string& path);
+    // Shows a message instead of the versions, such as the progress of opening the directory or its error.
+    void showMessage(const QString& message);
+    // Selects the version that was current at this zxid. By default, the newest version is selected.
+    void setMoment(zk::Zxid zxid);
+
+  Q_SIGNALS:
+    // Emitted when the user wants to see the whole tree at this zxid, with the znode selected.
+    void treeRequested(zk::Zxid zxid, const std::string& path);
+};
+
+} // namespace viv
