@@ -3,8 +3,16 @@
 #pragma once
 
 #include <QObject>
+#include <QTimer>
 
 #include "inspect/past_tree.h"
+#include "ui/bridge/background_task.h"
+
+#include <map>
+
+namespace zk::ensemble {
+class Dialer;
+}
 
 namespace viv {
 
@@ -27,12 +35,15 @@ class OpenDirectory : public QObject {
     // because the previous one is released first.
     std::shared_ptr<const zk::inspect::PastTree> tree() const;
     Session* session() const;
+    // The dialer of session(), for views that need a session of their own. Null while session() is.
+    const std::shared_ptr<zk::ensemble::Dialer>& dialer() const { return dialer_; }
     // The zxid that was requested last, even if its tree is not ready yet.
     zk::Zxid zxid() const;
 
     // Builds the tree at this zxid. It replaces an earlier request that is still in progress.
     void goTo(zk::Zxid zxid);
-    // Reads the files again, to include what a running server has written since. It keeps the moment.
+    // Reads the files again, to include what a running server has written since. It keeps the moment,
+    // unless that was the last zxid.
     void reload();
     void cancel();
 
@@ -47,6 +58,11 @@ class OpenDirectory : public QObject {
     };
     // Returns nothing if it is not known yet. It is then looked up, and clientsFound() may follow.
     std::optional<ClientAddress> clientOf(zk::SessionId session);
+    // Sets the function that looks up addresses. It calls `done` once, on the GUI thread, with those that it
+    // has found. Without one, no address is ever known.
+    using Clients = std::map<zk::SessionId, ClientAddress>;
+    using FindClients = std::function<void(std::vector<zk::SessionId>, std::function<void(Clients)> done)>;
+    void setClientSource(FindClients find) { findClients_ = std::move(find); }
 
   Q_SIGNALS:
     void progressChanged(); // Also emitted when the work ends or fails.
@@ -56,6 +72,28 @@ class OpenDirectory : public QObject {
     void aboutToChangeTree();
     void treeChanged();
     void clientsFound();
+
+  private:
+    void takeDirectory(std::shared_ptr<const zk::inspect::DataDirectory> read);
+    void buildTree();
+    void releaseTree();
+    void lookUpClients();
+
+    const zk::inspect::Location location_;
+    std::shared_ptr<const zk::inspect::DataDirectory> directory_;
+    std::shared_ptr<const zk::inspect::PastTree> tree_;
+    std::shared_ptr<zk::ensemble::Dialer> dialer_;
+    std::unique_ptr<Session> session_;
+    zk::Zxid zxid_;
+    bool chosen_ = false;  // True if goTo() has set zxid_.
+    bool reading_ = false; // True if the task reads the logs, false if it builds a tree.
+    QString problem_;
+    BackgroundTask task_;
+
+    FindClients findClients_;
+    std::map<zk::SessionId, std::optional<ClientAddress>> clients_;
+    std::vector<zk::SessionId> wantedClients_;
+    QTimer clientLookup_;
 };
 
 } // namespace viv
