@@ -48,7 +48,8 @@ class RowDelegate : public QStyledItemDelegate {
             painter->fillRect(option.rect, theme.hover);
         painter->save();
         painter->setFont(fontOf(option, index));
-        painter->setPen(option.palette.color(QPalette::Text));
+        const QVariant colour = index.data(Qt::ForegroundRole);
+        painter->setPen(colour.isValid() ? colour.value<QColor>() : option.palette.color(QPalette::Text));
         const QRect room = option.rect.adjusted(kBefore, 0, -kBehind, 0);
         const QString text =
             painter->fontMetrics().elidedText(index.data().toString(), Qt::ElideMiddle, room.width());
@@ -135,6 +136,8 @@ void Table::contextMenuEvent(QContextMenuEvent* event) {
     const QModelIndex cell = indexAt(event->pos());
     if (!cell.isValid()) return;
     QMenu menu(this);
+    if (menuEntries_) menuEntries_(menu, cell);
+    if (!menu.isEmpty()) menu.addSeparator();
     menu.addAction(icon(QStringLiteral("copy")), tr("Copy “%1”").arg(cell.data().toString().left(60)),
                    [text = cell.data().toString()] { QGuiApplication::clipboard()->setText(text); });
     menu.addAction(tr("Copy row"), this, &Table::copyRow);

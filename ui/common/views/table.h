@@ -4,6 +4,10 @@
 
 #include <QTreeView>
 
+#include <functional>
+
+class QMenu;
+
 namespace viv {
 
 inline constexpr int kRowHeight = 26;
@@ -19,6 +23,9 @@ class Table : public QTreeView {
     Table(const QString& accessibleName, std::vector<int> monospaced, QWidget* parent = nullptr);
     // What there will be, while there is no row.
     void setEmptyText(const QString& sentence);
+    // Sets a function that adds entries to the top of a cell's context menu.
+    using MenuEntries = std::function<void(QMenu& menu, const QModelIndex& cell)>;
+    void setMenuEntries(MenuEntries add) { menuEntries_ = std::move(add); }
 
   protected:
     void paintEvent(QPaintEvent* event) override;
@@ -30,6 +37,7 @@ class Table : public QTreeView {
     void copyRow();
 
     QString emptyText_;
+    MenuEntries menuEntries_;
 };
 
 } // namespace viv

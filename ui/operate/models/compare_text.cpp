@@ -98,22 +98,6 @@ std::optional<std::string> decodedForComparison(const ValueDocument& document) {
     return text;
 }
 
-PerSide<std::string> textsForComparison(const PerSide<ValueDocument>& documents) {
-    const bool sameBytes = documents.left.raw().value_or("") == documents.right.raw().value_or("");
-    auto left = decodedForComparison(documents.left), right = decodedForComparison(documents.right);
-    if (left && right && (sameBytes || *left != *right)) return {std::move(*left), std::move(*right)};
-    const bool onlyCompressionDiffers = !sameBytes && documents.left.content() == documents.right.content();
-    PerSide<std::string> dumps;
-    for (const WhichSide side : kBothSides) {
-        const std::string bytes =
-            onlyCompressionDiffers ? documents[side].raw().value_or("") : documents[side].content();
-        dumps[side] = hexDump(std::string_view(bytes).substr(0, kMaxComparedHexBytes)).toStdString();
-        if (bytes.size() > kMaxComparedHexBytes)
-            dumps[side] += '\n' + CompareText::tr("… The rest is not shown.").toStdString();
-    }
-    return dumps;
-}
-
 QString summaryForComparison(const ZnodeReply& reply, const ValueDocument& document) {
     switch (reply.status) {
     case ZnodeReply::Status::Missing: return CompareText::tr("The znode does not exist.");
@@ -141,6 +125,22 @@ PerSide<AlignedText> alignReadable(const PerSide<ZnodeReply>& replies, const Per
 }
 
 } // namespace
+
+PerSide<std::string> textsForComparison(const PerSide<ValueDocument>& documents) {
+    const bool sameBytes = documents.left.raw().value_or("") == documents.right.raw().value_or("");
+    auto left = decodedForComparison(documents.left), right = decodedForComparison(documents.right);
+    if (left && right && (sameBytes || *left != *right)) return {std::move(*left), std::move(*right)};
+    const bool onlyCompressionDiffers = !sameBytes && documents.left.content() == documents.right.content();
+    PerSide<std::string> dumps;
+    for (const WhichSide side : kBothSides) {
+        const std::string bytes =
+            onlyCompressionDiffers ? documents[side].raw().value_or("") : documents[side].content();
+        dumps[side] = hexDump(std::string_view(bytes).substr(0, kMaxComparedHexBytes)).toStdString();
+        if (bytes.size() > kMaxComparedHexBytes)
+            dumps[side] += '\n' + CompareText::tr("… The rest is not shown.").toStdString();
+    }
+    return dumps;
+}
 
 PerSide<AlignedText> alignLines(std::string_view left, std::string_view right) {
     return LineAligner(left, right).align();

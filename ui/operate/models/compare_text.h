@@ -9,6 +9,12 @@
 
 namespace viv {
 
+class ValueDocument;
+
+// Returns two values as text. If either is not text, or if they would look the same although their bytes
+// differ, it returns hex dumps of both.
+PerSide<std::string> textsForComparison(const PerSide<ValueDocument>& documents);
+
 // One of two texts whose lines have been aligned, so that both have the same number of rows.
 struct AlignedText {
     std::string text;

@@ -92,6 +92,7 @@ class NodeDelegate : public QStyledItemDelegate {
 
     QString countOf(const QModelIndex& index) const {
         if (index.data(TreeModel::LoadingRole).toBool()) return QStringLiteral("\u2026");
+        if (const QString note = index.data(TreeModel::NoteRole).toString(); !note.isEmpty()) return note;
         const int children = index.data(TreeModel::ChildrenRole).toInt();
         const int shown = index.data(TreeModel::FilteredRole).toInt();
         if (shown >= 0)
@@ -131,7 +132,13 @@ class NodeDelegate : public QStyledItemDelegate {
         Laid laid;
         const auto sign = [&](int x) { return QRect(x, rect.center().y() - kBadge / 2 + 1, kBadge, kBadge); };
         laid.count = countOf(index);
-        rect.setRight(rect.right() - metrics.horizontalAdvance(laid.count) - 8);
+        const bool isNote = index.data(TreeModel::NoteRole).isValid();
+        const QFontMetrics ofCount(isNote ? view_->font() : fixedFont());
+        if (isNote) { // A long name gets at least half of the row.
+            const int spare = rect.width() - metrics.horizontalAdvance(index.data().toString()) - 12;
+            laid.count = ofCount.elidedText(laid.count, Qt::ElideRight, std::max(spare, rect.width() / 2));
+        }
+        rect.setRight(rect.right() - ofCount.horizontalAdvance(laid.count) - 8);
         if (index.data(TreeModel::MarkedRole).toBool()) {
             laid.mark = sign(rect.left());
             rect.setLeft(rect.left() + kBadge + 4);
@@ -150,8 +157,11 @@ class NodeDelegate : public QStyledItemDelegate {
 
     void paintName(QPainter* painter, const QRect& rect, const QModelIndex& index, const Theme& theme) const {
         const Laid laid = lay(rect, index, theme);
-        painter->setPen(theme.quiet);
+        const QVariant noteColour = index.data(TreeModel::NoteColourRole);
+        painter->setPen(noteColour.isValid() ? noteColour.value<QColor>() : theme.quiet);
+        if (noteColour.isValid()) painter->setFont(view_->font());
         painter->drawText(rect, Qt::AlignVCenter | Qt::AlignRight, laid.count);
+        painter->setFont(fixedFont());
         if (!laid.mark.isEmpty()) icon(QStringLiteral("marked"), theme.accent).paint(painter, laid.mark);
         painter->setPen(theme.text);
         painter->drawText(laid.text, Qt::AlignVCenter | Qt::AlignLeft, laid.name);

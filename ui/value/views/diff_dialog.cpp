@@ -3,7 +3,6 @@
 #include "ui/bridge/beside.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/line_diff.h"
-#include "ui/value/views/code_editor.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -12,17 +11,12 @@
 
 namespace viv {
 
-// As it is shown, with the lines that are marked.
-struct Differences {
-    std::size_t places = 0;
-    std::string text;
-    std::vector<std::pair<int, CodeEditor::Mark>> marks;
-};
-
 namespace {
 
 constexpr std::size_t kLinesAround = 3; // of what is the same, beside a change
 constexpr int kLinesAtMost = 20'000;    // more than anybody reads
+
+} // namespace
 
 Differences differencesOf(std::string_view before, std::string_view after) {
     const auto a = linesOf(before), b = linesOf(after);
@@ -70,7 +64,12 @@ Differences differencesOf(std::string_view before, std::string_view after) {
     return found;
 }
 
-} // namespace
+void showDifferences(CodeEditor& editor, const Differences& found) {
+    editor.clearMarks();
+    editor.setText(found.text);
+    for (const auto& [line, mark] : found.marks)
+        editor.markLine(line, mark);
+}
 
 DiffDialog::DiffDialog(const QString& title, const std::string& before, const std::string& after,
                        const QString& act, QWidget* parent)
@@ -107,9 +106,7 @@ DiffDialog::DiffDialog(const QString& title, const std::string& before, const st
 void DiffDialog::display(const Differences& found) {
     what_->setText(found.places == 0 ? tr("There are no differences.")
                                      : tr("%Ln differences found.", nullptr, int(found.places)));
-    lines_->setText(found.text);
-    for (const auto& [line, mark] : found.marks)
-        lines_->markLine(line, mark);
+    showDifferences(*lines_, found);
     if (act_ != nullptr) act_->setEnabled(found.places > 0);
 }
 

@@ -5,6 +5,8 @@
 
 #include <QDialog>
 
+#include "ui/value/views/code_editor.h"
+
 class QLabel;
 class QPushButton;
 
@@ -12,8 +14,15 @@ class QPushButton;
 
 namespace viv {
 
-class CodeEditor;
-struct Differences;
+// The text of a line-by-line comparison, with the lines that are marked.
+struct Differences {
+    std::size_t places = 0;
+    std::string text;
+    std::vector<std::pair<int, CodeEditor::Mark>> marks;
+};
+// Compares two texts. It can take long, and may be called on any thread.
+Differences differencesOf(std::string_view before, std::string_view after);
+void showDifferences(CodeEditor& editor, const Differences& found);
 
 class DiffDialog : public QDialog {
     Q_OBJECT

@@ -1,0 +1,60 @@
+// VersionsModel lists the versions of one znode, newest first. GUI thread only, except for the free
+// functions.
+#pragma once
+
+#include <QAbstractTableModel>
+
+#include "inspect/versions.h"
+
+namespace viv {
+
+class VersionsModel : public QAbstractTableModel {
+    Q_OBJECT
+
+  public:
+    enum Column { Time, What, Author, Number, ColumnCount };
+
+    using QAbstractTableModel::QAbstractTableModel;
+
+    // The directory may be null only if there are no versions.
+    void setVersions(std::shared_ptr<const zk::inspect::DataDirectory> directory,
+                     zk::inspect::Versions versions);
+    // Returns null if there is no such row. The version before it is in the next row.
+    const zk::inspect::Version* versionAt(int row) const;
+    // Returns the row of the version that was current at this zxid, or the last row if all are later.
+    int rowAt(zk::Zxid zxid) const;
+    // Returns the number of older versions that are not listed.
+    std::size_t omitted() const { return versions_.omitted; }
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+  private:
+    static QString changeText(const zk::inspect::Version& version);
+
+    std::shared_ptr<const zk::inspect::DataDirectory> directory_;
+    zk::inspect::Versions versions_;
+};
+
+bool isDeletion(const zk::inspect::Version& version);
+
+// The two texts that show what a version changed: its values, or its ACLs if it changed those.
+struct VersionTexts {
+    QString summary;
+    std::optional<std::string>
+        before; // Empty if there is nothing to compare; `after` is then shown as it is.
+    std::string after;
+};
+// Decodes the values as the editor does, which can take long. `previous` is empty for the oldest version.
+VersionTexts versionTextsOf(const std::optional<zk::inspect::Version>& previous,
+                            const zk::inspect::Version& version, const std::string& path);
+
+// Returns the last moment at which the subtree was complete before its root was deleted at `deleted`. A
+// recursive delete removes the descendants first, so this can be many transactions earlier. It reads the
+// logs.
+zk::Result<zk::Zxid> lastIntactBefore(const zk::inspect::DataDirectory& directory, const std::string& path,
+                                      zk::Zxid deleted, const zk::inspect::OnProgress& progress);
+
+} // namespace viv
