@@ -61,6 +61,7 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
       settings_(choices_.settingsFile.isEmpty() ? usualSettingsFile() : choices_.settingsFile),
       history_(QFileInfo(settings_.path()).absoluteDir().filePath(QStringLiteral("history"))),
       saved_(settings_.file()), viewChoices_(settings_.file()), none_(stage_, {}),
+      directories_([this](const auto& ids, const auto& done) { findClients(ids, done); }),
       classroom_(stage_, ports_.examiner),
       background_(std::make_unique<BackgroundLabs>(choices_.viv, settings_.file())) {
     if (!choices_.theme.isEmpty()) settings_.set(Choice::Theme, choices_.theme);
@@ -119,7 +120,7 @@ void Console::makePanels() {
     connect(&window_->connections(), &ConnectionTabs::currentChanged, changes,
             [this, changes] { changes->setBrowser(&window_->connections().current()); });
     addShell();
-    if (monitored_) window_->addOperate(*monitored_, saved_);
+    if (monitored_) window_->addOperate(*monitored_, directories_, saved_);
     theatre_ = new Theatre(classroom_);
     window_->addWorkspace(theatre_, tr("Classroom"), QKeySequence(tr("Ctrl+2")));
     connect(theatre_, &Theatre::said, window_.get(), [this](const QString& sentence) {

@@ -14,6 +14,7 @@
 #include "ui/common/models/settings.h"
 #include "ui/connections/models/connections.h"
 #include "ui/connections/views/connector.h"
+#include "ui/history/models/open_directories.h"
 #include "ui/labs/models/open_lab.h"
 #include "ui/value/models/view_choices.h"
 #include "ui/window/views/main_window.h"
@@ -100,6 +101,7 @@ class Console : public QObject {
     const Progress& progress();
     // Returns null if the ports have no monitor service.
     MonitoredEnsembles* monitored() { return monitored_.get(); }
+    OpenDirectories& directories() { return directories_; }
     // Returns the monitoring state of the connection in front, or null if there is none.
     EnsembleHealth* health();
 
@@ -145,6 +147,7 @@ class Console : public QObject {
     void storeHistory(OpenLab& lab);
     void applyHistorySettings();
     void openHistoryFolder();
+    void findClients(const std::vector<zk::SessionId>& ids, std::function<void(OpenDirectory::Clients)> done);
     void reportInterruption(const std::string& key, const QString& sentence);
     void connectByKey(const std::string& key);
     void closeTab(Session* session);
@@ -163,6 +166,7 @@ class Console : public QObject {
     std::vector<std::unique_ptr<OpenLab>> open_;
     std::vector<std::unique_ptr<Session>> sessions_;
     std::unique_ptr<MonitoredEnsembles> monitored_;
+    OpenDirectories directories_;
     ClassroomModel classroom_;
     std::unique_ptr<MainWindow> window_; // shows the above: goes first
     ZxidChart* zxids_ = nullptr;

@@ -66,6 +66,15 @@ void Console::storeHistory(OpenLab& lab) {
     if (lab.isKept()) Journal::of(*lab.session()).storeIn(history_, key);
 }
 
+void Console::findClients(const std::vector<zk::SessionId>& ids,
+                          std::function<void(OpenDirectory::Clients)> done) {
+    if (!monitored_) return done({});
+    std::map<std::string, QString> names;
+    for (int row = 0; row < saved_.rowCount(); ++row)
+        names.emplace(historyKeyOf(saved_.at(row)), saved_.at(row).name);
+    monitored_->findClients(ids, std::move(names), std::move(done));
+}
+
 void Console::moveLabHistory(const std::string& from, const std::string& to) {
     if (from == to) return;
     if (monitored_)

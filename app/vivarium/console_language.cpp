@@ -4,6 +4,7 @@
 
 #include "ui/classroom/views/theatre.h"
 #include "ui/connections/views/connection_tabs.h"
+#include "ui/history/views/directory_pages.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/operate/views/operate_workspace.h"
 #include "ui/tree/views/browser.h"
@@ -45,6 +46,8 @@ void Console::recreateWindow() {
     Theatre& classroom = *theatre_;
     const bool isInClassroom = window_->workspace() == &classroom;
     std::optional<OperatePage> operatePage;
+    const DirectoryPages* const files =
+        window_->operate() != nullptr ? window_->operate()->currentDirectory() : nullptr;
     if (window_->isInOperate()) {
         const EnsemblePages* pages = window_->operate()->current();
         operatePage = pages != nullptr ? pages->page() : OperatePage::Health;
@@ -68,6 +71,7 @@ void Console::recreateWindow() {
     theatre_->takeOver(classroom);
     if (isInClassroom) window_->showWorkspace(theatre_);
     if (operatePage) window_->showOperate(*operatePage);
+    if (files != nullptr) window_->operate()->showDirectory(files->directory()).showPage(files->page());
     if (!before->isVisible()) return;
     window_->show();
     if (choosing) window_->showSettings();

@@ -4,12 +4,14 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connection_tabs.h"
+#include "ui/history/views/lab_from_dialog.h"
 #include "ui/labs/models/sample_znodes.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_dialog.h"
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/lab_removal_dialog.h"
 #include "ui/labs/views/labs_dialog.h"
+#include "ui/operate/views/operate_workspace.h"
 
 #include <QDateTime>
 
@@ -53,6 +55,8 @@ void LabDesk::join(MainWindow& window) {
     // This removes the notice that another process runs the lab.
     connect(&window.ensemblePanel().menu(), &LabMenu::takeBackAsked, &window,
             [&window] { window.notices().dismiss(window.session()); });
+    if (window.operate() != nullptr)
+        connect(window.operate(), &OperateWorkspace::labFromTreeRequested, this, &LabDesk::showNewFrom);
     window.setLabs(&labs_);
     refresh();
 }
@@ -121,6 +125,17 @@ void LabDesk::showNew() {
                                  problem.empty() ? made(existing(lab.name))
                                                  : dialog->refuse(fromCore(problem));
                              }));
+        });
+        dialog->open();
+    });
+}
+
+void LabDesk::showNewFrom(const std::shared_ptr<const zk::inspect::PastTree>& tree) {
+    refresh([this, tree] {
+        auto* dialog = new LabFromDialog(tree, stage_, labs_.labs(), front());
+        connect(dialog, &LabFromDialog::created, this, [this](const std::string& name) {
+            console_.window().showWorkspace(nullptr);
+            open(existing(name));
         });
         dialog->open();
     });

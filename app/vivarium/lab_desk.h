@@ -26,6 +26,8 @@ class LabDesk : public QObject {
     void join(MainWindow& window);
 
     void showNew();
+    // Asks for the name of a new lab that holds this tree, then creates and opens it.
+    void showNewFrom(const std::shared_ptr<const zk::inspect::PastTree>& tree);
     void showLabs();
     // Asks anew which there are, and which is open. `then`: once that is known.
     void refresh(std::function<void()> then = {});

@@ -58,6 +58,22 @@ class Monitor {
                       std::function<void()> done) = 0;
 };
 
+// A request for a new snapshot from an AdminServer.
+struct SnapshotRequest {
+    client::Options connection; // Only its TLS settings and its tunnel are used.
+    client::Address server;     // The AdminServer.
+    std::string authorization;  // "digest USER:PASSWORD", "x509" or "ip".
+    std::string directory;      // The data directory to create. It must not exist.
+    // How long the server may be silent. It writes the whole snapshot before it responds.
+    Duration timeout = std::chrono::minutes(5);
+};
+// Receives the bytes so far, and the total or 0 if that is not known yet. Returning false cancels the
+// download.
+using OnDownloaded = std::function<bool(std::uint64_t bytes, std::uint64_t total)>;
+// Downloads a snapshot into a directory that only this user can read. Unlike the other functions here, it
+// blocks, and calls `progress` on the same thread. If it fails, it removes what it has written.
+using SnapshotDownloader = std::function<Result<void>(const SnapshotRequest&, const OnDownloaded& progress)>;
+
 // Starts monitors. It must outlive them.
 class MonitorService {
   public:
@@ -65,6 +81,12 @@ class MonitorService {
     using OnReport = std::function<void(std::shared_ptr<const Report>)>;
     // `onReport` is called soon after the start, about once per interval, and when a member's state changes.
     virtual std::unique_ptr<Monitor> start(MonitorOptions options, OnReport onReport) = 0;
+    // Returns a function that may outlive the service. The default one fails.
+    virtual SnapshotDownloader snapshotDownloader() const {
+        return [](const SnapshotRequest&, const OnDownloaded&) -> Result<void> {
+            return Error{make_error_code(boost::system::errc::not_supported), {}};
+        };
+    }
 };
 
 } // namespace zk::health

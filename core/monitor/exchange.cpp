@@ -15,10 +15,10 @@ constexpr std::chrono::milliseconds kTunnelReasonDelay{100};
 } // namespace
 
 Exchange::Exchange(Access& access, client::Address server, const std::string& ip, std::string request,
-                   Done done)
+                   Done done, Sink sink)
     : access_(access), server_(std::move(server)), route_(access.route()),
       giveUpAt_(net::now() + kTimeoutsPerExchange * access.timeout), done_(std::move(done)),
-      out_(std::move(request)), timer_(access.loop()) {
+      sink_(std::move(sink)), out_(std::move(request)), timer_(access.loop()) {
     timer_.at(net::now() + access.timeout, [this] { timedOut(); });
     if (auto tls = access.tls(); tls) {
         tls_ = std::move(*tls);
@@ -61,6 +61,11 @@ void Exchange::dial(const client::Address& at, const net::ProxySettings& proxies
 }
 
 void Exchange::received(std::string_view bytes) {
+    responded_ = true;
+    if (sink_) {
+        sink_(bytes);
+        return timer_.at(net::now() + access_.timeout, [this] { timedOut(); });
+    }
     if (response_.text.size() + bytes.size() > kResponseLimitMiB * 1024 * 1024)
         return finish(Response::Outcome::TooLarge, Core::tr("the response of %1 exceeds the limit of %2 MiB",
                                                             client::toString(server_), kResponseLimitMiB));
@@ -69,7 +74,7 @@ void Exchange::received(std::string_view bytes) {
 }
 
 void Exchange::lost(const Sentence& why) {
-    if (!response_.text.empty()) return finish(Response::Outcome::Received);
+    if (responded_) return finish(Response::Outcome::Received);
     const auto outcome = securing_ ? Response::Outcome::Failed : Response::Outcome::Closed;
     const std::string name = client::toString(server_);
     // With TLS 1.3, a server rejects the client's certificate only after the handshake.
@@ -89,7 +94,7 @@ void Exchange::timedOut() {
         finish(Response::Outcome::NoTunnel, Core::tr("the SSH tunnel is not open yet"));
     else if (!stream_)
         finish(Response::Outcome::TimedOut, Core::tr("cannot connect to %1 within %2 ms", name, ms));
-    else if (response_.text.empty())
+    else if (!responded_)
         finish(Response::Outcome::TimedOut,
                Core::tr("%1 accepted the connection but did not respond within %2 ms", name, ms));
     else

@@ -30,7 +30,11 @@ class Exchange : private net::StreamUser {
     using Done = std::function<void(Response)>;
     // If `ip` is not empty, it is used instead of resolving the server's name. `done` is called once, in a
     // later turn of the loop, and may destroy the exchange. `access` must outlive it.
-    Exchange(Access& access, client::Address server, const std::string& ip, std::string request, Done done);
+    // If `sink` is set, it receives the response in pieces instead of Response::text, and neither the size
+    // nor the total time is limited. It must not destroy the exchange.
+    using Sink = std::function<void(std::string_view bytes)>;
+    Exchange(Access& access, client::Address server, const std::string& ip, std::string request, Done done,
+             Sink sink = {});
 
   private:
     void dial(const client::Address& at, const net::ProxySettings& proxies, bool direct);
@@ -45,10 +49,11 @@ class Exchange : private net::StreamUser {
     const std::shared_ptr<net::Route> route_;
     const Instant giveUpAt_; // Ends a response that never pauses for long, but never ends.
     Done done_;
+    const Sink sink_;
     std::shared_ptr<const net::TlsContext> tls_;
     std::string out_;
     Response response_;
-    bool securing_ = false;
+    bool securing_ = false, responded_ = false;
     net::Timer timer_;
     std::unique_ptr<net::ClientDial> dial_;
     std::unique_ptr<net::Stream> stream_;

@@ -1,6 +1,7 @@
 #include "monitor/service.h"
 
 #include "monitor/ensemble_monitor.h"
+#include "monitor/snapshot_download.h"
 #include "net/loop_thread.h"
 
 #include <atomic>
@@ -92,6 +93,13 @@ class ThreadedService : public health::MonitorService {
                                                                          shared_.closing, options, report);
             });
         return std::make_unique<MonitorHandle>(shared_, id, std::move(gate));
+    }
+
+    health::SnapshotDownloader snapshotDownloader() const override {
+        return [tunnels = tunnels_](const health::SnapshotRequest& request,
+                                    const health::OnDownloaded& progress) {
+            return downloadSnapshot(request, tunnels, progress);
+        };
     }
 
   private:

@@ -27,6 +27,17 @@ QThreadPool& archiveThread() {
     return pool;
 }
 
+zk::Result<std::vector<zk::health::SessionInfo>> storedSessions(zk::health::Archive& archive,
+                                                                const std::vector<zk::SessionId>& ids) {
+    std::vector<zk::health::SessionInfo> found;
+    for (const zk::SessionId id : ids) {
+        const auto session = archive.session(id);
+        if (!session) return session.error();
+        if (*session) found.push_back(**session);
+    }
+    return found;
+}
+
 } // namespace
 
 // The part of the archive that the background thread uses.
@@ -155,6 +166,22 @@ void HealthArchive::session(zk::SessionId id, QObject* receiver,
                             std::function<void(std::optional<zk::health::SessionInfo>)> done) {
     afterWrites([store = store_, back = guarded(receiver, std::move(done)), id] {
         back(store->read([&](zk::health::Archive& archive) { return archive.session(id); }));
+    });
+}
+
+void HealthArchive::findSessions(std::vector<zk::SessionId> ids, QObject* receiver, SessionsFound done) {
+    afterWrites([store = store_, back = guarded(receiver, std::move(done)), wanted = std::move(ids)] {
+        back(store->read([&](zk::health::Archive& archive) { return storedSessions(archive, wanted); }));
+    });
+}
+
+void HealthArchive::findSessionsIn(const QString& file, std::vector<zk::SessionId> ids, QObject* receiver,
+                                   SessionsFound done) {
+    afterWrites([file, back = guarded(receiver, std::move(done)), wanted = std::move(ids)] {
+        std::vector<zk::health::SessionInfo> sessions;
+        if (zk::health::Archive archive; QFile::exists(file) && archive.open(file.toStdString()))
+            if (auto found = storedSessions(archive, wanted)) sessions = std::move(*found);
+        back(std::move(sessions));
     });
 }
 

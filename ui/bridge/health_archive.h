@@ -47,6 +47,12 @@ class HealthArchive : public QObject {
     // Looks up one stored session.
     void session(zk::SessionId id, QObject* receiver,
                  std::function<void(std::optional<zk::health::SessionInfo>)> done);
+    // Loads those of the sessions that are stored.
+    using SessionsFound = std::function<void(std::vector<zk::health::SessionInfo>)>;
+    void findSessions(std::vector<zk::SessionId> ids, QObject* receiver, SessionsFound done);
+    // Does the same for a history that is not open. A file that is missing or unreadable has no sessions.
+    static void findSessionsIn(const QString& file, std::vector<zk::SessionId> ids, QObject* receiver,
+                               SessionsFound done);
 
   Q_SIGNALS:
     // Emitted once if the file cannot be opened or written. The history is then kept in memory. It is also

@@ -15,6 +15,7 @@
 #include <algorithm>
 #include <atomic>
 #include <deque>
+#include <filesystem>
 #include <fstream>
 #include <list>
 #include <set>
@@ -457,6 +458,98 @@ TEST_F(MonitorTest, ATunnelThatIsNotOpenIsNeverBypassed) {
     ASSERT_TRUE(reports([&] { return report.rounds > 0; }));
     EXPECT_TRUE(has(1, State::Unknown)) << "the user may still be typing the password";
     EXPECT_TRUE(server.requests().empty());
+}
+
+class SnapshotDownload : public testing::Test {
+  protected:
+    SnapshotDownload() {
+        request.directory = directory / "download";
+        request.authorization = "digest super:secret";
+    }
+    // Returns the error, or an empty string.
+    std::string download(const FakeServer& server, const health::OnDownloaded& progress = {},
+                         net::Tunnels tunnels = nullptr) {
+        request.server.port = server.address.port;
+        const auto result = makeService(std::move(tunnels))->snapshotDownloader()(request, progress);
+        EXPECT_EQ(std::filesystem::exists(request.directory), result.has_value());
+        return result ? std::string() : result.error().message();
+    }
+    static FakeServer::Respond respondWith(std::string response) {
+        return [text = std::move(response)](const std::string&) { return text; };
+    }
+    static std::string snapshotHead(std::size_t size) {
+        return "HTTP/1.1 200 OK\r\nLast_Zxid: 0x70000001a\r\nsnapshot_size: " + std::to_string(size) +
+               "\r\n\r\n";
+    }
+
+    host::Directory directory;
+    health::SnapshotRequest request{{}, {"127.0.0.1", 0}, {}, {}, host::kPatience};
+};
+
+TEST_F(SnapshotDownload, StreamsALargeFileThroughTheTunnelIntoAPrivateDirectory) {
+    const std::string file = "\x1f\x8b" + std::string((kResponseLimitMiB << 20) + 1, 'x');
+    const FakeServer server(respondWith(snapshotHead(file.size()) + file));
+    request.server.host = "behind.invalid";
+    request.connection.tunnel.emplace().ask = [](const TunnelQuestion&, const TunnelOptions::Answer& answer) {
+        answer("secret");
+    };
+    EXPECT_NE(download(server).find("does not support SSH tunnels"), std::string::npos);
+    std::atomic<int> running = 0;
+    std::uint64_t reported = 0;
+    ASSERT_EQ(
+        download(
+            server, [&](std::uint64_t bytes, std::uint64_t) { return reported = bytes, true; },
+            [&](net::Loop&, const TunnelOptions& tunnel, const std::vector<client::Address>& forwarded) {
+                return std::make_shared<FakeTunnel>(tunnel, forwarded, running);
+            }),
+        "");
+    EXPECT_EQ(running, 0);
+    EXPECT_EQ(reported, file.size());
+    EXPECT_NE(server.requests().begin()->first.find("\r\nAuthorization: digest super:secret\r\n"),
+              std::string::npos);
+    const std::string saved = request.directory + "/version-2/snapshot.70000001a.gz";
+    EXPECT_EQ(std::filesystem::file_size(saved), file.size());
+#ifndef _WIN32
+    using std::filesystem::perms;
+    EXPECT_EQ(std::filesystem::status(saved).permissions() & (perms::group_all | perms::others_all),
+              perms::none);
+#endif
+}
+
+TEST_F(SnapshotDownload, ExplainsEachFailureAndLeavesNoFile) {
+    const std::pair<std::string, const char*> cases[] = {
+        {"HTTP/1.1 401 Unauthorized\r\n\r\n", "did not accept the credentials"},
+        {"HTTP/1.1 403 Forbidden\r\n\r\n", "superuser"},
+        {"HTTP/1.1 429 Too Many Requests\r\n\r\n", "admin.rateLimiterIntervalInMS"},
+        {"HTTP/1.1 503 Service Unavailable\r\n\r\n", "admin.snapshot.enabled"},
+        {"HTTP/1.1 404 Not Found\r\n\r\n" + std::string(100'000, 'x'), "HTTP 404"},
+        {"HTTP/1.1 200 OK\r\n\r\n{\"error\":\"Unknown command: snapshot\"}", "ZooKeeper 3.9 or later"},
+        {"imok", "not an HTTP server"},
+        {"", "without responding"},
+        {snapshotHead(100) + "ZKSN", "after 4 of 100 bytes"},
+        {snapshotHead(4) + "ZKSN and more", "more than the 4 bytes"},
+        {snapshotHead(4) + "text", "not a snapshot"},
+        {snapshotHead(std::size_t(-1) / 2), "MB free"}};
+    for (const auto& [response, expected] : cases) {
+        const std::string error = download(FakeServer(respondWith(response)));
+        EXPECT_NE(error.find(expected), std::string::npos) << error;
+    }
+    const FakeServer silent(staySilent);
+    EXPECT_NE(download(silent, [](std::uint64_t, std::uint64_t) { return false; }).find("cancelled"),
+              std::string::npos);
+    const FakeServer unused(staySilent);
+    request.authorization = "digest super:two\r\nlines";
+    EXPECT_NE(download(unused).find("printable ASCII"), std::string::npos);
+    EXPECT_TRUE(unused.requests().empty());
+}
+
+TEST_F(SnapshotDownload, NeverSendsThePasswordWithoutTheConnectionsTls) {
+    std::ofstream(directory / "trust.pem") << net::Authority().certificate();
+    request.connection.tls.emplace().trustStore.location = directory / "trust.pem";
+    const FakeServer plain(respondWith("HTTP/1.1 400 Bad Request\r\n\r\n"));
+    EXPECT_NE(download(plain).find("must accept HTTPS"), std::string::npos);
+    for (const auto& [sent, times] : plain.requests())
+        EXPECT_EQ(sent.find("secret"), std::string::npos);
 }
 
 TEST_F(MonitorTest, OpensANewSessionAfterTheServerLostItsData) {

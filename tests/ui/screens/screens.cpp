@@ -261,6 +261,7 @@ std::vector<Screen> screens() {
                                {"classroom", classroom}, {"menus", menus},       {"operate", operateScreens}};
     for (const Screen& each : screensOfDialogs())
         all.push_back(each);
+    all.push_back({"directories", directoryScreens});
     all.push_back({"notices", notices});
     all.push_back({"trouble", trouble}); // after it the servers are gone
     return all;

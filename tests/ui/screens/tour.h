@@ -121,6 +121,8 @@ std::vector<Screen> screens();
 std::vector<Screen> screensOfDialogs();
 // Shows the Operate workspace. It needs the saved connections "payments" and "staging".
 void operateScreens(Tour& tour);
+// Opens a data directory, and the dialogs for restoring from it. It needs an open connection.
+void directoryScreens(Tour& tour);
 
 // Goes through all of them.
 void goRound(Tour& tour);

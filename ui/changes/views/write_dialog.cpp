@@ -40,6 +40,7 @@ QString buttonFor(WriteDialog::Why why, int count) {
     case WriteDialog::Why::Move:
         if (count == 0) return WriteDialog::tr("Finish the m&ove"); // Only the deletion remains.
         return WriteDialog::tr("M&ove %Ln znodes", nullptr, count);
+    case WriteDialog::Why::Restore: return WriteDialog::tr("Rest&ore %Ln znodes", nullptr, count);
     default: return WriteDialog::tr("Imp&ort %Ln znodes", nullptr, count);
     }
 }
@@ -48,6 +49,7 @@ QString titleFor(WriteDialog::Why why, const QString& target) {
     switch (why) {
     case WriteDialog::Why::Copy: return WriteDialog::tr("Copy to %1?").arg(target);
     case WriteDialog::Why::Move: return WriteDialog::tr("Move to %1?").arg(target);
+    case WriteDialog::Why::Restore: return WriteDialog::tr("Restore to %1?").arg(target);
     default: return WriteDialog::tr("Import to %1?").arg(target);
     }
 }

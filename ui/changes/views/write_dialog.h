@@ -1,5 +1,5 @@
-// WriteDialog previews a copy, move or import: which znodes will be created, and how the existing ones
-// differ. After confirmation it writes them, and records the change in the journal for undo.
+// WriteDialog previews a copy, move, import or restore: which znodes will be created, and how the existing
+// ones differ. After confirmation it writes them, and records the change in the journal for undo.
 #pragma once
 
 #include "ui/bridge/branch.h"
@@ -11,7 +11,7 @@ class WriteDialog : public PreviewDialog {
     Q_OBJECT
 
   public:
-    enum class Why { Copy, Move, Import };
+    enum class Why { Copy, Move, Import, Restore };
     // What to write, and where. For a move, the caller deletes the source afterwards; see whole().
     struct Plan {
         Why why;

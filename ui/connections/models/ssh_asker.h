@@ -7,7 +7,7 @@
 
 namespace viv {
 
-enum class SshUser { Session, Monitor };
+enum class SshUser { Session, Monitor, Download };
 
 struct SshAsker {
     std::function<void(SshUser, const zk::TunnelQuestion&, zk::TunnelOptions::Answer)> ask;

@@ -50,10 +50,12 @@ class ConnectionTabs : public QWidget {
     int unsaved(const Session* session) const; // of this one alone
     // How values were looked at before.
     void setViewChoices(ViewChoices* choices) { viewChoices_ = choices; }
+    ViewChoices* viewChoices() const { return viewChoices_; }
     // Those that are saved: what is said of their servers holds for the tabs that are open, too.
     void setSaved(Connections* saved);
     // What all of them follow.
     void setSettings(Settings* settings) { settings_ = settings; }
+    Settings* settings() const { return settings_; }
 
   Q_SIGNALS:
     void currentChanged();

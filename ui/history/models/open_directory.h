@@ -76,6 +76,7 @@ class OpenDirectory : public QObject {
   private:
     void takeDirectory(std::shared_ptr<const zk::inspect::DataDirectory> read);
     void buildTree();
+    void takeTree(std::shared_ptr<const zk::inspect::PastTree> built);
     void releaseTree();
     void lookUpClients();
 
@@ -86,7 +87,7 @@ class OpenDirectory : public QObject {
     std::unique_ptr<Session> session_;
     zk::Zxid zxid_;
     bool chosen_ = false;  // True if goTo() has set zxid_.
-    bool reading_ = false; // True if the task reads the logs, false if it builds a tree.
+    bool reading_ = false; // True from reload() until the logs have been read successfully.
     QString problem_;
     BackgroundTask task_;
 

@@ -43,6 +43,8 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
     openFolder_ = addAction(viv::icon(QStringLiteral("folder")), tr("Open lab directory"), this, [this] {
         if (lab_) openFolder(lab_->ensemble()->view().directory);
     });
+    history_ = addAction(viv::icon(QStringLiteral("clock")), tr("Show the lab's history"), this,
+                         &LabMenu::historyRequested);
     addSeparator();
     addAction(viv::icon(QStringLiteral("add")), tr("New lab\u2026"), this, &LabMenu::newLabAsked);
     addAction(viv::icon(QStringLiteral("lab")), tr("Saved labs\u2026"), this, &LabMenu::labsAsked);
@@ -80,6 +82,7 @@ void LabMenu::refresh() {
     listServers();
     const bool attached = lab_->ensemble()->attached();
     openFolder_->setEnabled(!lab_->ensemble()->view().directory.empty());
+    history_->setEnabled(openFolder_->isEnabled());
     wipe_->setEnabled(openFolder_->isEnabled() && !attached);
     takeBack_->setVisible(attached);
     close_->setText(attached ? tr("Close lab (servers keep running)") : tr("Close this lab"));

@@ -26,6 +26,7 @@ class LabMenu : public QMenu {
     void samplesAsked();
     void browseAsked();
     void clientSettingsRequested();
+    void historyRequested(); // Requests that the lab's files be opened as a data directory.
     void newLabAsked();
     void labsAsked(); // Requests the list of saved labs.
     void wipeAsked();
@@ -43,7 +44,7 @@ class LabMenu : public QMenu {
     QPointer<OpenLab> lab_;
     std::vector<ForAll> forAll_;
     QMenu* remove_;
-    QAction *openFolder_, *wipe_, *takeBack_, *close_;
+    QAction *openFolder_, *history_, *wipe_, *takeBack_, *close_;
 };
 
 // Opens a local directory in the system's file manager.

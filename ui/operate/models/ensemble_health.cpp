@@ -77,10 +77,13 @@ HealthArchive& EnsembleHealth::archive() {
     if (shared_->archive) return *shared_->archive;
     // If the directory cannot be created, the archive reports that it cannot open its file.
     if (!directory_.isEmpty()) (void)zk::storage::privateDisk()->makeDirectories(directory_.toStdString());
-    shared_->archive = std::make_unique<HealthArchive>(
-        directory_.isEmpty() ? QString() : directory_ + QStringLiteral("/history.sqlite"));
+    shared_->archive = std::make_unique<HealthArchive>(archiveFileIn(directory_));
     connect(shared_->archive.get(), &HealthArchive::failed, this, &EnsembleHealth::failed);
     return *shared_->archive;
+}
+
+QString EnsembleHealth::archiveFileIn(const QString& directory) {
+    return directory.isEmpty() ? QString() : directory + QStringLiteral("/history.sqlite");
 }
 
 const QString& EnsembleHealth::directory() const {

@@ -54,6 +54,9 @@ class EnsembleHealth : public QObject {
     void setLab(OpenLab* lab);
     OpenLab* lab() const;
 
+    // Returns the archive's file in an ensemble's directory, or an empty string if the directory is empty.
+    static QString archiveFileIn(const QString& directory);
+
     const MonitorSettings& settings() const;
     // Applies the settings, and saves them if there is a directory. Emits failed() if they cannot be saved.
     void setSettings(const MonitorSettings& settings);

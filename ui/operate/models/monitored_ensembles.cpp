@@ -1,5 +1,7 @@
 #include "ui/operate/models/monitored_ensembles.h"
 
+#include "ui/bridge/text.h"
+
 #include <QCryptographicHash>
 #include <QDateTime>
 #include <QDir>
@@ -98,6 +100,30 @@ void MonitoredEnsembles::moveHistory(const std::string& from, const std::string&
             QDir().rename(source, target);
         moved();
     });
+}
+
+void MonitoredEnsembles::findClients(const std::vector<zk::SessionId>& ids,
+                                     std::map<std::string, QString> saved,
+                                     std::function<void(OpenDirectory::Clients)> done) {
+    const auto found = std::make_shared<OpenDirectory::Clients>();
+    const auto collect = [&found](const QString& name) {
+        return [found, name](const std::vector<zk::health::SessionInfo>& sessions) {
+            for (const zk::health::SessionInfo& session : sessions)
+                found->emplace(session.id, OpenDirectory::ClientAddress{fromUtf8(session.host), name});
+        };
+    };
+    for (const Entry& entry : entries_)
+        saved.emplace(entry.key, entry.session->name());
+    for (const Entry& entry : entries_) {
+        if (!entry.health->isStarted()) continue;
+        entry.health->archive().findSessions(ids, this, collect(entry.session->name()));
+        saved.erase(entry.key);
+    }
+    for (const auto& [key, name] : saved)
+        HealthArchive::findSessionsIn(EnsembleHealth::archiveFileIn(directoryOf(key)), ids, this,
+                                      collect(name));
+    // The archives' thread works in order, so this runs after all of the results have arrived.
+    HealthArchive::afterWrites(guarded(this, [found, then = std::move(done)] { then(*found); }));
 }
 
 void MonitoredEnsembles::removeUnused() {

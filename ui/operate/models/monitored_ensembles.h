@@ -9,6 +9,7 @@
 
 #include <QObject>
 
+#include "ui/history/models/open_directory.h"
 #include "ui/operate/models/ensemble_health.h"
 
 #include <set>
@@ -42,6 +43,12 @@ class MonitoredEnsembles : public QObject {
     void moveHistory(const std::string& from, const std::string& to);
     // Deletes the directories in which no file has changed for kUnusedDaysKept days.
     void removeUnused();
+
+    // Looks up the addresses of sessions in the histories of the open connections, and in those of `saved`,
+    // which maps keys to the names of connections. `done` is called once, later.
+    void findClients(const std::vector<zk::SessionId>& ids, std::map<std::string, QString> saved,
+                     std::function<void(OpenDirectory::Clients)> done);
+    zk::health::SnapshotDownloader snapshotDownloader() const { return service_.snapshotDownloader(); }
 
   Q_SIGNALS:
     // Emitted before an EnsembleHealth is destroyed. Receivers must stop using it at once.

@@ -16,8 +16,11 @@ SpaceScans& SpaceScans::of(EnsembleHealth& health) {
     return scans != nullptr ? *scans : *new SpaceScans(health);
 }
 
+SpaceScans::SpaceScans(Session& session, QObject* parent)
+    : QObject(parent), session_(session), store_(QString()) {}
+
 SpaceScans::SpaceScans(EnsembleHealth& health)
-    : QObject(&health), health_(health), store_(health.directory()) {
+    : QObject(&health), session_(health.session()), health_(&health), store_(health.directory()) {
     connect(&store_, &SpaceStore::failed, this, &SpaceScans::setProblem);
     connect(&store_, &SpaceStore::loaded, this, [this] {
         if (!current_) current_ = latest([](const SpaceSummary&) { return true; });
@@ -65,7 +68,7 @@ void SpaceScans::start(const std::string& root) {
     if (running_ != nullptr) return;
     if (const zk::Sentence fault = zk::tree::pathFault(root))
         return setProblem(tr("“%1” is not a valid path: %2").arg(fromUtf8(root), fromCore(fault)));
-    running_ = new SpaceScanner(health_.session(), root, rate(), this);
+    running_ = new SpaceScanner(session_, root, rate(), this);
     connect(running_, &SpaceScanner::progressed, this, &SpaceScans::progressed);
     connect(running_, &SpaceScanner::ended, this, &SpaceScans::take);
     setProblem({});
@@ -86,7 +89,7 @@ void SpaceScans::take(const std::shared_ptr<SpaceSummary>& summary, const QStrin
         for (const auto& largest : {summary->largestLists(), summary->largestValues()})
             for (std::size_t index = 0; index < std::min(largest.size(), kSurveyedPerKind); ++index)
                 paths.push_back(largest[index]->subtree.path);
-        health_.monitor().includeInSurvey(std::move(paths));
+        if (health_ != nullptr) health_->monitor().includeInSurvey(std::move(paths));
     }
     setProblem(problem);
 }
@@ -95,8 +98,8 @@ std::int64_t SpaceScans::expectedZnodes() const {
     if (running_ == nullptr) return 0;
     const std::string& root = running_->root();
     // The servers count the whole tree anyway. Asking them to count a subtree would be expensive.
-    if (root == "/" && health_.session().options().connect.chroot.empty())
-        for (const zk::health::Member& member : health_.report()->members)
+    if (health_ != nullptr && root == "/" && session_.options().connect.chroot.empty())
+        for (const zk::health::Member& member : health_->report()->members)
             if (const auto znodes = member.value(zk::health::Metric::Znodes))
                 return static_cast<std::int64_t>(std::clamp(*znodes, 0.0, 1e12));
     const SpaceScanResult before =
@@ -105,7 +108,7 @@ std::int64_t SpaceScans::expectedZnodes() const {
 }
 
 int SpaceScans::rate() const {
-    return rate_.value_or(health_.session().isProduction() ? kProductionRate : 0);
+    return rate_.value_or(session_.isProduction() ? kProductionRate : 0);
 }
 
 void SpaceScans::setRate(int rate) {

@@ -9,6 +9,7 @@
 namespace viv {
 
 class EnsembleHealth;
+class Session;
 class SpaceScanner;
 
 class SpaceScans : public QObject {
@@ -20,6 +21,8 @@ class SpaceScans : public QObject {
 
     // Returns the scans of an ensemble. The first call starts reading the saved ones.
     static SpaceScans& of(EnsembleHealth& health);
+    // Creates scans of a session that is not monitored. They are not saved. The session must outlive them.
+    SpaceScans(Session& session, QObject* parent);
 
     // Returns false while the saved scans are being read.
     bool isLoaded() const { return store_.isLoaded(); }
@@ -58,7 +61,8 @@ class SpaceScans : public QObject {
     void take(const std::shared_ptr<zk::acts::SpaceSummary>& summary, const QString& problem);
     void setProblem(const QString& problem);
 
-    EnsembleHealth& health_;
+    Session& session_;
+    EnsembleHealth* const health_ = nullptr;
     SpaceStore store_;
     SpaceScanResult current_;
     SpaceScanner* running_ = nullptr;

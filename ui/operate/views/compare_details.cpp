@@ -66,7 +66,7 @@ void CompareDetails::makePane(WhichSide side, QGridLayout& grid) {
     pane.open = new QToolButton(this);
     pane.open->setObjectName(left ? QStringLiteral("openLeft") : QStringLiteral("openRight"));
     pane.open->setText(tr("Open"));
-    pane.open->setToolTip(left ? tr("Open the left znode in Browse") : tr("Open the right znode in Browse"));
+    pane.open->setToolTip(left ? tr("Open the left znode") : tr("Open the right znode"));
     pane.open->setAccessibleName(pane.open->toolTip());
     connect(pane.open, &QToolButton::clicked, this, [this, side] {
         if (comparison_ && comparison_->session(side) != nullptr)

@@ -98,7 +98,8 @@ void CompareForm::listConnections() {
     }
     source_->addItem(tr("Export file"));
     source_->setCurrentIndex(fileChosen_ ? source_->count() - 1 : chosen >= 0 ? chosen : std::max(other, 0));
-    leftName_->setText(tabs_.titleOf(left_));
+    const QString title = tabs_.titleOf(left_); // The session of a past tree has no tab.
+    leftName_->setText(title.isEmpty() && left_ ? left_->name() : title);
     showSource();
 }
 

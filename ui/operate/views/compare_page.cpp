@@ -33,10 +33,9 @@ void markStatusAsProblem(QLabel& status, bool problem) {
 
 } // namespace
 
-ComparePage::ComparePage(EnsembleHealth& health, ConnectionTabs& tabs, QWidget* parent)
+ComparePage::ComparePage(Session& left, ConnectionTabs& tabs, QWidget* parent)
     : QWidget(parent), tabs_(tabs), model_(new DifferenceModel(this)),
-      form_(new CompareForm(health.session(), tabs, this)), status_(new QLabel(this)),
-      progress_(new MovingBar(this)) {
+      form_(new CompareForm(left, tabs, this)), status_(new QLabel(this)), progress_(new MovingBar(this)) {
     status_->setObjectName(QStringLiteral("comparisonStatus"));
     status_->setWordWrap(true);
     makeQuiet(*status_);
@@ -79,6 +78,10 @@ ComparePage::ComparePage(EnsembleHealth& health, ConnectionTabs& tabs, QWidget* 
     });
     connect(details_, &CompareDetails::znodeRequested, this, &ComparePage::znodeRequested);
     discard(tr("Choose two subtrees and click Compare. The znodes whose values or ACLs differ appear here."));
+}
+
+void ComparePage::setLeftIsPast(const QString& warning) {
+    pastWarning_ = warning;
 }
 
 QHBoxLayout* ComparePage::makeActions() {
@@ -245,7 +248,7 @@ void ComparePage::showActions() {
         const auto update = [&](QPushButton& button, int count, const QString& label, const QString& help) {
             button.setText(label.arg(countText(std::size_t(count))));
             button.setEnabled(count > 0 && obstacle.isEmpty() && !reading_);
-            button.setVisible(!model_->differences().empty());
+            button.setVisible(!model_->differences().empty() && !(left && pastWarning_));
             button.setToolTip(obstacle.isEmpty() ? help : obstacle);
         };
         update(*copy_[side], changed + model_->selected(onlyOn(otherSide(side))),
@@ -335,7 +338,7 @@ void ComparePage::previewCopy(WhichSide target, const Branch& branch, const Copy
     plan.overwrites = selection.overwrites;
     plan.careful = selection.overwrites && tree->isCareful();
     if (!fromFile) plan.reread = reader;
-    QStringList notes;
+    QStringList notes{pastWarning_.value_or(QString())};
     if (selection.parents > 0)
         notes += tr("%Ln parent znodes are copied too, because they are missing at the destination.", nullptr,
                     int(selection.parents));

@@ -8,7 +8,6 @@
 
 #include "acts/compare_apply.h"
 #include "ui/bridge/compare.h"
-#include "ui/operate/models/ensemble_health.h"
 
 class QHBoxLayout;
 class QLabel;
@@ -30,7 +29,10 @@ class ComparePage : public QWidget {
 
   public:
     // `tabs` has the connections that can be compared with this one.
-    ComparePage(EnsembleHealth& health, ConnectionTabs& tabs, QWidget* parent = nullptr);
+    ComparePage(Session& left, ConnectionTabs& tabs, QWidget* parent = nullptr);
+
+    // Removes the buttons that would change the left side. The plans for the right side show `warning`.
+    void setLeftIsPast(const QString& warning);
 
   Q_SIGNALS:
     // Emitted when the user wants to open a znode in Browse.
@@ -81,6 +83,7 @@ class ComparePage : public QWidget {
     std::vector<Difference> checkedBefore_; // See start().
     QPointer<QObject> reading_;             // Exists while the znodes of a copy are being read.
     QPointer<Journal> undoable_;
+    std::optional<QString> pastWarning_; // Empty unless the left side is a past tree.
     bool outdated_ = false; // True if the user changed znodes while the page was hidden.
 };
 

@@ -41,6 +41,13 @@ class EnsembleRowDelegate : public QStyledItemDelegate {
                           : (option.state & QStyle::State_MouseOver) ? QBrush(theme.hover)
                                                                      : QBrush());
         painter->drawRoundedRect(QRectF(option.rect).adjusted(8.5, 1.5, -8.5, -1.5), 6, 6);
+        if (row.kind == EnsembleList::Row::Kind::Action) {
+            painter->setFont(option.font);
+            painter->setPen(theme.accent);
+            painter->drawText(room, Qt::AlignLeft | Qt::AlignVCenter,
+                              option.fontMetrics.elidedText(row.name, Qt::ElideRight, room.width()));
+            return painter->restore();
+        }
         const QColor colour = healthColour(row.level, theme);
         const bool closed = row.kind == EnsembleList::Row::Kind::Closed;
         painter->setPen(QPen(colour, 1.2));
@@ -66,7 +73,7 @@ class EnsembleRowDelegate : public QStyledItemDelegate {
 
 EnsembleList::EnsembleList(QWidget* parent) : QListWidget(parent) {
     setObjectName(QStringLiteral("ensembles"));
-    setAccessibleName(tr("Connections and labs"));
+    setAccessibleName(tr("Connections, labs and data directories"));
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setMouseTracking(true);
@@ -88,7 +95,8 @@ void EnsembleList::setRows(std::vector<Row> rows) {
         const Row& shown = rows_[std::size_t(index)];
         if (index == count()) addItem(QString());
         const bool heading = shown.kind == Row::Kind::Heading;
-        const QString described = heading ? shown.name : tr("%1: %2").arg(shown.name, shown.status);
+        const QString described =
+            shown.status.isEmpty() ? shown.name : tr("%1: %2").arg(shown.name, shown.status);
         item(index)->setText(shown.name);
         item(index)->setData(Qt::AccessibleTextRole, described);
         item(index)->setToolTip(heading ? QString() : described);

@@ -1,4 +1,4 @@
-// EnsembleList is the sidebar of Operate: the connections and labs, each with a summary of its health.
+// EnsembleList is the sidebar of Operate: the connections, labs and data directories, each with its status.
 #pragma once
 
 #include <QListWidget>
@@ -15,8 +15,8 @@ class EnsembleList : public QListWidget {
   public:
     struct Row {
         // The arrow keys choose an Open row at once. A Closed one needs a click or Enter, because choosing it
-        // connects to its servers.
-        enum class Kind { Heading, Open, Closed };
+        // connects to its servers. So does an Action, which has only a name.
+        enum class Kind { Heading, Open, Closed, Action };
         Kind kind = Kind::Heading;
         QString name{}, status{};
         HealthLevel level = HealthLevel::Unknown;

@@ -161,7 +161,7 @@ QWidget* EnsemblePages::makePage(OperatePage page) {
         return made;
     }
     if (page == OperatePage::Compare) {
-        auto* made = new ComparePage(health_, connections_, this);
+        auto* made = new ComparePage(health_.session(), connections_, this);
         connect(made, &ComparePage::znodeRequested, this, &EnsemblePages::znodeRequested);
         return made;
     }

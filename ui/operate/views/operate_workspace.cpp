@@ -3,6 +3,8 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/connection_tabs.h"
+#include "ui/history/models/open_directories.h"
+#include "ui/history/views/directory_pages.h"
 #include "ui/labs/models/open_lab.h"
 #include "ui/operate/models/monitored_ensembles.h"
 #include "ui/operate/views/ensemble_pages.h"
@@ -22,9 +24,9 @@ namespace viv {
 
 static constexpr int kEnsembleListWidth = 208, kNarrowestEnsembleList = 150;
 
-OperateWorkspace::OperateWorkspace(MonitoredEnsembles& monitored, ConnectionTabs& tabs,
-                                   const Connections& saved, QWidget* parent)
-    : QFrame(parent), monitored_(monitored), tabs_(tabs), saved_(saved) {
+OperateWorkspace::OperateWorkspace(MonitoredEnsembles& monitored, OpenDirectories& directories,
+                                   ConnectionTabs& tabs, const Connections& saved, QWidget* parent)
+    : QFrame(parent), monitored_(monitored), directories_(directories), tabs_(tabs), saved_(saved) {
     setObjectName(QStringLiteral("page"));
     auto* across = new QSplitter(Qt::Horizontal, this);
     across->setHandleWidth(1);
@@ -43,6 +45,8 @@ OperateWorkspace::OperateWorkspace(MonitoredEnsembles& monitored, ConnectionTabs
         if (const auto removed = pages_.extract(health)) delete removed.mapped();
     });
     connect(&saved_, &Connections::changed, this, &OperateWorkspace::refresh);
+    connect(&directories_, &OpenDirectories::changed, this, &OperateWorkspace::refresh);
+    connect(&directories_, &OpenDirectories::aboutToClose, this, &OperateWorkspace::removeDirectory);
 }
 
 QWidget* OperateWorkspace::makeEmptyState() {
@@ -66,10 +70,16 @@ QWidget* OperateWorkspace::makeEmptyState() {
     auto* start = new QPushButton(icon(QStringLiteral("lab")), tr("Start a lab"), empty);
     start->setObjectName(QStringLiteral("operateStartLab"));
     connect(start, &QPushButton::clicked, this, &OperateWorkspace::startLabRequested);
+    auto* files = new QPushButton(icon(QStringLiteral("folder")), tr("Open data directory…"), empty);
+    files->setObjectName(QStringLiteral("operateOpenDirectory"));
+    files->setToolTip(
+        tr("Browse earlier states of the tree in a server's files, and restore deleted znodes"));
+    connect(files, &QPushButton::clicked, this, &OperateWorkspace::directoryRequested);
     auto* buttons = new QHBoxLayout;
     buttons->addStretch(1);
     buttons->addWidget(open);
     buttons->addWidget(start);
+    buttons->addWidget(files);
     buttons->addStretch(1);
     auto* column = new QVBoxLayout(empty);
     column->setSpacing(12);
@@ -104,6 +114,7 @@ EnsemblePages* OperateWorkspace::current() {
 }
 
 QWidget* OperateWorkspace::currentPage() {
+    if (directory_ != nullptr) return &directory_->currentPage();
     return current() == nullptr ? nullptr : &current()->currentPage();
 }
 
@@ -132,9 +143,10 @@ EnsembleList::Row OperateWorkspace::rowOf(const Browser& browser) {
     } else if (browser.session()->connected()) {
         row.status = tr("connected");
     }
-    row.inFront = &browser == &tabs_.current();
+    row.inFront = directory_ == nullptr && &browser == &tabs_.current();
     row.choose = [this, session = QPointer<Session>(browser.session())] {
         tabs_.bringToFront(session.data());
+        leaveDirectory();
     };
     return row;
 }
@@ -159,9 +171,11 @@ EnsembleList::Row OperateWorkspace::rowOf(OpenLab& lab) {
         row.status = summary.text;
         row.level = summary.level;
     }
-    row.inFront = lab.session() != nullptr && lab.session() == tabs_.current().session();
+    row.inFront =
+        directory_ == nullptr && lab.session() != nullptr && lab.session() == tabs_.current().session();
     row.choose = [this, chosen = QPointer<OpenLab>(&lab)] {
         if (chosen) Q_EMIT labRequested(chosen);
+        leaveDirectory();
     };
     return row;
 }
@@ -193,15 +207,18 @@ std::vector<EnsembleList::Row> OperateWorkspace::connectionRows() {
 
 void OperateWorkspace::refresh() {
     if (!isVisible()) return;
-    EnsemblePages* const pages = current();
+    EnsemblePages* const pages = directory_ == nullptr ? current() : nullptr;
     if (pages != nullptr) pages->refresh();
-    stack_->setCurrentIndex(pages != nullptr ? stack_->indexOf(pages) : 0);
+    stack_->setCurrentIndex(directory_ != nullptr ? stack_->indexOf(directory_)
+                            : pages != nullptr    ? stack_->indexOf(pages)
+                                                  : 0);
     std::vector<EnsembleList::Row> rows = connectionRows();
     if (!rows.empty())
         rows.insert(rows.begin(), EnsembleList::Row{EnsembleList::Row::Kind::Heading, tr("CONNECTIONS")});
     if (!labs_.empty()) rows.push_back({EnsembleList::Row::Kind::Heading, tr("LABS")});
     for (const QPointer<OpenLab>& lab : labs_)
         if (lab) rows.push_back(rowOf(*lab));
+    addDirectoryRows(rows);
     list_->setVisible(!rows.empty());
     list_->setRows(std::move(rows));
 }

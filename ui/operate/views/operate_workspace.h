@@ -1,10 +1,12 @@
 // OperateWorkspace shows the health of the connection in front, beside a list of all connections and labs.
-// Choosing one in the list brings it to the front in the whole window. It does no work while it is hidden.
+// Choosing one in the list brings it to the front in the whole window. The list also has the open data
+// directories, whose pages replace those of the connection. It does no work while it is hidden.
 #pragma once
 
 #include <QFrame>
 #include <QPointer>
 
+#include "inspect/past_tree.h"
 #include "ui/operate/views/ensemble_list.h"
 #include "ui/operate/views/operate_page.h"
 
@@ -18,9 +20,12 @@ class Browser;
 struct Connection;
 class Connections;
 class ConnectionTabs;
+class DirectoryPages;
 class EnsembleHealth;
 class EnsemblePages;
 class MonitoredEnsembles;
+class OpenDirectories;
+class OpenDirectory;
 class OpenLab;
 class Session;
 
@@ -28,18 +33,27 @@ class OperateWorkspace : public QFrame {
     Q_OBJECT
 
   public:
-    OperateWorkspace(MonitoredEnsembles& monitored, ConnectionTabs& tabs, const Connections& saved,
-                     QWidget* parent = nullptr);
+    OperateWorkspace(MonitoredEnsembles& monitored, OpenDirectories& directories, ConnectionTabs& tabs,
+                     const Connections& saved, QWidget* parent = nullptr);
 
     // Sets the open labs, and updates the workspace. Call it whenever the connection in front changes.
     void setLabs(const std::vector<OpenLab*>& labs);
     // Returns the pages of the connection in front, or null if there is none. If that connection is to a lab,
     // the first call starts monitoring it.
     EnsemblePages* current();
-    // Returns the visible page, or null if no connection is open.
+    // Returns the visible page, or null if the empty state is shown.
     QWidget* currentPage();
     // Moves the focus to the first text field of the visible page, if it has one.
     void focusFilter();
+
+    // Opens a data directory, or reloads it if it is already open, and shows it.
+    DirectoryPages& openDirectory(const zk::inspect::Location& location);
+    DirectoryPages& showDirectory(OpenDirectory& directory);
+    // Returns the pages of the data directory that is shown, or null if the connection in front is.
+    DirectoryPages* currentDirectory() const { return directory_; }
+    // These show the connection in front instead of the data directory. The second also closes the directory.
+    void leaveDirectory();
+    void closeDirectory();
 
   Q_SIGNALS:
     void connectRequested();
@@ -47,6 +61,8 @@ class OperateWorkspace : public QFrame {
     // Emitted when the user chooses a saved connection or a lab that has no tab.
     void openRequested(const viv::Connection& connection);
     void labRequested(viv::OpenLab* lab);
+    void directoryRequested();
+    void labFromTreeRequested(const std::shared_ptr<const zk::inspect::PastTree>& tree);
     // Emitted when the user wants to open a znode in Browse.
     void znodeRequested(viv::Session* session, const std::string& path);
     // These report the result of saving a file.
@@ -61,15 +77,22 @@ class OperateWorkspace : public QFrame {
     EnsembleList::Row rowOf(const Browser& browser);
     EnsembleList::Row rowOf(OpenLab& lab);
     std::vector<EnsembleList::Row> connectionRows();
+    void addDirectoryRows(std::vector<EnsembleList::Row>& rows);
+    void removeDirectory(const OpenDirectory* directory);
+    void askToRestore(const OpenDirectory& directory, const std::string& path);
     void refresh();
 
     MonitoredEnsembles& monitored_;
+    OpenDirectories& directories_;
     ConnectionTabs& tabs_;
     const Connections& saved_;
     std::vector<QPointer<OpenLab>> labs_;
     EnsembleList* list_;
     QStackedWidget* stack_; // The empty state is first.
     std::map<const EnsembleHealth*, EnsemblePages*> pages_;
+    std::map<const OpenDirectory*, DirectoryPages*> directoryPages_;
+    DirectoryPages* directory_ = nullptr;
+    QPointer<QWidget> restore_; // The latest RestoreDialog.
 };
 
 } // namespace viv

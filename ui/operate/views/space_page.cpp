@@ -20,7 +20,12 @@
 
 namespace viv {
 
-SpacePage::SpacePage(EnsembleHealth& health, QWidget* parent) : QWidget(parent), health_(health) {
+SpacePage::SpacePage(EnsembleHealth& health, QWidget* parent) : SpacePage(health.session(), parent) {
+    health_ = &health;
+    connect(health_, &EnsembleHealth::updated, this, &SpacePage::refresh); // The packet limit may be new.
+}
+
+SpacePage::SpacePage(Session& session, QWidget* parent) : QWidget(parent), session_(session) {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(20, 12, 20, 12);
     column->setSpacing(8);
@@ -62,7 +67,6 @@ SpacePage::SpacePage(EnsembleHealth& health, QWidget* parent) : QWidget(parent),
 
     connect(results_, &SpaceResults::znodeRequested, this, &SpacePage::znodeRequested);
     connect(results_, &SpaceResults::scanRequested, this, &SpacePage::start);
-    connect(&health_, &EnsembleHealth::updated, this, &SpacePage::refresh); // The packet limit may be new.
 }
 
 QLayout* SpacePage::makeScanBar() {
@@ -117,7 +121,7 @@ QLayout* SpacePage::makeScanBar() {
 
 SpaceScans& SpacePage::scans() {
     if (scans_ != nullptr) return *scans_;
-    scans_ = &SpaceScans::of(health_);
+    scans_ = health_ != nullptr ? &SpaceScans::of(*health_) : new SpaceScans(session_, this);
     connect(scans_, &SpaceScans::changed, this, &SpacePage::refresh);
     connect(scans_, &SpaceScans::progressed, this, &SpacePage::updateStatus);
     return *scans_;
@@ -161,7 +165,8 @@ void SpacePage::showRequestedPath() {
 void SpacePage::refresh() {
     if (!isVisible()) return;
     const SpaceScanResult scan = scans().current();
-    results_->setScan(scan, scans().earlier(), health_.options().packetLimit);
+    results_->setScan(scan, scans().earlier(),
+                      health_ != nullptr ? health_->options().packetLimit : zk::health::kDefaultPacketLimit);
     results_->setVisible(scan != nullptr);
     introduction_->setVisible(scan == nullptr);
     listRoots();
@@ -201,7 +206,7 @@ void SpacePage::updateStatus() {
     progress_->setRange(0, estimated ? 1000 : 0);
     if (estimated) progress_->setValue(static_cast<int>(1000 * measured / expected));
     const QString root = fromUtf8(running->root()), count = countText(static_cast<std::size_t>(measured));
-    if (!health_.session().connected())
+    if (!session_.connected())
         status_->setText(
             tr("The scan of %1 is waiting for the connection. Znodes measured: %2.").arg(root, count));
     else if (estimated)

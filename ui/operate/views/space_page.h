@@ -20,6 +20,8 @@ class SpacePage : public QWidget {
 
   public:
     explicit SpacePage(EnsembleHealth& health, QWidget* parent = nullptr);
+    // Creates a page for the session of a past tree, which must outlive it. Its scans are not saved.
+    explicit SpacePage(Session& session, QWidget* parent = nullptr);
 
     // Shows this znode in the latest scan. If no scan covers it, it is scanned.
     void showPath(const std::string& path);
@@ -42,7 +44,8 @@ class SpacePage : public QWidget {
     QString summaryText() const;
     void showRequestedPath();
 
-    EnsembleHealth& health_;
+    Session& session_;
+    EnsembleHealth* health_ = nullptr; // Null for a past tree.
     SpaceScans* scans_ = nullptr; // Null until the page is first shown, because it reads files.
     QComboBox *root_ = nullptr, *rate_ = nullptr;
     QPushButton* scan_ = nullptr;

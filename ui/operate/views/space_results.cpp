@@ -312,7 +312,7 @@ bool SpaceResults::eventFilter(QObject* watched, QEvent* event) {
 void SpaceResults::showMenu(const SpaceRow& row, const QPoint& globalPosition) {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(tr("&Open in Browse"), this, [this, row] { open(row); });
+    menu->addAction(tr("&Open the znode"), this, [this, row] { open(row); });
     menu->addAction(tr("Show the c&hildren"), this, [this, row] { displayChildren(row.path); })
         ->setEnabled(row.hasChildren || rows_->contents().view == SpaceModel::View::ChildLists);
     menu->addAction(tr("&Scan this subtree"), this, [this, row] { Q_EMIT scanRequested(row.path); });

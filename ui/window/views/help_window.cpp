@@ -289,6 +289,10 @@ void HelpWindow::showPage(const QString& file) {
 
 QString HelpWindow::pageAbout(const QWidget* widget) {
     static constexpr std::pair<const char*, const char*> kPages[] = {
+        {"viv::HistoryPage", "history.md"},
+        {"viv::VersionsPage", "history.md"},
+        {"viv::CheckPage", "data-check.md"},
+        {"viv::DirectoryPages", "history.md"},
         {"viv::AddressBar", "tree.md"},
         {"viv::NodeTree", "tree.md"},
         {"viv::SearchPanel", "tree.md"},

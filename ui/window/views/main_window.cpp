@@ -14,6 +14,8 @@
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/connections/views/connections_panel.h"
 #include "ui/connections/views/connector.h"
+#include "ui/history/views/directory_pages.h"
+#include "ui/history/views/history_page.h"
 #include "ui/labs/views/empty_lab_bar.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_menu.h"
@@ -66,6 +68,7 @@ MainWindow::MainWindow()
     connect(welcome_, &Welcome::connectAsked, this, &MainWindow::askToConnect);
     connect(welcome_, &Welcome::classroomAsked, this, &MainWindow::classroomAsked);
     connect(welcome_, &Welcome::openRecordingAsked, this, &MainWindow::openRecordingAsked);
+    connect(welcome_, &Welcome::directoryRequested, this, &MainWindow::askForDirectory);
     connect(welcome_, &Welcome::openAsked, connector_, &Connector::open);
     place_->addWidget(new OverflowArea(welcome_, kSmallestPage, this));
     makeWork();
@@ -247,6 +250,7 @@ void MainWindow::showLab(OpenLab* lab, const std::vector<OpenLab*>& all) {
                    : showsMembers ? labPanels_
                                   : labPanels_ + serverPanels_);
     if (operate_ != nullptr) operate_->setLabs(all);
+    if (lab != nullptr) addHistoryTab(*lab);
     showPlace();
 }
 
@@ -293,7 +297,7 @@ void MainWindow::showConnection() {
 }
 
 void MainWindow::closeConnection() {
-    askToClose(session());
+    shownDirectory() != nullptr ? operate_->closeDirectory() : askToClose(session());
 }
 
 void MainWindow::askToClose(Session* session) {
@@ -416,6 +420,7 @@ void MainWindow::change(Session* session) {
 
 // A place to search, made when it is asked for first.
 void MainWindow::showSearch() {
+    if (DirectoryPages* pages = shownDirectory()) return pages->showHistory().search();
     if (search_ == nullptr) {
         search_ = new SearchPanel(this);
         addPanel(search_, QStringLiteral("search"), tr("Search"));

@@ -7,6 +7,7 @@
 #include <QHash>
 #include <QMainWindow>
 
+#include "inspect/files.h"
 #include "ui/labs/models/open_lab.h"
 #include "ui/operate/views/operate_page.h"
 
@@ -31,6 +32,7 @@ class Connector;
 struct Command;
 struct Connection;
 struct Theme;
+class DirectoryPages;
 class DockArea;
 class EmptyLabBar;
 class EnsemblePanel;
@@ -42,6 +44,7 @@ class NodePage;
 class NodeTree;
 class Notice;
 class NoticeBar;
+class OpenDirectories;
 class OperateWorkspace;
 class QuietMessage;
 class SearchPanel;
@@ -69,14 +72,18 @@ class MainWindow : public QMainWindow {
     void addWorkspace(QWidget* page, const QString& title, const QKeySequence& keys);
     void showWorkspace(QWidget* page); // null: the one to browse in
     QWidget* workspace() const { return workspace_; }
-    // Adds the Operate workspace, and shows the ensembles' health in Browse. Both arguments must outlive the
+    // Adds the Operate workspace, and shows the ensembles' health in Browse. The arguments must outlive the
     // window.
-    void addOperate(MonitoredEnsembles& monitored, const Connections& saved);
+    void addOperate(MonitoredEnsembles& monitored, OpenDirectories& directories, const Connections& saved);
     // Returns null if the window has no Operate workspace.
     OperateWorkspace* operate() const { return operate_; }
     bool isInOperate() const;
     // Shows this page of Operate for the connection in front.
     void showOperate(OperatePage page);
+    // Opens a data directory and shows it. Precondition: the window has the Operate workspace.
+    DirectoryPages& openDirectory(const zk::inspect::Location& location);
+    // Returns null unless Operate is visible and shows a data directory.
+    DirectoryPages* shownDirectory();
     // Adds a panel in a dock at the bottom. The saved layout identifies it by `name`. A Lab panel is
     // available while a lab is in front, and a Servers panel also while a monitored connection is.
     enum class PanelOf { Anything, Servers, Lab };
@@ -118,6 +125,8 @@ class MainWindow : public QMainWindow {
 
   public Q_SLOTS:
     void askToConnect();
+    void askForDirectory();
+    void askForSnapshot();
     // The one in front, unless something in it has not been saved: then it is asked first.
     void closeConnection();
     void showPalette();
@@ -150,6 +159,8 @@ class MainWindow : public QMainWindow {
 
   protected:
     void closeEvent(QCloseEvent* event) override;
+    void dragEnterEvent(QDragEnterEvent* event) override;
+    void dropEvent(QDropEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
@@ -162,6 +173,7 @@ class MainWindow : public QMainWindow {
     QWidget* makeServersColumn();
     void makeMenu();
     void addOperateMenu();
+    void addHistoryTab(OpenLab& lab);
     void showSessionInOperate(zk::SessionId id);
     // Switches to Browse, unless the current workspace also shows the connection in front.
     void revealConnection();

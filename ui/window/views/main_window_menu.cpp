@@ -9,6 +9,7 @@
 #include "ui/connections/models/connections.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/connections/views/connector.h"
+#include "ui/history/views/directory_pages.h"
 #include "ui/labs/models/labs_model.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/operate/views/operate_workspace.h"
@@ -133,6 +134,7 @@ void MainWindow::addZnodeGroup() {
     // A text field's own undo goes before.
     add(QStringLiteral("undo"), tr("&Undo the last change"), QKeySequence::Undo, &MainWindow::undoChange);
     add(QStringLiteral("refresh"), tr("&Refresh"), QKeySequence::Refresh, [this] {
+        if (DirectoryPages* pages = shownDirectory()) return pages->directory().reload();
         tree().refresh();
         page().reload();
     });

@@ -5,6 +5,9 @@
 #include "ui/common/views/quiet_message.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/connections/views/connector.h"
+#include "ui/history/views/directory_pages.h"
+#include "ui/labs/views/ensemble_panel.h"
+#include "ui/labs/views/lab_menu.h"
 #include "ui/operate/models/monitored_ensembles.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/operate/views/member_cards.h"
@@ -18,9 +21,10 @@
 
 namespace viv {
 
-void MainWindow::addOperate(MonitoredEnsembles& monitored, const Connections& saved) {
+void MainWindow::addOperate(MonitoredEnsembles& monitored, OpenDirectories& directories,
+                            const Connections& saved) {
     monitored_ = &monitored;
-    operate_ = new OperateWorkspace(monitored, *connections_, saved, this);
+    operate_ = new OperateWorkspace(monitored, directories, *connections_, saved, this);
     addWorkspace(operate_, tr("Operate"), QKeySequence(tr("Ctrl+3")));
     addOperateMenu();
     const auto showHealth = [this] { showOperate(OperatePage::Health); };
@@ -37,6 +41,12 @@ void MainWindow::addOperate(MonitoredEnsembles& monitored, const Connections& sa
     connect(operate_, &OperateWorkspace::startLabRequested, this, &MainWindow::startLabAsked);
     connect(operate_, &OperateWorkspace::openRequested, connector_, &Connector::open);
     connect(operate_, &OperateWorkspace::labRequested, this, &MainWindow::browseLabAsked);
+    connect(operate_, &OperateWorkspace::directoryRequested, this, &MainWindow::askForDirectory);
+    connect(&ensemble_->menu(), &LabMenu::historyRequested, this, [this] {
+        if (const OpenLab* lab = ensemble_->lab())
+            openDirectory({lab->ensemble()->view().directory}).showHistory();
+    });
+    setAcceptDrops(true);
     connect(operate_, &OperateWorkspace::znodeRequested, this,
             [this](Session* where, const std::string& path) {
                 showWorkspace(nullptr);
@@ -56,6 +66,7 @@ void MainWindow::addOperateMenu() {
     menu->addSeparator();
     const auto addForEnsemble = [this, menu](const QString& title, void (EnsemblePages::*function)()) {
         QAction* action = menu->addAction(title, this, [this, function] {
+            operate_->leaveDirectory();
             showWorkspace(operate_);
             if (EnsemblePages* pages = operate_->current()) (pages->*function)();
         });
@@ -64,11 +75,15 @@ void MainWindow::addOperateMenu() {
     };
     addForEnsemble(tr("Save a health report…"), &EnsemblePages::saveReport);
     addForEnsemble(tr("Monitoring settings…"), &EnsemblePages::showSettings);
+    menu->addSeparator();
+    menu->addAction(tr("Open data directory…"), this, &MainWindow::askForDirectory);
+    menu->addAction(tr("Download a snapshot…"), this, &MainWindow::askForSnapshot);
 }
 
 void MainWindow::showOperate(OperatePage page) {
     if (operate_ == nullptr) return;
     if (EnsemblePages* pages = operate_->current()) pages->showPage(page);
+    operate_->leaveDirectory();
     showWorkspace(operate_);
 }
 
@@ -83,7 +98,7 @@ bool MainWindow::isInOperate() const {
 }
 
 void MainWindow::revealConnection() {
-    if (!isInOperate()) showWorkspace(nullptr);
+    isInOperate() ? operate_->leaveDirectory() : showWorkspace(nullptr);
 }
 
 } // namespace viv

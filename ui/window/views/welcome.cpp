@@ -76,7 +76,8 @@ Welcome::Welcome(QWidget* parent) : QWidget(parent) {
            tr("Browse and edit an existing ZooKeeper ensemble"), &Welcome::connectAsked);
     choice(QStringLiteral("present"), tr("&Watch an election"),
            tr("Start the first lesson, on simulated servers"), &Welcome::classroomAsked);
-    others({{tr("&Open a recording\u2026"), &Welcome::openRecordingAsked}});
+    others({{tr("&Open a recording\u2026"), &Welcome::openRecordingAsked},
+            {tr("Open &data directory\u2026"), &Welcome::directoryRequested}});
 
     auto* whole = new QVBoxLayout(this);
     whole->setContentsMargins(0, 0, 0, 0);

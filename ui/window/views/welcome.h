@@ -33,6 +33,7 @@ class Welcome : public QWidget {
     void connectAsked();
     void classroomAsked();
     void openRecordingAsked();
+    void directoryRequested();
 
   private:
     void fill(const Connections& saved);

@@ -1,0 +1,61 @@
+// The pages of an open data directory, and the dialogs that open one and get data back from it.
+#include "tests/ui/screens/tour.h"
+
+#include "tests/core/inspect/directory_builder.h"
+#include "tests/ui/support/shown_child.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/views/write_dialog.h"
+#include "ui/common/views/file_field.h"
+#include "ui/history/views/directory_pages.h"
+#include "ui/history/views/download_dialog.h"
+#include "ui/history/views/history_page.h"
+#include "ui/history/views/lab_from_dialog.h"
+#include "ui/history/views/open_directory_dialog.h"
+#include "ui/history/views/restore_dialog.h"
+
+#include <QDir>
+
+namespace viv::test {
+
+void directoryScreens(Tour& tour) {
+    tour.window().askForDirectory();
+    tour.look("directory-open", *tour.dialog<OpenDirectoryDialog>());
+    tour.closeDialogs();
+    tour.window().askForSnapshot();
+    auto* download = tour.dialog<DownloadDialog>();
+    tour.child<FileField>("snapshotFolder", download)->setPath(tour.text("/home/ana/Downloads"));
+    tour.look("directory-download", *download);
+    tour.closeDialogs();
+
+    zk::inspect::DirectoryBuilder files;
+    files.createSession();
+    for (const char* path : {"/app", "/app/flags", "/app/flags/search", "/app/flags/wallet"})
+        files.create(tour.word(path), tour.word("on"));
+    const zk::Zxid intact = files.createEphemeral(tour.word("/app/flags/editor"));
+    files.remove(tour.word("/app/flags/search"));
+    const std::string renamed = files.folder() + "/" + tour.word("backup");
+    ASSERT_TRUE(QDir().rename(fromUtf8(files.path()), fromUtf8(renamed)));
+    DirectoryPages& pages = tour.window().openDirectory({renamed});
+    pages.showPage(DirectoryPages::Page::Space);
+    pages.directory().goTo(intact);
+    ASSERT_TRUE(tour.wait([&] { return pages.directory().tree() != nullptr; }));
+    tour.look("directory-space", tour.window());
+    pages.showPage(DirectoryPages::Page::Compare);
+    tour.look("directory-compare", tour.window());
+
+    tour.press("startLabFromPoint", &pages);
+    tour.look("directory-lab", *tour.dialog<LabFromDialog>());
+    tour.closeDialogs();
+    Q_EMIT pages.restoreRequested(tour.word("/app/flags"));
+    auto* restore = tour.dialog<RestoreDialog>();
+    tour.look("directory-restore", *restore);
+    tour.press("submitForm", restore);
+    auto* plan = tour.dialog<WriteDialog>();
+    ASSERT_TRUE(tour.wait([&] { return tour.child<QPushButton>("write", plan)->isEnabled(); }));
+    tour.look("directory-restore-plan", *plan);
+    tour.closeDialogs();
+    tour.window().closeConnection();
+    tour.window().showWorkspace(nullptr);
+}
+
+} // namespace viv::test

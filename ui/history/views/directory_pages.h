@@ -1,0 +1,72 @@
+// DirectoryPages is the part of Operate that shows one data directory: a header, a row of tabs and their
+// pages. Each page is created when it is first shown. The widget must be destroyed before its directory.
+#pragma once
+
+#include <QFrame>
+
+#include "ui/history/models/open_directory.h"
+
+#include <array>
+
+class QLabel;
+class QPushButton;
+class QStackedWidget;
+class QTabBar;
+
+namespace viv {
+
+class ConnectionTabs;
+class DirectoryProgress;
+class HistoryPage;
+
+class DirectoryPages : public QFrame {
+    Q_OBJECT
+
+  public:
+    enum class Page { History, Check, Space, Compare };
+
+    // `connections` has the connections that the Compare page offers.
+    DirectoryPages(OpenDirectory& directory, ConnectionTabs& connections, QWidget* parent = nullptr);
+
+    OpenDirectory& directory() const { return directory_; }
+    Page page() const;
+    void showPage(Page page);
+    // Returns the visible page. While that page waits for the logs or the tree, it returns their progress.
+    QWidget& currentPage() const;
+    // Shows the History page and returns it.
+    HistoryPage& showHistory();
+
+  Q_SIGNALS:
+    // The directory has a tree when these two are emitted.
+    void restoreRequested(const std::string& path);
+    void labRequested();
+    void openRequested(const zk::inspect::Location& location);
+    void closeRequested();
+    // Emitted when the user wants to open a znode of a connection in Browse.
+    void znodeRequested(viv::Session* session, const std::string& path);
+
+  protected:
+    void showEvent(QShowEvent* event) override;
+
+  private:
+    QLayout* makeHeader();
+    QLayout* makeTabs();
+    QWidget* makeWaitingPage();
+    QWidget* makePage(Page page);
+    void dropTreePages();
+    void refresh();
+
+    OpenDirectory& directory_;
+    ConnectionTabs& connections_;
+    QLabel *name_ = nullptr, *summary_ = nullptr, *moment_ = nullptr;
+    QPushButton *startLab_ = nullptr, *cancelOrRetry_ = nullptr;
+    QTabBar* tabs_ = nullptr;
+    QStackedWidget* stack_ = nullptr; // The waiting page is first.
+    DirectoryProgress* progress_ = nullptr;
+    struct Made {
+        QWidget *page = nullptr, *area = nullptr; // The second is in stack_.
+    };
+    std::array<Made, 4> pages_{};
+};
+
+} // namespace viv

@@ -1,0 +1,186 @@
+#include "ui/history/views/restore_dialog.h"
+
+#include "tree/path.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/style.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/connections/views/lock_button.h"
+#include "ui/history/models/directory_text.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/transfer.h"
+#include "ui/znode/models/stat_model.h"
+
+#include <QComboBox>
+#include <QFormLayout>
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace viv {
+
+// Copies the subtree for a plan, within the limits of a copy between connections.
+static zk::Result<Branch> subtreeToRestore(const zk::inspect::PastTree& tree, const std::string& path,
+                                           const zk::inspect::OnProgress& report) {
+    auto branch = tree.branch(path, report);
+    if (!branch) return branch;
+    std::size_t bytes = 0;
+    for (Image& znode : branch->znodes) {
+        bytes += znode.bytes ? znode.bytes->size() : 0;
+        // A plan would take an unchanged znode of the original ensemble for a copy onto itself.
+        znode.stat.czxid = {};
+    }
+    const auto code = make_error_code(boost::system::errc::invalid_argument);
+    if (branch->znodes.empty())
+        return zk::Error{code,
+                         zk::Core::tr("There is nothing to restore at %1. Ephemeral znodes and the znodes "
+                                      "below /zookeeper are never restored.",
+                                      path)};
+    if (branch->znodes.size() > BranchReader::kZnodesAtMost ||
+        bytes > std::size_t(BranchReader::kBytesAtMost))
+        return zk::Error{code,
+                         zk::Core::tr("The subtree has more than %1 znodes or %2 MB of values. Restore its "
+                                      "children separately.",
+                                      BranchReader::kZnodesAtMost, BranchReader::kBytesAtMost >> 20)};
+    return branch;
+}
+
+RestoreDialog::RestoreDialog(std::shared_ptr<const zk::inspect::PastTree> tree, std::string path,
+                             ConnectionTabs& tabs, const Connections& saved, Restored restored,
+                             QWidget* parent)
+    : DirectoryForm(tr("Restore a subtree"),
+                    oneAfterTheOther(
+                        {tr("Restore %1 as it was at %2.").arg(fromUtf8(path), pastMomentText(*tree)),
+                         tr("Nothing is written until you confirm the preview."), inexactTreeWarning(*tree)}),
+                    tr("&Show preview"), parent),
+      tree_(std::move(tree)), path_(std::move(path)), tabs_(tabs), saved_(saved),
+      restored_(std::move(restored)) {
+    auto* chooser = new QWidget(this);
+    connection_ = new QComboBox(chooser);
+    connection_->setObjectName(QStringLiteral("restoreConnection"));
+    connection_->setAccessibleName(tr("Connection"));
+    connection_->setPlaceholderText(tr("Choose a connection"));
+    connection_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    lock_ = new LockButton(chooser);
+    auto* another = new QPushButton(tr("Co&nnect…"), chooser);
+    another->setAutoDefault(false);
+    auto* row = new QHBoxLayout(chooser);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(connection_, 1);
+    row->addWidget(lock_);
+    row->addWidget(another);
+    chooser->setFocusProxy(connection_);
+    target_ = new QLineEdit(fromUtf8(path_), this);
+    target_->setObjectName(QStringLiteral("restoreTarget"));
+    target_->setFont(fixedFont());
+    form().addRow(tr("&Connection"), chooser);
+    connectionNote_ = addNote();
+    form().addRow(tr("Destination &path"), target_);
+    targetNote_ = addNote();
+
+    connect(another, &QPushButton::clicked, this, &RestoreDialog::connectRequested);
+    connect(connection_, &QComboBox::currentIndexChanged, this, &RestoreDialog::showConnection);
+    connect(connection_, &QComboBox::activated, this, [this](int index) {
+        if (std::size_t(index) >= open_.size())
+            Q_EMIT openRequested(Connection(closed_[std::size_t(index) - open_.size()]));
+    });
+    connect(target_, &QLineEdit::textChanged, this, &RestoreDialog::validate);
+    connect(&tabs_, &ConnectionTabs::currentChanged, this, &RestoreDialog::listConnections);
+    listConnections();
+}
+
+RestoreDialog::~RestoreDialog() {
+    BackgroundTask::release(std::move(tree_));
+}
+
+void RestoreDialog::listConnections() {
+    if (result() == Accepted) return;
+    task().cancel(); // The user has not chosen the connection that is now in front.
+    const QSignalBlocker blocker(connection_);
+    connection_->clear();
+    open_.clear();
+    closed_.clear();
+    int front = -1;
+    for (Browser* browser : tabs_.browsers()) {
+        if (browser == &tabs_.current()) front = connection_->count();
+        open_.emplace_back(browser);
+        connection_->addItem(tabs_.titleOf(browser->session()));
+        connect(browser->session(), &Session::lockChanged, this, &RestoreDialog::validate,
+                Qt::UniqueConnection);
+    }
+    for (int index = 0; index < saved_.rowCount(); ++index) {
+        if (!tabs_.sessionsOf(saved_.at(index)).empty()) continue;
+        closed_.push_back(saved_.at(index));
+        connection_->addItem(tr("%1 (not connected)").arg(saved_.at(index).name));
+    }
+    connection_->setCurrentIndex(front);
+    showConnection();
+}
+
+Browser* RestoreDialog::chosenBrowser() const {
+    const auto index = std::size_t(connection_->currentIndex());
+    return index < open_.size() && open_[index] && open_[index]->session() != nullptr ? open_[index].data()
+                                                                                      : nullptr;
+}
+
+// The files have whole paths, but the paths of a connection are relative to its chroot.
+void RestoreDialog::showConnection() {
+    Session* const session = chosenBrowser() != nullptr ? chosenBrowser()->session() : nullptr;
+    lock_->setSession(session);
+    if (session != nullptr && !target_->isModified()) {
+        const std::string& chroot = session->options().connect.chroot;
+        const bool inside = !chroot.empty() && zk::tree::isAtOrBelow(path_, chroot);
+        target_->setText(fromUtf8(inside ? movedFrom(chroot, {path_}, "/").front() : path_));
+    }
+    validate();
+}
+
+void RestoreDialog::validate() {
+    const Session* const session = chosenBrowser() != nullptr ? chosenBrowser()->session() : nullptr;
+    const QString obstacle = session == nullptr ? tr("Choose or open the connection to restore to.")
+                             : session->readOnly()
+                                 ? tr("This connection is read-only. Unlock it to restore the subtree.")
+                                 : QString();
+    setNote(*connectionNote_, obstacle);
+    const std::string target = target_->text().toStdString();
+    QString fault = fromCore(zk::tree::pathFault(target));
+    if (fault.isEmpty() && zk::tree::isReserved(target)) fault = tr("This path is reserved for ZooKeeper.");
+    const bool hasChroot = session != nullptr && !session->options().connect.chroot.empty();
+    setNote(
+        *targetNote_,
+        fault.isEmpty() && hasChroot
+            ? tr("The path is relative to the chroot %1.").arg(fromUtf8(session->options().connect.chroot))
+            : fault);
+    setReady(obstacle.isEmpty() && fault.isEmpty());
+}
+
+void RestoreDialog::submit() {
+    task().start([tree = tree_, path = path_](
+                     const zk::inspect::OnProgress& report) { return subtreeToRestore(*tree, path, report); },
+                 [this](zk::Result<Branch> branch) {
+                     if (!branch) return showProblem(fromCore(branch.error().sentence()));
+                     showPlanFor(std::move(*branch));
+                 });
+}
+
+void RestoreDialog::showPlanFor(Branch branch) {
+    Browser* const browser = chosenBrowser();
+    if (browser == nullptr || browser->session()->readOnly()) return validate();
+    const std::string target = target_->text().toStdString();
+    WriteDialog::Plan plan{WriteDialog::Why::Restore, std::move(branch), {target}};
+    plan.source =
+        tr("%1 at %2: %3")
+            .arg(fromUtf8(tree_->directory()->files().name), zxidText(tree_->zxid()), fromUtf8(path_));
+    plan.warning = inexactTreeWarning(*tree_);
+    plan.careful = browser->tree().isCareful();
+    accept();
+    tabs_.bringToFront(browser->session()); // The window offers to undo only the changes of that connection.
+    showPlan(browser->tree(), std::move(plan), nullptr,
+             [restored = restored_, session = QPointer<Session>(browser->session()), target] {
+                 if (session) restored(session, target);
+             });
+}
+
+} // namespace viv

@@ -1,0 +1,62 @@
+// RestoreDialog asks for the connection and the path to which a subtree of a past tree is restored. It writes
+// nothing itself: it opens the usual plan on that connection, so that its confirmations and its undo history
+// apply.
+#pragma once
+
+#include <QPointer>
+
+#include "inspect/past_tree.h"
+#include "ui/connections/models/connections.h"
+#include "ui/history/views/directory_form.h"
+
+class QComboBox;
+class QLineEdit;
+
+namespace viv {
+
+class Browser;
+class ConnectionTabs;
+class LockButton;
+class Session;
+
+class RestoreDialog : public DirectoryForm {
+    Q_OBJECT
+
+  public:
+    // `restored` is called with the target if the plan has written anything. The dialog has closed by then.
+    using Restored = std::function<void(Session* session, const std::string& path)>;
+    RestoreDialog(std::shared_ptr<const zk::inspect::PastTree> tree, std::string path, ConnectionTabs& tabs,
+                  const Connections& saved, Restored restored, QWidget* parent = nullptr);
+    ~RestoreDialog() override;
+
+  Q_SIGNALS:
+    // Emitted when the user chooses a saved connection that is not open, or wants a new one. The dialog
+    // selects the connection when its tab appears.
+    void openRequested(const viv::Connection& connection);
+    void connectRequested();
+
+  protected:
+    void submit() override;
+
+  private:
+    void listConnections();
+    Browser* chosenBrowser() const;
+    void showConnection();
+    void validate();
+    void showPlanFor(zk::acts::Branch branch);
+
+    std::shared_ptr<const zk::inspect::PastTree> tree_;
+    const std::string path_;
+    ConnectionTabs& tabs_;
+    const Connections& saved_;
+    const Restored restored_;
+    // The entries of `connection_` are the open connections, followed by the saved ones that are not open.
+    std::vector<QPointer<Browser>> open_;
+    std::vector<Connection> closed_;
+    QComboBox* connection_;
+    LockButton* lock_;
+    QLineEdit* target_;
+    QLabel *connectionNote_ = nullptr, *targetNote_ = nullptr;
+};
+
+} // namespace viv
