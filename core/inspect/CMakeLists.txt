@@ -4,7 +4,8 @@ zk_module(inspect
     directory.cpp files.cpp filter.cpp log_indexer.cpp moment.cpp operations.cpp operations_text.cpp single_file.cpp
     timeline.cpp txn_decoder.cpp txn_index.cpp
 
-    past_tree.cpp
+    past_tree.cpp past_accuracy.cpp past_dialer.cpp past_export.cpp past_replay.cpp past_snapshot.cpp
+    versions.cpp versions_deleted.cpp versions_later.cpp
 
     check.cpp check_epochs.cpp check_logs.cpp check_snapshots.cpp diverge.cpp diverge_trees.cpp repair.cpp
   DEPENDS ensemble formats shell

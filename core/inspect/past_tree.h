@@ -1,5 +1,9 @@
 // PastTree is the data tree as it was at one zxid, rebuilt from a snapshot and the logs. It is immutable, so
 // any number of threads may read it.
+//
+// Accuracy describes the znodes, with their values, Stats and ACLs. It does not cover the list of sessions or
+// the znodes below /zookeeper, which each server updates without transactions. It also cannot show whether a
+// transaction was committed: a server's log can end with proposals that the ensemble later discarded.
 #pragma once
 
 #include "acts/branch.h"
@@ -21,7 +25,9 @@ std::string_view name(Accuracy accuracy);
 class PastTree {
   public:
     // Returns the tree after the last transaction whose zxid is at most `zxid`. It prefers a snapshot from
-    // which the result is exact, and skips damaged ones.
+    // which the result is exact, and uses the readable part of a damaged one only if nothing is better. If
+    // that transaction is missing from the logs, the tree is incomplete. In an incomplete tree, a znode that
+    // is known only from later transactions has an open ACL and czxid 0. Fails if nothing can be read.
     static Result<std::shared_ptr<const PastTree>> at(std::shared_ptr<const DataDirectory> directory,
                                                       Zxid zxid, const OnProgress& progress = {});
 
@@ -32,11 +38,31 @@ class PastTree {
     Accuracy accuracy() const;
     const Sentence& caveat() const; // Explains why the tree is not exact. Empty if it is.
 
-    // Copies a subtree for an export or a restore. Ephemeral znodes are counted and left out. Fails if the
-    // path does not exist.
+    // Copies a subtree for an export or a restore. Ephemeral znodes are counted and left out, and /zookeeper
+    // is left out. Containers and TTL znodes keep their type. Fails with NoNode if the path does not exist.
     Result<acts::Branch> branch(const std::string& path, const OnProgress& progress = {}) const;
-    // Writes the tree as a snapshot and epoch files into a new dataDir, from which a server can start.
+    // Writes the tree as a snapshot and epoch files into a new dataDir, from which a server can start,
+    // standalone or as any member of a new ensemble. Only this user can read the files. The directory may
+    // exist, but its version-2 must be empty. /zookeeper/config is reset, so it names no server. Ephemeral
+    // znodes and their sessions are kept, and expire after the sessions' timeouts, as after a restart.
     Result<void> writeDataDirectory(const std::string& dataDir, const OnProgress& progress = {}) const;
+    // Returns true if the tree has TTL znodes. A server needs extendedTypesEnabled=true to load them
+    // correctly.
+    bool hasTtlZnodes() const;
+
+  private:
+    PastTree() = default;
+
+    std::shared_ptr<const DataDirectory> directory_;
+    std::unique_ptr<const tree::DataTree> tree_;
+    Zxid zxid_;
+    Accuracy accuracy_ = Accuracy::Exact;
+    Sentence caveat_;
 };
+
+// Calls `visit` for the znode at `root`, if it exists, and for its descendants, in the order of
+// tree::inTreeOrder(). Stops and returns false if `visit` returns false.
+using VisitZnode = std::function<bool(const std::string& path, const tree::Znode& znode)>;
+bool walkSubtree(const tree::DataTree& tree, std::string_view root, const VisitZnode& visit);
 
 } // namespace zk::inspect

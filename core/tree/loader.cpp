@@ -171,8 +171,12 @@ Sentence Loader::loadNode(jute::Reader& in) {
     if (tree.find(key)) return Core::tr("the znode %1 appears twice", path);
     Znode* const parent = path.empty() ? nullptr : tree.state_->nodes.find(key.parent());
     if (!path.empty() && !parent) return Core::tr("the znode %1 appears before its parent", path);
-    tree.insert(key, data, static_cast<std::int32_t>(aclId), stat, parent);
-    tree.state_->acls.useId(static_cast<std::int32_t>(aclId));
+    // A fuzzy snapshot can use an ACL that was added after its table was written. Its ID is replaced by 0,
+    // because the replay would otherwise assign the same ID to another ACL.
+    auto id = static_cast<std::int32_t>(aclId);
+    if (id != AclTable::kOpen && !tree.state_->acls.all().contains(id)) id = 0;
+    tree.insert(key, data, id, stat, parent);
+    tree.state_->acls.useId(id);
     return {};
 }
 
