@@ -26,11 +26,13 @@ zk_program(recipes_client SOURCES recipes_client.cpp DEPENDS net)
 # The diagnosis, the public library and an SSH tunnel, for sasl_client_test.py. It finds the program next to viv.
 zk_program(sasl_client SOURCES sasl_client.cpp ../core/launch/sshd.cpp DEPENDS examine launch vivarium EXTERNAL GTest::gtest)
 target_include_directories(sasl_client PRIVATE ${PROJECT_SOURCE_DIR})
+# Prints past trees for inspect_tree_test.py, which finds the program next to viv.
+zk_program(past_trees SOURCES past_trees.cpp DEPENDS inspect)
 # It is preloaded into Apache's servers, so it is built without the project's options, which may include sanitizers.
 add_library(slow_disk MODULE slow_disk.cpp)
 set_target_properties(slow_disk PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
-set(suites secure_quorum sasl_server sasl_client secure_lab audit incidents health keeper limits histories configuration reconfig returning older names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data bad_input inspect_log mixed znodes differential words)
+set(suites secure_quorum sasl_server sasl_client secure_lab audit incidents health keeper limits inspect_tree histories configuration reconfig returning older names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data bad_input inspect_log mixed znodes differential words)
 if(TARGET vivarium_console)
   list(APPEND suites console)
   set(window_test "WINDOW_TEST=$<TARGET_FILE:window_test>;")
