@@ -36,6 +36,7 @@ struct Common {
     std::unique_ptr<AuditTrail> audit; // Null unless the audit log is enabled.
     Measures measures;
     admin::Counters counters;
+    std::map<std::string, std::int64_t> quotaRefusals; // Rejected writes, counted per top-level znode.
 };
 
 } // namespace zk::server

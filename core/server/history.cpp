@@ -58,6 +58,11 @@ void History::install(std::unique_ptr<tree::DataTree> tree) {
     if (wasLonger) common_.store.push(CutLog{zxid});
 }
 
+void History::truncate(Zxid last) {
+    truncating_ = true;
+    common_.store.push(TruncateLog{last});
+}
+
 void History::save() {
     lacksLog_ = false;
     sinceSnapshot_ = {};

@@ -38,6 +38,10 @@ class History : public zab::History {
     void install(std::unique_ptr<tree::DataTree> tree);
     // Returns true if the tree contains changes that are in neither the log nor a snapshot on disk.
     bool lacksLog() const { return lacksLog_; }
+    // Asks the disk to truncate the log. Until truncationEnded(), the last zxid of the log is unknown.
+    void truncate(Zxid last);
+    bool isTruncating() const { return truncating_; }
+    void truncationEnded() { truncating_ = false; }
     // Writes the current tree to disk before any later transaction is logged.
     void save();
     // Writes the ensemble's members to /zookeeper/config. Not for a standalone server.
@@ -108,7 +112,7 @@ class History : public zab::History {
     jute::Txn applying_; // Reused to avoid allocations.
     Zxid logBegins_, lastLogged_, lastProposed_;
     std::int64_t currentEpoch_ = 0, acceptedEpoch_ = 0;
-    bool lacksLog_ = false;
+    bool lacksLog_ = false, truncating_ = false;
     Volume sinceSnapshot_;
     std::int64_t proposals_ = 0, commits_ = 0;
     Sizes proposalSizes_;

@@ -30,7 +30,7 @@ void Node::Impl::tick(Instant now, WallTime wall) {
 
 Instant Node::Impl::wakeAt() const {
     if (role.isOver()) return kNever;
-    return std::min({common.ready.wakeAt, role.wakeAt(), snapshots.wakeAt(), clients.wakeAt()});
+    return std::min({common.ready.wakeAt, role.current().wakeAt(), snapshots.wakeAt(), clients.wakeAt()});
 }
 
 // Transactions alone may wait for more of them, for flushDelay since the first; whatever else there is goes
@@ -62,7 +62,7 @@ Ready Node::Impl::take() {
     common.ready.wakeAt = kNever;
     role.pump();
     clients.readOn();
-    role.commitStandalone(handsBatch());
+    role.current().endTurn(handsBatch());
     common.ready.wakeAt = wakeAt();
     clients.continueListings();
     // What was committed or answered just now may have made room for them.
@@ -113,13 +113,13 @@ void Node::quorumAccepted(LinkId link, std::string address) {
     impl_->role.quorumAccepted(link, std::move(address));
 }
 void Node::quorumConnected(LinkId link) {
-    impl_->role.quorumConnected(link);
+    impl_->role.current().linkConnected(link);
 }
 void Node::quorumReceived(LinkId link, std::string_view bytes) {
     impl_->role.quorumReceived(link, bytes);
 }
 void Node::quorumWritable(LinkId link) {
-    impl_->role.quorumWritable(link);
+    impl_->role.current().linkWritable(link);
 }
 void Node::quorumClosed(LinkId link, const Sentence& why) {
     impl_->role.quorumClosed(link, why);

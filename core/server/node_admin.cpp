@@ -53,7 +53,7 @@ void Node::Impl::carryOut(Effect effect, std::int64_t mask) {
         common.measures.reset();
         if (resetDriver) resetDriver();
         break;
-    case Effect::ResetObservers: role.forgetObserversPackets(); break;
+    case Effect::ResetObservers: role.current().forgetObserversPackets(); break;
     case Effect::SetTraceMask: traceMask = mask; break;
     case Effect::None:
     case Effect::Snapshot:

@@ -2,6 +2,7 @@
 // describes what is its own.
 #include "server/node_impl.h"
 
+#include "config/server_line.h"
 #include "tree/quota.h"
 
 namespace zk::server {
@@ -77,6 +78,7 @@ void addQuotaGauges(admin::NodeStatus& status, const tree::DataTree& tree) {
 void Node::Impl::describeCounters(admin::NodeStatus& status) const {
     const Measures& measures = common.measures;
     status.counters = common.counters;
+    status.quotaRefusals = common.quotaRefusals;
     status.counters[Counter::PrepProcessorRequestQueued] = history.proposals();
     status.counters[Counter::SyncProcessorRequestQueued] = measures.appends();
     status.counters[Counter::RequestCommitQueued] = common.config.standalone() ? 0 : history.commits();
@@ -97,6 +99,21 @@ void Node::Impl::describeConfiguration(admin::NodeStatus& status) const {
         status.initialConfiguration = config::withoutSecrets(config.text);
     else
         status.ensembleText = config::quorumText(common.members.agreed());
+    const auto text = [](const config::Endpoint& endpoint) {
+        return config::text(
+            config::Endpoint{endpoint.host.empty() ? "0.0.0.0" : endpoint.host, endpoint.port});
+    };
+    for (const auto& [sid, server] : common.members.agreed().servers) {
+        admin::MemberStatus& one = status.members.emplace_back();
+        one.sid = sid;
+        one.quorum = text(server.quorum);
+        one.election = text(server.election);
+        one.participant = server.role == config::Role::Participant;
+        if (server.client)
+            one.client = text(*server.client);
+        else if (sid == common.sid)
+            one.client = text(config.client);
+    }
     for (const auto& [key, value] : config.properties)
         status.systemProperties["zookeeper." + key] = config::isSecret(key) ? "***" : value;
 }
@@ -114,7 +131,8 @@ admin::NodeStatus Node::Impl::status(admin::Parts parts) const {
     if (parts.has(admin::Part::Configuration)) describeConfiguration(status);
     clients.describe(status, parts);
     history.describe(status, parts);
-    role.describe(status, parts);
+    status.state = role.state();
+    role.current().describe(status, parts);
     if (completeStatus) completeStatus(status, parts);
     for (auto& [key, value] : status.configuration) {
         if (key == "dataDirSize") value = std::to_string(status.dataDirSize);

@@ -1,90 +1,106 @@
-// The states of a server, as a variant. Each struct holds the data that only its state needs.
+// State is the interface between Role and the state that the server is in: Looking, Following, Leading or
+// Standalone. Each state owns the data that only it needs, and handles the inputs that concern it. A plain
+// State ignores all input, and represents a server that has not started or has stopped.
+//
+// A state never replaces itself. It reports in pump() that it has ended, and Role makes the transition.
 #pragma once
 
-#include "server/authority.h"
-#include "server/history.h"
-#include "zab/learner.h"
-
-#include <map>
-#include <unordered_map>
-#include <variant>
+#include "server/clients.h"
+#include "server/quorum_port.h"
+#include "server/snapshots.h"
 
 namespace zk::server {
 
-// Bounds for the number of transactions that a standalone server commits in one turn.
-inline constexpr std::size_t kCommitsInATurn = 128, kMostCommitsInATurn = 1024;
+// The parts of the server that every state works with. They outlive the states.
+struct StateContext {
+    Common& common;
+    History& history;
+    Snapshots& snapshots;
+    Clients& clients;
+    QuorumPort& port;
+};
 
-// Builds a tree from a SNAP stream.
-class TreeSink : public zab::SnapshotSink {
+class State : public Requests {
   public:
-    explicit TreeSink(tree::TreeOptions options) : loader_(options) {}
-    Result<std::size_t> feed(std::string_view bytes) override { return loader_.feed(bytes); }
-    bool done() const override { return loader_.done(); }
-    std::unique_ptr<tree::DataTree> finish(Zxid zxid) { return loader_.finish(zxid); }
+    // The result of one call of pump().
+    struct Progress {
+        bool again = false;                // Another call may find more work.
+        bool established = false;          // The state has just become ready to serve clients.
+        Sentence ended = {};               // If set, the server must look for a leader, for this reason.
+        std::optional<Sid> successor = {}; // Set with `ended` if the next leader is already known.
+    };
+
+    State(const StateContext& context, trace::ServerState state)
+        : common_(context.common), history_(context.history), snapshots_(context.snapshots),
+          clients_(context.clients), port_(context.port), kind_(state) {}
+    State(const State&) = delete;
+    State& operator=(const State&) = delete;
+
+    trace::ServerState kind() const { return kind_; }
+    // Returns true if the server is standalone or synchronised with a quorum.
+    bool isServing() const { return serving_; }
+
+    virtual void tick() {}
+    virtual Instant wakeAt() const { return kNever; }
+    // Performs the actions that the state's Zab machine has requested.
+    virtual Progress pump() { return {}; }
+    // Called at the end of each turn. `submitsBatch` is true if a batch goes to the disk in this turn.
+    virtual void endTurn(bool /*submitsBatch*/) {}
+    // Called before the state is replaced.
+    virtual void leave() {}
+    // Called when a batch of disk operations is durable.
+    virtual void stored(Performed& /*performed*/) {}
+    // Called when the members have changed. Returns a reason if the state cannot continue.
+    virtual Sentence membersChanged() { return {}; }
+
+    // --- The quorum port ---
+    virtual void linkAccepted(LinkId link) { port_.hangUp(link); }
+    virtual void linkConnected(LinkId /*link*/) {}
+    virtual void linkReceived(LinkId /*link*/, std::string_view /*bytes*/) {}
+    virtual void linkWritable(LinkId /*link*/) {}
+    virtual void linkClosed(LinkId /*link*/, const Sentence& /*why*/) {}
+
+    // --- Clients ---
+    void openSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) override;
+    void reopenSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) override;
+    jute::ErrorCode touch(SessionId session, std::int32_t timeoutMs) override;
+    void write(const WriteRequest& /*request*/, const Origin& /*origin*/) override {}
+    void sync(const WriteRequest& /*request*/, const Origin& /*origin*/) override {}
+    void closeReader(SessionId /*session*/) override {}
+
+    virtual void describe(admin::NodeStatus& status, admin::Parts parts) const;
+    virtual void forgetObserversPackets() {}
+
+  protected:
+    // Returns false for an observer that keeps no transaction log.
+    bool logs() const { return common_.config.syncEnabled || kind_ != trace::ServerState::Observing; }
+    std::int32_t packetDataLimit() const;
+    // Queues a disk operation that Zab has requested, except InstallSnapshot.
+    void persist(zab::Persist& duty);
+    // Applies the transactions that Zab has committed. Each sync completes at the position in the transaction
+    // order at which the leader received it.
+    void commitAndSync(const std::vector<zab::LogEntry>& committed, const std::vector<zab::DueSync>& syncs);
+    // Applies a committed transaction to the tree, and responds to the client that requested it.
+    void apply(const History::Waiting& committed);
+    // Called by apply() after the tree has changed. Returns the local request that the transaction completes.
+    virtual Origin applied(const jute::Txn& /*txn*/, const History::Waiting& committed) {
+        return committed.origin;
+    }
+    virtual void syncDue(std::uint64_t /*token*/) {}
+
+    // The identities of a request that the server makes itself.
+    static inline const std::vector<jute::Id> kNobody;
+
+    Common& common_;
+    History& history_;
+    Snapshots& snapshots_;
+    Clients& clients_;
+    QuorumPort& port_;
+    bool serving_ = false;
+    Sessions* sessions_ = nullptr; // The sessions that this server expires, if any. The subclass owns them.
 
   private:
-    tree::Loader loader_;
+    const trace::ServerState kind_;
 };
-
-// The part of the log that a learner lacks. It is read twice: to measure its size, and then to send it.
-struct Missed {
-    storage::LogPlace begin, next;
-    Instant since;
-    std::size_t bytes = 0;
-    bool isWeighed = false;
-};
-
-struct Looking {
-    Instant readersAt = kNever; // When read-only mode starts.
-};
-// Read-only mode during an election. The sessions are local to this server and end when a leader is found.
-struct ReadOnly {
-    explicit ReadOnly(std::chrono::milliseconds tick) : sessions(tick, true) {}
-    Sessions sessions;
-};
-struct Standalone {
-    Standalone(const History& history, const Common& common)
-        : authority(history.tree(), common.config, common.now) {}
-    Authority authority;
-    bool handedLast = false; // The previous turn submitted a batch instead of committing.
-};
-struct Leading {
-    Leading(zab::LeaderOptions options, History& history, Common& common);
-    zab::Leader leader;
-    std::optional<Authority> authority;    // Set once the leader is established and serves clients.
-    std::map<std::uint64_t, Origin> syncs; // Syncs of local clients, keyed by the leader's token.
-    std::uint64_t lastSync = 0;
-};
-struct Following {
-    // `lastLogged` is the last zxid that this server reports to the leader.
-    Following(const zab::LearnerOptions& options, Zxid lastLogged, const History& history, Common& common);
-    Sid leader;
-    bool observes; // True for an observer.
-    TreeSink sink;
-    zab::Learner learner;
-    Instant since;
-    bool serves = false;
-    // The link to the leader, and the schedule for reconnecting.
-    LinkId link = 0;
-    bool linkUp = false;
-    Instant dialAt = kNever, dialUntil = kNever;
-    // Requests that were forwarded to the leader and have not completed yet.
-    struct Write {
-        std::int32_t cxid = 0;
-        Origin origin;
-    };
-    std::unordered_map<SessionId, std::deque<Write>> writes;
-    std::deque<Origin> syncs;
-    std::unordered_map<SessionId, std::uint64_t> revalidating; // The values are connection IDs.
-
-    // Removes and returns the local request that caused this transaction, if there is one.
-    Origin takeOrigin(const jute::TxnHeader& header);
-};
-struct Over {
-    explicit Over(trace::ServerState itsState) : state(itsState) {}
-    trace::ServerState state; // Stopped or Crashed
-};
-
-using State = std::variant<Looking, ReadOnly, Standalone, Leading, Following, Over>;
 
 } // namespace zk::server

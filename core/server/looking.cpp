@@ -1,0 +1,75 @@
+#include "server/looking.h"
+
+#include <algorithm>
+
+namespace zk::server {
+
+namespace {
+
+// A learner may connect before this server knows that it is the leader. This much of its input is buffered.
+constexpr std::size_t kEarlyBytes = 64 * 1024;
+// How long such a connection is kept. Servers that poll can finish an election a second apart. Without a
+// limit, a learner that elected this server before it restarted would wait until initLimit.
+constexpr Duration kEarlyLinkTimeout = std::chrono::seconds(2);
+// How long an election runs before read-only mode starts. The delay is at least one tick.
+constexpr Duration kReadOnlyDelay = std::chrono::seconds(2);
+
+} // namespace
+
+Looking::Looking(const StateContext& context) : State(context, trace::ServerState::Looking) {
+    if (common_.config.readOnlyMode)
+        readersAt_ = common_.now + std::max<Duration>(kReadOnlyDelay, common_.config.tickTime);
+}
+
+void Looking::tick() {
+    if (readers_) {
+        for (const SessionId session : readers_->takeExpired(common_.now)) {
+            ++common_.counters[Counter::StaleSessionsExpired];
+            readers_->remove(session);
+            clients_.expired(session);
+        }
+    }
+    if (earlyUntil_ <= common_.now) {
+        earlyUntil_ = kNever;
+        port_.hangUpAll();
+    }
+    if (readersAt_ > common_.now) return;
+    readersAt_ = kNever;
+    sessions_ = &readers_.emplace(common_.config.tickTime, true);
+    clients_.serve(Service::Readers);
+    common_.tracer.log(trace::Severity::Warning, Core::tr("no leader found; switching to read-only mode"));
+}
+
+Instant Looking::wakeAt() const {
+    return std::min(readers_ ? readers_->nextExpiry() : readersAt_, earlyUntil_);
+}
+
+void Looking::leave() {
+    if (readers_) clients_.dropAll();
+}
+
+void Looking::linkAccepted(LinkId) {
+    earlyUntil_ = std::min(earlyUntil_, common_.now + kEarlyLinkTimeout);
+}
+
+void Looking::linkReceived(LinkId link, std::string_view bytes) {
+    std::string& early = port_.links().at(link).early;
+    if (early.size() + bytes.size() <= kEarlyBytes)
+        early += bytes;
+    else
+        port_.hangUp(link);
+}
+
+void Looking::openSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) {
+    if (readers_) {
+        readers_->open(session, timeoutMs, common_.now);
+        readers_->setOwner(session, kOwnerSelf);
+    }
+    clients_.opened(connection, readers_.has_value());
+}
+
+void Looking::closeReader(SessionId session) {
+    if (readers_) readers_->remove(session);
+}
+
+} // namespace zk::server

@@ -1,0 +1,28 @@
+// Looking is the state of an ensemble member that has no leader. Role runs the election. This state keeps the
+// links of learners that connect early, and serves read-only clients if the election takes long.
+#pragma once
+
+#include "server/state.h"
+
+namespace zk::server {
+
+class Looking final : public State {
+  public:
+    explicit Looking(const StateContext& context);
+
+    void tick() override;
+    Instant wakeAt() const override;
+    void leave() override;
+    void linkAccepted(LinkId link) override;
+    void linkReceived(LinkId link, std::string_view bytes) override;
+    void openSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) override;
+    void closeReader(SessionId session) override;
+
+  private:
+    Instant earlyUntil_ = kNever; // When learners that connected during the election are disconnected.
+    Instant readersAt_ = kNever;  // When read-only mode starts.
+    // Set in read-only mode. The sessions are local to this server and end when a leader is found.
+    std::optional<Sessions> readers_;
+};
+
+} // namespace zk::server

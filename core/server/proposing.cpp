@@ -1,0 +1,118 @@
+#include "server/proposing.h"
+
+#include <algorithm>
+
+namespace zk::server {
+
+using jute::OpCode;
+
+namespace {
+
+// Bounds for the number of transactions that a standalone server commits in one turn.
+constexpr std::size_t kCommitsInATurn = 128, kMostCommitsInATurn = 1024;
+
+} // namespace
+
+void Proposing::takeAuthority() {
+    authority_ = std::make_unique<Authority>(history_.tree(), common_.config, common_.now);
+    sessions_ = &authority_->sessions;
+    serving_ = true;
+}
+
+void Proposing::tick() {
+    if (!authority_) return;
+    for (const SessionId session : authority_->sessions.takeExpired(common_.now)) {
+        ++common_.counters[Counter::StaleSessionsExpired];
+        write({session, 0, OpCode::CloseSession, {}, &kNobody, kOwnerNone}, {});
+    }
+    while (const auto path = authority_->reaper.next(history_.tree(), common_.now, common_.wall))
+        write({0, 0, OpCode::DeleteContainer, jute::encode(jute::PathRecord{*path}), &kNobody, kOwnerSelf},
+              {});
+}
+
+Instant Proposing::wakeAt() const {
+    return authority_ ? std::min(authority_->sessions.nextExpiry(), authority_->reaper.nextAt()) : kNever;
+}
+
+zab::TxnBytes Proposing::prepare(const WriteRequest& request, const Origin& origin, Zxid zxid) {
+    Preparer& preparer = authority_->preparer;
+    zab::TxnBytes txn =
+        history_.propose(zxid, preparer.prepare(request, zxid, common_.wall, common_.now), origin);
+    for (const QuotaExcess& excess : preparer.takeQuotaExcesses())
+        quotaExceeded(excess);
+    return txn;
+}
+
+// Logs at most one line per second, because a client that exceeds a quota usually keeps doing so.
+void Proposing::quotaExceeded(const QuotaExcess& excess) {
+    if (excess.refused) {
+        auto& refusals = common_.quotaRefusals;
+        const std::string name = excess.path.substr(1, excess.path.find('/', 1) - 1);
+        if (const auto [at, isNew] = refusals.try_emplace(name); !isNew || refusals.size() <= kNamespaces)
+            ++at->second;
+        else
+            refusals.erase(at);
+    }
+    if (common_.now < quotaLogAt_) return;
+    quotaLogAt_ = common_.now + std::chrono::seconds(1);
+    common_.tracer.log(trace::Severity::Warning, excess.sentence);
+}
+
+Origin Proposing::applied(const jute::Txn& txn, const History::Waiting& committed) {
+    authority_->preparer.applied(committed.zxid);
+    common_.measures.applied(txn, kind() == trace::ServerState::Leading, false);
+    if (txn.header.type == static_cast<std::int32_t>(OpCode::CloseSession))
+        authority_->sessions.remove(txn.header.clientId);
+    return committed.origin;
+}
+
+void Proposing::describe(admin::NodeStatus& status, admin::Parts parts) const {
+    State::describe(status, parts);
+    if (!authority_ || !parts.has(admin::Part::Measures)) return;
+    status.counters[Counter::OutstandingChangesQueued] = authority_->preparer.changes();
+    status.counters[Counter::OutstandingChangesRemoved] = authority_->preparer.changesApplied();
+}
+
+// --- Standalone ---
+
+Standalone::Standalone(const StateContext& context) : Proposing(context, trace::ServerState::Standalone) {
+    takeAuthority();
+}
+
+void Standalone::write(const WriteRequest& request, const Origin& origin) {
+    Zxid zxid = history_.lastProposed().next();
+    if (zxid.counter() == 0) zxid = zxid.next();
+    history_.log(zxid, prepare(request, origin, zxid), true);
+    common_.tracer.tell(trace::Proposed{zxid});
+}
+
+void Standalone::sync(const WriteRequest&, const Origin& origin) {
+    if (history_.waiting().empty())
+        clients_.synced(origin);
+    else
+        history_.syncAfterLast(origin);
+}
+
+bool Standalone::mayCommit() const {
+    return !history_.waiting().empty() && history_.waiting().front().zxid <= common_.store.durable();
+}
+
+// Submitting the next disk batch has priority, but only every other turn, so that a fast disk cannot starve
+// responses. Commits are made in bounded batches, so that responses leave early. The bound grows with the
+// backlog.
+void Standalone::endTurn(bool submitsBatch) {
+    const bool commits = !submitsBatch || submittedLast_;
+    submittedLast_ = submitsBatch && !submittedLast_;
+    std::size_t left =
+        commits ? std::clamp(history_.waiting().size() / 2, kCommitsInATurn, kMostCommitsInATurn) : 0;
+    for (; left > 0 && mayCommit(); --left) {
+        const History::Waiting first = history_.takeFirst();
+        common_.tracer.tell(trace::Committed{first.zxid});
+        apply(first);
+        for (const Origin& origin : first.syncs)
+            clients_.synced(origin);
+    }
+    common_.ready.again = mayCommit();
+}
+
+} // namespace zk::server

@@ -1,0 +1,47 @@
+// Proposing is what a leader and a standalone server have in common: they turn writes into transactions,
+// expire sessions and delete containers. Standalone also commits the transactions, once they are durable.
+#pragma once
+
+#include "server/authority.h"
+#include "server/state.h"
+
+namespace zk::server {
+
+class Proposing : public State {
+  public:
+    using State::State;
+
+    void tick() override;
+    Instant wakeAt() const override;
+    void describe(admin::NodeStatus& status, admin::Parts parts) const override;
+
+  protected:
+    // Starts to serve, with the sessions that are in the tree.
+    void takeAuthority();
+    // Turns the request into a transaction, adds it to History and returns it. Precondition: isServing().
+    zab::TxnBytes prepare(const WriteRequest& request, const Origin& origin, Zxid zxid);
+    Origin applied(const jute::Txn& txn, const History::Waiting& committed) override;
+
+  private:
+    void quotaExceeded(const QuotaExcess& excess);
+
+    std::unique_ptr<Authority> authority_; // Null until the server serves clients.
+    Instant quotaLogAt_{};
+};
+
+class Standalone final : public Proposing {
+  public:
+    explicit Standalone(const StateContext& context);
+
+    void write(const WriteRequest& request, const Origin& origin) override;
+    void sync(const WriteRequest& request, const Origin& origin) override;
+    // Commits a bounded number of durable transactions.
+    void endTurn(bool submitsBatch) override;
+
+  private:
+    bool mayCommit() const;
+
+    bool submittedLast_ = false; // The previous turn submitted a batch instead of committing.
+};
+
+} // namespace zk::server

@@ -1,0 +1,33 @@
+#include "server/quorum_port.h"
+
+namespace zk::server {
+
+LinkId QuorumPort::dial(Sid to) {
+    links_[++lastDialled_];
+    common_.ready.dial.push_back({lastDialled_, to});
+    return lastDialled_;
+}
+
+void QuorumPort::send(LinkId link, zab::Output output) {
+    for (const trace::PacketSent& packet : output.packets)
+        common_.tracer.tell(packet);
+    common_.ready.quorum.push_back({link, std::move(output.bytes)});
+}
+
+void QuorumPort::sendAfterSync(LinkId link, zab::Output output) {
+    common_.store.after([this, term = term_, link, waiting = std::move(output)]() mutable {
+        if (term == term_) send(link, std::move(waiting));
+    });
+}
+
+void QuorumPort::hangUp(LinkId link) {
+    if (links_.erase(link) > 0) common_.ready.hangUp.push_back(link);
+}
+
+void QuorumPort::hangUpAll() {
+    ++term_;
+    while (!links_.empty())
+        hangUp(links_.begin()->first);
+}
+
+} // namespace zk::server
