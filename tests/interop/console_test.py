@@ -24,6 +24,7 @@ LEFT_OUT = {
     "DockTest.*": NO_SERVER,
     "Znodes.*": NO_SERVER,
     "Conflict.*": NO_SERVER,
+    "CheckPageTest.*": NO_SERVER,
     "Connecting.*": NO_SERVER,
     "FakeLink.*": NO_SERVER,
     "Help.*": NO_SERVER,

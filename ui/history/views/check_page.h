@@ -5,11 +5,20 @@
 
 #include <QWidget>
 
-#include "inspect/files.h"
+#include "inspect/check.h"
+#include "ui/bridge/background_task.h"
+
+class QLabel;
+class QLayout;
+class QPushButton;
+class QSpinBox;
+class QStandardItemModel;
 
 namespace viv {
 
+class FindingCard;
 class OpenDirectory;
+class Table;
 
 class CheckPage : public QWidget {
     Q_OBJECT
@@ -18,11 +27,43 @@ class CheckPage : public QWidget {
     // The directory must outlive the page.
     explicit CheckPage(OpenDirectory& directory, QWidget* parent = nullptr);
 
+    // Returns the result of the latest check, or null if it has not finished.
+    const zk::inspect::CheckReport* report() const { return report_.get(); }
+
   Q_SIGNALS:
     // Emitted when the user wants to open the repaired copy as another data directory.
     void openRequested(const zk::inspect::Location& location);
     // Emitted when the user wants to see this zxid on the History page. The receiver calls goTo().
     void zxidRequested(zk::Zxid zxid);
+
+  protected:
+    void showEvent(QShowEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+  private:
+    QLayout* makeActions();
+    QWidget* makeVerdicts();
+    QLayout* makeFindings();
+    QWidget* makeDetails();
+    void startCheck();
+    void showReport();
+    void showVerdicts();
+    void showDetails();
+    const zk::inspect::Finding* currentFinding() const;
+
+    OpenDirectory& directory_;
+    BackgroundTask task_;
+    std::shared_ptr<const zk::inspect::DataDirectory> checked_;
+    std::shared_ptr<const zk::inspect::CheckReport> report_;
+
+    FindingCard* status_;
+    QSpinBox* maxBuffer_ = nullptr;
+    QPushButton *repair_ = nullptr, *showZxid_ = nullptr;
+    QWidget *verdicts_ = nullptr, *details_ = nullptr;
+    std::vector<QLabel*> outcomes_; // In the order of CheckReport::verdicts.
+    Table* table_ = nullptr;
+    QStandardItemModel* findings_ = nullptr;
+    QLabel *problem_ = nullptr, *consequence_ = nullptr, *remedy_ = nullptr;
 };
 
 } // namespace viv
