@@ -1,6 +1,7 @@
 #include "ui/history/models/past_tree_model.h"
 
 #include "tree/path.h"
+#include "ui/bridge/acts.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/theme.h"
 #include "ui/history/models/open_directory.h"
@@ -64,6 +65,15 @@ std::string PastTreeModel::deletedRootOf(std::string path, const std::string& li
     while (path != "/" && path != limit && later_->markOf(zk::tree::parentOf(path)).deleted)
         path = std::string(zk::tree::parentOf(path));
     return path;
+}
+
+QString PastTreeModel::whyNotRestorable(const std::string& path) const {
+    if (!attached_) return tr("The tree is not ready yet.");
+    const auto stat = statOf(path);
+    if (!stat) return tr("The znode does not exist at this moment.");
+    if (zk::tree::isReserved(path)) return tr("The znodes under /zookeeper belong to the servers.");
+    return isEphemeral(*stat) ? tr("An ephemeral znode belongs to its session, and is never restored.")
+                              : QString();
 }
 
 QString PastTreeModel::noteOf(const zk::inspect::LaterChanges::Mark& mark) {

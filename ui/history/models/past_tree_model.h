@@ -27,6 +27,8 @@ class PastTreeModel : public TreeModel {
     // Returns the highest ancestor that is deleted later along with the znode, or else the path itself. The
     // result is never above `limit`.
     std::string deletedRootOf(std::string path, const std::string& limit) const;
+    // Returns the reason why the subtree cannot be restored from this moment, or an empty string if it can.
+    QString whyNotRestorable(const std::string& path) const;
 
     bool isFindingChanges() const { return task_.isRunning(); }
     // Explains why the later changes could not be found. It is empty otherwise.

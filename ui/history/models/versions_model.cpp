@@ -17,8 +17,6 @@ namespace {
 
 using VersionChange = zk::inspect::Version::Change;
 
-constexpr std::size_t kDeletionsSearchedForRoot = 10'000;
-
 QString versionValueSummary(const ValueDocument& document) {
     if (!document.raw()) return VersionsModel::tr("null");
     return document.words() + QStringLiteral(" \u00b7 ") + sizeText(qint64(document.raw()->size()));
@@ -67,13 +65,17 @@ VersionTexts versionTextsOf(const std::optional<zk::inspect::Version>& previous,
                                                    : versionValueTexts(previous, version, path);
 }
 
-zk::Result<zk::Zxid> lastIntactBefore(const zk::inspect::DataDirectory& directory, const std::string& path,
-                                      zk::Zxid deleted, const zk::inspect::OnProgress& progress) {
-    const auto found = zk::inspect::findDeleted(directory, path, kDeletionsSearchedForRoot, progress);
+zk::Result<zk::Zxid> momentOfVersion(const zk::inspect::DataDirectory& directory, const std::string& path,
+                                     const zk::inspect::Version& version,
+                                     const zk::inspect::OnProgress& progress) {
+    const auto& snapshots = directory.files().snapshots;
+    if (version.change == VersionChange::Snapshot && !snapshots.empty())
+        return std::max(version.zxid, snapshots.front().zxid); // No earlier tree can be rebuilt.
+    if (!isDeletion(version)) return version.zxid;
+    const auto found = zk::inspect::deletionBefore(directory, path, version.zxid, progress);
     if (!found) return found.error();
-    for (const zk::inspect::Deletion& deletion : *found)
-        if (deletion.zxid == deleted && deletion.path == path) return deletion.lastIntact;
-    return zxidBefore(directory, deleted);
+    const std::optional<zk::inspect::Deletion>& deletion = *found;
+    return deletion ? deletion->lastIntact : zxidBefore(directory, version.zxid);
 }
 
 void VersionsModel::setVersions(std::shared_ptr<const zk::inspect::DataDirectory> directory,

@@ -51,10 +51,10 @@ struct VersionTexts {
 VersionTexts versionTextsOf(const std::optional<zk::inspect::Version>& previous,
                             const zk::inspect::Version& version, const std::string& path);
 
-// Returns the last moment at which the subtree was complete before its root was deleted at `deleted`. A
-// recursive delete removes the descendants first, so this can be many transactions earlier. It reads the
-// logs.
-zk::Result<zk::Zxid> lastIntactBefore(const zk::inspect::DataDirectory& directory, const std::string& path,
-                                      zk::Zxid deleted, const zk::inspect::OnProgress& progress);
+// Returns the moment at which the tree has this version. For a deletion, it returns the last moment at which
+// the subtree was complete, which can be many transactions earlier. It may read the logs.
+zk::Result<zk::Zxid> momentOfVersion(const zk::inspect::DataDirectory& directory, const std::string& path,
+                                     const zk::inspect::Version& version,
+                                     const zk::inspect::OnProgress& progress);
 
 } // namespace viv

@@ -6,8 +6,17 @@
 #include <QWidget>
 
 #include "inspect/versions.h"
+#include "ui/bridge/background_task.h"
+
+class QLabel;
+class QPushButton;
+class QSplitter;
 
 namespace viv {
+
+class CodeEditor;
+class Table;
+class VersionsModel;
 
 class VersionsPage : public QWidget {
     Q_OBJECT
@@ -26,6 +35,32 @@ class VersionsPage : public QWidget {
   Q_SIGNALS:
     // Emitted when the user wants to see the whole tree at this zxid, with the znode selected.
     void treeRequested(zk::Zxid zxid, const std::string& path);
+
+  protected:
+    void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+  private:
+    QWidget* makeDifference();
+    void clearList(const QString& message);
+    void read();
+    void display(zk::inspect::Versions versions);
+    void select(int row);
+    void compare();
+    void requestTree();
+
+    std::shared_ptr<const zk::inspect::DataDirectory> directory_;
+    std::string path_;
+    std::optional<zk::Zxid> moment_;
+    bool outdated_ = false; // True if the list must be read when the page is next visible.
+    VersionsModel* model_;
+    QSplitter* splitter_;
+    Table* list_;
+    QWidget* difference_ = nullptr;
+    QLabel *summary_ = nullptr, *omitted_;
+    QPushButton* showTree_ = nullptr;
+    CodeEditor* lines_ = nullptr;
+    BackgroundTask readTask_, compareTask_, momentTask_;
 };
 
 } // namespace viv

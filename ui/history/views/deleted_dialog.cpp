@@ -1,0 +1,170 @@
+#include "ui/history/views/deleted_dialog.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+#include "ui/history/models/history_moments.h"
+#include "ui/history/models/open_directory.h"
+#include "ui/history/views/directory_progress.h"
+
+#include <QCoreApplication>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QStandardItemModel>
+#include <QVBoxLayout>
+
+namespace viv {
+namespace {
+
+constexpr int kDeletedSearchPauseMs = 250;
+enum DeletedColumn { DeletedPath, DeletedCount, DeletedTime, DeletedSession, DeletedClient, DeletedNote };
+
+} // namespace
+
+DeletedDialog::DeletedDialog(OpenDirectory& directory, const QString& text, QWidget* parent)
+    : QDialog(parent), open_(directory), text_(new QLineEdit(text, this)) {
+    setWindowTitle(tr("Find deleted znodes"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    resize(860, 420);
+    text_->setObjectName(QStringLiteral("deletedName"));
+    text_->setAccessibleName(tr("Part of the name or path"));
+    text_->setPlaceholderText(text_->accessibleName());
+    text_->setClearButtonEnabled(true);
+    text_->installEventFilter(this);
+    makeList();
+    progress_ = new DirectoryProgress(this);
+    count_ = new CutLabel(this);
+    count_->setObjectName(QStringLiteral("deletedCount"));
+    count_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    makeQuiet(*count_);
+    auto* cancel = new QPushButton(tr("Cancel"), this);
+    cancel->setAutoDefault(false);
+    show_ = new QPushButton(tr("&Show tree before deletion"), this);
+    show_->setObjectName(QStringLiteral("showBeforeDeletion"));
+    show_->setDefault(true);
+    makePrimary(*show_);
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(count_, 1);
+    buttons->addWidget(cancel);
+    buttons->addWidget(show_);
+    auto* column = makeDialogColumn(*this);
+    column->addWidget(text_);
+    column->addWidget(list_, 1);
+    column->addWidget(progress_);
+    column->addLayout(buttons);
+
+    typingPause_.setSingleShot(true);
+    typingPause_.setInterval(kDeletedSearchPauseMs);
+    connect(&typingPause_, &QTimer::timeout, this, &DeletedDialog::search);
+    connect(text_, &QLineEdit::textChanged, this, [this] {
+        typingPause_.start();
+        showStatus();
+    });
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    connect(show_, &QPushButton::clicked, this, &QDialog::accept);
+    connect(list_, &QTreeView::activated, show_, &QPushButton::click);
+    connect(&task_, &BackgroundTask::progressChanged, this, &DeletedDialog::showStatus);
+    connect(&open_, &OpenDirectory::directoryChanged, this, &DeletedDialog::search);
+    connect(&open_, &OpenDirectory::clientsFound, this, &DeletedDialog::showClients);
+    search();
+}
+
+void DeletedDialog::makeList() {
+    rows_ = new QStandardItemModel(0, DeletedNote + 1, this);
+    rows_->setHorizontalHeaderLabels(
+        {tr("Path"), tr("Znodes"), tr("Deleted at"), tr("Session"), tr("Client"), tr("Note")});
+    list_ = new Table(tr("Deleted znodes"), {DeletedPath, DeletedTime, DeletedSession, DeletedClient}, this);
+    list_->setObjectName(QStringLiteral("deletions"));
+    list_->setModel(rows_);
+    list_->header()->setStretchLastSection(false);
+    list_->header()->setSectionResizeMode(DeletedPath, QHeaderView::Stretch);
+}
+
+void DeletedDialog::search() {
+    typingPause_.stop();
+    if (!open_.directory()) {
+        list_->setEmptyText(tr("The logs have not been read yet."));
+        return showStatus();
+    }
+    list_->setEmptyText({});
+    task_.start(
+        [files = open_.directory(),
+         text = text_->text().trimmed().toStdString()](const zk::inspect::OnProgress& report) {
+            return zk::inspect::findDeleted(*files, text, kMaxResults, report);
+        },
+        [this](zk::Result<std::vector<zk::inspect::Deletion>> found) {
+            display(found ? std::move(*found) : std::vector<zk::inspect::Deletion>());
+            if (!found) return progress_->setProblem(fromCore(found.error().sentence()));
+            list_->setEmptyText(
+                tr("The logs contain no matching deletion. If the znode was deleted before the "
+                   "logs begin, open an older backup."));
+        });
+}
+
+void DeletedDialog::display(std::vector<zk::inspect::Deletion> deletions) {
+    deletions_ = std::move(deletions);
+    rows_->removeRows(0, rows_->rowCount());
+    for (const zk::inspect::Deletion& deletion : deletions_) {
+        const QString note = deletion.ephemeral   ? tr("ephemeral")
+                             : deletion.recreated ? tr("created again later")
+                                                  : QString();
+        QList<QStandardItem*> cells;
+        for (const QString& text : {singleLineText(deletion.path), countText(deletion.znodes),
+                                    shortTimeText(*open_.directory(), deletion.time),
+                                    fromUtf8(zk::hex(deletion.session)), QString(), note})
+            cells += new QStandardItem(text);
+        cells[DeletedPath]->setData(text_->text().trimmed(), Table::kHighlightRole);
+        cells[DeletedCount]->setTextAlignment(Qt::AlignRight);
+        cells[DeletedTime]->setToolTip(fullTimeText(deletion.time, true));
+        rows_->appendRow(cells);
+    }
+    showClients();
+    list_->setCurrentIndex(rows_->index(0, 0));
+    count_->setText(deletions_.size() >= kMaxResults
+                        ? tr("Only the latest %1 deletions are listed. Type more of the name.")
+                              .arg(countText(kMaxResults))
+                        : tr("%Ln deletions", nullptr, int(deletions_.size())));
+}
+
+void DeletedDialog::showClients() {
+    bool anyKnown = false;
+    for (int row = 0; row < rows_->rowCount(); ++row)
+        if (const auto client = open_.clientOf(deletions_[std::size_t(row)].session)) {
+            rows_->item(row, DeletedClient)->setText(client->address);
+            anyKnown = true;
+        }
+    list_->setColumnHidden(DeletedClient, !anyKnown);
+    for (int column = DeletedCount; column <= DeletedNote; ++column)
+        list_->resizeColumnToContents(column);
+}
+
+// While the list belongs to an earlier text, Enter must not choose from it.
+void DeletedDialog::showStatus() {
+    progress_->setProgress(task_.progress());
+    show_->setEnabled(!deletions_.empty() && !task_.isRunning() && !typingPause_.isActive());
+}
+
+bool DeletedDialog::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() != QEvent::KeyPress) return QDialog::eventFilter(watched, event);
+    const int key = static_cast<QKeyEvent*>(event)->key();
+    if (key != Qt::Key_Up && key != Qt::Key_Down) return false;
+    QCoreApplication::sendEvent(list_, event);
+    return true;
+}
+
+void DeletedDialog::done(int result) {
+    if (isHidden()) return QDialog::done(result); // Enter in the list also presses the default button.
+    typingPause_.stop();
+    task_.cancel();
+    const int row = list_->currentIndex().row();
+    const auto deletion =
+        result == Accepted && row >= 0 ? std::optional(deletions_[std::size_t(row)]) : std::nullopt;
+    QDialog::done(result);
+    if (deletion) Q_EMIT chosen(deletion->lastIntact, deletion->path);
+}
+
+} // namespace viv

@@ -1,0 +1,77 @@
+// PastZnodePane shows a znode at the moment of an OpenDirectory: its value, Stat, ACL and history, and the
+// button that restores it. The history is available even if the tree or the znode is not. GUI thread only.
+#pragma once
+
+#include <QPointer>
+#include <QWidget>
+
+#include "base/ids.h"
+
+class QLabel;
+class QPushButton;
+class QStackedWidget;
+class QTabBar;
+
+namespace viv {
+
+class AclModel;
+class OpenDirectory;
+class StatPage;
+class ValueEditor;
+class VersionsPage;
+class ViewChoices;
+class ZnodeEdit;
+
+class PastZnodePane : public QWidget {
+    Q_OBJECT
+
+  public:
+    enum Tab { ValueTab, StatTab, AclTab, HistoryTab };
+
+    // The directory must outlive the pane.
+    explicit PastZnodePane(OpenDirectory& directory, QWidget* parent = nullptr);
+
+    void open(const std::string& path);
+    // Sets the subtree that the button offers to restore. The button is disabled if `refusal` is not empty.
+    void setRestore(const std::string& path, const QString& refusal);
+    QPushButton& restoreButton() { return *restore_; }
+    ValueEditor& editor() { return *editor_; }
+    void setViewChoices(ViewChoices* choices);
+
+  Q_SIGNALS:
+    void restoreRequested(const std::string& path);
+    void treeRequested(zk::Zxid zxid, const std::string& path);
+    void znodeRequested(const std::string& path);
+    void sessionRequested(zk::SessionId session);
+
+  protected:
+    void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+  private:
+    void makeHead();
+    void makePages();
+    void leave();
+    void refresh();
+    void read();
+    void showMessage(const QString& message);
+    void showPage();
+    void labelRestore();
+
+    OpenDirectory& open_;
+    std::string path_, restorePath_;
+    QPointer<ZnodeEdit> edit_; // It belongs to the session of the tree.
+    ViewChoices* choices_ = nullptr;
+    QWidget* head_ = nullptr;
+    QLabel *title_ = nullptr, *summary_ = nullptr;
+    QLabel* message_ = nullptr; // Unless it is empty, it replaces the value, the Stat and the ACL.
+    QPushButton* restore_ = nullptr;
+    QTabBar* tabs_ = nullptr;
+    QStackedWidget* pages_ = nullptr;
+    ValueEditor* editor_ = nullptr;
+    StatPage* stat_ = nullptr;
+    AclModel* acl_ = nullptr;
+    VersionsPage* versions_ = nullptr;
+};
+
+} // namespace viv
