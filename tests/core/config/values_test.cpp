@@ -51,6 +51,13 @@ TEST(Values, ASwitchThatSaysAnotherWordHasItsUsualValue) {
     }
 }
 
+TEST(Values, RareKeysFromApachesAdminGuideAreKnown) {
+    for (const char* line : {"IPAuthenticationProvider.usexforwardedfor=false", "observer.syncEnabled=true",
+                             "follower.skipLearnerRequestToNextProcessor=false",
+                             "forward_learner_requests_to_commit_processor_disabled=false"})
+        EXPECT_EQ(test::english(withLine(line).warnings), std::vector<std::string>()) << line;
+}
+
 TEST(Values, ASwitchThatSaysItsOwnWordIsNotWarnedOf) {
     EXPECT_TRUE(withLine("skipACL=yes").config.skipAcl);
     EXPECT_FALSE(withLine("forceSync=no").config.forceSync);

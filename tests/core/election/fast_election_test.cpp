@@ -338,6 +338,18 @@ TEST(Election, SettledVotesOfDifferentEpochsDoNotAddUp) {
     EXPECT_FALSE(single.election->take().decided);
 }
 
+// A follower that is still synchronising reports the old epoch, and its leader already reports the new one.
+TEST(Election, SettledVotesOfTheCurrentRoundAddUpDespiteDifferentEpochs) {
+    Single single({1, 2, 3});
+    single.election->start(single.now, Zxid(0), 0);
+    single.election->receive(single.now, 2, {ServerState::Following, {3, Zxid(0), 1, 4}, 2, {}});
+    EXPECT_FALSE(single.election->take().decided);
+    single.election->receive(single.now, 3, {ServerState::Leading, {3, Zxid(0), 1, 5}, 2, {}});
+    const Ready ready = single.election->take();
+    ASSERT_TRUE(ready.decided);
+    EXPECT_EQ(ready.decided->vote.leader, 3);
+}
+
 TEST(Election, OursAsLeaderCountsOnlyInOurRound) {
     Single single({1, 2, 3}, 3);
     single.election->start(single.now, Zxid(0), 0);

@@ -1,5 +1,7 @@
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   set(of_system port_holder_linux_test.cpp)
+elseif(WIN32)
+  set(of_system system_trust_windows_test.cpp)
 endif()
 zk_test(net
   SOURCES certificates.cpp port_overlap_test.cpp proxy_test.cpp tls_store_test.cpp tls_test.cpp transport_test.cpp

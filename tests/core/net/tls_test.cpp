@@ -4,6 +4,7 @@
 #include "tests/core/host/fixture.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <fstream>
 
 namespace zk::net {
@@ -77,6 +78,21 @@ TEST_F(Tls, AClientWithACertificateIsServed) {
     BlockingSession plain(optionsFor({host.view().clientPort}));
     EXPECT_EQ(get(plain, "/a")->bytes, "one");
 }
+
+#ifndef _WIN32 // Windows has its own certificate store; see system_trust_windows_test.cpp.
+TEST_F(Tls, AClientWithoutATrustStoreTrustsTheAuthoritiesOfTheSystem) {
+    known.trustStore = {};
+    const char* const before = std::getenv("SSL_CERT_FILE");
+    const std::string saved = before != nullptr ? before : "";
+    for (const Authority* const trusted : {&authority, &stranger}) {
+        setenv("SSL_CERT_FILE", file("system.pem", trusted->certificate()).c_str(), 1);
+        EXPECT_EQ(start(), "");
+        EXPECT_EQ(refusal(known).empty(), trusted == &authority);
+        EXPECT_EQ(outcome([&](auto done) { host.stop(done); }), "");
+    }
+    before != nullptr ? setenv("SSL_CERT_FILE", saved.c_str(), 1) : unsetenv("SSL_CERT_FILE");
+}
+#endif
 
 TEST_F(Tls, EachProtocolIsSpokenAlone) {
     for (const std::string protocol : {"TLSv1.2", "TLSv1.3"}) {
