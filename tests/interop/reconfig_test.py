@@ -1,16 +1,24 @@
-"""Tests membership changes in ensembles with Vivarium servers: `reconfig` on an Apache server, and rolling restarts."""
+"""Tests membership changes in ensembles with Vivarium servers: `reconfig` with either kind of leader, and rolling restarts."""
 import collections
+import pathlib
 import re
+import struct
+import subprocess
 import threading
 import unittest
 
 from kazoo.client import KazooClient
-from kazoo.exceptions import KazooException
+from kazoo.exceptions import ConnectionLoss, KazooException
+from kazoo.security import make_digest_acl_credential
 
 import peers
+import raw
 from configuration_test import config_node
+from history import AUTH
 
 OURS = peers.OURS
+RECONFIG = 16
+BAD_ARGUMENTS, NEW_CONFIG_NO_QUORUM, NO_AUTH, BAD_VERSION = -8, -13, -102, -103
 
 
 class Reconfigured(unittest.TestCase):
@@ -114,7 +122,8 @@ class Reconfigured(unittest.TestCase):
 class Load:
     """Clients that write continuously, and record acknowledged writes and lost sessions."""
 
-    def __init__(self, servers, clients=3):
+    def __init__(self, servers, clients=3, interval=0):
+        self.interval = interval  # The seconds between two writes of one client.
         self.stopping = threading.Event()
         self.acknowledged, self.lost = [], []
         self.clients = [KazooClient(",".join(server.address for server in servers), timeout=30.0, connection_retry=-1)
@@ -130,7 +139,7 @@ class Load:
 
     def write(self, number):
         client, count = self.clients[number], 0
-        while not self.stopping.is_set():
+        while not self.stopping.wait(self.interval):
             path = f"/load-{number}-{count}"
             count += 1
             try:
@@ -148,6 +157,143 @@ class Load:
         self.stopping.set()
         for thread in self.threads:
             thread.join(60)
+
+
+class EveryChange(unittest.TestCase):
+    """Applies the same changes under load with either kind of leader. The run with an Apache leader confirms the expected errors,
+    and the Apache members confirm the expected files."""
+
+    def line(self, sid):
+        quorum, election, client = self.ports[sid]
+        return f"server.{sid}=127.0.0.1:{quorum}:{election}:{self.roles[sid]};127.0.0.1:{client}"
+
+    def lines(self, sids):
+        return [self.line(sid) for sid in sorted(sids)]
+
+    def configure(self, server, members):
+        text = re.sub(r"(?m)^(server\.|clientPort).*\n", "", server.config.read_text())
+        server.config.write_text(text + "".join(line + "\n" for line in self.lines({*members, server.sid})))
+
+    def check_errors(self, server):
+        def error(joining=None, leaving=None, members=None, version=-1):
+            lists = b"".join(struct.pack(">i", -1) if text is None else raw.text(text) for text in (joining, leaving, members))
+            return client.request(RECONFIG, lists + struct.pack(">q", version))[0]
+        client = raw.session_at(server, 30000)
+        self.addCleanup(client.vanish)
+        self.assertEqual(error(leaving="1"), NO_AUTH)
+        client.request(AUTH, bytes(4) + raw.text("digest") + raw.text("super:secret"))
+        self.assertEqual(error(leaving="1", version=7), BAD_VERSION)
+        absent = [f"server.{sid}=127.0.0.1:{{}}:{{}};127.0.0.1:{{}}".format(*peers.free_ports(3)) for sid in (8, 9)]
+        self.assertEqual(error(members=",".join([self.line(3), *absent])), NEW_CONFIG_NO_QUORUM)
+        for invalid in ({}, {"joining": "some thing"}, {"joining": absent[0].split(";")[0]}, {"leaving": "one"}, {"leaving": "1,2"},
+                        {"joining": self.line(1).replace("server.1", "server.8")}, {"members": self.line(3)}):
+            self.assertEqual(error(**invalid), BAD_ARGUMENTS, invalid)
+
+    def by_kazoo(self, server, joining=None, leaving=None, members=None):
+        client = KazooClient(server.address, timeout=30.0, auth_data=[("digest", "super:secret")])
+        client.start(60)
+        try:
+            client.reconfig(joining, leaving, members)
+        except ConnectionLoss:
+            pass  # A change of the leader can close the connection before the response. expect() checks the result.
+        finally:
+            client.stop()
+            client.close()
+
+    def by_shell(self, program, server, arguments):
+        done = subprocess.run([*program, "-server", server.address], input=f"addauth digest super:secret\nreconfig {arguments}\nquit\n",
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=120)
+        self.assertIn("Committed new configuration:\nserver.1=", done.stdout)
+
+    def expect(self, members):
+        """Waits until each member has its role and the same files, and the clients have written again."""
+        expected = "\n".join(self.lines(members))
+
+        def version_on(server):
+            text = server.config.read_text()
+            dynamic = pathlib.Path(re.search(r"(?m)^dynamicConfigFile=(.*)", text)[1])
+            self.assertEqual(dynamic.read_text(), expected + "\n", server)
+            self.assertNotRegex(text, r"(?m)^(server\.|clientPort)")
+            self.assertIn(server.mode(), ["observer"] if self.roles[server.sid] == "observer" else ["leader", "follower"], server)
+            version = dynamic.name.removeprefix("zoo.cfg.dynamic.")
+            self.assertEqual("\n".join(config_node(server)), f"{expected}\nversion={version}", server)
+            return version
+        peers.wait_for("the new members", lambda: len({version_on(self.ensemble[sid]) for sid in members}) == 1, 90)
+        self.load.go_on()
+
+    def move(self, sid):
+        """Chooses three new ports for the server, and returns its new line."""
+        self.ports[sid] = peers.free_ports(3)
+        self.ensemble[sid].client_port = self.ports[sid][2]
+        return self.line(sid)
+
+    def change_members(self):
+        one, two, three, four, five = self.ensemble.servers
+        java = [*peers.JAVA, "-Xmx128m", "-cp", peers.JAVA_CLASSPATH, "-Djline.terminal=jline.UnsupportedTerminal",
+                "-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "org.apache.zookeeper.ZooKeeperMain", "-waitforconnection"]
+        self.by_shell(java, two, f"-add {self.line(4)}")
+        self.expect([1, 2, 3, 4])
+        self.by_shell([peers.VIV, "shell"], one, f"-add {self.line(5)}")
+        self.expect([1, 2, 3, 4, 5])
+        self.roles.update({4: "participant", 5: "observer"})
+        self.by_kazoo(three, members=",".join(self.lines([1, 2, 3, 4, 5])))
+        self.expect([1, 2, 3, 4, 5])
+        self.by_kazoo(five, joining=f"{self.move(1)},{self.move(2)}")
+        self.expect([1, 2, 3, 4, 5])
+        self.assertIs(self.ensemble.leader(), three)
+        self.by_kazoo(two, leaving="3")
+        self.expect([1, 2, 4, 5])
+        three.kill()
+        self.by_kazoo(five, joining=self.move(self.ensemble.leader().sid))
+        self.expect([1, 2, 4, 5])
+
+    def restart_as_the_other_kind(self, members):
+        for sid in members:
+            self.ensemble[sid].kill()
+        for sid in members:
+            server = self.ensemble[sid]
+            server.kind = OURS if server.kind == "apache" else "apache"
+            server.start()
+        self.expect(members)
+
+    def check(self, kinds):
+        extra = f"reconfigEnabled=true\nDigestAuthenticationProvider.superDigest={make_digest_acl_credential('super', 'secret')}\n"
+        with peers.Ensemble(kinds, tick_ms=200, init_limit=100, sync_limit=50, extra=extra) as self.ensemble:
+            servers = self.ensemble.servers
+            self.ports = {server.sid: [*peers.free_ports(2), server.client_port] for server in servers}
+            self.roles = {server.sid: "observer" if server.sid == 4 else "participant" for server in servers}
+            for server in servers:
+                self.configure(server, [1, 2, 3])
+            self.ensemble.start_led_by_last(servers[:3], majority=2)
+            for server in servers[3:]:
+                server.start()
+            self.load = load = Load(servers, interval=0.01)
+            self.addCleanup(load.stopping.set)
+            self.check_errors(servers[0])
+            self.ensemble.wait_serving()
+            self.change_members()
+            for client in load.clients:
+                client.set_hosts(self.ensemble.connect_string())
+            self.restart_as_the_other_kind([1, 2, 4, 5])
+            load.stop()
+
+            self.assertEqual(load.lost, [])
+            for client in load.clients:
+                client.stop()
+                client.close()
+            for server in self.ensemble.running():
+                reader = KazooClient(server.address)
+                reader.start(60)
+                present = set(reader.get_children("/"))
+                reader.stop()
+                reader.close()
+                self.assertEqual([path for path in load.acknowledged if path[1:] not in present], [], server)
+
+    def test_vivarium_leads(self):
+        self.check(["apache", OURS, OURS, "apache", OURS])
+
+    def test_apache_leads(self):
+        self.check([OURS, "apache", "apache", OURS, "apache"])
 
 
 class Growing(unittest.TestCase):

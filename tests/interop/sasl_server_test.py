@@ -316,6 +316,13 @@ class MixedEnsembles(SaslTest):
         self.mechanism = Kerberos()
         self.check_identities_reach_the_leader([peers.OURS, peers.OURS, "apache"])
 
+    def test_apache_leads_with_digest(self):
+        self.check_identities_reach_the_leader([peers.OURS, peers.OURS, "apache"])
+
+    def test_vivarium_leads_with_kerberos(self):
+        self.mechanism = Kerberos()
+        self.check_identities_reach_the_leader(["apache", peers.OURS, peers.OURS])
+
     def test_vivarium_leads_with_digest(self):
         self.check_identities_reach_the_leader(["apache", peers.OURS, peers.OURS])
 
