@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <climits>
+#include <unordered_map>
 
 namespace zk::config {
 
@@ -476,12 +477,23 @@ const std::vector<Key>& keys() {
 }
 
 const Key* findKey(std::string_view name) {
-    const auto& all = keys();
-    const auto exact = std::find_if(all.begin(), all.end(), [&](const Key& key) { return key.name == name; });
-    if (exact != all.end()) return &*exact;
-    const auto family =
-        std::find_if(all.begin(), all.end(), [&](const Key& key) { return matches(key, name); });
-    return family == all.end() ? nullptr : &*family;
+    // Servers parse member lists during elections, so this must not search the whole table.
+    struct Index {
+        std::unordered_map<std::string_view, const Key*> byName;
+        std::vector<const Key*> families;
+    };
+    static const Index kIndex = [] {
+        Index index;
+        for (const Key& key : keys()) {
+            index.byName.emplace(key.name, &key);
+            if (key.name.ends_with('*')) index.families.push_back(&key);
+        }
+        return index;
+    }();
+    if (const auto exact = kIndex.byName.find(name); exact != kIndex.byName.end()) return exact->second;
+    for (const Key* const family : kIndex.families)
+        if (matches(*family, name)) return family;
+    return nullptr;
 }
 
 } // namespace zk::config
