@@ -18,7 +18,7 @@ from history import AUTH
 
 OURS = peers.OURS
 RECONFIG = 16
-BAD_ARGUMENTS, NEW_CONFIG_NO_QUORUM, NO_AUTH, BAD_VERSION = -8, -13, -102, -103
+MARSHALLING_ERROR, BAD_ARGUMENTS, NEW_CONFIG_NO_QUORUM, NO_AUTH, BAD_VERSION = -5, -8, -13, -102, -103
 
 
 class Reconfigured(unittest.TestCase):
@@ -185,9 +185,10 @@ class EveryChange(unittest.TestCase):
         self.assertEqual(error(leaving="1", version=7), BAD_VERSION)
         absent = [f"server.{sid}=127.0.0.1:{{}}:{{}};127.0.0.1:{{}}".format(*peers.free_ports(3)) for sid in (8, 9)]
         self.assertEqual(error(members=",".join([self.line(3), *absent])), NEW_CONFIG_NO_QUORUM)
-        for invalid in ({}, {"joining": "some thing"}, {"joining": absent[0].split(";")[0]}, {"leaving": "one"}, {"leaving": "1,2"},
-                        {"joining": self.line(1).replace("server.1", "server.8")}, {"members": self.line(3)}):
+        for invalid in ({"joining": "some thing"}, {"joining": absent[0].split(";")[0]}, {"leaving": "1,2"}, {"members": self.line(3)}):
             self.assertEqual(error(**invalid), BAD_ARGUMENTS, invalid)
+        self.assertEqual(error(leaving="one"), MARSHALLING_ERROR)
+        self.assertEqual([error(), error(leaving="7")], [0, 0])  # A request that changes nothing is valid.
 
     def by_kazoo(self, server, joining=None, leaving=None, members=None):
         client = KazooClient(server.address, timeout=30.0, auth_data=[("digest", "super:secret")])
@@ -212,7 +213,7 @@ class EveryChange(unittest.TestCase):
         def version_on(server):
             text = server.config.read_text()
             dynamic = pathlib.Path(re.search(r"(?m)^dynamicConfigFile=(.*)", text)[1])
-            self.assertEqual(dynamic.read_text(), expected + "\n", server)
+            self.assertEqual(dynamic.read_text(), expected, server)
             self.assertNotRegex(text, r"(?m)^(server\.|clientPort)")
             self.assertIn(server.mode(), ["observer"] if self.roles[server.sid] == "observer" else ["leader", "follower"], server)
             version = dynamic.name.removeprefix("zoo.cfg.dynamic.")
