@@ -1,5 +1,6 @@
 #include "monitor/snapshot_download.h"
 
+#include "base/characters.h"
 #include "base/path.h"
 #include "health/responses.h"
 #include "monitor/exchange.h"
@@ -23,9 +24,8 @@ Error downloadError(Sentence text) {
 }
 
 // Returns the number in a header. `name` must be in lower case.
-std::optional<std::uint64_t> numericHeader(std::string head, const std::string& name, int base) {
-    for (char& each : head)
-        if (each >= 'A' && each <= 'Z') each = char(each - 'A' + 'a');
+std::optional<std::uint64_t> numericHeader(const std::string& headers, const std::string& name, int base) {
+    const std::string head = lowered(headers);
     std::size_t at = head.find("\r\n" + name + ":");
     if (at == std::string::npos) return {};
     at = std::min(head.find_first_not_of(' ', at + name.size() + 3), head.size());

@@ -2,6 +2,7 @@
 // connection's tunnel and with its TLS settings.
 #pragma once
 
+#include <QDialog>
 #include <QPointer>
 
 #include "inspect/files.h"

@@ -1,6 +1,8 @@
 // LabFromDialog creates a saved lab whose servers hold a past tree.
 #pragma once
 
+#include <QDialog>
+
 #include "ensemble/ensemble.h"
 #include "inspect/past_tree.h"
 #include "ui/history/views/directory_form.h"

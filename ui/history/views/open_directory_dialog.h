@@ -2,6 +2,8 @@
 // closes only once it has found a snapshot or a log there.
 #pragma once
 
+#include <QDialog>
+
 #include "inspect/files.h"
 #include "ui/history/views/directory_form.h"
 

@@ -3,6 +3,7 @@
 // apply.
 #pragma once
 
+#include <QDialog>
 #include <QPointer>
 
 #include "inspect/past_tree.h"
