@@ -1,7 +1,6 @@
 // Opening data directories in the window, and getting data back from them, with real servers.
 #include "tests/ui/support/lab_window.h"
 
-#include "inspect/versions.h"
 #include "tests/core/host/hosts.h"
 #include "tests/core/inspect/directory_builder.h"
 #include "tests/ui/support/shown_child.h"
@@ -100,10 +99,10 @@ TEST_F(DirectoryWindow, ADeletedSubtreeIsFoundRestoredAndUndone) {
     Q_EMIT window().ensemblePanel().menu().historyRequested();
     ASSERT_TRUE(hasTree());
     EXPECT_EQ(directory().tree()->tree().find("/app/config"), nullptr);
-    const auto deleted = zk::inspect::findDeleted(*directory().directory(), "config", 1);
-    directory().goTo(deleted->at(0).lastIntact);
-    ASSERT_TRUE(hasTree());
-    askToRestore("/app/config");
+    press("findDeleted");
+    field<QLineEdit>("deletedName").setText(QStringLiteral("config"));
+    press("showBeforeDeletion");
+    press("restore");
     ASSERT_NE(shown<RestoreDialog>(), nullptr);
     EXPECT_EQ(field<QLineEdit>("restoreTarget").text(), QStringLiteral("/app/config"));
     press("submitForm");
