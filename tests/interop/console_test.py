@@ -22,6 +22,7 @@ LEFT_OUT = {
     "Notices.*": NO_SERVER,
     "Texts.*": NO_SERVER,
     "DockTest.*": NO_SERVER,
+    "HistoryPageTest.*": NO_SERVER,
     "Znodes.*": NO_SERVER,
     "Conflict.*": NO_SERVER,
     "CheckPageTest.*": NO_SERVER,

@@ -179,6 +179,9 @@ QStringList paintedBy(QWidget& widget) {
     if (within != nullptr && within->objectName() == QLatin1String("zoo.cfg")) return {};
     if (within != nullptr && within->objectName().startsWith(QLatin1String("clientSettings")))
         return {}; // Code.
+    // The names and details of operations are the same in every language, as in the filter and in exports.
+    if (within != nullptr && within->inherits("viv::TransactionTable") && !widget.inherits("QHeaderView"))
+        return {};
     // Whole documents and their titles, which are translated as files.
     if (within != nullptr && within->objectName().startsWith(QLatin1String("manual"))) return {};
     Canvas canvas(widget.size());

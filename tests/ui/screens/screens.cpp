@@ -263,6 +263,7 @@ std::vector<Screen> screens() {
         all.push_back(each);
     all.push_back({"directories", directoryScreens});
     all.push_back({"notices", notices});
+    all.push_back({"history", historyScreens});
     all.push_back({"trouble", trouble}); // after it the servers are gone
     return all;
 }

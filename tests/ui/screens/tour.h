@@ -124,6 +124,9 @@ void operateScreens(Tour& tour);
 // Opens a data directory, and the dialogs for restoring from it. It needs an open connection.
 void directoryScreens(Tour& tour);
 
+// Shows the History page of a data directory in a window of its own.
+void historyScreens(Tour& tour);
+
 // Goes through all of them.
 void goRound(Tour& tour);
 

@@ -85,9 +85,9 @@ std::optional<int> TimelineChart::cursorX() const {
 }
 
 QFont TimelineChart::labelFont(bool bold) const {
-    QFont small = scaled(font(), 0.88);
-    small.setBold(bold);
-    return small;
+    QFont smaller = scaled(font(), 0.88);
+    smaller.setBold(bold);
+    return smaller;
 }
 
 QString TimelineChart::momentText() const {
