@@ -262,6 +262,7 @@ std::vector<Screen> screens() {
     for (const Screen& each : screensOfDialogs())
         all.push_back(each);
     all.push_back({"directories", directoryScreens});
+    all.push_back({"check", checkScreens});
     all.push_back({"notices", notices});
     all.push_back({"history", historyScreens});
     all.push_back({"trouble", trouble}); // after it the servers are gone

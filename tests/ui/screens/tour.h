@@ -123,6 +123,8 @@ std::vector<Screen> screensOfDialogs();
 void operateScreens(Tour& tour);
 // Opens a data directory, and the dialogs for restoring from it. It needs an open connection.
 void directoryScreens(Tour& tour);
+// Shows the check of a damaged data directory.
+void checkScreens(Tour& tour);
 
 // Shows the History page of a data directory in a window of its own.
 void historyScreens(Tour& tour);
