@@ -81,6 +81,7 @@ MembersTable::MembersTable(QWidget* parent)
     setModel(model_);
     setItemDelegate(new MemberCellDelegate(*model_, this));
     setEmptyText(tr("The servers appear here after the first poll."));
+    setMenuEntries([this](QMenu& menu, const QModelIndex& cell) { addMenuEntries(menu, cell); });
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setHorizontalScrollMode(ScrollPerPixel);
     header()->setStretchLastSection(false);
@@ -115,7 +116,6 @@ void MembersTable::addMenuEntries(QMenu& menu, const QModelIndex& cell) {
     add(icon(QStringLiteral("add")), tr("Add member…"), Kind::Add);
     add(icon(QStringLiteral("trash")), tr("Remove member…"), Kind::Remove);
     if (rolesChangeable_) add(icon(QStringLiteral("observer")), tr("Change role…"), Kind::ChangeRole);
-    menu.addSeparator();
 }
 
 void MembersTable::keyPressEvent(QKeyEvent* event) {

@@ -26,11 +26,11 @@ class MembersTable : public Table {
     void changeRequested(zk::ensemble::MemberEdit::Kind kind);
 
   protected:
-    void addMenuEntries(QMenu& menu, const QModelIndex& cell) override;
     void keyPressEvent(QKeyEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
   private:
+    void addMenuEntries(QMenu& menu, const QModelIndex& cell);
     void fitColumns();
 
     MembersModel* model_;
