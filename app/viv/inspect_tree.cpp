@@ -127,7 +127,6 @@ int showPastValue(const PastArguments& arguments, const PastTree& past, const tr
     }
     const std::string_view value = znode.data().value_or("");
     if (!terminals().out && !arguments.stat) {
-        printBytesUnchanged();
         std::cout << value;
     } else if (shell::isPlainText(value)) {
         std::cout << value << (value.ends_with('\n') ? "" : "\n");
@@ -203,7 +202,6 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
     if (text.size() > formats::kBranchFileLimit)
         std::cerr << "Warning: The export is too large for import. Export smaller subtrees instead.\n";
     if (!toFile) {
-        printBytesUnchanged();
         std::cout << text << std::flush;
         return std::cout ? 0 : fail("The export could not be written to standard output.");
     }

@@ -1,5 +1,6 @@
 // Finds deleted subtrees. The logs are searched backwards, so the root of a recursive delete is found before
 // its descendants.
+#include "base/characters.h"
 #include "inspect/past_changes.h"
 #include "inspect/past_replay.h"
 #include "inspect/versions.h"
@@ -12,10 +13,6 @@ namespace {
 
 constexpr std::int64_t kLongestDeletePauseMs = 10'000;
 constexpr Position kDeletionSearchStep = 16'384; // The number of transactions that are read at a time.
-
-char lowerAsciiLetter(char character) {
-    return character >= 'A' && character <= 'Z' ? static_cast<char>(character - 'A' + 'a') : character;
-}
 
 // Times in a damaged log can be arbitrary, so they are not subtracted as signed numbers.
 bool exceedsDeletePause(WallTime earlier, WallTime later) {
@@ -130,11 +127,8 @@ class DeletionSearch {
 
 Result<std::vector<Deletion>> findDeleted(const DataDirectory& directory, std::string_view text,
                                           std::size_t limit, const OnProgress& progress) {
-    const auto matches = [text](std::string_view path) {
-        const auto same = [](char one, char other) {
-            return lowerAsciiLetter(one) == lowerAsciiLetter(other);
-        };
-        return std::search(path.begin(), path.end(), text.begin(), text.end(), same) != path.end();
+    const auto matches = [wanted = lowered(text)](std::string_view path) {
+        return lowered(path).find(wanted) != std::string::npos;
     };
     return DeletionSearch(directory, matches, limit).run(directory.size(), progress);
 }
