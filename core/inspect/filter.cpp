@@ -1,6 +1,7 @@
 // Parses the text form of a Filter.
 #include "inspect/operations.h"
 
+#include "base/characters.h"
 #include "inspect/moment.h"
 #include "inspect/txn_decoder.h"
 
@@ -10,13 +11,6 @@
 namespace zk::inspect {
 
 namespace {
-
-std::string lowerFilterText(std::string_view text) {
-    std::string lower(text);
-    for (char& letter : lower)
-        if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
-    return lower;
-}
 
 // Removes the first of the spellings with which the text starts. Returns false if it starts with none.
 bool skipFilterText(std::string_view& text, std::initializer_list<std::string_view> spellings) {
@@ -61,10 +55,10 @@ std::vector<std::string> splitFilterValues(std::string_view text) {
 }
 
 Result<void> addOpCondition(Filter& filter, const std::string& typed) {
-    const std::string wanted = lowerFilterText(typed);
+    const std::string wanted = lowered(typed);
     std::string known;
     for (const std::string_view op : kOpKindNames) {
-        if (lowerFilterText(op) == wanted || (wanted == "set" && op == "setData")) {
+        if (lowered(op) == wanted || (wanted == "set" && op == "setData")) {
             filter.ops.emplace_back(op);
             return {};
         }
@@ -76,7 +70,7 @@ Result<void> addOpCondition(Filter& filter, const std::string& typed) {
 
 // Java prints a session ID in decimal as a negative number if the server's ID is above 127.
 Result<void> addSessionCondition(Filter& filter, const std::string& typed) {
-    const std::string lower = lowerFilterText(typed);
+    const std::string lower = lowered(typed);
     std::string_view digits = lower;
     const bool isHex =
         skipFilterText(digits, {"0x"}) || digits.find_first_of("abcdef") != std::string_view::npos;
@@ -116,7 +110,7 @@ Result<void> addLimitCondition(Filter& filter, bool isStart, std::string_view te
 // Returns the key of a term such as "op:delete" and removes it from the term, or returns nothing for a word.
 std::optional<std::string_view> takeFilterKey(std::string_view& term) {
     for (const std::string_view key : {"path", "op", "session", "from", "to"}) {
-        if (lowerFilterText(term.substr(0, key.size())) != key) continue;
+        if (lowered(term.substr(0, key.size())) != key) continue;
         std::string_view rest = term.substr(key.size());
         if (!skipFilterText(rest, {":", "\uff1a"})) continue;
         term = rest;

@@ -86,6 +86,7 @@ class DiskStore : public Store {
     Result<std::size_t> purge(int keep) override;
     std::uint64_t logBytes() const override { return log_.bytes(); }
     std::vector<Sentence> takeWarnings() override { return std::exchange(warnings_, {}); }
+    Disk& disk() override { return disk_; }
 
   private:
     std::string currentEpochPath() const { return snapDir_ + "/currentEpoch"; }
@@ -158,8 +159,8 @@ Result<void> DiskStore::prepare() {
 Result<void> DiskStore::wipe() {
     if (auto done = lockDirectories(); !done) return done;
     if (auto done = removeUnfinished(); !done) return done;
-    for (const std::string& epoch : {currentEpochPath(), acceptedEpochPath()})
-        for (const std::string& file : {epoch + ".tmp", epoch}) {
+    for (const std::string& state : {currentEpochPath(), acceptedEpochPath(), snapDir_ + "/membership"})
+        for (const std::string& file : {state + ".tmp", state}) {
             const auto there = disk_.exists(file);
             if (!there) return there.error();
             if (!*there) continue;

@@ -120,6 +120,8 @@ class Store {
     virtual std::uint64_t logBytes() const = 0; // in the current log file
     // What open() and the reading calls mended or passed over, a sentence each, since the last call.
     virtual std::vector<Sentence> takeWarnings() = 0;
+    // Returns the disk that holds the store, for small files that must be written in order with the log.
+    virtual Disk& disk() = 0;
 };
 
 } // namespace zk::storage
