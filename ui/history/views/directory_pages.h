@@ -4,6 +4,7 @@
 
 #include <QFrame>
 
+#include "ui/bridge/session.h"
 #include "ui/history/models/open_directory.h"
 
 #include <array>

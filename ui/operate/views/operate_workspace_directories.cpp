@@ -22,7 +22,8 @@ DirectoryPages& OperateWorkspace::showDirectory(OpenDirectory& directory) {
                 [this, &directory](const std::string& path) { askToRestore(directory, path); });
         connect(pages, &DirectoryPages::labRequested, this,
                 [this, &directory] { Q_EMIT labFromTreeRequested(directory.tree()); });
-        connect(pages, &DirectoryPages::openRequested, this, &OperateWorkspace::openDirectory);
+        connect(pages, &DirectoryPages::openRequested, this,
+                [this](const zk::inspect::Location& location) { openDirectory(location); });
         connect(pages, &DirectoryPages::closeRequested, this, &OperateWorkspace::closeDirectory);
         connect(pages, &DirectoryPages::znodeRequested, this, &OperateWorkspace::znodeRequested);
     }

@@ -44,7 +44,8 @@ DirectoryPages* MainWindow::shownDirectory() {
 void MainWindow::askForDirectory() {
     if (operate_ == nullptr) return;
     auto* dialog = new OpenDirectoryDialog(this);
-    connect(dialog, &OpenDirectoryDialog::chosen, this, &MainWindow::openDirectory);
+    connect(dialog, &OpenDirectoryDialog::chosen, this,
+            [this](const zk::inspect::Location& location) { openDirectory(location); });
     connect(dialog, &OpenDirectoryDialog::downloadRequested, this, &MainWindow::askForSnapshot);
     dialog->open();
 }
@@ -62,7 +63,8 @@ void MainWindow::askForSnapshot() {
         return;
     }
     auto* dialog = new DownloadDialog(open, monitored_->snapshotDownloader(), this);
-    connect(dialog, &DownloadDialog::downloaded, this, &MainWindow::openDirectory);
+    connect(dialog, &DownloadDialog::downloaded, this,
+            [this](const zk::inspect::Location& location) { openDirectory(location); });
     dialog->open();
 }
 
