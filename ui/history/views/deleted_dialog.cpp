@@ -76,7 +76,7 @@ DeletedDialog::DeletedDialog(OpenDirectory& directory, const QString& text, QWid
 void DeletedDialog::makeList() {
     rows_ = new QStandardItemModel(0, DeletedNote + 1, this);
     rows_->setHorizontalHeaderLabels(
-        {tr("Path"), tr("Znodes"), tr("Deleted at"), tr("Session"), tr("Client"), tr("Note")});
+        {tr("Path"), tr("Znodes"), tr("Deleted at"), tr("Session"), tr("Client"), tr("Details")});
     list_ = new Table(tr("Deleted znodes"), {DeletedPath, DeletedTime, DeletedSession, DeletedClient}, this);
     list_->setObjectName(QStringLiteral("deletions"));
     list_->setModel(rows_);
