@@ -47,6 +47,7 @@ int simulate(const SimulateArguments& arguments) {
         all.commits += outcome.commits;
         all.crashes += outcome.crashes;
         all.partitions += outcome.partitions;
+        all.reconfigurations += outcome.reconfigurations;
         if (outcome.violations.empty()) return;
         ++failed;
         for (const std::string& violation : outcome.violations)
@@ -55,7 +56,8 @@ int simulate(const SimulateArguments& arguments) {
     });
     std::cout << "Runs: " << range->second - range->first + 1 << ", failed: " << failed
               << " (elections: " << all.elections << ", commits: " << all.commits
-              << ", crashes: " << all.crashes << ", partitions: " << all.partitions << ")\n";
+              << ", crashes: " << all.crashes << ", partitions: " << all.partitions
+              << ", reconfigurations: " << all.reconfigurations << ")\n";
     return failed == 0 ? 0 : 1;
 }
 

@@ -11,6 +11,7 @@ constexpr std::size_t kViolations = 3; // The most that are reported per invaria
 constexpr Promise kPromises[] = {
     {"one leader per epoch", oneLeaderAnEpoch},
     {"every leader has a quorum", aLeaderHasAQuorum},
+    {"every commit has a quorum", everyCommitHasAQuorum},
     {"all servers commit the same transactions", allCommitTheSame},
     {"servers at the same zxid have the same tree", equalZxidsEqualTrees},
     {"acknowledged writes are never lost", nothingAcknowledgedIsLost},

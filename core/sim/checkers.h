@@ -67,6 +67,7 @@ class Checkers : public Witness {
 // Each made in the file that is named for what it watches.
 std::unique_ptr<Checker> oneLeaderAnEpoch();
 std::unique_ptr<Checker> aLeaderHasAQuorum();
+std::unique_ptr<Checker> everyCommitHasAQuorum();
 std::unique_ptr<Checker> allCommitTheSame();
 std::unique_ptr<Checker> equalZxidsEqualTrees();
 std::unique_ptr<Checker> nothingAcknowledgedIsLost();

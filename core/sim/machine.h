@@ -19,6 +19,8 @@ struct World::Machine : trace::Sink {
     World& world;
     std::set<Sid> voters; // that its zoo.cfg lists
     config::ServerConfig config;
+    // The addresses that the server has for its peers. Its own entry has the ports that it listens on.
+    std::map<Sid, config::Server> addresses;
     std::unique_ptr<storage::MemoryDisk> disk = std::make_unique<storage::MemoryDisk>();
     std::unique_ptr<storage::Disk> seen; // what the server has for its disk, where it is not that one itself
     std::unique_ptr<storage::Store> store;

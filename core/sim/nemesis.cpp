@@ -46,6 +46,21 @@ void Nemesis::act() {
     (this->*kActs[rng_.below(std::size(kActs))])();
 }
 
+void Nemesis::disruptSoon() {
+    if (!rng_.chance(0.4)) return;
+    const std::chrono::microseconds delay(rng_.below(rng_.chance(0.8) ? 15'000 : 150'000));
+    world_.scheduler().after(delay, [this] {
+        if (!active_) return;
+        static constexpr void (Nemesis::* kFaults[])() = {
+            &Nemesis::crash, &Nemesis::kill, &Nemesis::failPower, &Nemesis::partition, &Nemesis::cutOneWay};
+        for (int count = rng_.chance(0.5) ? 1 : 2; count > 0; --count)
+            (this->*kFaults[rng_.below(std::size(kFaults))])();
+    });
+    world_.scheduler().after(delay + milliseconds(rng_.below(600)), [this] {
+        if (active_) mend();
+    });
+}
+
 // Nothing stays broken for long.
 void Nemesis::mend() {
     for (const Sid sid : growth_.members()) {

@@ -21,6 +21,9 @@ class Nemesis {
     Nemesis(World& world, NemesisOptions options, Rng rng, std::function<void(const std::string&)> tell = {});
 
     void start();
+    // May inject an additional fault within the next few milliseconds, and repair it soon afterwards. A
+    // reconfiguration is so short that the regular faults would rarely interrupt one.
+    void disruptSoon();
     // No more acts; heals the network, wakes and starts every member.
     void makePeace();
 

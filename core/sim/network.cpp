@@ -17,7 +17,7 @@ Duration Network::delay() {
 void Network::dial(Sid from, std::uint64_t link, Sid to) {
     scheduler_.after(delay(), [this, from, link, to] {
         if (!isUp(from)) return;
-        if (!isUp(to) || isCutOff(from, to))
+        if (!canConnect(from, to, trace::Port::Quorum))
             return at(from).closed(from, link, Core::tr("the connection was refused"));
         auto pipe = std::make_shared<Pipe>();
         pipe->ends[0] = {from, link, true, {}};
@@ -85,14 +85,14 @@ void Network::hangUp(Sid from, std::uint64_t link) {
 void Network::sendElection(Sid from, Sid to, std::string payload) {
     election::Courier& courier = couriers_[{from, to}];
     courier.send(std::move(payload));
-    if (!isUp(to) || isCutOff(from, to)) return at(from).electionUndelivered(from, to);
+    if (!canConnect(from, to, trace::Port::Election)) return at(from).electionUndelivered(from, to);
     std::string message = *courier.take();
     if (rng_.chance(options_.electionLoss)) return tell({.from = from, .to = to, .bytes = message});
     deliverElection(from, to, std::move(message));
 }
 
 void Network::connectElection(Sid from, Sid to) {
-    if (!isUp(from) || !isUp(to) || isCutOff(from, to)) return;
+    if (!isUp(from) || !canConnect(from, to, trace::Port::Election)) return;
     at(from).electionConnected(from, to);
     election::Courier& courier = couriers_.at({from, to});
     courier.connected();
@@ -123,6 +123,11 @@ void Network::crashed(Sid sid) {
 void Network::started(Sid sid) {
     for (const auto& [pair, courier] : couriers_)
         if (pair.second == sid) connectElection(pair.first, sid);
+}
+
+void Network::reconnectElection(Sid one, Sid other) {
+    if (couriers_.contains({one, other})) connectElection(one, other);
+    if (couriers_.contains({other, one})) connectElection(other, one);
 }
 
 void Network::tell(Flight flight) {

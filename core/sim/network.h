@@ -9,6 +9,7 @@
 #include "base/sentence.h"
 #include "election/courier.h"
 #include "sim/scheduler.h"
+#include "trace/trace.h"
 
 #include <deque>
 #include <map>
@@ -42,6 +43,8 @@ class NetworkEnds {
     virtual ~NetworkEnds() = default;
     virtual std::vector<Sid> servers() const = 0;
     virtual bool isUp(Sid sid) const = 0;
+    // Returns false if a connection to this port fails because a reconfiguration has made an address stale.
+    virtual bool canAddress(Sid /*from*/, Sid /*to*/, trace::Port /*port*/) const { return true; }
     // A connection reached this server; the id that it has there.
     virtual std::uint64_t accepted(Sid at, Sid from) = 0;
     virtual void connected(Sid at, std::uint64_t link) = 0;
@@ -66,6 +69,8 @@ class Network {
     void crashed(Sid sid);
     // The server is there again: peers that have something to say to it connect anew.
     void started(Sid sid);
+    // Connects the election ports of two servers if that is possible now. Both resend their last message.
+    void reconnectElection(Sid one, Sid other);
     // From now on nothing of `from` reaches `to`, until it is mended. What waits then arrives.
     void cut(Sid from, Sid to);
     void mend(Sid from, Sid to);
@@ -117,6 +122,9 @@ class Network {
     Duration delay();
     bool isCut(Sid from, Sid to) const { return cuts_.contains({from, to}); }
     bool isCutOff(Sid a, Sid b) const { return isCut(a, b) || isCut(b, a); } // no connection comes about
+    bool canConnect(Sid from, Sid to, trace::Port port) const {
+        return isUp(to) && !isCutOff(from, to) && ends_.canAddress(from, to, port);
+    }
     void tell(Flight flight);
     void push(const PipePtr& pipe, int to, Chunk chunk);
     void pump(const PipePtr& pipe, int to);

@@ -3,6 +3,7 @@
 #include "sim/checkers.h"
 #include "sim/nemesis.h"
 #include "sim/reader.h"
+#include "sim/reconfigurer.h"
 #include "sim/workload.h"
 
 #include <algorithm>
@@ -23,6 +24,7 @@ WorldOptions worldOf(const RunOptions& options) {
     if (options.seed % 8 == 5) world.servers = 5;
     if (options.seed % 8 == 3) world.observers = 1;
     if (options.seed % 8 == 1) world.spares = 2;
+    if (options.seed % 8 == 2 || options.seed % 8 == 7) world.joiners = 2;
     if (options.seed % 8 == 6) world.readOnlyMode = true;
     if (options.seed % 3 == 1) world.commitLogCount = 10;
     if (options.seed % 5 == 2) world.syncMax = std::chrono::milliseconds(100);
@@ -88,6 +90,10 @@ class Users {
         for (int number = 0; readOnly && number < kReaders; ++number)
             readers_.push_back(std::make_unique<SimReader>(world, number, rng.fork()));
     }
+    // Adds an operator who reconfigures the ensemble.
+    void addReconfigurer(World& world, Rng rng, std::function<void(const std::string&)> onRequest) {
+        reconfigurer_.emplace(world, rng, std::move(onRequest)).start();
+    }
     void start() {
         for (const auto& client : clients_)
             client->start();
@@ -99,8 +105,9 @@ class Users {
             client->stop();
         for (const auto& reader : readers_)
             reader->stop();
+        if (reconfigurer_) reconfigurer_->stop();
     }
-    void report(const World& world, Outcome& outcome) const {
+    void report(const World& world, bool recovered, Outcome& outcome) const {
         for (const auto& client : clients_)
             outcome.acknowledged += client->writes();
         for (const auto& reader : readers_) {
@@ -108,11 +115,16 @@ class Users {
             for (const std::string& violation : reader->violations(world))
                 outcome.violations.push_back("read-only servers never write: " + violation);
         }
+        if (!reconfigurer_) return;
+        outcome.reconfigurations = reconfigurer_->changes();
+        for (const std::string& violation : reconfigurer_->violations(recovered))
+            outcome.violations.push_back("reconfigurations take effect on all servers: " + violation);
     }
 
   private:
     std::vector<std::unique_ptr<SimClient>> clients_;
     std::vector<std::unique_ptr<SimReader>> readers_;
+    std::optional<Reconfigurer> reconfigurer_;
 };
 
 } // namespace
@@ -129,7 +141,7 @@ Outcome run(const RunOptions& options) {
     Zxid newest;
     world.onEvent([&](const trace::Event& event) {
         checkers.event(event);
-        hash.add(event);
+        if (options.hashesTrace) hash.add(event);
         if (event.is<trace::ElectionDecided>()) ++outcome.elections;
         if (const auto* const committed = event.as<trace::Committed>();
             committed && committed->zxid > newest) {
@@ -149,13 +161,19 @@ Outcome run(const RunOptions& options) {
     Users users(world, checkers, options, shape.readOnlyMode, rng);
     users.start();
     Nemesis nemesis(world, shape.readOnlyMode ? kLasting : NemesisOptions(), rng.fork(), tellAct);
+    if (shape.joiners > 0)
+        users.addReconfigurer(world, rng.fork(), [&](const std::string& command) {
+            tellAct(command);
+            nemesis.disruptSoon();
+        });
     world.runFor(std::chrono::seconds(2));
     nemesis.start();
     world.runFor(options.trouble * (shape.readOnlyMode ? kLastingFactor : 1));
     nemesis.makePeace();
     world.runFor(std::chrono::seconds(2));
     users.stop();
-    if (world.runUntil([&] { return isCalm(world); }, std::chrono::seconds(120)))
+    const bool recovered = world.runUntil([&] { return isCalm(world); }, std::chrono::seconds(120));
+    if (recovered)
         checkers.calm();
     else if (world.faults().empty())
         outcome.violations.emplace_back(
@@ -164,7 +182,7 @@ Outcome run(const RunOptions& options) {
     for (const std::string& fault : world.faults())
         outcome.violations.push_back("servers never fail on their own: " + fault);
     std::ranges::move(checkers.violations(), std::back_inserter(outcome.violations));
-    users.report(world, outcome);
+    users.report(world, recovered, outcome);
     outcome.crashes = nemesis.crashes();
     outcome.partitions = nemesis.partitions();
     outcome.traceHash = hash.value();

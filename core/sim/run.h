@@ -15,6 +15,7 @@ struct RunOptions {
     Duration trouble = std::chrono::seconds(12); // how long the nemesis is at work
     int clients = 4;
     bool tell = false; // print every event as it happens
+    bool hashesTrace = false; // Computes Outcome::traceHash, which slows the run down.
     // For tests that put a bug in: the last word on the World's options, and on the World before it starts.
     std::function<void(WorldOptions&)> shape = {};
     std::function<void(World&)> prepare = {};
@@ -25,11 +26,13 @@ struct Outcome {
     std::vector<std::string> violations; // empty: all is well. Each begins with the promise that is broken
     std::size_t elections = 0, commits = 0, crashes = 0, partitions = 0, acknowledged = 0;
     std::size_t refused = 0;     // writes, by servers without a quorum
+    std::size_t reconfigurations = 0; // The acknowledged reconfig requests.
     std::uint64_t traceHash = 0; // over every event: the same seed gives the same
 };
 
 // Three servers, or by the seed five, or three and an observer, or three to five that join and leave, or
-// three that serve readers while they have no quorum: then what goes wrong lasts longer.
+// three that serve readers while they have no quorum: then what goes wrong lasts longer. A quarter of the
+// seeds have five servers whose membership changes through reconfig requests.
 Outcome run(const RunOptions& options);
 
 } // namespace zk::sim

@@ -23,7 +23,7 @@ World::World(WorldOptions options)
     std::set<Sid> voters;
     for (Sid sid = 1; sid <= options.servers; ++sid)
         voters.insert(sid);
-    const int count = std::max(options.servers + options.observers + options.spares, 1);
+    const int count = std::max(options.servers + options.observers + options.spares + options.joiners, 1);
     for (Sid sid = 1; sid <= count; ++sid) {
         machines_.emplace_back(std::make_unique<Machine>(sid, *this));
         list(sid, voters);
@@ -37,14 +37,14 @@ void World::list(Sid sid, const std::set<Sid>& voters) {
     machine(sid).config = configOf(machine(sid));
 }
 
-std::set<Sid> World::listed(Sid sid) const {
+const std::set<Sid>& World::listed(Sid sid) const {
     return machine(sid).voters;
 }
 
 std::set<Sid> World::spares() const {
     std::set<Sid> spares;
-    for (Sid sid = options_.servers + options_.observers + 1; sid <= std::ssize(machines_); ++sid)
-        spares.insert(sid);
+    for (Sid number = 1; number <= options_.spares; ++number)
+        spares.insert(options_.servers + options_.observers + number);
     return spares;
 }
 
@@ -74,6 +74,14 @@ config::ServerConfig World::configOf(const Machine& at) const {
         add(sid, config::Role::Participant);
     for (Sid sid = options_.servers + 1; sid <= options_.servers + options_.observers; ++sid)
         add(sid, config::Role::Observer);
+    if (options_.joiners > 0) {
+        if (!config.servers.contains(at.sid))
+            add(at.sid, at.sid % 2 == 0 ? config::Role::Observer : config::Role::Participant);
+        for (auto& [sid, server] : config.servers)
+            server.client = config::Endpoint{"127.0.0.1", static_cast<std::uint16_t>(2180 + sid)};
+        config.reconfigEnabled = config.skipAcl = true;
+        config.standaloneEnabled = false;
+    }
     if (!config.servers.empty()) config.self = at.sid;
     if (options_.configure) options_.configure(config);
     return config;
@@ -119,6 +127,7 @@ Result<void> World::boot(Sid sid) {
     ++at.life;
     at.paused = false;
     at.wakeAt = kNever;
+    if (at.config.servers.contains(sid)) at.addresses[sid] = at.config.servers.at(sid);
     at.node = std::make_unique<server::Node>(at.config, std::move(*recovered), rng_.next(), at);
     turn(sid, [this, &at](server::Node& node) { node.start(scheduler_.now(), wallOf(at)); });
     network_.started(sid);
@@ -239,7 +248,31 @@ WallTime World::wallOf(const Machine& at) const {
     return {scheduler_.wall().ms + at.clockError.count()};
 }
 
+// An election connection carries votes in both directions, and either server can cause it to be opened.
+bool World::canAddress(Sid from, Sid to, trace::Port port) const {
+    if (options_.joiners == 0) return true; // No address ever changes.
+    const auto knows = [this, port](Sid caller, Sid peer) {
+        const auto &known = machine(caller).addresses, &actual = machine(peer).addresses;
+        const auto endpoint =
+            port == trace::Port::Quorum ? &config::Server::quorum : &config::Server::election;
+        return known.contains(peer) && actual.contains(peer) &&
+               (known.at(peer).*endpoint).port == (actual.at(peer).*endpoint).port;
+    };
+    return knows(from, to) || (port == trace::Port::Election && knows(to, from));
+}
+
+void World::updateAddresses(Machine& at, std::map<Sid, config::Server> addresses) {
+    addresses.try_emplace(at.sid, at.addresses[at.sid]); // A server that is not listed keeps its ports.
+    if (addresses == at.addresses) return;
+    std::vector<Sid> unreachable = servers();
+    std::erase_if(unreachable, [&](Sid peer) { return canAddress(at.sid, peer, trace::Port::Election); });
+    at.addresses = std::move(addresses);
+    for (const Sid peer : unreachable)
+        network_.reconnectElection(at.sid, peer);
+}
+
 void World::perform(Machine& at, server::Ready ready) {
+    if (ready.members && options_.joiners > 0) updateAddresses(at, std::move(*ready.members));
     performStore(at, ready);
     for (auto& message : ready.election)
         network_.sendElection(at.sid, message.to, std::move(message.payload));

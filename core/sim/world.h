@@ -26,6 +26,9 @@ inline constexpr int kMostServers = 99; // of an ensemble that somebody asks for
 struct WorldOptions {
     int servers = 3, observers = 0; // 0: one that stands alone, with the id 1
     int spares = 0;                 // machines behind them, which belong to the ensemble once they are listed
+    // Further servers, each of which lists the initial voters and itself, and waits to be added by a reconfig
+    // request. If there are any, reconfig is enabled for every client. Do not combine them with spares.
+    int joiners = 0;
     std::uint64_t seed = 1;
     NetworkOptions network;
     Duration syncMin = std::chrono::microseconds(200),
@@ -99,12 +102,13 @@ class World : public ClientSide, private NetworkEnds {
     void setClockError(Sid sid, std::chrono::milliseconds error);
     // The voters that its zoo.cfg lists: from its next start on.
     void list(Sid sid, const std::set<Sid>& voters);
-    std::set<Sid> listed(Sid sid) const;
+    const std::set<Sid>& listed(Sid sid) const;
     // The machines that were spare at first.
     std::set<Sid> spares() const;
     // On the disk of a machine on which no server runs.
     Result<server::DataEnd> workAtRest(Sid sid, server::AtRest what);
     Network& network() { return network_; }
+    bool canAddress(Sid from, Sid to, trace::Port port) const override;
 
     // --- For tests of one server ---
     // What there is of it: sim/machine.h.
@@ -163,6 +167,7 @@ class World : public ClientSide, private NetworkEnds {
     WallTime wallOf(const Machine& machine) const;
     bool endProcess(Sid sid);
     void perform(Machine& machine, server::Ready ready);
+    void updateAddresses(Machine& machine, std::map<Sid, config::Server> addresses);
     void performStore(Machine& machine, server::Ready& ready);
     void performClients(Machine& machine, server::Ready& ready);
     void wake(Machine& machine, Instant when);

@@ -135,6 +135,29 @@ void spoilVotes(RunOptions& options) {
     };
 }
 
+// --- Bugs in reconfiguration ---
+
+// Makes every seed reconfigure, and not only a quarter of them.
+template <config::PlantedBug Planted>
+void reconfigureWith(RunOptions& options) {
+    options.shape = [](WorldOptions& world) {
+        world.servers = 3;
+        world.observers = world.spares = 0;
+        world.joiners = 2;
+        world.readOnlyMode = false;
+        world.configure = [](config::ServerConfig& config) { config.plantedBug = Planted; };
+    };
+}
+
+// Server 2 receives a different client port for server 1 from the one that the leader sent.
+void changeProposedMembers(RunOptions& options) {
+    options.prepare = [](World& world) {
+        world.network().tamperWith([](Sid, Sid to, std::string& bytes) {
+            if (const auto at = bytes.find(":2181"); to == 2 && at != std::string::npos) bytes[at + 1] = '9';
+        });
+    };
+}
+
 // --- Bugs between a server and its clients ---
 
 using Frames = std::vector<std::string>;
@@ -250,6 +273,17 @@ constexpr Bug kBugs[] = {
     {"KeepTruncatedEntries", "servers at the same zxid have the same tree", keepTruncatedEntries},
     {"CountOneVoter", "one leader per epoch", countOneVoter},
     {"CountEveryVote", "every leader has a quorum", countEveryVote},
+    {"OldQuorumOnly", "every commit has a quorum", reconfigureWith<config::PlantedBug::OldQuorumOnly>},
+    {"NewQuorumOnly", "every commit has a quorum", reconfigureWith<config::PlantedBug::NewQuorumOnly>},
+    {"OldQuorumAfterCommit", "every commit has a quorum",
+     reconfigureWith<config::PlantedBug::OldQuorumAfterCommit>},
+    {"RemovedLeaderStays", "every commit has a quorum",
+     reconfigureWith<config::PlantedBug::RemovedLeaderStays>},
+    {"ElectionIgnoresPending", "every leader has a quorum",
+     reconfigureWith<config::PlantedBug::ElectionIgnoresPending>},
+    {"RestartForgetsPending", "every leader has a quorum",
+     reconfigureWith<config::PlantedBug::RestartForgetsPending>},
+    {"ChangeProposedMembers", "reconfigurations take effect on all servers", changeProposedMembers},
     {"SpoilVotes", "the ensemble recovers after faults", spoilVotes},
     {"AnswerFromACache", "reads never go back in time", answerFromACache},
     {"HoldWatchesBack", "watch events arrive before the changed data", holdWatchesBack},

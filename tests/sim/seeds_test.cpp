@@ -25,6 +25,7 @@ TEST_P(Seeds, EveryPromiseHolds) {
         all.partitions += outcome.partitions;
         all.acknowledged += outcome.acknowledged;
         all.refused += outcome.refused;
+        all.reconfigurations += outcome.reconfigurations;
     });
     std::printf("%zu elections, %zu commits, %zu acknowledged writes, %zu crashes, %zu partitions, "
                 "%zu writes refused without a quorum\n",
@@ -34,6 +35,7 @@ TEST_P(Seeds, EveryPromiseHolds) {
     EXPECT_GE(all.crashes, 2 * kSeeds);
     EXPECT_GE(all.partitions, kSeeds);
     EXPECT_GE(all.refused, 2 * kSeeds);
+    EXPECT_GE(all.reconfigurations, kSeeds);
 }
 
 INSTANTIATE_TEST_SUITE_P(Hundred, Seeds, testing::Range<std::uint64_t>(0, 10));
@@ -49,9 +51,10 @@ TEST(Seed, WhoseAnswersOnceWentBackHolds) {
 }
 
 TEST(Seed, IsOneStory) {
-    const Outcome first = run({.seed = 7}), again = run({.seed = 7}), other = run({.seed = 8});
-    EXPECT_EQ(first.traceHash, again.traceHash);
-    EXPECT_NE(first.traceHash, other.traceHash);
+    const auto hashOf = [](std::uint64_t seed) { return run({.seed = seed, .hashesTrace = true}).traceHash; };
+    const std::uint64_t first = hashOf(7);
+    EXPECT_EQ(first, hashOf(7));
+    EXPECT_NE(first, hashOf(8));
 }
 
 TEST(Seed, MayBeTheLargest) {
