@@ -16,9 +16,9 @@ Sentence describeStoppedServers(ServerSet stops) {
                         "the file and start.");
     case kVivariumServers: return Core::tr("Vivarium does not start.");
     case kMemberServers: return Core::tr("No server starts as a member of an ensemble.");
-    case kMemberServers& kApacheServers:
+    case (kMemberServers & kApacheServers):
         return Core::tr("Apache ZooKeeper does not start as a member of an ensemble.");
-    case kMemberServers& kVivariumServers:
+    case (kMemberServers & kVivariumServers):
         return Core::tr("Vivarium does not start as a member of an ensemble.");
     default: return Core::tr("Some servers do not start.");
     }

@@ -130,7 +130,8 @@ class SnapshotChecker {
     // Returns the last zxid that can be reached from a snapshot with this zxid.
     Zxid reachOf(Zxid snapshot) const;
     Result<std::optional<Candidate>> replaceFuzzy(Candidate fuzzy, Recoverable& state);
-    Result<void> recoverFrom(std::optional<Candidate> candidate);
+    // Takes the tree out of `candidate`, and releases it before it returns.
+    Result<void> recoverFrom(std::optional<Candidate>& candidate);
     Result<void> replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, Recoverable& state);
     Result<void> findLargeValues(const tree::DataTree& tree, Recoverable& state);
     Result<void> chooseForApache(std::size_t newest, std::size_t largestValue);
@@ -266,7 +267,7 @@ Result<std::optional<SnapshotCandidate>> SnapshotChecker::replaceFuzzy(Candidate
     return loadBefore(fuzzy.index + 1);
 }
 
-Result<void> SnapshotChecker::recoverFrom(std::optional<Candidate> candidate) {
+Result<void> SnapshotChecker::recoverFrom(std::optional<Candidate>& candidate) {
     Recoverable state;
     const Zxid newest = run_.vivarium.snapshot.value_or(Zxid());
     state.zxid = reachOf(newest);
@@ -400,13 +401,13 @@ Result<void> SnapshotChecker::run() {
     }
     auto found = loadBefore(files_.size());
     if (!found) return found.error();
-    std::optional<Candidate> newest = std::move(*found);
+    std::optional<Candidate>& newest = *found;
     const std::size_t index = newest ? newest->index : 0, largestValue = newest ? newest->largestValue : 0;
     if (newest) run_.vivarium = {files_[index].zxid, files_[index].zxid};
     for (std::size_t later = newest ? index + 1 : 0; later < files_.size(); ++later)
         run_.damagedSnapshots.push_back(files_[later].zxid);
 
-    if (const auto done = recoverFrom(std::move(newest)); !done) return done;
+    if (const auto done = recoverFrom(newest); !done) return done;
     if (const auto done = chooseForApache(index, largestValue); !done) return done;
     if (!run_.vivarium.snapshot && !directory_.files().singleFile) reportNoSnapshot();
     for (std::size_t each = files_.size(); each-- > 0;)
