@@ -80,7 +80,8 @@ def measure(arguments, folder):
     screens = sorted(run([arguments.bench, "screen", folder]) for _ in range(arguments.runs))
     seconds, memory, text = screens[len(screens) // 2]
     screen = json.loads(text)
-    yield "First screen (index, timeline and table)", f"{seconds:.2f} s; the index reads {log_bytes / screen['index'] / MB:,.0f} MB/s", "3 s"
+    speed = log_bytes / screen["index"] / MB
+    yield "First screen (index, timeline and table)", f"{seconds:.2f} s; the index reads {speed:,.0f} MB/s", "3 s"
     yield "Peak memory of the first screen", f"{memory / MB:,.0f} MB, {memory / count:.1f} bytes per transaction", "32 bytes"
     seconds = median_seconds([*viv, "log", folder], arguments.runs)
     yield "`viv inspect log`, whole directory", f"{seconds:.2f} s, {screen['rows'] / seconds:,.0f} lines per second", ""
