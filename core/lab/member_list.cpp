@@ -48,6 +48,7 @@ void assignMembers(std::vector<Server>& servers, config::Members members) {
         const auto line = members.servers.find(server.sid());
         if (line == members.servers.end()) continue;
         std::optional<config::Endpoint>& client = line->second.client;
+        if (hasOnlySecurePort(server.config)) client.reset(); // It must not open a port without TLS.
         if (!client) continue;
         if (client->host.empty() || client->host == "0.0.0.0") client->host = kHost;
         server.config.client = *client;
