@@ -223,6 +223,8 @@ int installServer(const ServerArguments& arguments) {
                     {file},
                     {config.dataDir}};
     if (!config.dataLogDir.empty()) service.writes.push_back(config.dataLogDir);
+    if (config.reconfigEnabled && !config.standalone())
+        service.writes.push_back(pathOf(file).parent_path().string());
     if (config.audit.enabled && !config.audit.file.empty())
         service.writes.push_back(pathOf(wholePath(config.audit.file)).parent_path().string());
     if (const auto jaas = sasl::jaasPath(config.jaasFile); jaas && !config.jaasFile.empty())

@@ -67,7 +67,7 @@ Parser::Done Parser::checkServers() {
             Core::tr("all listed servers are observers; make at least one of them a participant"));
     // A copied number would silently turn the members of an ensemble into standalone servers.
     if (participants == 1 && repeatedServer_) return *repeatedServer_;
-    if (participants == 1 && standaloneEnabled_) {
+    if (participants == 1 && config.standaloneEnabled) {
         if (config.servers.size() > 1)
             return contradiction(
                 serverKey(first),

@@ -81,6 +81,17 @@ enum class ElectionWay {
     Polled,  // the older election of the textbooks
 };
 
+// Deliberate bugs, with which the simulator's tests show that its checkers work. Not a key of zoo.cfg.
+enum class PlantedBug {
+    None,
+    OldQuorumOnly,          // The leader commits a change without a quorum of the new members.
+    NewQuorumOnly,          // The leader commits a change without a quorum of the old members.
+    OldQuorumAfterCommit,   // The leader keeps counting the old members after a change.
+    RemovedLeaderStays,     // The same, and a leader that is removed keeps its followers and commits.
+    ElectionIgnoresPending, // A leader is elected and established without a quorum of a pending change.
+    RestartForgetsPending,  // A restarted server does not know about a pending change.
+};
+
 struct ServerConfig : Members {
     std::string file; // where it was read from; empty: made by a program
     std::string text; // what it was read from
@@ -101,6 +112,12 @@ struct ServerConfig : Members {
     int snapRetainCount = 3;
     std::chrono::milliseconds purgeInterval{0}; // 0: never
     std::optional<Sid> self;             // from myid; set where servers are listed
+    bool reconfigEnabled = false;
+    bool standaloneEnabled = true;
+    // If false, a reconfiguration does not change `file` or write dynamic files. Not a key of zoo.cfg.
+    bool writesConfigFiles = true;
+    std::optional<Members> pendingMembers; // From the file `file`.dynamic.next.
+    PlantedBug plantedBug = PlantedBug::None;
     bool quorumListenOnAllIPs = false;
     int electionPortBindRetry =
         3; // how often this server looks for its own name at its start; 0: until it is known
@@ -131,6 +148,7 @@ struct ServerConfig : Members {
     Limits limits;
     bool readOnlyMode = false;  // without a quorum, serve those who only read
     std::string superDigest;    // "user:base64" or empty
+    std::string labDigest; // A second super user, with which a lab reconfigures itself. Not a key of zoo.cfg.
     bool extendedTypes = false; // extendedTypesEnabled: znodes with a TTL
     bool enforceQuota = false;  // hard quotas refuse what exceeds them
     // Removal of containers and TTL znodes: how often it looks, how many it deletes in a minute, and after

@@ -38,6 +38,7 @@ bool isStrict(std::string_view name) {
                                             "autopurge.snapRetainCount",
                                             "autopurge.purgeInterval",
                                             "standaloneEnabled",
+                                            "reconfigEnabled",
                                             "portUnification",
                                             "sslQuorumReloadCertFiles",
                                             "version"};

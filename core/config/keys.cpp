@@ -404,10 +404,13 @@ std::vector<Key> memberKeys() {
                   "this key.")},
         {"standaloneEnabled", "true", line<&Parser::readStandaloneEnabled>([](const ServerConfig& from) {
              const bool isAlone = !from.standalone() && from.quorum().voters().size() == 1;
-             return isAlone ? Written("false") : std::nullopt;
+             return isAlone || !from.standaloneEnabled ? Written("false") : std::nullopt;
          }),
          Core::tr("Runs the server standalone if only one server is listed. If false, the server forms an "
                   "ensemble of one, which other servers can join.")},
+        {"reconfigEnabled", "false", onOff<Switch::Words::TrueOrFalse>(ZK_AT(reconfigEnabled)),
+         Core::tr("Allows the reconfig command to change the members. The server then updates its own "
+                  "configuration files. Set it on every server.")},
         {"electionAlg", "3", Only{"3", Core::tr("only election algorithm 3 is supported")},
          Core::tr("Leader election algorithm. 3 is fast leader election.")},
         {"dynamicConfigFile", "",

@@ -54,7 +54,7 @@ Parser::Done Parser::readPeerType(const Property& property) {
 Parser::Done Parser::readStandaloneEnabled(const Property& property) {
     const auto on = onOrOff(property, Switch::Words::TrueOrFalse);
     if (!on) return on.error();
-    standaloneEnabled_ = *on;
+    parsed_.config.standaloneEnabled = *on;
     return {};
 }
 

@@ -3,6 +3,7 @@
 #include "base/characters.h"
 #include "base/path.h"
 #include "base/text_file.h"
+#include "config/dynamic_files.h"
 #include "config/parser.h"
 #include "config/plain_text.h"
 
@@ -60,7 +61,19 @@ Parser::Done Parser::takeDynamicFile() {
     }
     // The file's suffix may be a word instead of a version.
     if (readVersion(path.substr(path.rfind('.') + 1), parsed_.config.version)) parsed_.config.version = 0;
+    if (parsed_.config.reconfigEnabled) readPendingFile();
     return take(*properties);
+}
+
+void Parser::readPendingFile() {
+    const std::string path = pendingFileName(file_);
+    const auto text = disk_.read(path);
+    if (!text) return;
+    if (auto members = parseMembers(*text))
+        parsed_.config.pendingMembers = std::move(*members);
+    else
+        parsed_.warnings.push_back(
+            Core::tr("%1 is ignored, because it is invalid: %2", path, members.error()));
 }
 
 // Like Apache ZooKeeper, this takes the whole value as the name, even if it looks like a mistake.

@@ -80,6 +80,8 @@ class Parser {
     Result<bool> onOrOff(const Property& property, Switch::Words words);
     void findWhatApacheLeft(const Property& property, std::string& directory);
 
+    void readPendingFile();
+
     Done checkRequired();
     void goWithoutClientPort();
     Done checkTimeouts();
@@ -136,7 +138,6 @@ class Parser {
     // The settings that were ignored because of an invalid value, with the index of the warning about it.
     std::map<std::string, std::pair<Error, std::size_t>> invalid_;
     std::optional<Error> repeatedServer_, misspeltDataDir_;
-    bool standaloneEnabled_ = true;
     std::optional<Role> peerType_;
     bool requiresSasl_ = false, enforcesAuth_ = false;
     std::vector<sasl::JaasSection> jaas_;

@@ -16,7 +16,8 @@ struct MemberChange {
 
 // Returns the members after the change, with the version of `current`. It fails in the cases in which Apache
 // ZooKeeper responds with BadArguments, with a message that says why. If `standaloneEnabled` is true, at
-// least two voters must remain; otherwise one is enough.
+// least two voters must remain; otherwise one is enough. The code is Errc::Unreadable if Apache responds
+// with MarshallingError instead, as it does for a server id that is not a number.
 Result<Members> changedMembers(const Members& current, const MemberChange& change, bool standaloneEnabled);
 
 } // namespace zk::config

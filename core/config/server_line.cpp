@@ -105,6 +105,10 @@ boost::system::result<Server, Sentence> parseServerLine(Sid sid, std::string_vie
     return server;
 }
 
+bool isWildcard(std::string_view host) {
+    return host.empty() || host == "0.0.0.0" || host == "::" || host == "0:0:0:0:0:0:0:0";
+}
+
 std::string text(const Endpoint& endpoint) {
     const std::string host =
         endpoint.host.find(':') == std::string::npos ? endpoint.host : "[" + endpoint.host + "]";

@@ -13,8 +13,6 @@ const Sentence kOneThread =
     Core::tr("the server has no thread pools; it uses one thread for requests and one for disk I/O");
 const Sentence kNoCache =
     Core::tr("the server has no response cache; it encodes responses directly from the data tree");
-const Sentence kNoReconfig = Core::tr(
-    "dynamic reconfiguration is not supported; edit each server's configuration and restart the servers");
 const Sentence kNoLogback =
     Core::tr("the server logs to standard output, or to the file given with --log-file");
 const Sentence kNoRevocation = Core::tr("certificate revocation checks are not supported; use a dedicated "
@@ -35,7 +33,6 @@ std::vector<Key> unusedServerKeys() {
     return {
         {"observerMasterPort", "0", kWarned, kNoObserverMaster},
         {"observerMaster.sizeLimit", "33554432", kWarned, kNoObserverMaster},
-        {"reconfigEnabled", "false", kWarned, kNoReconfig},
         {"localSessionsUpgradingEnabled", "false", kWarned, kNoLocal},
         {"multiAddress.enabled", "false", kWarned, kNoMulti},
         {"multiAddress.reachabilityCheckEnabled", "true", kWarned, kNoMulti},

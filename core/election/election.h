@@ -100,6 +100,9 @@ class Election {
     virtual void epochAgreed(std::int64_t epoch) = 0;
     // Others vote from now on. Where this server is looking, start() is due.
     virtual void setMembers(Quorum quorum, std::set<Sid> everyone, std::string config) = 0;
+    // During a membership change, a quorum of these voters is enough to confirm that another server already
+    // leads. Otherwise, a change that was never committed could keep this server out for ever.
+    virtual void setCommittedVoters(const Quorum& /*voters*/) {}
     // The last leader has named the next one, so nobody needs to be elected. Call it behind start().
     virtual void appoint(Sid leader) = 0;
 

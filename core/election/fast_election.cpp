@@ -181,7 +181,8 @@ bool FastElection::quorumFor(const Ballots& ballots, const Ballot& wanted) const
     std::set<Sid> supporters;
     for (const auto& [sid, ballot] : ballots)
         if (agree(ballot, wanted)) supporters.insert(sid);
-    return options_.quorum.contains(supporters);
+    const bool joinsLeader = wanted.state != ServerState::Looking && wanted.vote.leader != options_.self;
+    return options_.quorum.contains(supporters) || (joinsLeader && committed_.contains(supporters));
 }
 
 // Followers may still name a leader that is gone; so it has to say itself that it leads.
@@ -196,7 +197,8 @@ void FastElection::decide(const Vote& vote) {
     if (vote.leader == options_.self)
         state_ = ServerState::Leading;
     else
-        state_ = isVoter() ? ServerState::Following : ServerState::Observing;
+        state_ = options_.everyone.contains(options_.self) && !isVoter() ? ServerState::Observing
+                                                                         : ServerState::Following;
     decideAt_ = resendAt_ = kNever;
     electors_.clear();
     for (const Ballots* const ballots : {&current_, &settled_})
@@ -230,6 +232,7 @@ void FastElection::setMembers(Quorum quorum, std::set<Sid> everyone, std::string
     options_.quorum = std::move(quorum);
     options_.everyone = std::move(everyone);
     options_.config = std::move(config);
+    if (state_ == ServerState::Observing && isVoter()) state_ = ServerState::Following;
     std::erase_if(unreachable_, [this](Sid sid) { return !options_.quorum.isVoter(sid); });
 }
 
@@ -238,7 +241,8 @@ void FastElection::appoint(Sid leader) {
     Vote vote = own_;
     vote.leader = leader;
     decide(vote);
-    electors_.clear(); // there are none who could leave
+    // Voters that missed the appointment start an election. If they are needed, this server joins it.
+    electors_ = options_.quorum.voters();
 }
 
 Ready FastElection::take() {

@@ -20,6 +20,7 @@ class FastElection final : public Election {
     void reachable(Sid peer) override { unreachable_.erase(peer); }
     void epochAgreed(std::int64_t epoch) override;
     void setMembers(Quorum quorum, std::set<Sid> everyone, std::string config) override;
+    void setCommittedVoters(const Quorum& voters) override { committed_ = voters; }
     void appoint(Sid leader) override;
 
     bool looking() const override { return state_ == ServerState::Looking; }
@@ -53,6 +54,7 @@ class FastElection final : public Election {
     void decide(const Vote& vote);
 
     ElectionOptions options_;
+    Quorum committed_;
     trace::Tracer& tracer_;
     ServerState state_ = ServerState::Looking;
     Vote vote_;

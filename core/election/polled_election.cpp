@@ -116,6 +116,7 @@ void PolledElection::setMembers(Quorum quorum, std::set<Sid> everyone, std::stri
     options_.quorum = std::move(quorum);
     options_.everyone = std::move(everyone);
     options_.config = std::move(config);
+    if (state_ == ServerState::Observing && isVoter()) state_ = ServerState::Following;
 }
 
 Ready PolledElection::take() {

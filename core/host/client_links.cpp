@@ -97,6 +97,11 @@ void ClientLinks::open() {
     if (doors_.secure) open(*doors_.secure, true);
 }
 
+void ClientLinks::listen(std::unique_ptr<net::Listener> listener) {
+    doors_.plain = std::move(listener);
+    if (doors_.plain) open(*doors_.plain, false);
+}
+
 void ClientLinks::open(net::Listener& door, bool secure) {
     door.accept([this, secure](std::unique_ptr<net::Stream> stream) { accepted(std::move(stream), secure); },
                 [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); },

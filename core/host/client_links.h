@@ -23,6 +23,8 @@ class ClientLinks {
     ~ClientLinks();
 
     void open();
+    // Replaces the listener for unencrypted clients. Null closes the port. Open connections are kept.
+    void listen(std::unique_ptr<net::Listener> listener);
     // Has the system look after silent clients: clientTcpKeepAlive.
     void keepAlive(bool wanted) { keepAlive_ = wanted; }
     std::uint16_t port() const { return doors_.plain ? doors_.plain->port() : 0; } // 0: there is no such door
@@ -46,7 +48,7 @@ class ClientLinks {
     Turn& turn_;
     net::Loop& loop_;
     const std::size_t frameLimit_;
-    const Doors doors_;
+    Doors doors_;
     bool keepAlive_ = false;
     std::uint64_t lastId_ = 0;
     Instant awakeUntil_{};

@@ -1,6 +1,9 @@
 #include "host/config_file.h"
 
+#include "base/path.h"
 #include "base/text_file.h"
+
+#include <filesystem>
 
 namespace zk::host {
 
@@ -32,7 +35,17 @@ Result<config::Parsed> loadConfig(storage::Disk& disk, const std::string& file) 
 }
 
 Result<config::Parsed> loadConfig(const std::string& file, const config::Outside& outside) {
-    return parseWithNamedFiles(*storage::systemDisk(), readTextFile(file, kSmallFileLimit), file, outside);
+    auto parsed =
+        parseWithNamedFiles(*storage::systemDisk(), readTextFile(file, kSmallFileLimit), file, outside);
+    if (!parsed || !parsed->config.reconfigEnabled) return parsed;
+    // The server will write this path into zoo.cfg, and replace the file. /dev/stdin may look like a file.
+    std::error_code failed;
+    const std::filesystem::path whole = std::filesystem::absolute(pathOf(file), failed);
+    if (!failed) parsed->config.file = whole.generic_string();
+    const std::string directory = storage::parentOf(parsed->config.file);
+    parsed->config.writesConfigFiles =
+        std::filesystem::is_regular_file(whole, failed) && directory != "/dev" && !directory.ends_with("/fd");
+    return parsed;
 }
 
 } // namespace zk::host

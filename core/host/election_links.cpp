@@ -48,6 +48,9 @@ struct ElectionLinks::Peer {
     Sid sid = 0;
     bool isMember = false;
     config::Endpoint where; // port 0: not known
+    // The different address in its last handshake. It is tried once if `where` fails, because one of the two
+    // servers may have missed the reconfiguration that moved the peer.
+    std::optional<config::Endpoint> announced;
     std::unique_ptr<Connection> connection;
     std::unique_ptr<PeerHandshake> dial;
     bool calledMeanwhile = false; // it waits for our call, which may have set out before it listened
@@ -83,6 +86,11 @@ void ElectionLinks::setMembers(const std::map<Sid, config::Server>& members) {
 void ElectionLinks::open() {
     gate_.listen(*listener_, trace::Port::Election,
                  [this](PeerStream opened) { accepted(std::move(opened)); });
+}
+
+void ElectionLinks::listen(std::unique_ptr<net::Listener> listener) {
+    listener_ = std::move(listener);
+    if (listener_) open();
 }
 
 void ElectionLinks::cutOff(const CutPeers& peers) {
@@ -131,14 +139,21 @@ void ElectionLinks::pump(Peer& peer) {
 void ElectionLinks::dial(Sid to) {
     Peer& peer = peers_.at(to);
     if (peer.connection || peer.dial || peer.where.port == 0) return;
-    peer.dial = gate_.dial(trace::Port::Election, to, peer.where, connectPatience_,
-                           [this, to](Result<PeerStream> opened) { dialled(to, std::move(opened)); });
+    dial(peer, peer.where);
+}
+
+void ElectionLinks::dial(Peer& peer, const config::Endpoint& where) {
+    peer.dial =
+        gate_.dial(trace::Port::Election, peer.sid, where, connectPatience_,
+                   [this, to = peer.sid](Result<PeerStream> opened) { dialled(to, std::move(opened)); });
 }
 
 void ElectionLinks::dialled(Sid to, Result<PeerStream> opened) {
     Peer& peer = peers_.at(to);
     peer.dial.reset();
     if (std::exchange(peer.calledMeanwhile, false) && !opened) return dial(to);
+    if (const auto announced = std::exchange(peer.announced, {}); announced && !opened)
+        return dial(peer, *announced);
     if (!opened) {
         const Sentence why = opened.error().sentence();
         if (why != peer.trouble && opened.error().code != peerHandshakeFailed())
@@ -172,8 +187,11 @@ void ElectionLinks::accepted(PeerStream opened) {
         peers_[sid].sid = sid;
     }
     Peer& peer = peers_.at(sid);
-    for (const std::string& address : dialable(handshake))
-        if (const auto where = endpoint(address); where && peer.where.port == 0) peer.where = *where;
+    for (const std::string& address : dialable(handshake)) {
+        const auto where = endpoint(address);
+        if (where && peer.where.port == 0) peer.where = *where;
+        if (where && *where != peer.where && rule == election::Connection::DialBack) peer.announced = where;
+    }
     if (rule == election::Connection::DialBack) {
         opened.stream->close();
         replace(peer); // it would not dial if it still had ours

@@ -18,6 +18,8 @@ class ElectionLinks {
     ~ElectionLinks();
 
     void open();
+    // Replaces the listener. Null closes the port. Open connections are kept.
+    void listen(std::unique_ptr<net::Listener> listener);
     void cutOff(const CutPeers& peers);
     // The end of a turn: sends what the node wants sent, and connects where it asks for that.
     void finish(server::Ready& ready);
@@ -30,6 +32,7 @@ class ElectionLinks {
     void setMembers(const std::map<Sid, config::Server>& members);
     void send(Sid to, std::string payload);
     void dial(Sid to);
+    void dial(Peer& peer, const config::Endpoint& where);
     void dialled(Sid to, Result<PeerStream> opened);
     void accepted(PeerStream opened);
     void adopt(Sid sid, PeerStream opened, bool dialledByUs);

@@ -80,7 +80,8 @@ struct Host::Impl {
                     node.lastZxid(),
                     run->clientPort(),
                     run->secureClientPort(),
-                    {}};
+                    {},
+                    node.configVersion()};
         } else {
             next.epoch = view.epoch;
             next.zxid = view.zxid;

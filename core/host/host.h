@@ -29,6 +29,8 @@ struct HostView {
     std::uint16_t clientPort = 0;       // as bound; 0 while it does not run, and where there is none
     std::uint16_t secureClientPort = 0; // likewise
     Sentence problem;                   // why it could not start, or crashed
+    std::uint64_t configVersion =
+        0; // Of the committed members. It is 0 unless an ensemble member is running.
 
     bool operator==(const HostView&) const = default;
 };

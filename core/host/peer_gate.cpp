@@ -82,6 +82,7 @@ Duration PeerGate::timeout() const {
 }
 
 void PeerGate::setMembers(const std::map<Sid, config::Server>& members) {
+    if (const auto self = members.find(config_.self.value_or(0)); self != members.end()) own_ = self->second;
     std::set<std::string> hosts;
     for (const auto& [sid, server] : members)
         hosts.insert(server.election.host);

@@ -58,6 +58,7 @@ class PeerGate {
     // PeerHandshake uses the following functions.
     net::Loop& loop() { return loop_; }
     const config::ServerConfig& settings() const { return config_; }
+    const config::Server& own() const { return own_; }
     const std::vector<std::string>& memberHosts() const { return memberHosts_; }
     bool isCutOff(Sid peer) const { return cuts_.has(peer); }
     // Returns the time that a whole handshake may take.
@@ -72,6 +73,7 @@ class PeerGate {
     net::Loop& loop_;
     const config::ServerConfig& config_;
     std::unique_ptr<net::TlsSource> serverTls_, clientTls_; // Null if that side does not use TLS.
+    config::Server own_; // This server's entry in the last member list that had one.
     std::vector<std::string> memberHosts_;
     CutPeers cuts_;
     std::set<std::string> logged_; // The keys of the current interval.

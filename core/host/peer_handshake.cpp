@@ -120,7 +120,7 @@ void PeerHandshake::afterTls() {
 
 std::string PeerHandshake::initialMessage() const {
     if (port_ != trace::Port::Election) return {};
-    const config::Server& self = gate_.settings().servers.at(*gate_.settings().self);
+    const config::Server& self = gate_.own();
     return encode(election::Handshake{self.sid, {net::hostAndPort(self.election.host, self.election.port)}});
 }
 

@@ -76,7 +76,7 @@ void QuorumLinks::accepted(PeerStream opened) {
     if (!opened.received.empty()) turn_.node().quorumReceived(id, opened.received);
 }
 
-void QuorumLinks::open(std::unique_ptr<net::Listener> listener) {
+void QuorumLinks::listen(std::unique_ptr<net::Listener> listener) {
     listener_ = std::move(listener);
     open();
 }

@@ -18,9 +18,8 @@ class QuorumLinks {
 
     void open();
     void cutOff(const CutPeers& peers);
-    // For one who may lead only now.
-    bool listens() const { return listener_ != nullptr; }
-    void open(std::unique_ptr<net::Listener> listener);
+    // Replaces the listener. Null closes the port. Open connections are kept.
+    void listen(std::unique_ptr<net::Listener> listener);
     // The end of a turn: dials, writes, hangs up.
     void finish(server::Ready& ready);
 

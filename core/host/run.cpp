@@ -95,8 +95,7 @@ Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig co
     if (run->quorums_) run->quorums_->open();
     run->admin_ =
         std::make_unique<AdminServer>(*run, loop, run->config_, run->disk_, compressionOf(run->config_));
-    if (run->config_.keepsHistory)
-        run->sign_ = std::make_unique<RunningSign>(run->config_, run->clientPort(), run->secureClientPort());
+    run->registerAsRunning();
     run->again();
     return run;
 }
@@ -106,12 +105,21 @@ Sentence Run::ofThisServer(const Sentence& port) const {
     return config_.standalone() ? port : Core::tr("%1 of server %2", port, *config_.self);
 }
 
+void Run::registerAsRunning() {
+    sign_.reset();
+    if (config_.keepsHistory)
+        sign_ = std::make_unique<RunningSign>(config_, clientPort(), secureClientPort());
+}
+
+Result<std::unique_ptr<net::Listener>> Run::bindClient(const config::Endpoint& at, const Sentence& port) {
+    return net::Listener::open(loop_, at.host, at.port, config_.clientPortListenBacklog, ofThisServer(port));
+}
+
 Result<void> Run::bindClients() {
     ClientLinks::Doors doors;
     const auto open = [&](const config::Endpoint& where, const Sentence& port,
                           std::unique_ptr<net::Listener>& to) -> Result<void> {
-        auto listener = net::Listener::open(loop_, where.host, where.port, config_.clientPortListenBacklog,
-                                            ofThisServer(port));
+        auto listener = bindClient(where, port);
         if (!listener) return listener.error();
         to = std::move(*listener);
         return {};
@@ -151,6 +159,7 @@ Result<void> Run::bind() {
     if (!gate) return gate.error();
     gate_ = std::move(*gate);
     const config::Server& self = config_.servers.at(*config_.self);
+    trackOwnPorts(self);
     auto election = bindOwn(self.election, Core::tr("election port"));
     if (!election) return election.error();
     elections_ = std::make_unique<ElectionLinks>(*this, *gate_, config_, std::move(*election));
@@ -164,12 +173,31 @@ Result<void> Run::bind() {
     return {};
 }
 
-void Run::listenAsVoter(const std::map<Sid, config::Server>& members) {
-    const auto self = members.find(*config_.self);
-    if (quorums_->listens() || self == members.end() || self->second.role == config::Role::Observer) return;
-    auto listener = bindOwn(config_.servers.at(*config_.self).quorum, Core::tr("quorum port"));
-    if (!listener) return log(trace::Severity::Error, listener.error().sentence());
-    quorums_->open(std::move(*listener));
+void Run::trackOwnPorts(const config::Server& self) {
+    using Opened = std::unique_ptr<net::Listener>;
+    const Sentence client = Core::tr("client port"), quorum = Core::tr("quorum port"),
+                   election = Core::tr("election port");
+    ownPorts_ = std::make_unique<OwnPorts>(
+        *this, loop_,
+        OwnPorts::Port{client, config_.plainClients ? std::optional(config_.client) : std::nullopt,
+                       [this, client](const config::Endpoint& at) { return bindClient(at, client); },
+                       [this](Opened listener) {
+                           clients_->listen(std::move(listener));
+                           registerAsRunning();
+                       }},
+        OwnPorts::Port{quorum,
+                       self.role == config::Role::Observer ? std::nullopt : std::optional(self.quorum),
+                       [this, quorum](const config::Endpoint& at) { return bindOwn(at, quorum); },
+                       [this](Opened listener) { quorums_->listen(std::move(listener)); }},
+        OwnPorts::Port{election, self.election,
+                       [this, election](const config::Endpoint& at) { return bindOwn(at, election); },
+                       [this](Opened listener) { elections_->listen(std::move(listener)); }});
+}
+
+void Run::setMembers(const std::map<Sid, config::Server>& members) {
+    gate_->setMembers(members);
+    if (const auto self = members.find(config_.self.value_or(0)); self != members.end())
+        ownPorts_->moveTo(self->second);
 }
 
 Result<void> Run::recover() {
@@ -246,8 +274,7 @@ void Run::finishTurn() {
         queue_->submit(ready.storeBatch, std::move(ready.store));
         sync_.await(net::now());
     }
-    if (ready.members) gate_->setMembers(*ready.members);
-    if (ready.members) listenAsVoter(*ready.members);
+    if (ready.members) setMembers(*ready.members);
     if (elections_) elections_->finish(ready);
     if (quorums_) quorums_->finish(ready);
     clients_->finish(ready);

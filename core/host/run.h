@@ -8,6 +8,7 @@
 #include "host/disk_queue.h"
 #include "host/election_links.h"
 #include "host/gated_disk.h"
+#include "host/own_ports.h"
 #include "host/quorum_links.h"
 #include "host/running_servers.h"
 
@@ -53,8 +54,10 @@ class Run : public Turn {
     Sentence ofThisServer(const Sentence& port) const;
     Result<void> bindClients();
     Result<std::unique_ptr<net::Listener>> bindOwn(const config::Endpoint& at, const Sentence& purpose);
-    // An observer that has got a vote may have to lead.
-    void listenAsVoter(const std::map<Sid, config::Server>& members);
+    Result<std::unique_ptr<net::Listener>> bindClient(const config::Endpoint& at, const Sentence& purpose);
+    void trackOwnPorts(const config::Server& self);
+    void registerAsRunning();
+    void setMembers(const std::map<Sid, config::Server>& members);
     Result<void> recover();
     Result<void> openAuditLog();
     // Returns false if the audit log has failed. Nothing may then be sent or stored.
@@ -76,6 +79,7 @@ class Run : public Turn {
     std::unique_ptr<PeerGate> gate_;
     std::unique_ptr<ElectionLinks> elections_; // both null: standalone
     std::unique_ptr<QuorumLinks> quorums_;
+    std::unique_ptr<OwnPorts> ownPorts_; // Null for a standalone server.
     std::unique_ptr<server::Node> node_;
     std::unique_ptr<DiskQueue> queue_;
     std::unique_ptr<AdminServer> admin_;

@@ -350,7 +350,7 @@ void Clients::committed(const Origin& origin, const jute::TxnHeader& header, con
         Reply reply(out, pending.xid, header.zxid);
         jute::Writer writer(out);
         if (err == ErrorCode::Ok) {
-            if (type == OpCode::Reconfig) writer.bytes(config::quorumText(common_.members.agreed()));
+            if (type == OpCode::Reconfig) writer.bytes(membersIn(history_.tree()));
             writeResult(writer, applied, pending.bytes);
         } else {
             reply.fail(err);

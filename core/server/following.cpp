@@ -53,13 +53,15 @@ void Following::tick() {
 }
 
 Sentence Following::membersChanged() {
-    const Quorum voters = common_.members.agreed().quorum();
-    if (!voters.isVoter(leader_))
+    const Membership& members = common_.members;
+    if (!members.isChanging()) port_.hangUpIncoming();
+    if (serving_ && !members.quorum().isVoter(leader_) &&
+        common_.config.plantedBug != config::PlantedBug::RemovedLeaderStays)
         return Core::tr("the ensemble was reconfigured, and the leader is no longer a voting member");
-    const bool voted = kind() == trace::ServerState::Following;
-    if (voted == voters.isVoter(common_.sid)) return {};
-    return voted ? Core::tr("the ensemble was reconfigured, and this server is no longer a voting member")
-                 : Core::tr("the ensemble was reconfigured, and this server is now a voting member");
+    const bool observes = members.observes(history_.lastLogged());
+    if (observes == (kind() == trace::ServerState::Observing)) return {};
+    return observes ? Core::tr("the ensemble was reconfigured, and this server is now an observer")
+                    : Core::tr("the ensemble was reconfigured, and this server is no longer an observer");
 }
 
 void Following::describe(admin::NodeStatus& status, admin::Parts parts) const {
@@ -76,6 +78,11 @@ void Following::dial() {
     link_ = port_.dial(leader_);
 }
 
+// A pending change may make this server the leader, and another learner may learn that first.
+void Following::linkAccepted(LinkId link) {
+    if (!common_.members.isChanging()) port_.hangUp(link);
+}
+
 void Following::linkConnected(LinkId link) {
     if (link != link_) return;
     linkUp_ = true;
@@ -83,7 +90,10 @@ void Following::linkConnected(LinkId link) {
 }
 
 void Following::linkReceived(LinkId link, std::string_view bytes) {
-    if (link == link_) learner_.received(common_.now, bytes);
+    if (link == link_)
+        learner_.received(common_.now, bytes);
+    else
+        port_.keepEarly(link, bytes);
 }
 
 void Following::linkClosed(LinkId link, const Sentence& why) {
@@ -101,14 +111,9 @@ State::Progress Following::pump() {
     if (Sentence invalid = persistAll(ready)) return {.ended = std::move(invalid)};
     if (!ready.sendNow.empty()) port_.send(link_, std::move(ready.sendNow));
     if (!ready.sendAfterSync.empty()) port_.sendAfterSync(link_, std::move(ready.sendAfterSync));
-    if (ready.agreedEpoch) {
-        if (const auto proposed = common_.members.propose(ready.members); !proposed)
-            common_.tracer.log(trace::Severity::Warning, proposed.error().sentence());
-    }
     commitAndSync(ready.committed, ready.syncs);
     if (ready.established) {
-        if (common_.members.agreeUpTo(std::max(history_.lastProcessed(), Zxid(history_.currentEpoch(), 0))))
-            history_.writeMembers();
+        history_.activateMembers(std::max(history_.lastProcessed(), Zxid(history_.currentEpoch(), 0)));
         serving_ = true;
         const bool observes = kind() == trace::ServerState::Observing;
         common_.measures.add(observes ? Summary::ObserverSyncTime : Summary::FollowerSyncTime,
@@ -128,6 +133,12 @@ Sentence Following::persistAll(zab::LearnerReady& ready) {
         const auto* const append = std::get_if<zab::Append>(&duty);
         if (append != nullptr && !history_.keep(append->entry))
             return Core::tr("cannot decode transaction %1 from the leader", hex(append->entry.zxid));
+        if (std::holds_alternative<zab::SetCurrentEpoch>(duty)) { // This is the position of NEWLEADER.
+            if (auto members = config::parseMembers(ready.members))
+                common_.members.adoptFromLeader(std::move(*members), history_.lastLogged());
+            else
+                common_.tracer.log(trace::Severity::Warning, members.error().sentence());
+        }
         if (const auto* const snapshot = std::get_if<zab::InstallSnapshot>(&duty))
             install(snapshot->zxid);
         else

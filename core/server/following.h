@@ -25,6 +25,7 @@ class Following final : public State {
     void stored(Performed& performed) override;
     Sentence membersChanged() override;
 
+    void linkAccepted(LinkId link) override;
     void linkConnected(LinkId link) override;
     void linkReceived(LinkId link, std::string_view bytes) override;
     void linkClosed(LinkId link, const Sentence& why) override;

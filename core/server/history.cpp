@@ -36,7 +36,7 @@ void History::adopt(Recovered recovered) {
         measures.add(Summary::StartupTxnsLoadTime, recovered.replayTime);
         measures[Summary::StartupTxnsLoaded].add(static_cast<std::int64_t>(recovered.replayed));
     }
-    if (!common_.config.standalone()) common_.members.recover(recovered.members, recovered.proposedMembers);
+    if (!common_.config.standalone()) common_.members.recover(recovered);
     committedLog_ = std::move(recovered.committedLog);
     logBegins_ = recovered.logBegins;
     lacksLog_ = false;
@@ -49,6 +49,7 @@ void History::adopt(Recovered recovered) {
 
 void History::install(std::unique_ptr<tree::DataTree> tree) {
     const Zxid zxid = tree->lastZxid();
+    common_.members.adoptFromSnapshot(membersIn(*tree));
     useTree(std::move(tree));
     committedLog_.clear();
     waiting_.clear();
@@ -64,6 +65,7 @@ void History::truncate(Zxid last) {
 }
 
 void History::save() {
+    saveMembers();
     lacksLog_ = false;
     sinceSnapshot_ = {};
     common_.store.pushSnapshot(view(),
@@ -78,7 +80,19 @@ void History::useTree(std::unique_ptr<tree::DataTree> tree) {
 
 void History::writeMembers() {
     if (!common_.config.standalone())
-        tree_->setConfig(config::quorumText(common_.members.agreed()), common_.wall.ms);
+        tree_->setConfig(config::quorumText(common_.members.at(tree_->lastZxid())), common_.wall.ms);
+}
+
+void History::saveMembers() {
+    if (auto members = common_.members.takeUnsaved()) common_.store.push(WriteMembers{std::move(members)});
+}
+
+void History::activateMembers(Zxid zxid) {
+    common_.members.agreeUpTo(zxid);
+    saveMembers();
+    const auto version = static_cast<std::int64_t>(common_.members.agreed().version);
+    const tree::Znode* const znode = tree_->find("/zookeeper/config");
+    if (version != 0 && (znode == nullptr || znode->stat().mzxid.value != version)) writeMembers();
 }
 
 std::shared_ptr<tree::View> History::view() const {
@@ -97,6 +111,7 @@ std::unique_ptr<zab::SnapshotSource> History::openSnapshot() {
 }
 
 void History::setCurrentEpoch(std::int64_t epoch) {
+    saveMembers(); // A server that claims an epoch must know the members of that epoch.
     currentEpoch_ = epoch;
     common_.store.push(WriteCurrentEpoch{epoch});
 }
@@ -117,9 +132,11 @@ zab::TxnBytes History::propose(Zxid zxid, std::string_view txn, Origin origin) {
 
 bool History::keep(const zab::LogEntry& entry) {
     if (!jute::decodeTxn(*entry.txn, applying_)) return false;
-    if (applying_.header.type == static_cast<std::int32_t>(jute::OpCode::Reconfig) &&
-        !common_.members.propose(std::get<jute::SetDataTxn>(applying_.body).data.value_or("")))
-        return false;
+    if (applying_.header.type == static_cast<std::int32_t>(jute::OpCode::Reconfig)) {
+        auto members = config::parseMembers(std::get<jute::SetDataTxn>(applying_.body).data.value_or(""));
+        if (!members) return false;
+        common_.members.propose(std::move(*members), lastLogged_);
+    }
     common_.measures.proposalReceived(*entry.txn);
     waiting_.push_back({entry.zxid, entry.txn, {}});
     return true;
@@ -137,6 +154,7 @@ void History::log(Zxid zxid, zab::TxnBytes bytes, bool onDisk) {
         logBegins_ = zxid;
         lacksLog_ = true;
     }
+    saveMembers(); // Before the transaction is acknowledged, in case it changes the members.
     // The event waits for the disk, so that a crash cannot undo what it reports.
     if (event) common_.store.after([this, logged = std::move(*event)] { common_.tracer.tell(logged); });
 }
@@ -156,6 +174,11 @@ History::Committed History::apply(const Waiting& committed, bool watched) {
     const jute::Txn& txn = decode(committed);
     if (common_.audit) common_.audit->applying(txn.header, *tree_);
     tree::Applied result = tree_->apply(txn, watched);
+    // A leader that is not established yet also sends COMMIT for the transactions of earlier epochs.
+    if (common_.members.isChanging() && committed.zxid.epoch() == currentEpoch_) {
+        common_.members.agreeUpTo(committed.zxid);
+        saveMembers();
+    }
     ++commits_;
     remember(committed);
     if (common_.config.digestEnabled) common_.measures.digest(committed.zxid, tree_->digest());
@@ -180,6 +203,7 @@ void History::settle() {
     }
     waiting_.clear();
     lastProposed_ = lastLogged_;
+    common_.members.dropBeyond(lastLogged_);
 }
 
 void History::describe(admin::NodeStatus& status, admin::Parts parts) const {

@@ -46,6 +46,10 @@ class History : public zab::History {
     void save();
     // Writes the ensemble's members to /zookeeper/config. Not for a standalone server.
     void writeMembers();
+    // Queues the member lists for the disk, if they have changed.
+    void saveMembers();
+    // Called when the leader is established. Commits a pending change that is not newer than `zxid`.
+    void activateMembers(Zxid zxid);
 
     const tree::DataTree& tree() const { return *tree_; }
     std::shared_ptr<tree::DataTree> sharedTree() const { return tree_; }

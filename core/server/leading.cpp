@@ -1,5 +1,8 @@
 #include "server/leading.h"
 
+#include "config/server_line.h"
+#include "server/reconfiguration.h"
+
 #include <algorithm>
 
 namespace zk::server {
@@ -14,12 +17,22 @@ bool isWorthIt(std::size_t bytes, const tree::DataTree& tree, double factor) {
     return factor == 0 || static_cast<double>(bytes) <= static_cast<double>(snapshot) * factor;
 }
 
+// Returns the epoch that the new one must exceed. The version of a change is its zxid, so the new epoch must
+// also be beyond the current version. That version can be ahead if the data directories were emptied.
+std::int64_t epochToExceed(const History& history, const Common& common) {
+    constexpr std::int64_t kHighestPlausibleEpoch = INT32_MAX / 2;
+    const std::int64_t ofMembers =
+        Zxid(static_cast<std::int64_t>(common.members.newest().version) - 1).epoch();
+    if (!common.config.reconfigEnabled || ofMembers > kHighestPlausibleEpoch) return history.acceptedEpoch();
+    return std::max(history.acceptedEpoch(), ofMembers);
+}
+
 } // namespace
 
 Leading::Leading(const StateContext& context)
     : Proposing(context, trace::ServerState::Leading),
       leader_(common_.now, leaderOptions(), history_.lastLogged(), history_.currentEpoch(),
-              history_.acceptedEpoch(), history_, common_.tracer) {
+              epochToExceed(history_, common_), history_, common_.tracer) {
     for (auto& [id, link] : port_.links()) {
         leader_.accepted(common_.now, id);
         if (!link.early.empty()) leader_.received(common_.now, id, std::exchange(link.early, {}));
@@ -61,19 +74,13 @@ void Leading::linkClosed(LinkId link, const Sentence&) {
     leader_.closed(common_.now, link);
 }
 
-Sentence Leading::membersChanged() {
-    const Membership& members = common_.members;
-    leader_.setMembers(members.quorum(), config::quorumText(members.newest()),
-                       static_cast<std::int64_t>(members.newest().version));
-    if (members.agreed().quorum().isVoter(common_.sid)) return {};
-    return Core::tr("the ensemble was reconfigured, and this server is no longer a voting member");
-}
-
 State::Progress Leading::pump() {
     zab::LeaderReady ready = leader_.take();
     common_.ready.wakeAt = std::min(common_.ready.wakeAt, ready.wakeAt);
-    for (zab::Persist& duty : ready.persist)
+    for (zab::Persist& duty : ready.persist) {
         persist(duty);
+        if (std::holds_alternative<zab::SetAcceptedEpoch>(duty)) assignFirstVersion();
+    }
     for (zab::Send& one : ready.sendNow)
         port_.send(one.link, std::move(one.output));
     for (zab::Send& one : ready.sendAfterSync)
@@ -81,12 +88,7 @@ State::Progress Leading::pump() {
     recordMetrics(ready);
     for (const zab::MissedAsk& wanted : ready.missed)
         readMissed(wanted);
-    if (ready.established) {
-        common_.members.agreeUpTo(leader_.lastProposed());
-        history_.setLastProposed(leader_.lastProposed());
-        takeAuthority();
-        servingSince_ = common_.now;
-    }
+    if (ready.established) establish();
     commitAndSync(ready.committed, ready.localSyncs);
     for (const LinkId link : ready.close) {
         missed_.erase(link);
@@ -95,12 +97,22 @@ State::Progress Leading::pump() {
     Progress progress{.again = !ready.persist.empty() || !ready.committed.empty() ||
                                !ready.requests.empty() || !ready.revalidate.empty(),
                       .established = ready.established,
-                      .ended = std::move(ready.steppedDown)};
+                      .ended = std::move(ready.steppedDown),
+                      .successor = ready.successor};
     if (serving_ && !progress.ended) serveLearners(ready);
     if (exhausted_)
         progress.ended =
             Core::tr("the zxid counter for this epoch is exhausted, so a new election is required");
     return progress;
+}
+
+// A quorum of every list has this server's history now, which commits a change that it found pending.
+void Leading::establish() {
+    history_.activateMembers(leader_.lastProposed());
+    announceMembers();
+    history_.setLastProposed(leader_.lastProposed());
+    takeAuthority();
+    servingSince_ = common_.now;
 }
 
 void Leading::recordMetrics(const zab::LeaderReady& ready) {
@@ -134,9 +146,11 @@ void Leading::serveLearners(zab::LeaderReady& ready) {
 }
 
 void Leading::write(const WriteRequest& request, const Origin& origin) {
+    if (!leader_.isEstablished()) return; // The state is ending, which disconnects the client.
     const Zxid zxid = history_.lastProposed().next();
     exhausted_ = zxid.counter() == UINT32_MAX;
     if (exhausted_) return;
+    if (request.op == jute::OpCode::Reconfig) return reconfigure(request, origin, zxid);
     leader_.propose(common_.now, zxid, prepare(request, origin, zxid));
 }
 
@@ -147,6 +161,53 @@ void Leading::sync(const WriteRequest&, const Origin& origin) {
 
 void Leading::syncDue(std::uint64_t token) {
     if (const auto due = syncs_.extract(token); !due.empty()) clients_.synced(due.mapped());
+}
+
+// --- Membership changes ---
+
+void Leading::announceMembers() {
+    const Membership& members = common_.members;
+    leader_.setMembers(members.quorum(), config::quorumText(members.newest()),
+                       static_cast<std::int64_t>(members.newest().version));
+}
+
+// The first leader gives its list a version, so that it overrides the lists with which servers join later. A
+// list in which a server calls itself 0.0.0.0 is valid only on that server, and must not replace the others.
+void Leading::assignFirstVersion() {
+    config::Members members = common_.members.newest();
+    const auto isLocal = [](const auto& entry) { return config::isWildcard(entry.second.quorum.host); };
+    if (!common_.config.reconfigEnabled || members.version != 0 ||
+        std::ranges::any_of(members.servers, isLocal))
+        return;
+    members.version = static_cast<std::uint64_t>(Zxid(leader_.epoch(), 0).value);
+    common_.members.propose(std::move(members), history_.lastLogged());
+    announceMembers();
+}
+
+void Leading::reconfigure(WriteRequest request, const Origin& origin, Zxid zxid) {
+    std::set<Sid> synced{common_.sid};
+    for (const zab::LearnerStatus& learner : leader_.learners())
+        if (learner.synced && !learner.observer) synced.insert(learner.sid);
+    ReconfigPlan plan = planReconfig(request.body, zxid, common_, synced);
+    request.reconfig = &plan.outcome;
+    zab::TxnBytes txn = prepare(request, origin, zxid);
+    if (isErrorTxn(*txn)) {
+        if (plan.problem && common_.config.reconfigEnabled)
+            common_.tracer.log(trace::Severity::Warning,
+                               Core::tr("rejected a reconfiguration: %1", plan.problem));
+        return leader_.propose(common_.now, zxid, std::move(txn));
+    }
+    leader_.proposeChange(common_.now, zxid, std::move(txn), std::move(plan.change));
+    common_.members.propose(std::move(plan.members), history_.lastLogged());
+}
+
+// A leader that commits its own removal hands over instead. This ends one that completed such a change for an
+// earlier leader.
+Sentence Leading::membersChanged() {
+    if (!leader_.isEstablished() || common_.members.quorum().isVoter(common_.sid) ||
+        common_.config.plantedBug == config::PlantedBug::RemovedLeaderStays)
+        return {};
+    return Core::tr("the ensemble was reconfigured, and this server is no longer a voting member");
 }
 
 // --- Catching up a learner from the log ---

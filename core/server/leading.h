@@ -43,6 +43,10 @@ class Leading final : public Proposing {
     };
 
     zab::LeaderOptions leaderOptions() const;
+    void announceMembers();
+    void assignFirstVersion();
+    void establish();
+    void reconfigure(WriteRequest request, const Origin& origin, Zxid zxid);
     void recordMetrics(const zab::LeaderReady& ready);
     void serveLearners(zab::LeaderReady& ready);
     void syncDue(std::uint64_t token) override;

@@ -6,9 +6,8 @@ namespace zk::server {
 
 namespace {
 
-// A learner may connect before this server knows that it is the leader. This much of its input is buffered.
-constexpr std::size_t kEarlyBytes = 64 * 1024;
-// How long such a connection is kept. Servers that poll can finish an election a second apart. Without a
+// How long a learner that connects before this server knows that it leads is kept waiting. Servers that poll
+// can finish an election a second apart. Without a
 // limit, a learner that elected this server before it restarted would wait until initLimit.
 constexpr Duration kEarlyLinkTimeout = std::chrono::seconds(2);
 // How long an election runs before read-only mode starts. The delay is at least one tick.
@@ -50,14 +49,6 @@ void Looking::leave() {
 
 void Looking::linkAccepted(LinkId) {
     earlyUntil_ = std::min(earlyUntil_, common_.now + kEarlyLinkTimeout);
-}
-
-void Looking::linkReceived(LinkId link, std::string_view bytes) {
-    std::string& early = port_.links().at(link).early;
-    if (early.size() + bytes.size() <= kEarlyBytes)
-        early += bytes;
-    else
-        port_.hangUp(link);
 }
 
 void Looking::openSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) {

@@ -14,7 +14,7 @@ class Looking final : public State {
     Instant wakeAt() const override;
     void leave() override;
     void linkAccepted(LinkId link) override;
-    void linkReceived(LinkId link, std::string_view bytes) override;
+    void linkReceived(LinkId link, std::string_view bytes) override { port_.keepEarly(link, bytes); }
     void openSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) override;
     void closeReader(SessionId session) override;
 

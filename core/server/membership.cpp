@@ -18,48 +18,99 @@ bool sameRoles(const Servers& some, const Servers& others) {
                       });
 }
 
+bool isWithin(const config::Members& members, Zxid zxid) {
+    return static_cast<std::int64_t>(members.version) <= zxid.value;
+}
+
+bool hasRole(const config::Members& members, Sid sid, config::Role role) {
+    const auto found = members.servers.find(sid);
+    return found != members.servers.end() && found->second.role == role;
+}
+
 } // namespace
 
 Membership::Membership(const config::ServerConfig& config)
     : config_(config), agreed_(static_cast<const config::Members&>(config)) {
-    count();
+    const Sid sid = config.self.value_or(1);
+    if (const auto self = config.servers.find(sid); self != config.servers.end()) own_ = self->second;
+    own_.sid = sid;
+    if (config.pendingMembers) setProposed(config.pendingMembers);
+    update();
+    own_.client = config.plainClients ? std::optional(config.client) : std::nullopt;
+    changed_ = unsaved_ = false;
 }
 
-void Membership::count() {
-    quorum_ = proposed_ ? Quorum(agreed_.quorum(), proposed_->quorum()) : agreed_.quorum();
+// Recomputes everything that depends on the lists.
+void Membership::update() {
+    const bool isJoint = proposed_ && config_.plantedBug != config::PlantedBug::ElectionIgnoresPending;
+    quorum_ = isJoint ? Quorum(agreed_.quorum(), newest().quorum()) : agreed_.quorum();
+    changed_ = unsaved_ = true;
+}
+
+const config::Members& Membership::at(Zxid zxid) const {
+    return proposed_ && isWithin(*proposed_, zxid) ? *proposed_ : agreed_;
+}
+
+bool Membership::observes(Zxid lastLogged) const {
+    return hasRole(agreed_, own_.sid, config::Role::Observer) &&
+           !hasRole(at(lastLogged), own_.sid, config::Role::Participant);
 }
 
 std::map<Sid, config::Server> Membership::everyone() const {
-    std::map<Sid, config::Server> all = newest().servers;
-    all.insert(agreed_.servers.begin(), agreed_.servers.end());
+    std::map<Sid, config::Server> all = agreed_.servers;
+    all.insert(newest().servers.begin(), newest().servers.end());
+    for (auto& [sid, server] : all) {
+        if (quorum_.isVoter(sid)) server.role = config::Role::Participant;
+        if (sid == own_.sid) server.client = own_.client;
+    }
     return all;
 }
 
-Result<void> Membership::propose(std::string_view text) {
+void Membership::setProposed(std::optional<config::Members> members) {
+    if (members && (members->servers.empty() || members->version <= agreed_.version)) members.reset();
+    if ((members ? members->version : agreed_.version) == newest().version) return;
+    proposed_ = std::move(members);
+    update();
+}
+
+void Membership::propose(config::Members members, Zxid lastLogged) {
+    if (members.servers.empty() || members.version <= agreed_.version) return;
+    if (members.version > newest().version) agreeUpTo(lastLogged);
+    setProposed(std::move(members));
+}
+
+void Membership::adoptFromLeader(config::Members members, Zxid lastLogged) {
+    if (members.servers.empty()) return;
+    if (members.version <= agreed_.version) setProposed({});
+    propose(std::move(members), lastLogged);
+}
+
+void Membership::adoptFromSnapshot(std::string_view text) {
     auto members = config::parseMembers(text);
-    if (!members) return members.error();
-    if (members->servers.empty() || members->version <= newest().version) return {};
-    if (proposed_) agreed_ = std::move(*proposed_); // Only one change is in progress at a time.
-    proposed_ = std::move(*members);
-    count();
-    return {};
+    setProposed(members ? std::optional(std::move(*members)) : std::nullopt);
+}
+
+void Membership::dropBeyond(Zxid lastLogged) {
+    if (proposed_ && !isWithin(*proposed_, lastLogged)) setProposed({});
 }
 
 void Membership::agree(config::Members members) {
     if (members.servers.empty() || members.version <= agreed_.version) return;
     if (proposed_ && proposed_->version <= members.version) proposed_.reset();
     agreed_ = std::move(members);
-    changed_ = true;
-    count();
+    update();
+    const auto self = agreed_.servers.find(own_.sid);
+    if (self == agreed_.servers.end()) return;
+    // A running server that accepts only TLS never opens a port for unencrypted clients.
+    const bool moves =
+        self->second.client && config_.reconfigEnabled && (config_.plainClients || !config_.secureClient);
+    const std::optional<config::Endpoint> client = moves ? self->second.client : own_.client;
+    own_ = self->second;
+    own_.client = client;
 }
 
-bool Membership::agreeUpTo(Zxid zxid) {
-    if (!proposed_ || proposed_->version > static_cast<std::uint64_t>(zxid.value)) return false;
-    agreed_ = std::move(*proposed_);
-    proposed_.reset();
-    changed_ = true;
-    count();
-    return true;
+void Membership::agreeUpTo(Zxid zxid) {
+    if (proposed_ && isWithin(*proposed_, zxid)) agree(*proposed_);
 }
 
 bool Membership::isOurs(const config::Members& members) const {
@@ -69,17 +120,38 @@ bool Membership::isOurs(const config::Members& members) const {
     });
 }
 
-void Membership::recover(std::string_view agreed, std::string_view proposed) {
-    proposed_.reset();
-    if (auto members = config::parseMembers(agreed); members && isOurs(*members)) agree(std::move(*members));
-    if (const auto members = config::parseMembers(proposed); members && isOurs(*members))
-        (void)propose(proposed);
-    count();
+void Membership::recover(const Recovered& recovered) {
+    const std::optional<SavedMembers>& saved = recovered.savedMembers;
+    // Every address may have changed since zoo.cfg was last written.
+    const bool isTrusted = saved && (config::quorumText(saved->configured) == config::quorumText(config_) ||
+                                     isOurs(saved->committed));
+    const auto parse = [&](const std::string& text) -> std::optional<config::Members> {
+        auto members = config::parseMembers(text);
+        if (!members || !(isTrusted || isOurs(*members))) return {};
+        return std::move(*members);
+    };
+    if (saved && isTrusted) {
+        agree(saved->committed);
+        if (saved->pending && saved->pending->version > newest().version) setProposed(saved->pending);
+    }
+    if (auto members = parse(recovered.members)) agree(std::move(*members));
+    if (auto members = parse(recovered.proposedMembers); members && members->version > agreed_.version)
+        setProposed(std::move(members));
+    dropBeyond(recovered.lastLogged);
+    if (config_.plantedBug == config::PlantedBug::RestartForgetsPending) setProposed({});
 }
 
-Sentence Membership::outdatedConfigWarning() const {
-    if (sameRoles(newest().servers, config_.servers)) return {};
-    std::string lines = config::quorumText(newest());
+std::shared_ptr<const SavedMembers> Membership::save() {
+    unsaved_ = false;
+    return std::make_shared<const SavedMembers>(
+        SavedMembers{static_cast<const config::Members&>(config_), agreed_, proposed_, own_.client});
+}
+
+Sentence Membership::takeOutdatedConfigWarning() {
+    if (std::exchange(reportedVersion_, agreed_.version) == agreed_.version) return {};
+    if (config_.reconfigEnabled || !config_.writesConfigFiles || sameRoles(agreed_.servers, config_.servers))
+        return {};
+    std::string lines = config::quorumText(agreed_);
     std::replace(lines.begin(), lines.end(), '\n', ' ');
     return Core::tr("the server list in %1 is out of date because the ensemble was reconfigured; update it "
                     "to the list in use (%2), or give it a higher version to override that list",

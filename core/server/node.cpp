@@ -148,6 +148,9 @@ Zxid Node::lastZxid() const {
 std::int64_t Node::epoch() const {
     return impl_->history.currentEpoch();
 }
+std::uint64_t Node::configVersion() const {
+    return impl_->common.config.standalone() ? 0 : impl_->common.members.agreed().version;
+}
 admin::NodeStatus Node::status(admin::Parts parts) const {
     return impl_->status(parts);
 }

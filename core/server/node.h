@@ -96,9 +96,13 @@ struct ReadLog {
 struct Purge {
     int keep = 3;
 };
+// Records the members in the data directory and in the dynamic configuration files.
+struct WriteMembers {
+    std::shared_ptr<const SavedMembers> members;
+};
 using StoreDuty =
     std::variant<AppendTxn, TruncateLog, CutLog, WriteAcceptedEpoch, WriteCurrentEpoch, BeginSnapshot,
-                 SnapshotPiece, FinishSnapshot, AbandonSnapshot, RollLog, ReadLog, Purge>;
+                 SnapshotPiece, FinishSnapshot, AbandonSnapshot, RollLog, ReadLog, Purge, WriteMembers>;
 
 // What a ReadLog found.
 struct LogPiece {
@@ -159,7 +163,8 @@ struct Ready {
     std::vector<DialQuorum> dial;
     std::vector<QuorumBytes> quorum;
     std::vector<LinkId> hangUp; // quorum links; after their bytes have been written
-    // The ensemble has other members: where to reach them from now on. Ahead of everything above.
+    // Set if the members have changed. Apply it before everything above. It has the addresses at which to
+    // reach the other servers. This server's own entry, if there is one, has the addresses to listen on.
     std::optional<std::map<Sid, config::Server>> members;
     std::vector<ClientLink*> dirty;   // `out` has bytes, or closing was set
     std::vector<ClientLink*> resumed; // read on
@@ -230,6 +235,8 @@ class Node {
     bool serving() const;
     Zxid lastZxid() const;
     std::int64_t epoch() const;
+    // Returns the version of the committed member list, or 0 if the server is standalone.
+    std::uint64_t configVersion() const;
     // What the words, the admin commands and the window tell. Not for each turn: most parts walk tables.
     admin::NodeStatus status(admin::Parts parts) const;
     // An AdminServer's command, with what it changes. Of `snapshot` it answers nothing but a refusal:

@@ -9,12 +9,13 @@ namespace zk::server {
 
 namespace {
 
-std::vector<std::pair<std::string, std::string>> configuration(const config::ServerConfig& config, Sid sid) {
+std::vector<std::pair<std::string, std::string>> configuration(const config::ServerConfig& config,
+                                                               const config::Server& own) {
     const auto number = [](auto value) { return std::to_string(value); };
     const std::string data = config.dataDir + "/version-2";
     const std::string log = (config.dataLogDir.empty() ? config.dataDir : config.dataLogDir) + "/version-2";
     std::vector<std::pair<std::string, std::string>> lines{
-        {"clientPort", config.plainClients ? number(config.client.port) : "-1"},
+        {"clientPort", own.client ? number(own.client->port) : "-1"},
         {"secureClientPort", config.secureClient ? number(config.secureClient->port) : "-1"},
         {"dataDir", data},
         {"dataDirSize", "0"},
@@ -25,18 +26,15 @@ std::vector<std::pair<std::string, std::string>> configuration(const config::Ser
         {"minSessionTimeout", number(config.minTimeout().count())},
         {"maxSessionTimeout", number(config.maxTimeout().count())},
         {"clientPortListenBacklog", number(config.clientPortListenBacklog)},
-        {"serverId", number(config.standalone() ? 0 : sid)},
+        {"serverId", number(config.standalone() ? 0 : own.sid)},
     };
     if (config.standalone()) return lines;
-    const auto self = config.servers.find(sid);
     lines.insert(lines.end(), {{"initLimit", number(config.initLimit)},
                                {"syncLimit", number(config.syncLimit)},
                                {"electionAlg", "3"}});
-    if (self != config.servers.end()) {
-        lines.emplace_back("electionPort", number(self->second.election.port));
-        lines.emplace_back("quorumPort", number(self->second.quorum.port));
-    }
-    lines.emplace_back("peerType", config.role() == config::Role::Observer ? "1" : "0");
+    lines.emplace_back("electionPort", number(own.election.port));
+    lines.emplace_back("quorumPort", number(own.quorum.port));
+    lines.emplace_back("peerType", own.role == config::Role::Observer ? "1" : "0");
     return lines;
 }
 
@@ -94,7 +92,7 @@ void Node::Impl::describeCounters(admin::NodeStatus& status) const {
 
 void Node::Impl::describeConfiguration(admin::NodeStatus& status) const {
     const config::ServerConfig& config = common.config;
-    status.configuration = configuration(config, common.sid);
+    status.configuration = configuration(config, common.members.own());
     if (config.standalone())
         status.initialConfiguration = config::withoutSecrets(config.text);
     else
@@ -112,7 +110,7 @@ void Node::Impl::describeConfiguration(admin::NodeStatus& status) const {
         if (server.client)
             one.client = text(*server.client);
         else if (sid == common.sid)
-            one.client = text(config.client);
+            one.client = text(common.members.own().client.value_or(config.client));
     }
     for (const auto& [key, value] : config.properties)
         status.systemProperties["zookeeper." + key] = config::isSecret(key) ? "***" : value;

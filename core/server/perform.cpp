@@ -11,7 +11,9 @@ constexpr std::size_t kLogPieceBytes = 1024 * 1024;
 
 class Performer {
   public:
-    Performer(storage::Store& store, Performed& performed) : store_(store), performed_(performed) {}
+    // `config` may be null if no duty is WriteMembers.
+    Performer(storage::Store& store, const config::ServerConfig* config, Performed& performed)
+        : store_(store), config_(config), performed_(performed) {}
 
     // Makes what was appended durable.
     Result<void> sync() {
@@ -64,6 +66,9 @@ class Performer {
                         return {};
                     });
                 },
+                [&](WriteMembers& write) -> Result<void> {
+                    return synced([&] { return writeMembers(*write.members); });
+                },
                 [&](Purge& purge) -> Result<void> {
                     // Old files that stay do no harm.
                     if (const auto purged = store_.purge(purge.keep); !purged)
@@ -91,6 +96,16 @@ class Performer {
         return piece;
     }
 
+    Result<void> writeMembers(const SavedMembers& members) {
+        if (auto saved = writeSavedMembers(store_.disk(), *config_, members); !saved) return saved;
+        if (const auto written = writeDynamicFiles(store_.disk(), *config_, members); !written)
+            performed_.warnings.push_back(
+                Core::tr("cannot update %1 after a reconfiguration: %2. The server continues, and keeps the "
+                         "members in its data directory. Make the directory of that file writable",
+                         config_->file, written.error()));
+        return {};
+    }
+
     template <class Step>
     Result<void> synced(Step step) {
         if (auto done = sync(); !done) return done;
@@ -98,6 +113,7 @@ class Performer {
     }
 
     storage::Store& store_;
+    const config::ServerConfig* config_;
     Performed& performed_;
     bool unsynced_ = false, truncated_ = false;
 };
@@ -106,7 +122,7 @@ class Performer {
 
 Performed perform(storage::Store& store, const config::ServerConfig& config, std::vector<StoreDuty>& duties) {
     Performed performed;
-    Performer performer(store, performed);
+    Performer performer(store, &config, performed);
     for (StoreDuty& duty : duties) {
         performed.result = performer.carryOut(duty);
         if (!performed.result) return performed;
@@ -126,7 +142,7 @@ Performed perform(storage::Store& store, const config::ServerConfig& config, std
 
 Performed performInBackground(storage::Store& store, std::vector<StoreDuty>& duties) {
     Performed performed;
-    Performer performer(store, performed);
+    Performer performer(store, nullptr, performed);
     for (StoreDuty& duty : duties)
         if (performed.result) performed.result = performer.carryOut(duty);
     return performed;

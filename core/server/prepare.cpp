@@ -86,6 +86,10 @@ bool isWhole(OpCode op, std::string_view body) {
     return in.ok();
 }
 
+bool isErrorTxn(std::string_view txn) {
+    return loadBigEndian<std::int32_t>(txn.data() + kTypeOffset) == static_cast<std::int32_t>(OpCode::Error);
+}
+
 // A request to create a znode, in the request's own bytes. The operation says which transaction comes of it,
 // the flags what its name is made of.
 struct Preparer::Creation {
@@ -142,13 +146,13 @@ ErrorCode Preparer::carryOut(const Context& context, Instant now) {
     case OpCode::CreateSession: return createSession(context, now);
     case OpCode::CloseSession: return closeSession(context);
     case OpCode::Multi: return multi(context);
+    case OpCode::Reconfig: return reconfig(context);
     case OpCode::Check: return ErrorCode::Unimplemented; // outside a multi, from an older learner
     default: return operation(context, context.request.op, context.request.body);
     }
 }
 
 ErrorCode Preparer::operation(const Context& context, OpCode op, std::string_view body) {
-    if (op == OpCode::Reconfig) return ErrorCode::ReconfigDisabled;
     switch (op) {
     case OpCode::Create:
     case OpCode::Create2:

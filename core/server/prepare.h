@@ -14,6 +14,12 @@
 
 namespace zk::server {
 
+// The leader's decision about a reconfig request: an error, or the text of the new members.
+struct ReconfigOutcome {
+    jute::ErrorCode err = jute::ErrorCode::Ok;
+    std::string members = {};
+};
+
 struct WriteRequest {
     SessionId session = 0;
     std::int32_t cxid = 0;
@@ -21,7 +27,11 @@ struct WriteRequest {
     std::string_view body;                   // as the client sent it
     const std::vector<jute::Id>* identities; // never null
     Owner owner = kOwnerNone;
+    const ReconfigOutcome* reconfig = nullptr; // Set by a leader for a reconfig request.
 };
+
+// Returns true if a transaction from Preparer::prepare() records a failure.
+bool isErrorTxn(std::string_view txn);
 
 // A request that went, or would have gone, beyond a quota.
 struct QuotaExcess {
@@ -76,6 +86,7 @@ class Preparer {
     jute::ErrorCode setData(const Context& context, std::string_view body);
     jute::ErrorCode setAcl(const Context& context, std::string_view body);
     jute::ErrorCode check(const Context& context, std::string_view body);
+    jute::ErrorCode reconfig(const Context& context);
     jute::ErrorCode multi(const Context& context);
     jute::ErrorCode createSession(const Context& context, Instant now);
     jute::ErrorCode closeSession(const Context& context);

@@ -24,10 +24,24 @@ void QuorumPort::hangUp(LinkId link) {
     if (links_.erase(link) > 0) common_.ready.hangUp.push_back(link);
 }
 
-void QuorumPort::hangUpAll() {
+void QuorumPort::keepEarly(LinkId link, std::string_view bytes) {
+    constexpr std::size_t kEarlyBytes = 64 * 1024;
+    std::string& early = links_.at(link).early;
+    if (early.size() + bytes.size() <= kEarlyBytes)
+        early += bytes;
+    else
+        hangUp(link);
+}
+
+void QuorumPort::hangUpIncoming() {
+    for (auto next = links_.begin(); next != links_.end();)
+        if (const LinkId link = (next++)->first; link != lastDialled_) hangUp(link);
+}
+
+void QuorumPort::hangUpAll(bool keepIncoming) {
     ++term_;
-    while (!links_.empty())
-        hangUp(links_.begin()->first);
+    hangUp(lastDialled_);
+    if (!keepIncoming) hangUpIncoming();
 }
 
 } // namespace zk::server

@@ -29,15 +29,19 @@ class QuorumPort {
     // Sends once everything that is queued for the disk is durable, unless the term has ended by then.
     void sendAfterSync(LinkId link, zab::Output output);
     void hangUp(LinkId link);
-    // Closes every link and starts a new term.
-    void hangUpAll();
+    // Keeps the input of a learner that has connected early, or hangs up if there is too much of it.
+    void keepEarly(LinkId link, std::string_view bytes);
+    // Closes the links that other servers have opened.
+    void hangUpIncoming();
+    // Closes the links, except the incoming ones if `keepIncoming` is true, and starts a new term.
+    void hangUpAll(bool keepIncoming = false);
     // Returns a number that changes whenever the server leaves a leader or stops leading.
     std::uint64_t term() const { return term_; }
 
   private:
     Common& common_;
     std::unordered_map<LinkId, Link> links_;
-    LinkId lastDialled_ = 0;
+    LinkId lastDialled_ = 0; // At most one link that this server has opened exists at a time.
     std::uint64_t term_ = 0;
 };
 

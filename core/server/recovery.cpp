@@ -42,11 +42,6 @@ void checkDigest(const std::optional<storage::StoredSnapshot>& snapshot, Recover
         snapshot->file, hex(snapshot->digestZxid)));
 }
 
-std::string membersIn(const tree::DataTree& tree) {
-    const tree::Znode* const znode = tree.find("/zookeeper/config");
-    return znode == nullptr ? std::string() : std::string(znode->data().value_or(""));
-}
-
 Result<void> replayLog(storage::Store& store, const std::optional<storage::StoredSnapshot>& snapshot,
                        Recovered& recovered, std::size_t commitLogCount) {
     checkDigest(snapshot, recovered);
@@ -72,8 +67,11 @@ Result<void> replayLog(storage::Store& store, const std::optional<storage::Store
     };
     if (auto replayed = store.replay(recovered.tree->lastZxid(), take); !replayed) return replayed;
     if (change) return {};
-    recovered.members = membersIn(*recovered.tree);
+    // A snapshot from a leader that was not established yet may contain an uncommitted change. The saved
+    // members then show which list is committed.
+    const bool isUncertain = recovered.savedMembers && recovered.proposedMembers.empty();
     recovered.proposedMembers.clear();
+    (isUncertain ? recovered.proposedMembers : recovered.members) = membersIn(*recovered.tree);
     return {};
 }
 
@@ -151,6 +149,11 @@ Result<void> beginEmpty(storage::Store& store, const config::ServerConfig& confi
 
 } // namespace
 
+std::string membersIn(const tree::DataTree& tree) {
+    const tree::Znode* const znode = tree.find("/zookeeper/config");
+    return znode == nullptr ? std::string() : std::string(znode->data().value_or(""));
+}
+
 Result<Recovered> recover(storage::Store& store, const config::ServerConfig& config,
                           const std::function<Instant()>& clock) {
     const auto instant = [&clock] { return clock ? clock() : Instant(); };
@@ -158,6 +161,11 @@ Result<Recovered> recover(storage::Store& store, const config::ServerConfig& con
     Recovered recovered;
     const auto initialize = store.takeInitialize();
     if (!initialize) return initialize.error();
+    if (!config.standalone()) {
+        auto saved = readSavedMembers(store.disk(), config);
+        if (!saved) return saved.error();
+        recovered.savedMembers = std::move(*saved);
+    }
     TreeTaker taker(treeOptions(config));
     const auto snapshot = store.newestSnapshot(taker);
     if (!snapshot) return snapshot.error();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "config/config.h"
+#include "server/saved_members.h"
 #include "storage/store.h"
 #include "tree/data_tree.h"
 #include "zab/ready.h"
@@ -21,10 +22,14 @@ struct Recovered {
     // The members as the tree told them ahead of the last change in the log, and as that change has them;
     // empty where there is none.
     std::string members, proposedMembers;
+    std::optional<SavedMembers> savedMembers; // Set if this server has seen the members change.
     std::uint64_t replayed = 0;            // transactions since the snapshot
     Duration snapshotTime{}, replayTime{}; // what reading them took; 0 without a clock
     std::vector<Sentence> warnings;
 };
+
+// Returns the data of /zookeeper/config.
+std::string membersIn(const tree::DataTree& tree);
 
 inline tree::TreeOptions treeOptions(const config::ServerConfig& config) {
     return {config.extendedTypes};

@@ -1,6 +1,5 @@
 #include "server/role.h"
 
-#include "config/server_line.h"
 #include "election/fast_election.h"
 #include "election/polled_election.h"
 #include "server/leading.h"
@@ -46,7 +45,6 @@ void Role::pump() {
     for (bool more = election_ != nullptr; more;) {
         more = common_.members.takeChanged();
         if (more) applyMembers();
-        if (!election_) return;
         more = pumpElection() || more;
         more = pumpState() || more;
     }
@@ -72,8 +70,7 @@ bool Role::pumpState() {
     State::Progress progress = state_->pump();
     if (progress.established) serve();
     if (!progress.ended) return progress.again || progress.established;
-    lookForLeader(std::move(progress.ended));
-    if (progress.successor && !history_.isTruncating()) election_->appoint(*progress.successor);
+    lookForLeader(std::move(progress.ended), progress.successor);
     return true;
 }
 
@@ -85,16 +82,18 @@ void Role::reportState(ServerState state, Sentence why) {
 }
 
 // Ends the current state and closes its links.
-void Role::leave() {
+void Role::leave(bool keepIncoming) {
     if (isServing()) unavailableSince_ = common_.now;
     state_->leave();
-    port_.hangUpAll();
+    port_.hangUpAll(keepIncoming);
     context_.snapshots.stopBeginning();
 }
 
-void Role::lookForLeader(Sentence why) {
+// If the last leader has named its successor, no votes are needed.
+void Role::lookForLeader(Sentence why, std::optional<Sid> successor) {
     if (isLearner() && !isServing()) ++failures_.follows;
-    leave();
+    if (history_.isTruncating()) successor.reset();
+    leave(successor == common_.sid);
     context_.clients.awaitLeader();
     state_ = std::make_unique<Looking>(context_);
     history_.settle();
@@ -102,6 +101,7 @@ void Role::lookForLeader(Sentence why) {
     lookingSince_ = common_.now;
     reportState(ServerState::Looking, std::move(why));
     startElection();
+    if (successor) election_->appoint(*successor);
 }
 
 void Role::startElection() {
@@ -113,19 +113,23 @@ void Role::startElection() {
 
 void Role::takeRole(const election::Decision& decision) {
     common_.measures.add(Summary::ElectionTime, common_.now - lookingSince_);
+    const bool leads = decision.state == ServerState::Leading;
+    const bool observes = !leads && common_.members.observes(history_.lastLogged());
     // This server was an observer without a log. As a follower or leader, it must have its data on disk.
-    if (history_.lacksLog() && decision.state != ServerState::Observing) {
+    if (history_.lacksLog() && !observes) {
         context_.snapshots.abandon();
         history_.save();
     }
     state_->leave();
-    const bool leads = decision.state == ServerState::Leading;
-    if (!leads) port_.hangUpAll();
-    reportState(decision.state);
-    if (leads)
+    if (leads) {
+        reportState(ServerState::Leading);
         state_ = std::make_unique<Leading>(context_);
-    else
-        state_ = std::make_unique<Following>(context_, decision.state, decision.vote.leader, failures_);
+        return;
+    }
+    port_.hangUpAll();
+    const ServerState next = observes ? ServerState::Observing : ServerState::Following;
+    reportState(next);
+    state_ = std::make_unique<Following>(context_, next, decision.vote.leader, failures_);
 }
 
 void Role::serve() {
@@ -143,7 +147,7 @@ void Role::serve() {
 }
 
 void Role::end(ServerState state, Sentence why) {
-    leave();
+    leave(false);
     context_.clients.dropAll();
     election_.reset();
     state_ = std::make_unique<State>(context_, state);
@@ -236,50 +240,50 @@ void Role::quorumClosed(LinkId link, const Sentence& why) {
 
 // --- Membership changes ---
 
-// Passes the current members to the driver and the election.
-void Role::spreadMembers() {
+// Passes the current members to the driver and the election. Returns true if more than their version differs.
+bool Role::spreadMembers() {
     const Membership& members = common_.members;
-    std::set<Sid> everyone;
-    for (const auto& [sid, server] : common_.ready.members.emplace(members.everyone()))
-        everyone.insert(sid);
-    election_->setMembers(members.quorum(), std::move(everyone), config::quorumText(members.agreed()));
+    const std::map<Sid, config::Server>& everyone = common_.ready.members.emplace(members.everyone());
+    std::set<Sid> sids;
+    for (const auto& [sid, server] : everyone)
+        sids.insert(sid);
+    election_->setMembers(members.quorum(), std::move(sids), config::quorumText(members.agreed()));
+    election_->setCommittedVoters(members.agreed().quorum());
+    const auto isSame = [](const auto& one, const auto& other) {
+        return one.first == other.first && one.second.election == other.second.election;
+    };
+    const bool differs = members.quorum() != quorum_ || !std::ranges::equal(everyone, everyone_, isSame);
+    quorum_ = members.quorum();
+    everyone_ = everyone;
+    return differs;
 }
 
 // The server keeps its state, or starts an election if the change affects it.
 void Role::applyMembers() {
-    const config::Members& agreed = common_.members.agreed();
-    spreadMembers();
-    if (Sentence advice = common_.members.outdatedConfigWarning())
+    history_.saveMembers();
+    const bool differs = spreadMembers();
+    if (Sentence advice = common_.members.takeOutdatedConfigWarning())
         common_.tracer.log(trace::Severity::Warning, std::move(advice));
-    const auto self = agreed.servers.find(common_.sid);
-    const config::Server& known = common_.config.servers.at(common_.sid);
-    if (self != agreed.servers.end() && (self->second.quorum.port != known.quorum.port ||
-                                         self->second.election.port != known.election.port)) {
-        Sentence why = Core::tr("a reconfiguration changed this server's address to %1; update server.%2 in "
-                                "zoo.cfg and restart the server",
-                                config::text(self->second), common_.sid);
-        common_.tracer.log(trace::Severity::Error, why);
-        ++common_.counters[Counter::UnrecoverableErrorCount];
-        return end(ServerState::Crashed, std::move(why));
-    }
     if (Sentence why = state_->membersChanged())
         lookForLeader(std::move(why));
-    else if (isLooking() && election_->looking())
+    else if (isLooking() && differs)
         startElection();
 }
 
-// Adopts a newer member list from a vote. Otherwise, servers that missed a reconfiguration could elect a
-// second leader among themselves.
+// Adopts a newer member list from a vote, so that a server that missed a reconfiguration finds the others. A
+// learner gets the list from its leader instead, in order with the transactions.
 void Role::adoptMembersFromVote(Sid from, const std::string& text) {
-    auto members = config::parseMembers(text);
     Membership& ours = common_.members;
-    if (!members || members->version <= ours.agreed().version) return;
+    const std::string sameVersion =
+        "version=" + hex(static_cast<std::int64_t>(ours.agreed().version)).substr(2);
+    if (isLearner() || text.ends_with(sameVersion)) return;
+    auto members = config::parseMembers(text);
+    if (!members || members->servers.empty() || members->version <= ours.agreed().version) return;
     if (!ours.quorum().isVoter(from) && !ours.isOurs(*members)) return; // It belongs to another ensemble.
-    const Quorum before = ours.quorum();
+    if (!isLooking()) lookForLeader(Core::tr("server %1 reported that the ensemble was reconfigured", from));
     ours.agree(std::move(*members));
     history_.writeMembers();
-    if (!isLooking() && ours.quorum() != before)
-        lookForLeader(Core::tr("server %1 reported that the ensemble was reconfigured", from));
+    if (ours.takeChanged()) applyMembers();
 }
 
 } // namespace zk::server

@@ -64,15 +64,15 @@ class Role final : public Requests {
     bool pumpState();
 
     void reportState(trace::ServerState state, Sentence why = {});
-    void leave();
-    void lookForLeader(Sentence why);
+    void leave(bool keepIncoming);
+    void lookForLeader(Sentence why, std::optional<Sid> successor = {});
     void startElection();
     void takeRole(const election::Decision& decision);
     void serve();
     void end(trace::ServerState state, Sentence why);
     bool survives(Performed& performed);
 
-    void spreadMembers();
+    bool spreadMembers();
     void applyMembers();
     void adoptMembersFromVote(Sid from, const std::string& text);
 
@@ -82,6 +82,9 @@ class Role final : public Requests {
     const StateContext context_;
     std::unique_ptr<State> state_;                 // Never null.
     std::unique_ptr<election::Election> election_; // Null if the server is standalone or has stopped.
+    // The members as the election and the driver know them.
+    std::map<Sid, config::Server> everyone_;
+    Quorum quorum_;
     Following::Failures failures_;
     Instant lookingSince_{}, unavailableSince_{};
 };

@@ -74,7 +74,6 @@ void State::commitAndSync(const std::vector<zab::LogEntry>& committed,
 
 void State::apply(const History::Waiting& committed) {
     const auto& [txn, result] = history_.apply(committed, clients_.hasWatches());
-    const bool changesMembers = common_.members.agreeUpTo(committed.zxid);
     const Origin origin = applied(txn, committed);
     // Before the server serves clients, its tree may be ahead, because an Apache leader's snapshot can
     // already include later transactions.
@@ -83,10 +82,7 @@ void State::apply(const History::Waiting& committed) {
         common_.tracer.tell(trace::DigestMismatch{committed.zxid});
     }
     clients_.committed(origin, txn.header, result);
-    if (!serving_ || !logs()) return;
-    // Take a snapshot, because after a restart the log alone does not show that the change was committed.
-    if (changesMembers) snapshots_.write([](std::optional<Zxid>) {});
-    snapshots_.beginIfDue();
+    if (serving_ && logs()) snapshots_.beginIfDue();
 }
 
 } // namespace zk::server

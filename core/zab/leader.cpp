@@ -1,5 +1,7 @@
 #include "zab/leader_impl.h"
 
+#include "base/assert.h"
+
 #include <algorithm>
 
 namespace zk::zab {
@@ -62,6 +64,11 @@ void Leader::Impl::stepDown(Sentence why) {
     ready.steppedDown = std::move(why);
 }
 
+void Leader::Impl::finishHandOver() {
+    stepDown(Core::tr("the ensemble was reconfigured, and server %1 is the new leader", successor));
+    ready.successor = successor;
+}
+
 void Leader::Impl::received(LinkId id, std::string_view bytes) {
     auto found = links.find(id);
     if (found == links.end()) return; // its closing is under way
@@ -84,6 +91,7 @@ void Leader::Impl::received(LinkId id, std::string_view bytes) {
 }
 
 Fault Leader::Impl::handle(Link& link, jute::QuorumPacket& packet) {
+    if (phase == Phase::HandOver) return {};
     const auto type = static_cast<PacketType>(packet.type);
     const auto unexpected = [&] {
         return Core::tr("received an unexpected %1 packet (type %2)", name(type), packet.type);
@@ -136,6 +144,7 @@ void Leader::Impl::dropSilent() {
 void Leader::Impl::tick() {
     if (phase == Phase::Over) return;
     if (now >= phaseEnds) {
+        if (phase == Phase::HandOver) return finishHandOver();
         const Sentence why =
             phase == Phase::Discovery
                 ? Core::tr("timed out waiting for a quorum of servers to connect (initLimit)")
@@ -148,6 +157,7 @@ void Leader::Impl::tick() {
         nextPing = now + options.tick / 2;
         dropSilent();
         pingAll();
+        if (phase == Phase::Synchronise) synchroniseWhoMay(); // A learner that it waited for may be gone.
     }
     if (now >= nextCheck) {
         nextCheck = now + options.tick;
@@ -166,6 +176,11 @@ LeaderReady Leader::Impl::take() {
         if (!link.afterSync.empty()) ready.sendAfterSync.push_back({id, std::move(link.afterSync)});
         link.now = link.afterSync = {};
     }
+    // The learners hang up first. Otherwise, a reset connection could discard the packet that names the
+    // successor.
+    if (phase == Phase::HandOver &&
+        std::ranges::none_of(links, [](const auto& entry) { return entry.second.upToDate; }))
+        finishHandOver();
     LeaderReady out = std::move(ready);
     ready = LeaderReady();
     out.wakeAt = phase == Phase::Over ? kNever : std::min({phaseEnds, nextPing, nextCheck});
@@ -180,7 +195,7 @@ Leader::~Leader() = default;
 
 void Leader::accepted(Instant now, LinkId id) {
     impl_->now = now;
-    if (impl_->phase == Phase::Over) {
+    if (impl_->phase >= Phase::HandOver) {
         impl_->ready.close.push_back(id);
         return;
     }
@@ -215,8 +230,19 @@ void Leader::missed(Instant now, LinkId id, const std::vector<LogEntry>& entries
 
 void Leader::propose(Instant now, Zxid zxid, TxnBytes txn) {
     impl_->now = now;
-    if (impl_->phase == Phase::Over) return; // stepped down in this very turn
+    if (impl_->phase >= Phase::HandOver) return; // stepped down in this very turn
     impl_->propose(zxid, std::move(txn));
+}
+
+void Leader::proposeChange(Instant now, Zxid zxid, TxnBytes txn, MemberChange change) {
+    if (impl_->phase >= Phase::HandOver) return;
+    ZK_ASSERT(impl_->changeZxid == Zxid());
+    impl_->options.quorum = change.during;
+    impl_->options.config = change.config;
+    impl_->options.configVersion = zxid.value;
+    impl_->changeZxid = zxid;
+    impl_->change = std::move(change);
+    propose(now, zxid, std::move(txn));
 }
 
 void Leader::synced(Instant now, Zxid upTo) {

@@ -28,6 +28,14 @@ struct LeaderOptions {
     std::int32_t packetDataLimit = jute::kPacketDataLimit;
 };
 
+// A transaction that changes the members.
+struct MemberChange {
+    Quorum during = {};      // It commits the transaction, and any others that are outstanding.
+    Quorum after = {};       // It commits the later ones.
+    std::string config = {}; // The text of the new members. Their version is the transaction's zxid.
+    bool keepsLeader = true; // If false, the leader hands over to one of the new voters.
+};
+
 // What the leader needs to know of the server's history; asked only inside the leader's own calls.
 class History {
   public:
@@ -91,6 +99,7 @@ struct LeaderReady {
     std::optional<std::int64_t> agreedEpoch; // set once: a quorum has taken this epoch
     bool established = false;                // set once: serve clients from now on
     Sentence steppedDown;                    // not empty: why; look for a leader again
+    std::optional<Sid> successor;            // Set with steppedDown if this leader has named the next one.
     Instant wakeAt = kNever;
 };
 
@@ -121,6 +130,10 @@ class Leader {
     // --- The server's part ---
     // Proposes a transaction. Precondition: established, and zxid is lastProposed().next().
     void propose(Instant now, Zxid zxid, TxnBytes txn);
+    // Like propose(), for a change of the members. Precondition: no other change is outstanding. A leader
+    // that hands over commits nothing after the change. It is no longer established, and steps down once its
+    // learners have disconnected, or after half a tick.
+    void proposeChange(Instant now, Zxid zxid, TxnBytes txn, MemberChange change);
     // Our own log is durable up to and with this zxid.
     void synced(Instant now, Zxid upTo);
     // The members have changed, or are known to be agreed on: from now on these make a quorum.

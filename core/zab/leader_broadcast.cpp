@@ -54,7 +54,7 @@ void Leader::Impl::timeAck(Sid voter, std::optional<Timed>& awaited, Zxid upTo) 
 }
 
 void Leader::Impl::commitWhatMay() {
-    while (!outstanding.empty()) {
+    while (phase == Phase::Established && !outstanding.empty()) {
         const Zxid head = outstanding.front().zxid;
         std::set<Sid> have;
         if (durable >= head) have.insert(options.self);
@@ -66,21 +66,51 @@ void Leader::Impl::commitWhatMay() {
     }
 }
 
+// Switches to the new quorum, and returns the server that leads it. If this one does not, that is the new
+// voter that has acknowledged the most, so that the fewest proposals are lost.
+Sid Leader::Impl::activateChange() {
+    changeZxid = Zxid();
+    options.quorum = change.after;
+    if (change.keepsLeader) return options.self;
+    const Link* best = nullptr;
+    for (const auto& [id, link] : links)
+        if (!link.observer && link.step == Step::Synced && link.acknowledged >= lastCommitted &&
+            options.quorum.weight(link.sid) > 0 &&
+            (best == nullptr || link.acknowledged > best->acknowledged))
+            best = &link;
+    if (best == nullptr) return options.self; // This server is a quorum by itself.
+    successor = best->sid;
+    phase = Phase::HandOver;
+    phaseEnds = now + options.tick / 2;
+    nextPing = nextCheck = kNever;
+    return successor;
+}
+
 void Leader::Impl::commitHead() {
     LogEntry entry = std::move(outstanding.front());
     outstanding.pop_front();
     lastCommitted = entry.zxid;
     tracer.tell(trace::Committed{entry.zxid});
+    const bool activates = entry.zxid == changeZxid;
+    const PacketType commitType = activates ? PacketType::CommitAndActivate : PacketType::Commit;
+    const PacketType informType = activates ? PacketType::InformAndActivate : PacketType::Inform;
     std::string commit, inform;
-    appendPacket(commit, PacketType::Commit, entry.zxid);
+    if (activates) {
+        std::string data;
+        jute::Writer(data).i64(activateChange());
+        appendPacket(commit, commitType, entry.zxid, data);
+        appendPacket(inform, informType, entry.zxid, data.append(*entry.txn));
+    } else {
+        appendPacket(commit, commitType, entry.zxid);
+    }
     for (auto& [id, link] : links) {
         if (link.step < Step::Synchronising) continue;
         if (!link.observer) {
-            sendPacket(link, PacketType::Commit, entry.zxid, commit);
+            sendPacket(link, commitType, entry.zxid, commit);
             continue;
         }
-        if (inform.empty()) appendPacket(inform, PacketType::Inform, entry.zxid, *entry.txn);
-        sendPacket(link, PacketType::Inform, entry.zxid, inform);
+        if (inform.empty()) appendPacket(inform, informType, entry.zxid, *entry.txn);
+        sendPacket(link, informType, entry.zxid, inform);
     }
     const Zxid applied = history.lastProcessed();
     while (!handedOver.empty() && handedOver.front().zxid <= applied)

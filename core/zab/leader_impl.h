@@ -14,7 +14,7 @@
 
 namespace zk::zab {
 
-enum class Phase { Discovery, AgreeEpoch, Synchronise, Established, Over };
+enum class Phase { Discovery, AgreeEpoch, Synchronise, Established, HandOver, Over };
 
 // How far a learner's handshake has come.
 enum class Step {
@@ -48,6 +48,7 @@ struct Link {
     Sid sid = 0;
     bool observer = false;
     bool offersTruncation = false; // Its ACKEPOCH contained kTruncationOffer.
+    bool truncatedEarly = false;   // It got a TRUNC because the quorum could not wait for it.
     bool upToDate = false; // UPTODATE was sent
     Zxid last;             // what its log ends with: by its ACKEPOCH, then by what it was sent
     Zxid acknowledged;
@@ -69,6 +70,7 @@ struct Leader::Impl {
     // leader.cpp
     void drop(LinkId link, const Sentence& why, bool close = true);
     void stepDown(Sentence why);
+    void finishHandOver();
     void received(LinkId link, std::string_view bytes);
     Fault handle(Link& link, jute::QuorumPacket& packet);
     void tick();
@@ -97,6 +99,7 @@ struct Leader::Impl {
 
     // leader_sync.cpp
     void synchroniseWhoMay();
+    void truncateOneIfNeeded();
     void synchronise(Link& link);
     void sendDifference(Link& link, Zxid after);
     void sendCommitted(Link& link, const LogEntry& entry);
@@ -114,6 +117,7 @@ struct Leader::Impl {
     void timeAck(Sid voter, std::optional<Timed>& awaited, Zxid upTo);
     void commitWhatMay();
     void commitHead();
+    Sid activateChange();
     void answerSyncs();
     Fault steady(Link& link, jute::QuorumPacket& packet);
     void syncFor(LinkId link, std::uint64_t token);
@@ -135,6 +139,9 @@ struct Leader::Impl {
 
     Zxid lastProposed, lastCommitted, durable;
     std::optional<Timed> ownTimed;
+    Zxid changeZxid; // The outstanding transaction that changes the members, or 0.
+    MemberChange change;
+    Sid successor = 0;                // Valid in Phase::HandOver.
     std::deque<LogEntry> outstanding; // proposed, not committed
     std::deque<LogEntry> handedOver;  // committed, and perhaps not yet applied by the server
     struct WaitingSync {

@@ -7,7 +7,8 @@
 // truncate its log (kTruncationOffer). Any other learner may be an Apache server, which keeps one transaction
 // too many if a log file starts right after the target. It receives a snapshot instead, labelled with a zxid
 // beyond its log, because Apache keeps the log and replays anything newer than the snapshot at its next
-// start. Such a learner receives a TRUNC only for transactions that this leader proposes again.
+// start. Such a learner receives a TRUNC only for transactions that this leader proposes again, or if the
+// label would be unsafe (see synchroniseWhoMay).
 #include "zab/leader_impl.h"
 
 #include <algorithm>
@@ -44,17 +45,43 @@ std::optional<Zxid> truncationTarget(const std::deque<LogEntry>& log, Zxid most,
 
 } // namespace
 
-// A snapshot for who is ahead of us has the epoch's first number, and a later leader of Apache's takes that
-// for proof of a history that a quorum had: it sends a DIFF (LearnerHandler.queueCommittedProposals). So
-// those who are ahead wait until, with them, a quorum has ours.
+// A snapshot for a learner that is ahead is labelled with the epoch's initial zxid. A later Apache leader
+// takes that label as proof of a history that a quorum had, and sends a DIFF
+// (LearnerHandler.queueCommittedProposals). So such a learner waits until it alone completes a quorum that
+// has this history. It cannot rely on another learner, which may never receive its own snapshot.
 void Leader::Impl::synchroniseWhoMay() {
-    const auto isAhead = [last = history.lastProcessed()](const Link& link) { return link.last > last; };
-    std::set<Sid> withThem = acknowledgedBy;
-    for (const auto& [id, link] : links)
-        if (link.step == Step::EpochTaken && isAhead(link) && !link.observer) withThem.insert(link.sid);
-    const bool allMay = phase == Phase::Established || options.quorum.contains(withThem);
+    const Zxid last = history.lastProcessed();
+    const auto completesQuorum = [this](const Link& link) {
+        std::set<Sid> withIt = acknowledgedBy;
+        if (!link.observer) withIt.insert(link.sid);
+        return options.quorum.contains(withIt);
+    };
     for (auto& [id, link] : links)
-        if (link.step == Step::EpochTaken && (allMay || !isAhead(link))) synchronise(link);
+        if (link.step == Step::EpochTaken &&
+            (phase == Phase::Established || link.last <= last || completesQuorum(link)))
+            synchronise(link);
+    if (phase == Phase::Synchronise) truncateOneIfNeeded();
+}
+
+// If the quorum needs several of the waiting learners, all but the last get a TRUNC, one after the other, as
+// they would from an Apache leader. A snapshot remains the last resort if no TRUNC is possible.
+void Leader::Impl::truncateOneIfNeeded() {
+    const auto& log = history.committedLog();
+    const Zxid most = log.empty() ? history.lastProcessed() : log.back().zxid;
+    const auto rank = [&](const Link& link) {
+        return std::pair(truncationTarget(log, most, link.last).has_value(), link.offersTruncation);
+    };
+    std::set<Sid> withThem = acknowledgedBy;
+    Link* best = nullptr;
+    for (auto& [id, link] : links) {
+        if (link.truncatedEarly && link.step == Step::Synchronising) return;
+        if (link.step != Step::EpochTaken || link.observer || !options.quorum.isVoter(link.sid)) continue;
+        withThem.insert(link.sid);
+        if (best == nullptr || rank(link) > rank(*best)) best = &link;
+    }
+    if (best == nullptr || !options.quorum.contains(withThem)) return;
+    best->truncatedEarly = true;
+    synchronise(*best);
 }
 
 void Leader::Impl::synchronise(Link& link) {
@@ -69,7 +96,8 @@ void Leader::Impl::synchronise(Link& link) {
                                         [](Zxid zxid, const LogEntry& entry) { return zxid < entry.zxid; });
     const bool known = after != log.begin() && std::prev(after)->zxid == theirs;
     const bool hasOurSnapshot = theirs == newLeaderZxid() && last.epoch() < epoch;
-    const auto target = link.offersTruncation ? truncationTarget(log, most, theirs) : std::nullopt;
+    const auto target =
+        link.offersTruncation || link.truncatedEarly ? truncationTarget(log, most, theirs) : std::nullopt;
     if (theirs == last || (known && theirs == most) || hasOurSnapshot) {
         begin(link, PacketType::Diff, last);
     } else if (target) {

@@ -63,8 +63,8 @@ TEST(PublicFiles, StrimziWithoutTls) {
     EXPECT_EQ(parsed.config.client, (Endpoint{"127.0.0.1", 12181}));
     EXPECT_EQ(parsed.config.quorum().voters(), (std::set<Sid>{1, 2, 3}));
     EXPECT_FALSE(parsed.config.admin.enabled);
-    EXPECT_EQ(parsed.warnings.size(), 1U);
-    EXPECT_TRUE(says(parsed, 0, "reconfigEnabled has no effect"));
+    EXPECT_TRUE(parsed.warnings.empty());
+    EXPECT_TRUE(parsed.config.reconfigEnabled);
 }
 
 TEST(PublicFiles, PravegasOperator) {
@@ -76,8 +76,8 @@ TEST(PublicFiles, PravegasOperator) {
     EXPECT_EQ(config.client, (Endpoint{"0.0.0.0", 2181}));
     EXPECT_TRUE(config.skipAcl && config.prometheus.enabled);
     EXPECT_EQ(config.syncLimit, 2);
-    EXPECT_EQ(parsed.warnings.size(), 1U);
-    EXPECT_TRUE(says(parsed, 0, "reconfigEnabled has no effect"));
+    EXPECT_TRUE(parsed.warnings.empty());
+    EXPECT_TRUE(config.reconfigEnabled);
 }
 
 TEST(PublicFiles, KubeBlocks) {
@@ -86,7 +86,7 @@ TEST(PublicFiles, KubeBlocks) {
     EXPECT_EQ(parsed.config.role(), Role::Observer);
     EXPECT_TRUE(parsed.config.quorumListenOnAllIPs);
     EXPECT_EQ(parsed.config.snapCount, 3000000U);
-    EXPECT_EQ(parsed.warnings.size(), 1U);
+    EXPECT_TRUE(parsed.warnings.empty());
     EXPECT_TRUE(parsed.config.audit.enabled);
 }
 

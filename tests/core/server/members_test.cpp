@@ -149,12 +149,40 @@ TEST_F(Members, LeadWhenTheLastLeaderNamesThem) {
     EXPECT_EQ(state(), trace::ServerState::Leading);
 }
 
-TEST_F(Members, ThatLoseTheirVoteObserve) {
+TEST_F(Members, ThatAreRemovedKeepFollowing) {
     follow(1);
     hear(proposal({2, 3, 4}) + activation(3));
-    EXPECT_EQ(state(), trace::ServerState::Looking);
-    hearOfLeader();
-    EXPECT_EQ(state(), trace::ServerState::Observing);
+    EXPECT_EQ(state(), trace::ServerState::Following);
+    EXPECT_TRUE(world.node(1)->serving());
+}
+
+TEST_F(Members, DoNotTrustTheCommitsOfALeaderThatIsNotEstablished) {
+    std::string said;
+    zab::appendPacket(said, jute::PacketType::LeaderInfo, Zxid(2, 0), std::string("\0\1\0\0", 4));
+    zab::appendPacket(said, jute::PacketType::Diff, Zxid(1, 1));
+    said += proposal({1, 4, 5});
+    zab::appendPacket(said, jute::PacketType::Commit, Zxid(1, 1));
+    zab::appendPacket(said, jute::PacketType::NewLeader, Zxid(2, 0), membersText({1, 4, 5}, 0x100000001));
+    hear(said);
+    loseLeader();
+    EXPECT_FALSE(elects({4})) << "a quorum of the new members only";
+}
+
+TEST_F(Members, RememberAChangeThatArrivedInASnapshotAsPending) {
+    tree::DataTree leaders;
+    leaders.setConfig(membersText({1, 4, 5}, 0x100000001), 0);
+    std::string said;
+    zab::appendPacket(said, jute::PacketType::LeaderInfo, Zxid(2, 0), std::string("\0\1\0\0", 4));
+    zab::appendPacket(said, jute::PacketType::Snap, Zxid(1, 1));
+    for (const auto view = leaders.view(); view->next(said, 1 << 20);) {
+    }
+    jute::Writer(said).bytes(zab::kSnapshotTrailer);
+    hear(said);
+    loseLeader();
+    restart();
+    EXPECT_FALSE(elects({2})) << "a quorum of the old members only";
+    EXPECT_FALSE(elects({4})) << "a quorum of the new members only";
+    EXPECT_TRUE(elects({4, 2}));
 }
 
 TEST_F(Members, ThatGetAVoteSaveWhatTheyHaveNotLogged) {
@@ -184,16 +212,6 @@ TEST_F(Members, OfAnotherEnsembleDoNotCount) {
     loseLeader();
     EXPECT_FALSE(elects({4}, "server.1=10.0.0.1:1:2\nserver.4=10.0.0.4:1:2\nversion=900000000"));
     EXPECT_TRUE(elects({2}));
-}
-
-TEST_F(Members, ThatAreLookedForElsewhereSayWhatToWrite) {
-    follow(1);
-    std::string moved = membersText({1, 2, 3}, 0x100000001);
-    moved.replace(moved.find(":2888"), 5, ":4888");
-    hear(proposalOf(moved) + activation(3));
-    EXPECT_FALSE(world.isUp(1));
-    EXPECT_TRUE(trace.says<trace::Log>("address to 127.0.0.1:4888:3888:participant; "
-                                       "update server.1 in zoo.cfg"));
 }
 
 // The server has an empty log and a snapshot of transaction 5.

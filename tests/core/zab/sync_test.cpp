@@ -119,16 +119,10 @@ TEST(Decision, NothingFollowsNewLeaderButUpToDate) {
     commitsWhileJoining(run(1, 5), Zxid(), "SNAP");
 }
 
-// Were the leader to fall before, the three others could go on without its last transaction, and a leader of
-// Apache's would leave that to the one who has the snapshot.
-TEST(Decision, WhoIsAheadGetsTheEpochsNumberOnlyOnceItMakesAQuorum) {
-    World world({1, 2, 3, 4, 5});
-    world[5].log = run(1, 3);
-    world[5].currentEpoch = world[5].acceptedEpoch = 1;
-    world.lead(5);
-    Leader& leader = *world[5].leader;
-    std::map<LinkId, std::string> sent;
-    const auto says = [&](Sid sid, jute::PacketType type, Zxid zxid, const std::optional<std::string>& data) {
+// Server 5 leads with three transactions, and servers 1 and 2 have agreed on its epoch. Server 3 is ahead.
+struct LearnersAhead : testing::Test {
+    void says(Sid sid, jute::PacketType type, Zxid zxid, const std::optional<std::string>& data = {}) {
+        Leader& leader = *world[5].leader;
         const auto link = static_cast<LinkId>(sid);
         if (type == jute::PacketType::FollowerInfo) leader.accepted(world.now, link);
         std::string in;
@@ -137,21 +131,45 @@ TEST(Decision, WhoIsAheadGetsTheEpochsNumberOnlyOnceItMakesAQuorum) {
         for (LeaderReady ready = leader.take(); const auto* sends : {&ready.sendAfterSync, &ready.sendNow})
             for (const Send& send : *sends)
                 sent[send.link] += send.output.bytes;
-    };
-    for (const Sid sid : {1, 2, 3})
-        says(sid, jute::PacketType::FollowerInfo, Zxid(1, 0),
-             jute::encode(jute::LearnerInfo{sid, jute::kLearnerProtocol, 0}));
-    const std::string firstEpoch("\0\0\0\1", 4);
-    says(1, jute::PacketType::AckEpoch, Zxid(1, 2), firstEpoch);
-    says(2, jute::PacketType::AckEpoch, Zxid(1, 2), firstEpoch);
-    says(3, jute::PacketType::AckEpoch, Zxid(1, 4), firstEpoch);
+    }
+    LearnersAhead() {
+        world[5].log = run(1, 3);
+        world[5].currentEpoch = world[5].acceptedEpoch = 1;
+        world.lead(5);
+        for (const Sid sid : {1, 2, 3, 4})
+            says(sid, jute::PacketType::FollowerInfo, Zxid(1, 0),
+                 jute::encode(jute::LearnerInfo{sid, jute::kLearnerProtocol, 0}));
+        says(1, jute::PacketType::AckEpoch, Zxid(1, 2), firstEpoch);
+        says(2, jute::PacketType::AckEpoch, Zxid(1, 2), firstEpoch);
+        says(3, jute::PacketType::AckEpoch, Zxid(1, 4), firstEpoch);
+    }
+
+    const std::string firstEpoch{"\0\0\0\1", 4};
+    World world{std::set<Sid>{1, 2, 3, 4, 5}};
+    std::map<LinkId, std::string> sent;
+};
+
+// If both got the labelled snapshot, the leader could fail after only one of them had stored it.
+TEST_F(LearnersAhead, OfTwoThatFormTheQuorumOnlyTheLastGetsASnapshot) {
+    says(4, jute::PacketType::AckEpoch, Zxid(1, 4), firstEpoch);
+    EXPECT_EQ(words(sent[3]), "LEADERINFO TRUNC NEWLEADER");
+    EXPECT_EQ(words(sent[4]), "LEADERINFO");
+    says(3, jute::PacketType::Ack, Zxid(2, 0));
+    EXPECT_EQ(words(sent[4]), "LEADERINFO SNAP NEWLEADER");
+    says(4, jute::PacketType::Ack, Zxid(2, 0));
+    EXPECT_TRUE(world[5].leader->isEstablished());
+}
+
+// Were the leader to fall before, the three others could go on without its last transaction, and a leader of
+// Apache's would leave that to the one who has the snapshot.
+TEST_F(LearnersAhead, GetTheLabelOfTheEpochOnlyOnceTheyCompleteAQuorum) {
     EXPECT_EQ(words(sent[1]), "LEADERINFO DIFF PROPOSAL COMMIT NEWLEADER");
     EXPECT_EQ(words(sent[3]), "LEADERINFO");
 
     says(1, jute::PacketType::Ack, Zxid(2, 0), std::nullopt);
     EXPECT_EQ(words(sent[3]), "LEADERINFO SNAP NEWLEADER");
     says(3, jute::PacketType::Ack, Zxid(2, 0), std::nullopt);
-    EXPECT_TRUE(leader.isEstablished()) << "without the second, who may have died";
+    EXPECT_TRUE(world[5].leader->isEstablished()) << "without the second, who may have died";
 }
 
 TEST(Decision, WhoHasLoggedWhatWeNeverSawGetsASnapshotThatGoesBeforeIt) {
