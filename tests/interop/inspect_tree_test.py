@@ -262,11 +262,16 @@ class PastTrees(unittest.TestCase):
             if old_format:
                 remove_digests(data)
             for named, file in snapshots_of(data):
+                # As in Apache's purge, only the last log that begins before the snapshot is kept.
+                logs = sorted((int(log.suffix[1:], 16), log) for log in data.glob("version-2/log.*"))
+                for log in [log for first, log in logs if first <= named][:-1]:
+                    log.unlink()
                 later = [zxid for zxid in zxids if zxid >= named]
                 found = self.compare(data, [zxid for zxid in zxids if zxid < named][-1:] + later[:12] + later[40:41])
                 exact, inexact = exact + len(found["exact"]), inexact + len(found["fuzzy"])
                 file.unlink()
             self.assertGreater(exact, 0)
+            print(f"With{'out' if old_format else ''} digests: {exact} exact trees. Fuzzy trees so far: {inexact}.")
         self.assertGreater(inexact, 0)
 
     def test_servers_start_from_a_past_tree(self):

@@ -10,6 +10,7 @@
 
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <future>
 
 namespace zk::inspect {
@@ -125,9 +126,11 @@ class FuzzyHistory {
 };
 
 TEST(PastTrees, AnExactTreeIsExactDespiteFuzzySnapshots) {
+    const char* const wanted = std::getenv("VIV_SEEDS");
+    const std::uint64_t seeds = wanted != nullptr ? std::stoull(wanted) : 12;
     for (const bool digests : {true, false}) {
         std::map<Accuracy, int> counts;
-        for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+        for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
             const FuzzyHistory history(seed, digests);
             const auto directory = history.builder.open();
             for (const auto& [zxid, dump] : history.dumps) {
