@@ -138,8 +138,11 @@ void DeletedDialog::showClients() {
             anyKnown = true;
         }
     list_->setColumnHidden(DeletedClient, !anyKnown);
-    for (int column = DeletedCount; column <= DeletedNote; ++column)
+    for (int column = DeletedCount; column <= DeletedNote; ++column) {
+        if (list_->isColumnHidden(column)) continue;
         list_->resizeColumnToContents(column);
+        list_->setColumnWidth(column, list_->columnWidth(column) + 2); // The measured width is rounded down.
+    }
 }
 
 // While the list belongs to an earlier text, Enter must not choose from it.

@@ -131,7 +131,7 @@ void HistoryPage::addMomentControls(QWidget& bar) {
         QToolButton* const step =
             addHistoryToolButton(bar, forward ? "nextTransaction" : "previousTransaction",
                                  forward ? tr("Next transaction") : tr("Previous transaction"));
-        step->setIcon(icon(forward ? QStringLiteral("step-forward") : QStringLiteral("step-back")));
+        step->setIcon(icon(forward ? QStringLiteral("forward") : QStringLiteral("back")));
         connect(step, &QToolButton::clicked, this,
                 [this, forward] { open_.goTo(adjacentZxid(*open_.directory(), open_.zxid(), forward)); });
     }

@@ -73,7 +73,7 @@ void PastTreePane::makeWaiting() {
     column->setSpacing(8);
     column->addStretch(2);
     column->addWidget(progress_);
-    column->addWidget(cancelOrRetry_, 0, Qt::AlignHCenter);
+    column->addWidget(cancelOrRetry_, 0, Qt::AlignLeft);
     column->addStretch(3);
     auto* cover = new QVBoxLayout(view_->viewport());
     cover->setContentsMargins(0, 0, 0, 0);

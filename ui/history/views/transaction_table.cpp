@@ -85,9 +85,9 @@ void TransactionTable::currentChanged(const QModelIndex& current, const QModelIn
 
 // Columns only grow, so that they do not jump during scrolling. The path gets the remaining width.
 void TransactionTable::fitColumns() {
-    constexpr int kLeastPathWidth = 160, kDetailsWidth = 130, kPadding = 20;
+    constexpr int kLeastPathWidth = 120, kLeastDetailsWidth = 100, kWidestDetails = 240, kPadding = 20;
     const QFontMetrics metrics(fixedFont());
-    int used = kDetailsWidth;
+    int used = 0;
     for (int column = 0; column < TransactionModel::Details; ++column) {
         if (column == TransactionModel::Path) continue;
         int& widest = widths_[std::size_t(column)];
@@ -98,7 +98,9 @@ void TransactionTable::fitColumns() {
         if (needed > widest) header()->resizeSection(column, widest = needed);
         used += widest;
     }
-    const int rest = std::max(viewport()->width() - used, kLeastPathWidth);
+    const int spare = viewport()->width() - used;
+    const int details = std::clamp(spare / 3, kLeastDetailsWidth, kWidestDetails);
+    const int rest = std::max(spare - details, kLeastPathWidth);
     if (std::exchange(widths_[TransactionModel::Path], rest) != rest)
         header()->resizeSection(TransactionModel::Path, rest);
 }

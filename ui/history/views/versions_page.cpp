@@ -127,7 +127,7 @@ void VersionsPage::resizeEvent(QResizeEvent* event) {
     const Qt::Orientation wanted = height() < kLeastStackedHeight ? Qt::Horizontal : Qt::Vertical;
     if (splitter_->orientation() == wanted && event->oldSize().isValid()) return;
     splitter_->setOrientation(wanted);
-    splitter_->setSizes(wanted == Qt::Horizontal ? QList<int>{5800, 4200} : QList<int>{4200, 5800});
+    splitter_->setSizes(wanted == Qt::Horizontal ? QList<int>{6000, 4000} : QList<int>{4200, 5800});
 }
 
 void VersionsPage::read() {
@@ -149,8 +149,10 @@ void VersionsPage::display(zk::inspect::Versions versions) {
     const std::optional<zk::Zxid> kept = row > 0 ? std::optional(model_->versionAt(row)->zxid) : moment_;
     model_->setVersions(directory_, std::move(versions));
     list_->setEmptyText({});
-    for (int column = 0; column < VersionsModel::ColumnCount; ++column)
+    for (int column = 0; column < VersionsModel::ColumnCount; ++column) {
         list_->resizeColumnToContents(column);
+        list_->setColumnWidth(column, list_->columnWidth(column) + 2); // The measured width is rounded down.
+    }
     omitted_->setText(tr("%Ln older versions are not listed.", nullptr,
                          int(std::min<std::size_t>(model_->omitted(), INT_MAX))));
     omitted_->setVisible(model_->omitted() > 0);

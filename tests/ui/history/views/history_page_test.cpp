@@ -15,13 +15,16 @@
 #include <gtest/gtest.h>
 
 #include <QApplication>
+#include <QContextMenuEvent>
 #include <QDir>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTabBar>
 #include <QTest>
+#include <QTimer>
 
 namespace viv::test {
 namespace {
@@ -203,6 +206,44 @@ TEST_F(HistoryPageTest, TheTableHasOnlyTheVisibleRowsAndGoesToATransaction) {
     enter("transactionFilter", QStringLiteral("session:me"));
     EXPECT_TRUE(wait([&] { return child<QLabel>("transactionProblem").isVisible(); }));
     EXPECT_FALSE(child<QPushButton>("exportTransactions").isEnabled());
+}
+
+TEST_F(HistoryPageTest, TheContextMenuOfARowFiltersByItsSession) {
+    show();
+    enter("transactionFilter", QStringLiteral("wishlist"));
+    auto& table = child<TransactionTable>();
+    auto& model = child<TransactionModel>();
+    ASSERT_TRUE(wait([&] { return model.size() == 2 && model.operationAt(1) != nullptr; }));
+    QTimer::singleShot(0, &table, [&table] {
+        auto* const menu = table.findChild<QMenu*>();
+        for (QAction* action : menu->actions())
+            if (action->text() == QLatin1String("Filter by this session")) action->trigger();
+        menu->close();
+    });
+    const QPoint point = table.visualRect(model.index(1, 0)).center();
+    QContextMenuEvent event(QContextMenuEvent::Mouse, point, table.viewport()->mapToGlobal(point));
+    QApplication::sendEvent(table.viewport(), &event);
+    EXPECT_EQ(child<QLineEdit>("transactionFilter").text().toStdString(),
+              "wishlist session:" + zk::hex(kCulprit));
+    EXPECT_TRUE(wait([&] { return model.size() == 1; }));
+}
+
+TEST_F(HistoryPageTest, TheSearchFindsPastZnodesAndClosesWithItsTree) {
+    show();
+    directory->goTo(intact);
+    ASSERT_TRUE(wait([&] { return tree().isAttached(); }));
+    page->search();
+    auto* const text = child<QDialog>("pastSearch").findChild<QLineEdit*>(QStringLiteral("text"));
+    text->setText(QStringLiteral("wallet"));
+    QTest::keyClick(text, Qt::Key_Return);
+    auto& results = child<Table>("results");
+    ASSERT_TRUE(wait([&] { return results.model()->rowCount() == 1; }));
+    Q_EMIT results.activated(results.model()->index(0, 0));
+    EXPECT_TRUE(reaches(intact, "/app/config/features/wallet"));
+    QTest::keyClick(text, Qt::Key_Return); // The search is still running when its tree is released.
+    directory->goTo(created);
+    EXPECT_EQ(page->findChild<QDialog*>(QStringLiteral("pastSearch")), nullptr);
+    EXPECT_TRUE(reaches(created, "/app/config/features/wallet"));
 }
 
 TEST_F(HistoryPageTest, AGapAndAnIncompleteTreeAreLabelled) {
