@@ -16,10 +16,6 @@ namespace {
 
 using trace::ServerState;
 
-bool isLeading(const World& world, Sid sid) {
-    return world.isUp(sid) && world.node(sid)->state() == ServerState::Leading;
-}
-
 // Tracks the reconfig transactions of all histories. A history is identified by its last zxid, and a change
 // by the zxid of its transaction. Zxid 0 stands for the voters in zoo.cfg.
 class QuorumChecker : public Checker {
@@ -38,15 +34,15 @@ class QuorumChecker : public Checker {
 
   protected:
     // Derived classes must pass every event to this function.
-    void trackEpochs(const trace::Event& event, const World& world) {
-        if (const auto* const changed = event.as<trace::StateChanged>())
-            lastLogged_[event.server] = changed->zxid;
+    void trackEpochs(const trace::Event& event) {
+        if (const auto* const changed = event.as<trace::StateChanged>()) states_[event.server] = *changed;
         const auto* const agreed = event.as<trace::EpochAgreed>();
-        if (agreed == nullptr || !isLeading(world, event.server)) return;
-        if (const Zxid last = lastLogged_[event.server]; last.epoch() < agreed->epoch)
+        if (agreed == nullptr || !isLeading(event.server)) return;
+        if (const Zxid last = states_[event.server].zxid; last.epoch() < agreed->epoch)
             predecessors_[agreed->epoch] = last;
     }
 
+    bool isLeading(Sid sid) { return states_[sid].state == ServerState::Leading; }
     bool isChange(Zxid zxid) const { return voters_.contains(zxid); }
 
     // Returns the last change in the history that ends with `last`.
@@ -71,7 +67,7 @@ class QuorumChecker : public Checker {
 
   private:
     std::map<Zxid, std::set<Sid>> voters_;
-    std::map<Sid, Zxid> lastLogged_;            // At each server's last change of state.
+    std::map<Sid, trace::StateChanged> states_; // The last one of each server.
     std::map<std::int64_t, Zxid> predecessors_; // The history that each epoch continues.
 };
 
@@ -79,7 +75,7 @@ class QuorumChecker : public Checker {
 class ALeaderHasAQuorum : public QuorumChecker {
   public:
     void event(const trace::Event& event, const World& world) override {
-        trackEpochs(event, world);
+        trackEpochs(event);
         const Sid server = event.server;
         if (const auto* const sent = event.as<trace::VoteSent>()) {
             // A server that is already following may have chosen its leader in another round.
@@ -89,17 +85,17 @@ class ALeaderHasAQuorum : public QuorumChecker {
             if (packet->type == jute::PacketType::Ack && packet->zxid.counter() == 0)
                 accepted(server, {packet->to, packet->zxid.epoch()}, world);
         } else if (const auto* const agreed = event.as<trace::EpochAgreed>()) {
-            if (isLeading(world, server)) accepted(server, {server, agreed->epoch}, world);
+            if (isLeading(server)) accepted(server, {server, agreed->epoch}, world);
         } else if (const auto* const committed = event.as<trace::Committed>()) {
             if (!isChange(committed->zxid)) return;
             changedAt_[server] = event.at;
-            if (isLeading(world, server)) committed_.insert(committed->zxid);
+            if (isLeading(server)) committed_.insert(committed->zxid);
         } else if (const auto* const decided = event.as<trace::ElectionDecided>()) {
             rounds_[server] = decided->vote.round;
         } else if (const auto* const changed = event.as<trace::StateChanged>()) {
             if (changed->state == ServerState::Leading) checkVotes(event, changed->zxid, world);
         } else if (const auto* const serving = event.as<trace::Serving>()) {
-            if (isLeading(world, server) && !isEstablished({server, serving->epoch}, world))
+            if (isLeading(server) && !isEstablished({server, serving->epoch}, world))
                 wrong("server " + std::to_string(server) +
                       " served clients as leader without a quorum in epoch " +
                       std::to_string(serving->epoch));
@@ -154,13 +150,13 @@ class ALeaderHasAQuorum : public QuorumChecker {
 class EveryCommitHasAQuorum : public QuorumChecker {
   public:
     void event(const trace::Event& event, const World& world) override {
-        trackEpochs(event, world);
+        trackEpochs(event);
         if (const auto* const logged = event.as<trace::Logged>()) {
             Zxid& newest = logged_[{logged->zxid.epoch(), event.server}];
             newest = std::max(newest, logged->zxid);
         }
         const auto* const committed = event.as<trace::Committed>();
-        if (committed == nullptr || !isLeading(world, event.server)) return;
+        if (committed == nullptr || !isLeading(event.server)) return;
         const Zxid zxid = committed->zxid;
         const auto hasLogged = [&](Sid sid) { return logged_[{zxid.epoch(), sid}] >= zxid; };
         const auto require = [&](Zxid change, const char* voters) {
