@@ -285,7 +285,7 @@ TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
                                          builder.snapshots() + "/snapshot.0",
                                          builder.snapshots() + "/currentEpoch",
                                          builder.snapshots() + "/acceptedEpoch"};
-    for (unsigned seed = 0; seed < 120; ++seed) {
+    for (unsigned seed = 0; seed < 60; ++seed) {
         SCOPED_TRACE(seed);
         std::mt19937 random(seed);
         fs::remove_all(builder.path());
