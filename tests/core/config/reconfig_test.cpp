@@ -7,9 +7,11 @@
 namespace zk::config {
 namespace {
 
-const Members kThree = parseMembers("server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2\nversion=7").value();
+Members three() {
+    return parseMembers("server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2\nversion=7").value();
+}
 
-std::string changed(const MemberChange& change, const Members& from = kThree, bool standalone = true) {
+std::string changed(const MemberChange& change, const Members& from = three(), bool standalone = true) {
     const auto members = changedMembers(from, change, standalone);
     return members ? quorumText(*members) : "error: " + members.error().message();
 }
@@ -18,9 +20,9 @@ TEST(ChangedMembers, AddsRemovesAndReplacesServers) {
     EXPECT_EQ(changed({" server.4 = d:1:2:observer;3 ,server.2=b:4:5;b:6,", "1, 9"}),
               "server.2=b:4:5:participant;b:6\nserver.3=c:1:2:participant\n"
               "server.4=d:1:2:observer;0.0.0.0:3\nversion=7");
-    EXPECT_EQ(changed({}), quorumText(kThree));
-    EXPECT_EQ(changed({"", "1,2"}, kThree, false), "server.3=c:1:2:participant\nversion=7");
-    EXPECT_TRUE(changedMembers(kThree, {"server.4=a:1:2;3", "1"}, true)) << "the address has become free";
+    EXPECT_EQ(changed({}), quorumText(three()));
+    EXPECT_EQ(changed({"", "1,2"}, three(), false), "server.3=c:1:2:participant\nversion=7");
+    EXPECT_TRUE(changedMembers(three(), {"server.4=a:1:2;3", "1"}, true)) << "the address has become free";
 }
 
 TEST(ChangedMembers, AFullListMayHaveGroups) {
@@ -63,9 +65,9 @@ TEST(DynamicFiles, HaveTheNamesAndLinesOfApache) {
 TEST(DynamicFiles, TheStaticFileKeepsEverythingButItsMembers) {
     const std::string before = "# Mine\nclientPort=3\nserver.1=a:\\\n  1:2\npeerType=participant\nversion=1\n"
                                "clientPortListenBacklog=9\ndynamicConfigFile=/old";
-    EXPECT_EQ(withDynamicFile(before, "/\xC3\xA9/d", kThree, 1, {}).value(),
+    EXPECT_EQ(withDynamicFile(before, "/\xC3\xA9/d", three(), 1, {}).value(),
               "# Mine\nclientPortListenBacklog=9\ndynamicConfigFile=/\\u00e9/d\n");
-    EXPECT_EQ(withDynamicFile(before, "/d", kThree, 3, Endpoint{"", 4}).value(),
+    EXPECT_EQ(withDynamicFile(before, "/d", three(), 3, Endpoint{"", 4}).value(),
               "# Mine\nclientPort=3\nclientPortListenBacklog=9\ndynamicConfigFile=/d\n");
     const Members one = parseMembers("server.3=c:1:2").value();
     EXPECT_EQ(withDynamicFile("standaloneEnabled=true", "/d", one, 3, Endpoint{"c", 4}).value(),
