@@ -8,6 +8,8 @@ namespace {
 
 using Servers = std::map<Sid, config::Server>;
 
+constexpr std::string_view kPendingPrefix = "#pending ";
+
 // Ignores host names and client ports: a host can have several names, and client ports can be set elsewhere.
 bool sameRoles(const Servers& some, const Servers& others) {
     return std::equal(some.begin(), some.end(), others.begin(), others.end(),
@@ -53,14 +55,17 @@ const config::Members& Membership::at(Zxid zxid) const {
 
 bool Membership::observes(Zxid lastLogged) const {
     return hasRole(agreed_, own_.sid, config::Role::Observer) &&
-           !hasRole(at(lastLogged), own_.sid, config::Role::Participant);
+           !hasRole(at(lastLogged), own_.sid, config::Role::Participant) &&
+           !(reported_ && hasRole(*reported_, own_.sid, config::Role::Participant));
 }
 
 std::map<Sid, config::Server> Membership::everyone() const {
     std::map<Sid, config::Server> all = agreed_.servers;
     all.insert(newest().servers.begin(), newest().servers.end());
+    if (reported_) all.insert(reported_->servers.begin(), reported_->servers.end());
+    const Quorum voters = electionQuorum();
     for (auto& [sid, server] : all) {
-        if (quorum_.isVoter(sid)) server.role = config::Role::Participant;
+        if (voters.isVoter(sid)) server.role = config::Role::Participant;
         if (sid == own_.sid) server.client = own_.client;
     }
     return all;
@@ -98,6 +103,7 @@ void Membership::agree(config::Members members) {
     if (members.servers.empty() || members.version <= agreed_.version) return;
     if (proposed_ && proposed_->version <= members.version) proposed_.reset();
     agreed_ = std::move(members);
+    reported_.reset();
     update();
     const auto self = agreed_.servers.find(own_.sid);
     if (self == agreed_.servers.end()) return;
@@ -111,6 +117,40 @@ void Membership::agree(config::Members members) {
 
 void Membership::agreeUpTo(Zxid zxid) {
     if (proposed_ && isWithin(*proposed_, zxid)) agree(*proposed_);
+}
+
+std::string Membership::voteText() const {
+    std::string text;
+    if (proposed_) {
+        text = kPendingPrefix;
+        for (const char character : config::quorumText(*proposed_)) {
+            text += character;
+            if (character == '\n') text += kPendingPrefix;
+        }
+        text += '\n';
+    }
+    return text + config::quorumText(agreed_);
+}
+
+void Membership::noteReported(std::string_view text) {
+    std::string lines;
+    while (text.starts_with(kPendingPrefix)) {
+        const std::size_t end = text.find('\n');
+        if (end == std::string_view::npos) return;
+        lines += text.substr(kPendingPrefix.size(), end + 1 - kPendingPrefix.size());
+        text.remove_prefix(end + 1);
+    }
+    if (lines.empty()) return;
+    auto members = config::parseMembers(lines);
+    if (!members || members->version <= (reported_ ? *reported_ : newest()).version) return;
+    const Quorum theirs = members->quorum();
+    if (std::ranges::includes(quorum_.voters(), theirs.voters())) return;
+    reported_ = std::move(*members);
+    changed_ = true;
+}
+
+void Membership::forgetReported() {
+    if (std::exchange(reported_, {})) changed_ = true;
 }
 
 bool Membership::isOurs(const config::Members& members) const {

@@ -51,6 +51,18 @@ class Membership {
     // Restores the state after startup or log truncation.
     void recover(const Recovered& recovered);
 
+    // Returns the text for this server's votes: the committed list, preceded by the pending one as comments,
+    // which Apache ignores.
+    std::string voteText() const;
+    // Notes the pending list in the text of a committed voter's vote, if it has voters that are unknown here.
+    // The sender needs a majority of that list, and may vote for one of those voters. Without the list, this
+    // server could neither support nor reach such a candidate, and the election would never end. A reported
+    // list is used only to elect and reach a leader. It is never saved or committed.
+    void noteReported(std::string_view text);
+    void forgetReported();
+    // Returns quorum(), combined with the quorum of a reported list.
+    Quorum electionQuorum() const { return reported_ ? Quorum(quorum_, reported_->quorum()) : quorum_; }
+
     // Returns true if either list has changed since the last call.
     bool takeChanged() { return std::exchange(changed_, false); }
     // Returns the lists if they have changed since the last call, or else null.
@@ -69,7 +81,7 @@ class Membership {
 
     const config::ServerConfig& config_;
     config::Members agreed_;
-    std::optional<config::Members> proposed_;
+    std::optional<config::Members> proposed_, reported_;
     config::Server own_;
     Quorum quorum_;
     bool changed_ = false, unsaved_ = false;

@@ -97,6 +97,7 @@ void Role::lookForLeader(Sentence why, std::optional<Sid> successor) {
     context_.clients.awaitLeader();
     state_ = std::make_unique<Looking>(context_);
     history_.settle();
+    common_.members.forgetReported();
     ++common_.counters[Counter::LookingCount];
     lookingSince_ = common_.now;
     reportState(ServerState::Looking, std::move(why));
@@ -114,6 +115,8 @@ void Role::startElection() {
 void Role::takeRole(const election::Decision& decision) {
     common_.measures.add(Summary::ElectionTime, common_.now - lookingSince_);
     const bool leads = decision.state == ServerState::Leading;
+    if (leads && !common_.members.quorum().isVoter(common_.sid)) // It votes only in a reported list.
+        return lookForLeader({});
     const bool observes = !leads && common_.members.observes(history_.lastLogged());
     // This server was an observer without a log. As a follower or leader, it must have its data on disk.
     if (history_.lacksLog() && !observes) {
@@ -141,6 +144,7 @@ void Role::serve() {
     }
     if (leads) common_.measures.add(Summary::LeaderUnavailableTime, unavailable);
     failures_ = {};
+    common_.members.forgetReported();
     // With leaderServes=no, a leader accepts no clients.
     if (!leads || common_.config.leaderServes) context_.clients.serve(Service::Everybody);
     common_.tracer.tell(trace::Serving{history_.currentEpoch()});
@@ -208,6 +212,12 @@ void Role::electionMessage(Sid from, std::string_view payload) {
     const auto notification = election::decodeNotification(payload);
     if (notification) {
         adoptMembersFromVote(from, notification->config);
+        Membership& members = common_.members;
+        if (isLooking() && notification->state == ServerState::Looking &&
+            members.agreed().quorum().isVoter(from)) {
+            members.noteReported(notification->config);
+            if (members.takeChanged()) applyMembers();
+        }
         election_->receive(common_.now, from, *notification);
         return;
     }
@@ -247,13 +257,14 @@ bool Role::spreadMembers() {
     std::set<Sid> sids;
     for (const auto& [sid, server] : everyone)
         sids.insert(sid);
-    election_->setMembers(members.quorum(), std::move(sids), config::quorumText(members.agreed()));
+    const Quorum quorum = members.electionQuorum();
+    election_->setMembers(quorum, std::move(sids), members.voteText());
     election_->setCommittedVoters(members.agreed().quorum());
     const auto isSame = [](const auto& one, const auto& other) {
         return one.first == other.first && one.second.election == other.second.election;
     };
-    const bool differs = members.quorum() != quorum_ || !std::ranges::equal(everyone, everyone_, isSame);
-    quorum_ = members.quorum();
+    const bool differs = quorum != quorum_ || !std::ranges::equal(everyone, everyone_, isSame);
+    quorum_ = quorum;
     everyone_ = everyone;
     return differs;
 }

@@ -50,6 +50,11 @@ TEST(Seed, WhoseAnswersOnceWentBackHolds) {
     EXPECT_EQ(run({.seed = 96451}).violations, std::vector<std::string>());
 }
 
+// After a power failure, the best candidate votes only in a pending list that a needed voter has not logged.
+TEST(Seed, AVoterSupportsACandidateFromAChangeThatItMissed) {
+    EXPECT_EQ(run({.seed = 191}).violations, std::vector<std::string>());
+}
+
 TEST(Seed, IsOneStory) {
     const auto hashOf = [](std::uint64_t seed) { return run({.seed = seed, .hashesTrace = true}).traceHash; };
     const std::uint64_t first = hashOf(7);
