@@ -31,12 +31,13 @@ MB = 1e6
 def run(command, output=subprocess.PIPE):
     """Returns the seconds, the peak memory in bytes, and the output."""
     start = time.monotonic()
-    with subprocess.Popen([str(word) for word in command], stdout=output) as process:
+    with tempfile.TemporaryFile() as errors, subprocess.Popen([str(word) for word in command], stdout=output, stderr=errors) as process:
         text = process.stdout.read() if process.stdout else b""
         _, status, usage = os.wait4(process.pid, 0)
         process.returncode = os.waitstatus_to_exitcode(status)
-    if process.returncode != 0:
-        sys.exit(f"Exit status {process.returncode}: {' '.join(map(str, command))}")
+        if process.returncode != 0:
+            errors.seek(0)
+            sys.exit(f"Exit status {process.returncode}: {' '.join(map(str, command))}\n{errors.read().decode()}")
     return time.monotonic() - start, usage.ru_maxrss * 1024, text
 
 
