@@ -213,8 +213,7 @@ void Role::electionMessage(Sid from, std::string_view payload) {
     if (notification) {
         adoptMembersFromVote(from, notification->config);
         Membership& members = common_.members;
-        if (isLooking() && notification->state == ServerState::Looking &&
-            members.agreed().quorum().isVoter(from)) {
+        if (isLooking() && members.agreed().quorum().isVoter(from)) {
             members.noteReported(notification->config);
             if (members.takeChanged()) applyMembers();
         }
