@@ -132,7 +132,7 @@ std::string Membership::voteText() const {
     return text + config::quorumText(agreed_);
 }
 
-void Membership::noteReported(std::string_view text) {
+void Membership::noteReported(Sid from, std::string_view text) {
     std::string lines;
     while (text.starts_with(kPendingPrefix)) {
         const std::size_t end = text.find('\n');
@@ -146,6 +146,7 @@ void Membership::noteReported(std::string_view text) {
     const Quorum theirs = members->quorum();
     if (std::ranges::includes(quorum_.voters(), theirs.voters())) return;
     reported_ = std::move(*members);
+    reporter_ = from;
     changed_ = true;
 }
 

@@ -58,8 +58,11 @@ class Membership {
     // The sender needs a majority of that list, and may vote for one of those voters. Without the list, this
     // server could neither support nor reach such a candidate, and the election would never end. A reported
     // list is used only to elect and reach a leader. It is never saved or committed.
-    void noteReported(std::string_view text);
+    void noteReported(Sid from, std::string_view text);
     void forgetReported();
+    void forgetReportedBy(Sid sid) {
+        if (sid == reporter_) forgetReported();
+    }
     // Returns quorum(), combined with the quorum of a reported list.
     Quorum electionQuorum() const { return reported_ ? Quorum(quorum_, reported_->quorum()) : quorum_; }
 
@@ -82,6 +85,7 @@ class Membership {
     const config::ServerConfig& config_;
     config::Members agreed_;
     std::optional<config::Members> proposed_, reported_;
+    Sid reporter_ = 0;
     config::Server own_;
     Quorum quorum_;
     bool changed_ = false, unsaved_ = false;

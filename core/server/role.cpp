@@ -225,7 +225,9 @@ void Role::electionMessage(Sid from, std::string_view payload) {
 }
 
 void Role::electionUndelivered(Sid to) {
-    if (election_) election_->unreachable(common_.now, to);
+    if (!election_) return;
+    election_->unreachable(common_.now, to);
+    if (isLooking()) common_.members.forgetReportedBy(to);
 }
 
 void Role::electionConnected(Sid peer) {
@@ -294,6 +296,20 @@ void Role::adoptMembersFromVote(Sid from, const std::string& text) {
     ours.agree(std::move(*members));
     history_.writeMembers();
     if (ours.takeChanged()) applyMembers();
+}
+
+// A reported list makes the election harder to win. So it counts only if its candidate is ahead of this
+// server, and only while its sender is reachable. Otherwise, an abandoned change could block a healthy
+// majority.
+void Role::notePendingFromVote(Sid from, const election::Notification& notification) {
+    const election::Vote& vote = notification.vote;
+    Membership& members = common_.members;
+    if (!isLooking() || notification.state != ServerState::Looking ||
+        std::pair(vote.peerEpoch, vote.zxid) <= std::pair(history_.currentEpoch(), history_.lastLogged()) ||
+        !members.agreed().quorum().isVoter(from))
+        return;
+    members.noteReported(from, notification.config);
+    if (members.takeChanged()) applyMembers();
 }
 
 } // namespace zk::server

@@ -75,6 +75,7 @@ class Role final : public Requests {
     bool spreadMembers();
     void applyMembers();
     void adoptMembersFromVote(Sid from, const std::string& text);
+    void notePendingFromVote(Sid from, const election::Notification& notification);
 
     Common& common_;
     History& history_;

@@ -192,6 +192,22 @@ TEST_F(Reconfig, AChangeThatOnlyTheOldLeaderLoggedIsDiscarded) {
     }
 }
 
+TEST_F(Reconfig, AnAbandonedChangeDoesNotBlockTheOldMajority) {
+    TestClient client(world, 3);
+    ASSERT_TRUE(client.connect());
+    world.server(1).diskHeld = world.server(2).diskHeld = true;
+    startChangeThatCannotCommit(client);
+    for (const Sid sid : world.servers())
+        world.crash(sid);
+    world.server(1).diskHeld = world.server(2).diskHeld = false;
+    world.start(3);
+    for (const Sid sid : {1, 2})
+        world.start(sid);
+    world.pass(std::chrono::seconds(1));
+    world.crash(3);
+    EXPECT_EQ(world.awaitLeader(), 2);
+}
+
 TEST_F(Reconfig, WritesTheDynamicFiles) {
     const std::string original = config::write(world.server(1).config), joiners = file(5, "");
     ASSERT_EQ(call(request(line(1) + line(4), "")).err, ErrorCode::Ok);
