@@ -207,7 +207,7 @@ TEST_F(DirectoryWindow, DirectoriesAreOpenedListedReloadedAndClosed) {
     field<FileField>("logDirectory").setPath(fromUtf8(files.logDir()));
     press("submitForm");
     ASSERT_TRUE(hasTree());
-    EXPECT_TRUE(shows("directorySummary", "1 snapshot, 1 log"));
+    EXPECT_TRUE(shows("directorySummary", "1 transaction"));
 
     // A reload follows the end of the logs, but keeps an earlier moment.
     const zk::Zxid later = files.create("/b");
