@@ -212,11 +212,7 @@ void Role::electionMessage(Sid from, std::string_view payload) {
     const auto notification = election::decodeNotification(payload);
     if (notification) {
         adoptMembersFromVote(from, notification->config);
-        Membership& members = common_.members;
-        if (isLooking() && members.agreed().quorum().isVoter(from)) {
-            members.noteReported(notification->config);
-            if (members.takeChanged()) applyMembers();
-        }
+        notePendingFromVote(from, *notification);
         election_->receive(common_.now, from, *notification);
         return;
     }
@@ -304,7 +300,7 @@ void Role::adoptMembersFromVote(Sid from, const std::string& text) {
 void Role::notePendingFromVote(Sid from, const election::Notification& notification) {
     const election::Vote& vote = notification.vote;
     Membership& members = common_.members;
-    if (!isLooking() || notification.state != ServerState::Looking ||
+    if (!isLooking() ||
         std::pair(vote.peerEpoch, vote.zxid) <= std::pair(history_.currentEpoch(), history_.lastLogged()) ||
         !members.agreed().quorum().isVoter(from))
         return;
