@@ -16,14 +16,16 @@ from kazoo.security import make_acl
 
 import peers
 
-# With these, a server writes the format of 3.4: no digests, and no list of ephemeral znodes when a session ends.
-OLD_FORMAT = ["-Dzookeeper.digest.enabled=false", "-Dzookeeper.closeSessionTxn.enabled=false"]
+# With these, a server writes the format of 3.4: no digests, no list of ephemeral znodes when a session ends, and no
+# zxid at the end of a snapshot.
+OLD_FORMAT = ["-Dzookeeper.digest.enabled=false", "-Dzookeeper.closeSessionTxn.enabled=false",
+              "-Dzookeeper.serializeLastProcessedZxid.enabled=false"]
 TOOLKIT_LINE = re.compile(r"(\d+:\d\d:\d\d)\W+([AP]M) UTC session (0x\w+) cxid 0x\w+ zxid (0x\w+) (\w+) ?(.*)")
 OPS = {"create2": "create", "createContainer": "create", "createTTL": "create", "deleteContainer": "delete"}
 
 
-def inspect(*words, status=0, before=()):
-    done = subprocess.run([*before, peers.VIV, "inspect", *map(str, words)], capture_output=True, env={**os.environ, "TZ": "UTC"})
+def inspect(*words, status=0):
+    done = subprocess.run([peers.VIV, "inspect", *map(str, words)], capture_output=True, env={**os.environ, "TZ": "UTC"})
     assert done.returncode == status, (words, done)
     return done.stdout.decode(), done.stderr.decode()
 
