@@ -229,7 +229,16 @@ ErrorCode DataTree::remove(std::string_view path, Zxid zxid, Changes changes) {
     }
     Znode* const node = state_->nodes.find(key);
     if (!node) return ErrorCode::NoNode;
-    if (node->childCount() > 0) return ErrorCode::NotEmpty;
+    if (node->childCount() > 0) {
+        if (path == "/zookeeper") return ErrorCode::NotEmpty;
+        // A fuzzy snapshot has given it children that were created later. The replay will create them again.
+        std::vector<std::string> subtree{std::string(path)}; // Parents precede their children.
+        for (std::size_t at = 0; at < subtree.size(); ++at)
+            for (const std::string_view name : find(subtree[at])->children())
+                subtree.push_back(subtree[at] + "/" + std::string(name));
+        for (; subtree.size() > 1; subtree.pop_back())
+            (void)remove(subtree.back(), zxid, nullptr);
+    }
     tell(changes, EventType::Deleted, path, *node);
     tell(changes, EventType::ChildrenChanged, parentOf(path), *parent);
     const std::int64_t bytes = std::max(node->dataSize_, 0);

@@ -59,6 +59,25 @@ TEST(DataTree, WhatDoesNotFitGivesItsError) {
     EXPECT_EQ(tree.lastZxid(), Zxid(make.zxid));
 }
 
+// The snapshot has the old /p, but the subtree that was created below the new /p.
+TEST(DataTree, AReplayedDeleteRemovesChildrenThatWereCreatedLater) {
+    DataTree fuzzy, exact;
+    for (DataTree* const tree : {&fuzzy, &exact}) {
+        Maker make{*tree};
+        make.create("/p", "old");
+        make.create("/p/c");
+        if (tree == &fuzzy) make.create("/p/c/d");
+        make.zxid = 10;
+        EXPECT_EQ(make.remove("/p/c").result.err, ErrorCode::Ok);
+        make.remove("/p");
+        make.create("/p", "new");
+        make.create("/p/c");
+        make.create("/p/c/d");
+    }
+    EXPECT_EQ(fuzzy.find("/p")->data(), "new");
+    EXPECT_EQ(fuzzy.digest(), exact.digest());
+}
+
 TEST(DataTree, AReplayedCreateRaisesTheParentsCversionOnlyUp) {
     DataTree tree;
     Maker make{tree};
