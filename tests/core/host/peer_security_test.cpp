@@ -506,5 +506,14 @@ TEST(PeerSasl, AKerberosPrincipalMustHaveTheHostOfAMember) {
     EXPECT_FALSE(authorizePeer(SaslLogin::Mechanism::Digest, "peer", "other", {}).has_value());
 }
 
+TEST_F(PeerSecurityTest, AServerThatIsNotAMemberYetJoinsOnlyWithCredentials) {
+    const config::Server joiner = members.extract(3).mapped();
+    startPair(withSasl(3, "right-secret", withTls()));
+    members[3] = joiner;
+    EXPECT_EQ(probe(trace::Port::Quorum, withSasl(3, "wrong-secret", withTls())), "");
+    ASSERT_EQ(start(3, withSasl(3, "right-secret", withTls())), "");
+    EXPECT_TRUE(serves(3)) << logOf(3).text();
+}
+
 } // namespace
 } // namespace zk::host

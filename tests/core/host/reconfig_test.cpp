@@ -20,7 +20,7 @@ struct MovingPorts : testing::Test {
         std::ofstream(folder + "/myid") << sid;
         std::ofstream(fileOf(sid))
             << "tickTime=500\ninitLimit=10\nsyncLimit=10\nforceSync=no\npreAllocSize=64\n"
-            << "reconfigEnabled=true\nskipACL=yes\ndataDir=" << folder << "\n"
+            << "audit.enable=true\nreconfigEnabled=true\nskipACL=yes\ndataDir=" << folder << "\n"
             << members;
         std::filesystem::permissions(fileOf(sid), kPrivate);
     }
@@ -60,7 +60,7 @@ TEST_F(MovingPorts, EveryPortOfEveryServerMovesWithoutARestart) {
     out.buffer(std::nullopt);
     out.i64(-1);
     {
-        BlockingSession session(optionsFor({oldPort, newPort}));
+        BlockingSession session(optionsFor({oldPort}));
         (void)session.ask<std::string>( // The hand-over may close the connection first.
             [&](client::Client& client, client::Callback<std::string> done) {
                 client.request(jute::OpCode::Reconfig, body, std::move(done));
@@ -73,6 +73,10 @@ TEST_F(MovingPorts, EveryPortOfEveryServerMovesWithoutARestart) {
 
     // Server 1 restarts from the files that it wrote, and finds the other server on its new ports.
     ASSERT_EQ(servers.at(1).stop(), "");
+    const auto audit = storage::readFile(*storage::systemDisk(), servers.at(1).config.auditFile());
+    ASSERT_TRUE(audit);
+    EXPECT_NE(audit->find("operation=reconfig\tznode=/zookeeper/config\tresult=success"), std::string::npos)
+        << *audit;
     start(1);
     ASSERT_TRUE(bothServe(before + 1));
     EXPECT_EQ(servers.at(1).config.client.port, newPort);
