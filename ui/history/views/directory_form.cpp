@@ -46,7 +46,8 @@ DirectoryForm::DirectoryForm(const QString& title, const QString& introduction, 
 bool DirectoryForm::event(QEvent* event) {
     if (event->type() == QEvent::Polish) firstField().setFocus();
     const bool handled = QDialog::event(event);
-    if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show)
+    if (event->type() == QEvent::Show) resize(width(), layout()->totalHeightForWidth(width()));
+    if (event->type() == QEvent::LayoutRequest)
         resize(width(), std::max(height(), layout()->totalHeightForWidth(width())));
     return handled;
 }

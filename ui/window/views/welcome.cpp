@@ -63,7 +63,7 @@ Welcome::Welcome(QWidget* parent) : QWidget(parent) {
         more->setSpacing(8);
         for (const auto& [text, signal] : all) {
             auto* button = new QPushButton(text, this);
-            button->setFixedWidth(156);
+            button->setMinimumWidth(156);
             connect(button, &QPushButton::clicked, this, signal);
             more->addWidget(button);
         }
