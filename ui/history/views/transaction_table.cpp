@@ -25,6 +25,7 @@ TransactionTable::TransactionTable(TransactionModel& model, QScrollBar& scrollBa
     setModel(&model_);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setAutoScroll(false);
+    resizeColumnToContents(TransactionModel::Details); // It stretches, so this is only its minimum.
     setMinimumHeight(2 * kRowHeight + 4);
     connect(&scrollBar_, &QScrollBar::valueChanged, this, &TransactionTable::updateWindow);
     connect(&model_, &TransactionModel::selectionChanged, this, [this] {
@@ -85,7 +86,7 @@ void TransactionTable::currentChanged(const QModelIndex& current, const QModelIn
 
 // Columns only grow, so that they do not jump during scrolling. The path gets the remaining width.
 void TransactionTable::fitColumns() {
-    constexpr int kLeastPathWidth = 120, kLeastDetailsWidth = 100, kWidestDetails = 240, kPadding = 20;
+    constexpr int kLeastPathWidth = 120, kLeastDetailsWidth = 80, kWidestDetails = 240, kPadding = 20;
     const QFontMetrics metrics(fixedFont());
     int used = 0;
     for (int column = 0; column < TransactionModel::Details; ++column) {

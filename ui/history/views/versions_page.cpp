@@ -151,7 +151,8 @@ void VersionsPage::display(zk::inspect::Versions versions) {
     list_->setEmptyText({});
     for (int column = 0; column < VersionsModel::ColumnCount; ++column) {
         list_->resizeColumnToContents(column);
-        list_->setColumnWidth(column, list_->columnWidth(column) + 2); // The measured width is rounded down.
+        // The measured width is rounded down. The last column stretches, so it must not be widened.
+        if (column != VersionsModel::Number) list_->setColumnWidth(column, list_->columnWidth(column) + 2);
     }
     omitted_->setText(tr("%Ln older versions are not listed.", nullptr,
                          int(std::min<std::size_t>(model_->omitted(), INT_MAX))));
