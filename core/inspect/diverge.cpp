@@ -92,7 +92,9 @@ void MemberComparer::listMembers() {
         const bool unique = std::ranges::count_if(members_, [&files](const auto& other) {
                                 return other->files().name == files.name;
                             }) == 1;
-        result_.members.push_back({unique ? files.name : files.snapshotDirectory,
+        const std::string& folder = files.snapshotDirectory;
+        const std::string dataDir = folder.ends_with("/version-2") ? storage::parentOf(folder) : folder;
+        result_.members.push_back({unique ? files.name : dataDir,
                                    member->size() > 0 ? std::optional(member->zxidAt(0)) : std::nullopt,
                                    member->lastZxid(),
                                    {}});

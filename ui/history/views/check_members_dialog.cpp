@@ -10,10 +10,11 @@
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QPushButton>
 #include <QStandardItemModel>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace viv {
 namespace {
@@ -54,7 +55,6 @@ CheckMembersDialog::CheckMembersDialog(zk::inspect::Location own, QWidget* paren
     table_ = new Table(tr("Comparison of the members"), {}, this);
     table_->setModel(rows_);
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     table_->setEmptyText(tr("The members and their differences appear here."));
     auto* buttons = new QDialogButtonBox(this);
     showZxid_ = buttons->addButton(tr("Show in History"), QDialogButtonBox::ActionRole);
@@ -65,7 +65,7 @@ CheckMembersDialog::CheckMembersDialog(zk::inspect::Location own, QWidget* paren
     column->addWidget(progress);
     column->addWidget(table_, 1);
     column->addWidget(buttons);
-    resize(860, 500);
+    resize(920, 500);
 
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(this, &QDialog::finished, &task_, &BackgroundTask::cancel);
@@ -122,6 +122,10 @@ void CheckMembersDialog::compare(const std::vector<zk::inspect::Location>& locat
             }
             locations_ = locations;
             showResult(**result);
+            for (int column = 0; column < rows_->columnCount(); ++column) {
+                table_->resizeColumnToContents(column);
+                table_->setColumnWidth(column, std::min(table_->columnWidth(column) + 8, 240));
+            }
         });
 }
 

@@ -13,7 +13,6 @@
 #include <QFileInfo>
 #include <QGridLayout>
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
@@ -142,8 +141,6 @@ QLayout* CheckPage::makeFindings() {
     table_->setObjectName(QStringLiteral("checkFindings"));
     table_->setModel(findings_);
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    for (int column = 0; column < 3; ++column)
-        table_->header()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &CheckPage::showDetails);
     auto* row = new QHBoxLayout;
     row->setSpacing(16);
@@ -249,13 +246,16 @@ void CheckPage::showReport() {
              new QStandardItem(finding.offset ? QString::number(*finding.offset) : QString()),
              new QStandardItem(fromCore(finding.problem))});
     }
+    for (int column = 0; column < 3; ++column) {
+        table_->resizeColumnToContents(column);
+        table_->setColumnWidth(column, table_->columnWidth(column) + 8); // An exact fit is still elided.
+    }
     table_->setCurrentIndex(findings_->index(0, 0));
     showDetails();
 }
 
 void CheckPage::showVerdicts() {
     const bool any = report_ && report_->verdicts.size() == outcomes_.size();
-    verdicts_->setVisible(any);
     for (std::size_t index = 0; any && index < outcomes_.size(); ++index) {
         const zk::inspect::Verdict& verdict = report_->verdicts[index];
         QLabel& label = *outcomes_[index];
@@ -267,6 +267,7 @@ void CheckPage::showVerdicts() {
                 .arg(fromCore(zk::inspect::describe(verdict.server)), outcome));
         setTextColour(label, healthColour(levelOfOutcome(verdict.outcome), themeOf(*this)));
     }
+    verdicts_->setVisible(any);
 }
 
 const zk::inspect::Finding* CheckPage::currentFinding() const {

@@ -51,8 +51,6 @@ class CheckPageTest : public testing::Test {
         if (!eventually(
                 [&] { return (button = shownChild<QPushButton>(*page, name)) && button->isEnabled(); }))
             return false;
-        if (const QString folder = qEnvironmentVariable("VIV_PICTURES"); !folder.isEmpty())
-            button->window()->grab().save(QStringLiteral("%1/check-%2.png").arg(folder, QLatin1String(name)));
         button->click();
         return true;
     }
