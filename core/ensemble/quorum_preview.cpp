@@ -100,10 +100,9 @@ Result<QuorumPreview> previewQuorum(const config::Members& before, const config:
                                              : Core::tr("A single voter tolerates no failure. The servers "
                                                         "allow it only with standaloneEnabled=false.")});
     if (voters % 2 == 0)
-        preview.warnings.push_back(
-            {Kind::EvenCount, Core::tr("An ensemble of %1 voters tolerates no more failures than one of %2. "
-                                       "Use an odd number of voters.",
-                                       voters, voters - 1)});
+        preview.warnings.push_back({Kind::EvenCount, Core::tr("%1 voters tolerate no more failures than %2. "
+                                                              "Use an odd number of voters.",
+                                                              voters, voters - 1)});
     return preview;
 }
 

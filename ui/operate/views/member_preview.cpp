@@ -24,7 +24,7 @@ MemberPreview::MemberPreview(QWidget* parent) : QWidget(parent), warnings_(new Q
     const auto addCell = [this, grid](const QString& text, int row, int column) {
         auto* label = new QLabel(text, this);
         label->setWordWrap(column > 0 && row > 0);
-        grid->addWidget(label, row, column, Qt::AlignTop);
+        grid->addWidget(label, row, column);
         return label;
     };
     makeCaption(*addCell(tr("NOW"), 0, 1));
