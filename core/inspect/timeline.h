@@ -28,7 +28,7 @@ struct Timeline {
     struct Bar {
         std::uint32_t transactions = 0, deletes = 0;
     };
-    std::vector<Bar> bars; // Equal intervals between `from` and `to`.
+    std::vector<Bar> bars;           // Equal intervals between `from` and `to`.
     std::vector<Landmark> landmarks; // In the order of their zxids. A gap has the zxid that follows it.
 };
 // Returns the activity in a range of time, or in the whole directory if no range is given.

@@ -247,9 +247,9 @@ class Player::Watch : public ensemble::Observer {
     ClientTracker tracker_;
     std::vector<Message> allMessages_, stepMessages_, previousMessages_;
     std::vector<Said> said_;
-    std::size_t stepFrom_ = 0; // The index in said_ at which this step starts.
+    std::size_t stepFrom_ = 0;  // The index in said_ at which this step starts.
     std::size_t earlyFrom_ = 0; // The index in said_ at which Situation::saidEarly starts.
-    std::size_t saidRead_ = 0; // The number of entries in said_ that have left the queue.
+    std::size_t saidRead_ = 0;  // The number of entries in said_ that have left the queue.
     Instant latest_{}, since_{}, messagesFrom_{};
     const std::vector<Condition>* until_ = nullptr;
     bool met_ = false, heldBefore_ = false, queuesOutput_ = false;

@@ -259,6 +259,16 @@
     </message>
 </context>
 <context>
+    <name>viv::DeletedDialog</name>
+    <message numerus="yes">
+        <source>%Ln deletions</source>
+        <translation>
+            <numerusform>%Ln deletion</numerusform>
+            <numerusform>%Ln deletions</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::DiffDialog</name>
     <message numerus="yes">
         <source>%Ln differences found.</source>
@@ -275,6 +285,23 @@
         <translation>
             <numerusform>Show %Ln more finding</numerusform>
             <numerusform>Show %Ln more findings</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::HistoryPage</name>
+    <message numerus="yes">
+        <source>The logs have %Ln gaps.</source>
+        <translation>
+            <numerusform>The logs have %Ln gap.</numerusform>
+            <numerusform>The logs have %Ln gaps.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln parts of the logs cannot be read.</source>
+        <translation>
+            <numerusform>%Ln part of the logs cannot be read.</numerusform>
+            <numerusform>%Ln parts of the logs cannot be read.</numerusform>
         </translation>
     </message>
 </context>
@@ -470,12 +497,46 @@
     </message>
 </context>
 <context>
+    <name>viv::OpenDirectory</name>
+    <message numerus="yes">
+        <source>%Ln snapshots</source>
+        <translation>
+            <numerusform>%Ln snapshot</numerusform>
+            <numerusform>%Ln snapshots</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln logs</source>
+        <translation>
+            <numerusform>%Ln log</numerusform>
+            <numerusform>%Ln logs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln transactions</source>
+        <translation>
+            <numerusform>%Ln transaction</numerusform>
+            <numerusform>%Ln transactions</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::OwnedDialog</name>
     <message numerus="yes">
         <source>This is the console&apos;s own session. It has %Ln ephemeral znodes.</source>
         <translation>
             <numerusform>This is the console&apos;s own session. It has %Ln ephemeral znode.</numerusform>
             <numerusform>This is the console&apos;s own session. It has %Ln ephemeral znodes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::PastTreeModel</name>
+    <message numerus="yes">
+        <source>deleted later, %Ln znodes</source>
+        <translation>
+            <numerusform>deleted later, %Ln znode</numerusform>
+            <numerusform>deleted later, %Ln znodes</numerusform>
         </translation>
     </message>
 </context>
@@ -696,6 +757,23 @@
     </message>
 </context>
 <context>
+    <name>viv::TransactionPanel</name>
+    <message numerus="yes">
+        <source>Exported %Ln operations to %1.</source>
+        <translation>
+            <numerusform>Exported %Ln operation to %1.</numerusform>
+            <numerusform>Exported %Ln operations to %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln operations</source>
+        <translation>
+            <numerusform>%Ln operation</numerusform>
+            <numerusform>%Ln operations</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::UndoDialog</name>
     <message numerus="yes">
         <source>&amp;Undo for %Ln znodes</source>
@@ -716,6 +794,16 @@
         <translation>
             <numerusform>Re&amp;store %Ln znode</numerusform>
             <numerusform>Re&amp;store %Ln znodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::VersionsPage</name>
+    <message numerus="yes">
+        <source>%Ln older versions are not listed.</source>
+        <translation>
+            <numerusform>%Ln older version is not listed.</numerusform>
+            <numerusform>%Ln older versions are not listed.</numerusform>
         </translation>
     </message>
 </context>
@@ -747,6 +835,23 @@
         <translation>
             <numerusform>The ACLs are copied from the source, and %Ln znode has a restricted ACL.</numerusform>
             <numerusform>The ACLs are copied from the source, and %Ln znodes have a restricted ACL.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Rest&amp;ore %Ln znodes</source>
+        <translation>
+            <numerusform>Rest&amp;ore %Ln znode</numerusform>
+            <numerusform>Rest&amp;ore %Ln znodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::WriteTimeline</name>
+    <message numerus="yes">
+        <source>%Ln deletes in %1</source>
+        <translation>
+            <numerusform>%Ln delete in %1</numerusform>
+            <numerusform>%Ln deletes in %1</numerusform>
         </translation>
     </message>
 </context>

@@ -2133,10 +2133,6 @@
         <translation>服务器没有响应缓存，响应直接从数据树编码</translation>
     </message>
     <message>
-        <source>dynamic reconfiguration is not supported; edit each server&apos;s configuration and restart the servers</source>
-        <translation>不支持动态重新配置；请修改每台服务器的配置，然后重启</translation>
-    </message>
-    <message>
         <source>the server logs to standard output, or to the file given with --log-file</source>
         <translation>服务器将日志写到标准输出，或 --log-file 指定的文件</translation>
     </message>
@@ -3709,20 +3705,12 @@
         <translation>无法解码来自 Leader 的事务 %1</translation>
     </message>
     <message>
-        <source>a reconfiguration changed this server&apos;s address to %1; update server.%2 in zoo.cfg and restart the server</source>
-        <translation>重新配置已把本服务器的地址改为 %1；请更新 zoo.cfg 中的 server.%2，然后重启服务器</translation>
-    </message>
-    <message>
         <source>the ensemble was reconfigured, and the leader is no longer a voting member</source>
         <translation>集群已重新配置，Leader 不再是投票成员</translation>
     </message>
     <message>
         <source>the ensemble was reconfigured, and this server is no longer a voting member</source>
         <translation>集群已重新配置，本服务器不再是投票成员</translation>
-    </message>
-    <message>
-        <source>the ensemble was reconfigured, and this server is now a voting member</source>
-        <translation>集群已重新配置，本服务器现在是投票成员</translation>
     </message>
     <message>
         <source>server %1 reported that the ensemble was reconfigured</source>
@@ -6912,6 +6900,942 @@
         <source>the JKS file contains more than %1 keys and certificates</source>
         <translation>JKS 文件包含的密钥和证书超过 %1 个</translation>
     </message>
+    <message>
+        <source>Allows the reconfig command to change the members. The server then updates its own configuration files. Set it on every server.</source>
+        <translation>允许 reconfig 命令更改成员。服务器随后会更新自己的配置文件。请在每台服务器上设置。</translation>
+    </message>
+    <message>
+        <source>%1 is ignored, because it is invalid: %2</source>
+        <translation>%1 无效，已忽略：%2</translation>
+    </message>
+    <message>
+        <source>server %1 cannot use the address %2, because server %3 uses it</source>
+        <translation>服务器 %1 不能使用地址 %2，因为服务器 %3 正在使用它</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid server line; the format is server.N=host:quorumPort:electionPort;clientPort</source>
+        <translation>“%1”不是有效的服务器配置行；格式为 server.N=host:quorumPort:electionPort;clientPort</translation>
+    </message>
+    <message>
+        <source>the line of server %1 has no client port; append one, such as ;2181</source>
+        <translation>服务器 %1 的配置行没有客户端端口；请在末尾添加，例如 ;2181</translation>
+    </message>
+    <message>
+        <source>servers cannot be added or removed one by one, because the ensemble uses groups; give the full list of members instead</source>
+        <translation>集群使用了分组，因此不能逐台添加或移除服务器；请改为提供完整的成员列表</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid server id</source>
+        <translation>“%1”不是有效的服务器 ID</translation>
+    </message>
+    <message>
+        <source>unknown key %1; a list of members can contain only server.N, group.N and weight.N</source>
+        <translation>未知的配置项 %1；成员列表只能包含 server.N、group.N 和 weight.N</translation>
+    </message>
+    <message>
+        <source>the line of server %1 has an invalid host name</source>
+        <translation>服务器 %1 的配置行中的主机名无效</translation>
+    </message>
+    <message>
+        <source>server %1 uses port %2 twice; its quorum, election and client ports must differ</source>
+        <translation>服务器 %1 重复使用了端口 %2；它的 quorum 端口、选举端口和客户端端口必须各不相同</translation>
+    </message>
+    <message>
+        <source>an ensemble can have at most %1 members</source>
+        <translation>一个集群最多只能有 %1 个成员</translation>
+    </message>
+    <message>
+        <source>at least one participant must remain</source>
+        <translation>必须至少保留一个参与者</translation>
+    </message>
+    <message>
+        <source>at least two participants must remain, unless the servers have standaloneEnabled=false</source>
+        <translation>必须至少保留两个参与者，除非服务器设置了 standaloneEnabled=false</translation>
+    </message>
+    <message>
+        <source>It is not known whether server %1 is running. Start it before you add it.</source>
+        <translation>无法确定服务器 %1 是否在运行。请先启动它再添加。</translation>
+    </message>
+    <message>
+        <source>Server %1 is not running or cannot be reached. Start it before you add it.</source>
+        <translation>服务器 %1 没有运行或无法访问。请先启动它再添加。</translation>
+    </message>
+    <message>
+        <source>Server %1 is running, but has not synchronised with this ensemble&apos;s leader. Check its zoo.cfg and its log.</source>
+        <translation>服务器 %1 正在运行，但尚未与此集群的 Leader 同步。请检查它的 zoo.cfg 和日志。</translation>
+    </message>
+    <message>
+        <source>The quorum would be lost, so the change will be refused. Running voters after it: %1; required: %2. Start more servers first.</source>
+        <translation>更改后将达不到法定人数，因此会被拒绝。更改后运行中的投票成员：%1；需要：%2。请先启动更多服务器。</translation>
+    </message>
+    <message>
+        <source>The new quorum depends on the observer, so the change will be refused. Remove the observer, then add it as a participant.</source>
+        <translation>新的法定人数依赖该观察者，因此更改会被拒绝。请先移除该观察者，再以参与者身份添加它。</translation>
+    </message>
+    <message>
+        <source>Server %1 is the leader. Another server will take over, and all clients will reconnect and keep their sessions.</source>
+        <translation>服务器 %1 是 Leader。另一台服务器会接任，所有客户端都会重新连接，会话保持不变。</translation>
+    </message>
+    <message>
+        <source>Only just enough voters are running. One more failure would stop the ensemble.</source>
+        <translation>运行中的投票成员刚好达到法定人数。再发生一次故障，集群就会停止服务。</translation>
+    </message>
+    <message>
+        <source>This server is standalone, so it has no members to change. Add standaloneEnabled=false, reconfigEnabled=true and a server.N line for it to its zoo.cfg, and restart it.</source>
+        <translation>这是一台单机服务器，没有可更改的成员。请在它的 zoo.cfg 中加入 standaloneEnabled=false、reconfigEnabled=true 和它自己的 server.N 行，然后重启它。</translation>
+    </message>
+    <message>
+        <source>This ensemble uses voting groups, for which there is no preview. Use reconfig -members in the shell instead.</source>
+        <translation>此集群使用投票分组，无法预览。请改在 shell 中使用 reconfig -members。</translation>
+    </message>
+    <message>
+        <source>An ensemble needs at least one voter. Add another participant first.</source>
+        <translation>集群至少需要一个投票成员。请先添加另一个参与者。</translation>
+    </message>
+    <message>
+        <source>A single voter tolerates no failure.</source>
+        <translation>只有一个投票成员时，无法容忍任何故障。</translation>
+    </message>
+    <message>
+        <source>A single voter tolerates no failure. The servers allow it only with standaloneEnabled=false.</source>
+        <translation>只有一个投票成员时，无法容忍任何故障。服务器只有在设置了 standaloneEnabled=false 时才允许这样做。</translation>
+    </message>
+    <message>
+        <source>%1 voters tolerate no more failures than %2. Use an odd number of voters.</source>
+        <translation>%1 个投票成员的集群能容忍的故障并不比 %2 个的多。请使用奇数个投票成员。</translation>
+    </message>
+    <message>
+        <source>Server %1 is not a member of the ensemble.</source>
+        <translation>服务器 %1 不是集群的成员。</translation>
+    </message>
+    <message>
+        <source>Server %1 is already a member. Choose another ID.</source>
+        <translation>服务器 %1 已经是成员。请选择其他 ID。</translation>
+    </message>
+    <message>
+        <source>Enter the host name or IP address of the new server, without a port.</source>
+        <translation>请输入新服务器的主机名或 IP 地址，不要带端口。</translation>
+    </message>
+    <message>
+        <source>The change is invalid: %1</source>
+        <translation>更改无效：%1</translation>
+    </message>
+    <message>
+        <source>Reconfiguration is disabled. Add reconfigEnabled=true to the zoo.cfg of every server, and restart the servers one at a time.</source>
+        <translation>重新配置已禁用。请在每台服务器的 zoo.cfg 中加入 reconfigEnabled=true，然后逐台重启服务器。</translation>
+    </message>
+    <message>
+        <source>This connection may not change /zookeeper/config. Authenticate as a superuser (superDigest, superUser or X509AuthenticationProvider.superUser on the servers), or ask a superuser to grant you write permission on that znode.</source>
+        <translation>此连接无权更改 /zookeeper/config。请以超级用户身份认证（服务器上的 superDigest、superUser 或 X509AuthenticationProvider.superUser），或者请超级用户授予您该节点的写权限。</translation>
+    </message>
+    <message>
+        <source>Too few of the new voters are connected to the leader to form a quorum. Start the missing servers, wait until they are FOLLOWING, and try again.</source>
+        <translation>连接到 Leader 的新投票成员太少，达不到法定人数。请启动缺少的服务器，等它们进入 FOLLOWING 状态后重试。</translation>
+    </message>
+    <message>
+        <source>The members were changed by another client after the preview, so this change was not made. Review the current members and try again.</source>
+        <translation>预览之后，另一个客户端更改了成员，因此本次更改没有执行。请查看当前成员后重试。</translation>
+    </message>
+    <message>
+        <source>Another reconfiguration is in progress. Wait until it has finished, and try again.</source>
+        <translation>另一项重新配置正在进行。请等它完成后重试。</translation>
+    </message>
+    <message>
+        <source>This server does not support reconfiguration. If it is standalone, add standaloneEnabled=false, reconfigEnabled=true and a server.N line for it to its zoo.cfg, and restart it.</source>
+        <translation>此服务器不支持重新配置。如果它是单机服务器，请在它的 zoo.cfg 中加入 standaloneEnabled=false、reconfigEnabled=true 和它自己的 server.N 行，然后重启它。</translation>
+    </message>
+    <message>
+        <source>The leader rejected the new member list; its log has the reason. An ensemble needs at least two voters, unless its servers have standaloneEnabled=false.</source>
+        <translation>Leader 拒绝了新的成员列表，原因见它的日志。除非服务器设置了 standaloneEnabled=false，否则集群至少需要两个投票成员。</translation>
+    </message>
+    <message>
+        <source>The ensemble did not confirm the change, but it may still take effect. Check the members before you try again.</source>
+        <translation>集群没有确认此更改，但它仍可能生效。请先检查成员，再重试。</translation>
+    </message>
+    <message>
+        <source>Cannot change the members: %1</source>
+        <translation>无法更改成员：%1</translation>
+    </message>
+    <message>
+        <source>the %1 is now %2</source>
+        <translation>%1现在是 %2</translation>
+    </message>
+    <message>
+        <source>cannot move the %1 to %2: %3</source>
+        <translation>无法把%1改为 %2：%3</translation>
+    </message>
+    <message>
+        <source>No server starts.</source>
+        <translation>任何服务器都无法启动。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper does not start.</source>
+        <translation>Apache ZooKeeper 无法启动。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper before 3.9.3 does not start. Later versions and Vivarium delete the file and start.</source>
+        <translation>3.9.3 之前的 Apache ZooKeeper 无法启动。之后的版本和 Vivarium 会删除该文件并启动。</translation>
+    </message>
+    <message>
+        <source>Vivarium does not start.</source>
+        <translation>Vivarium 无法启动。</translation>
+    </message>
+    <message>
+        <source>No server starts as a member of an ensemble.</source>
+        <translation>任何服务器都无法作为集群成员启动。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper does not start as a member of an ensemble.</source>
+        <translation>Apache ZooKeeper 无法作为集群成员启动。</translation>
+    </message>
+    <message>
+        <source>Vivarium does not start as a member of an ensemble.</source>
+        <translation>Vivarium 无法作为集群成员启动。</translation>
+    </message>
+    <message>
+        <source>Some servers do not start.</source>
+        <translation>部分服务器无法启动。</translation>
+    </message>
+    <message>
+        <source>A server that starts on these files lacks some of the logged changes.</source>
+        <translation>用这些文件启动的服务器会缺少部分已记入日志的更改。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper logs the error “%1”.</source>
+        <translation>Apache ZooKeeper 会记录错误“%1”。</translation>
+    </message>
+    <message>
+        <source>If the rest of the ensemble has a quorum, move version-2 aside and let the server resynchronise. Otherwise restore a backup, or repair the directory into a copy.</source>
+        <translation>如果集群的其余成员仍构成法定人数，请移走 version-2，让服务器重新同步。否则请从备份恢复，或将目录修复到副本。</translation>
+    </message>
+    <message>
+        <source>The file is sound.</source>
+        <translation>文件完好。</translation>
+    </message>
+    <message>
+        <source>The file has problems.</source>
+        <translation>文件存在问题。</translation>
+    </message>
+    <message>
+        <source>The directory is sound. A server would start on it with all data.</source>
+        <translation>目录完好。服务器可以启动，且数据完整。</translation>
+    </message>
+    <message>
+        <source>No server would start on this directory.</source>
+        <translation>任何服务器都无法用此目录启动。</translation>
+    </message>
+    <message>
+        <source>Some servers would not start on this directory, and others would lack data.</source>
+        <translation>部分服务器无法用此目录启动，其他服务器则会缺少数据。</translation>
+    </message>
+    <message>
+        <source>Some servers would not start on this directory.</source>
+        <translation>部分服务器无法用此目录启动。</translation>
+    </message>
+    <message>
+        <source>A server would start on this directory, but data would be missing.</source>
+        <translation>服务器可以用此目录启动，但会缺少数据。</translation>
+    </message>
+    <message>
+        <source>A server would start on this directory, but the files have problems.</source>
+        <translation>服务器可以用此目录启动，但文件存在问题。</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper 3.8 to 3.9.2</source>
+        <translation>Apache ZooKeeper 3.8 至 3.9.2</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper 3.9.3 and later</source>
+        <translation>Apache ZooKeeper 3.9.3 及更高版本</translation>
+    </message>
+    <message>
+        <source>Vivarium</source>
+        <translation>Vivarium</translation>
+    </message>
+    <message>
+        <source>Starts</source>
+        <translation>可以启动</translation>
+    </message>
+    <message>
+        <source>Starts, but lacks data</source>
+        <translation>可以启动，但缺少数据</translation>
+    </message>
+    <message>
+        <source>Does not start</source>
+        <translation>无法启动</translation>
+    </message>
+    <message>
+        <source>Write the number %1 into %2, or repair the directory into a copy.</source>
+        <translation>请将数字 %1 写入 %2，或将目录修复到副本。</translation>
+    </message>
+    <message>
+        <source>%1 does not contain a valid epoch.</source>
+        <translation>%1 中没有有效的纪元。</translation>
+    </message>
+    <message>
+        <source>The current epoch (%1) is older than the last zxid, %2, whose epoch is %3.</source>
+        <translation>当前纪元（%1）早于最后的 zxid %2，后者的纪元为 %3。</translation>
+    </message>
+    <message>
+        <source>The accepted epoch (%1) is less than the current epoch (%2).</source>
+        <translation>已接受的纪元（%1）小于当前纪元（%2）。</translation>
+    </message>
+    <message>
+        <source>%1 looks like a renamed copy of a data file.</source>
+        <translation>%1 看起来是某个数据文件改名后的副本。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper reads it despite the suffix. This check and Vivarium ignore it, so the result may not apply to Apache.</source>
+        <translation>尽管带有后缀，Apache ZooKeeper 仍会读取它。本检查和 Vivarium 会忽略它，因此结果可能不适用于 Apache。</translation>
+    </message>
+    <message>
+        <source>Move the file out of the directory.</source>
+        <translation>请将该文件移出目录。</translation>
+    </message>
+    <message>
+        <source>%1 is not in %2, where the server expects it.</source>
+        <translation>%1 不在服务器期望的位置 %2 中。</translation>
+    </message>
+    <message>
+        <source>Move the file there, or correct dataDir and dataLogDir.</source>
+        <translation>请将文件移到该位置，或更正 dataDir 和 dataLogDir。</translation>
+    </message>
+    <message>
+        <source>This alone does not stop a server, but the history may be incomplete.</source>
+        <translation>仅此问题不会导致服务器无法启动，但历史可能不完整。</translation>
+    </message>
+    <message>
+        <source>Check the file&apos;s permissions and the disk, and run the check again.</source>
+        <translation>请检查文件权限和磁盘，然后重新检查。</translation>
+    </message>
+    <message>
+        <source>The file contains no transactions. Move it out of the directory, or repair the directory into a copy.</source>
+        <translation>该文件不含任何事务。请将它移出目录，或将目录修复到副本。</translation>
+    </message>
+    <message>
+        <source>If a server replays this part of the log, Apache ZooKeeper applies these transactions and Vivarium skips them.</source>
+        <translation>如果服务器重放这部分日志，Apache ZooKeeper 会应用这些事务，而 Vivarium 会跳过它们。</translation>
+    </message>
+    <message>
+        <source>Compare this directory with those of the other members.</source>
+        <translation>请将此目录与其他成员的目录进行比较。</translation>
+    </message>
+    <message>
+        <source>Checking %1</source>
+        <translation>正在检查 %1</translation>
+    </message>
+    <message>
+        <source>This is normal if the server is running or was killed. Servers ignore the record, which was never acknowledged.</source>
+        <translation>如果服务器正在运行或曾被强制终止，这是正常现象。该记录从未被确认，服务器会忽略它。</translation>
+    </message>
+    <message>
+        <source>The transactions between zxid %1 and zxid %2 are missing.</source>
+        <translation>缺少 zxid %1 与 zxid %2 之间的事务。</translation>
+    </message>
+    <message>
+        <source>A later snapshot contains their changes, so only the history is incomplete. This is normal after a member has received a snapshot from the leader.</source>
+        <translation>之后的快照包含了这些更改，因此只是历史不完整。成员从 Leader 收到快照后，这是正常现象。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper cannot read this record, but does not need it to start.</source>
+        <translation>Apache ZooKeeper 无法读取此记录，但启动时不需要它。</translation>
+    </message>
+    <message>
+        <source>Transaction %1 has %2 bytes. With jute.maxbuffer=%3, Apache ZooKeeper reads at most %4 bytes.</source>
+        <translation>事务 %1 有 %2 字节。当 jute.maxbuffer=%3 时，Apache ZooKeeper 最多读取 %4 字节。</translation>
+    </message>
+    <message>
+        <source>Set jute.maxbuffer to at least %1 on all servers, or repair the directory into a copy.</source>
+        <translation>请在所有服务器上将 jute.maxbuffer 设为至少 %1，或将目录修复到副本。</translation>
+    </message>
+    <message>
+        <source>Transaction %1 is a version check outside a multi.</source>
+        <translation>事务 %1 是不在 multi 中的版本检查。</translation>
+    </message>
+    <message>
+        <source>Checking the transactions</source>
+        <translation>正在检查事务</translation>
+    </message>
+    <message>
+        <source>%1 is incomplete.</source>
+        <translation>%1 不完整。</translation>
+    </message>
+    <message>
+        <source>The checksum of %1 does not match its contents.</source>
+        <translation>%1 的校验和与其内容不符。</translation>
+    </message>
+    <message>
+        <source>Loading %1</source>
+        <translation>正在加载 %1</translation>
+    </message>
+    <message>
+        <source>Checking the znodes</source>
+        <translation>正在检查节点</translation>
+    </message>
+    <message>
+        <source>From zxid %1 on, the digest of the tree does not match the recorded digest.</source>
+        <translation>从 zxid %1 起，数据树的摘要与记录的摘要不符。</translation>
+    </message>
+    <message>
+        <source>A server that starts on these files has a different tree than the leader had. Transactions are missing, or this member has diverged.</source>
+        <translation>用这些文件启动的服务器，其数据树与 Leader 当时的不同。原因是缺少事务，或该成员已出现分歧。</translation>
+    </message>
+    <message>
+        <source>Compare this directory with those of the other members. Then move version-2 aside on the member that differs, and let it resynchronise.</source>
+        <translation>请将此目录与其他成员的目录进行比较，然后在存在差异的成员上移走 version-2，让它重新同步。</translation>
+    </message>
+    <message>
+        <source>The value of %1 has %2 bytes, which exceeds jute.maxbuffer (%3).</source>
+        <translation>%1 的值有 %2 字节，超过了 jute.maxbuffer（%3）。</translation>
+    </message>
+    <message>
+        <source>A client with the same limit is disconnected when it reads the value.</source>
+        <translation>使用相同限制的客户端在读取该值时会断开连接。</translation>
+    </message>
+    <message>
+        <source>Make the value smaller, or raise jute.maxbuffer on all servers and clients. If it is already higher, run the check with that limit.</source>
+        <translation>请减小该值，或在所有服务器和客户端上调高 jute.maxbuffer。如果已经调高，请使用该限制进行检查。</translation>
+    </message>
+    <message>
+        <source>%1 contains some changes up to zxid %2, but the logs continue it only up to zxid %3.</source>
+        <translation>%1 包含直到 zxid %2 的部分更改，但其后的日志只延续到 zxid %3。</translation>
+    </message>
+    <message>
+        <source>The tree mixes earlier and later states until a leader sends the remaining transactions. This is normal for a running or killed member.</source>
+        <translation>在 Leader 发来其余事务之前，数据树会混合较早和较晚的状态。对于正在运行或被强制终止的成员，这是正常现象。</translation>
+    </message>
+    <message>
+        <source>If this is a backup, add the logs that follow the snapshot.</source>
+        <translation>如果这是备份，请补上该快照之后的日志。</translation>
+    </message>
+    <message>
+        <source>There is no snapshot, and the logs start in epoch %1. Any changes of earlier epochs are missing.</source>
+        <translation>没有快照，且日志从纪元 %1 开始。更早纪元中的更改（如果有）已丢失。</translation>
+    </message>
+    <message>
+        <source>%1 contains a value of %2 bytes. With jute.maxbuffer=%3, Apache ZooKeeper reads at most %4 bytes.</source>
+        <translation>%1 包含一个 %2 字节的值。当 jute.maxbuffer=%3 时，Apache ZooKeeper 最多读取 %4 字节。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper skips this snapshot and loads an older one.</source>
+        <translation>Apache ZooKeeper 会跳过此快照，并加载较早的快照。</translation>
+    </message>
+    <message>
+        <source>Servers cannot use this snapshot, and load another one if there is one.</source>
+        <translation>服务器无法使用此快照；如果有其他快照，则会加载其他快照。</translation>
+    </message>
+    <message>
+        <source>Check the disk, and move the file out of the directory.</source>
+        <translation>请检查磁盘，并将该文件移出目录。</translation>
+    </message>
+    <message>
+        <source>The logs end before its zxid, so they cannot replace it.</source>
+        <translation>日志在它的 zxid 之前就已结束，因此无法代替它。</translation>
+    </message>
+    <message>
+        <source>This is normal if the server is writing the snapshot, or was killed while doing so. Servers use another snapshot.</source>
+        <translation>如果服务器正在写入该快照，或在写入时被强制终止，这是正常现象。服务器会使用其他快照。</translation>
+    </message>
+    <message>
+        <source>Restore a snapshot from a backup. If the rest of the ensemble has a quorum, move version-2 aside instead, and let the server resynchronise.</source>
+        <translation>请从备份恢复快照。如果集群的其余成员仍构成法定人数，请改为移走 version-2，让服务器重新同步。</translation>
+    </message>
+    <message>
+        <source>The logs start at an empty tree, as is usual for ZooKeeper 3.4. Start the server once with snapshot.trust.empty=true, or repair the directory into a copy.</source>
+        <translation>日志从空树开始，这在 ZooKeeper 3.4 中很常见。请使用 snapshot.trust.empty=true 启动一次服务器，或将目录修复到副本。</translation>
+    </message>
+    <message>
+        <source>There are transaction logs, but no snapshot.</source>
+        <translation>有事务日志，但没有快照。</translation>
+    </message>
+    <message>
+        <source>None of the snapshots is intact.</source>
+        <translation>没有任何完好的快照。</translation>
+    </message>
+    <message>
+        <source>A server that starts on these files has an empty tree.</source>
+        <translation>用这些文件启动的服务器，其数据树为空。</translation>
+    </message>
+    <message>
+        <source>Parts of the logs of %1 cannot be read, and were not compared.</source>
+        <translation>%1 的部分日志无法读取，因此未进行比较。</translation>
+    </message>
+    <message>
+        <source>%1 logged transaction %2, which %3 does not have. A later snapshot has replaced it.</source>
+        <translation>%1 记录了事务 %2，而 %3 没有该事务。之后的快照已将其取代。</translation>
+    </message>
+    <message>
+        <source>Comparing the logs</source>
+        <translation>正在比较日志</translation>
+    </message>
+    <message>
+        <source>The members have not diverged.</source>
+        <translation>各成员之间没有分歧。</translation>
+    </message>
+    <message>
+        <source>The members have no zxid in common, so nothing was compared.</source>
+        <translation>各成员没有共同的 zxid，因此未进行任何比较。</translation>
+    </message>
+    <message>
+        <source>%1 has no zxid in common with another member, and was not compared.</source>
+        <translation>%1 与其他成员没有共同的 zxid，因此未进行比较。</translation>
+    </message>
+    <message>
+        <source>Decide which member has the correct data. Stop the other one, move its version-2 directory aside, and let it resynchronise.</source>
+        <translation>请确定哪个成员的数据正确，然后停止另一个成员，移走它的 version-2 目录，让它重新同步。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different transactions at zxid %3.</source>
+        <translation>%1 和 %2 在 zxid %3 上的事务不同。</translation>
+    </message>
+    <message>
+        <source>%1 has transaction %2, but %3 does not.</source>
+        <translation>%1 有事务 %2，而 %3 没有。</translation>
+    </message>
+    <message>
+        <source>%1 has transaction %2, but %3 has started a new epoch without it.</source>
+        <translation>%1 有事务 %2，而 %3 在没有该事务的情况下开始了新纪元。</translation>
+    </message>
+    <message>
+        <source>This is normal if %1 stopped before the transaction was committed. It discards the transaction when it rejoins the ensemble.</source>
+        <translation>如果 %1 在该事务提交之前就已停止，这是正常现象。它重新加入集群时会丢弃该事务。</translation>
+    </message>
+    <message>
+        <source>The logs agree, but the trees of %1 and %2 differ at zxid %3. The cause is in a snapshot, or is older than the logs that they share.</source>
+        <translation>日志一致，但 %1 和 %2 在 zxid %3 处的数据树不同。原因在快照中，或早于它们共有的日志。</translation>
+    </message>
+    <message>
+        <source>A comparison needs the directories of at least two members, or a lab with several servers.</source>
+        <translation>比较需要至少两个成员的目录，或一个包含多台服务器的实验集群。</translation>
+    </message>
+    <message>
+        <source>Comparing the trees</source>
+        <translation>正在比较数据树</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; does not exist.</source>
+        <translation>“%1”不存在。</translation>
+    </message>
+    <message>
+        <source>%1 contains no ZooKeeper snapshots or transaction logs. Choose a data directory that contains version-2, a snapshot or log file, a zoo.cfg, or a lab.</source>
+        <translation>%1 中没有 ZooKeeper 快照或事务日志。请选择包含 version-2 的数据目录、快照或日志文件、zoo.cfg 或实验集群。</translation>
+    </message>
+    <message>
+        <source>%1 sets %2 to &quot;%3&quot;, but that directory does not exist or cannot be accessed. Choose the data directory itself.</source>
+        <translation>%1 将 %2 设为“%3”，但该目录不存在或无法访问。请直接选择数据目录。</translation>
+    </message>
+    <message>
+        <source>%1 is not a ZooKeeper snapshot, a transaction log, or a zoo.cfg that sets dataDir.</source>
+        <translation>%1 不是 ZooKeeper 快照、事务日志或设置了 dataDir 的 zoo.cfg。</translation>
+    </message>
+    <message>
+        <source>%1 contains several data directories. Choose one of them.</source>
+        <translation>%1 包含多个数据目录。请选择其中一个。</translation>
+    </message>
+    <message>
+        <source>%1 is an archive. Extract it, and choose the extracted files.</source>
+        <translation>%1 是归档文件。请先解压，再选择解压出的文件。</translation>
+    </message>
+    <message>
+        <source>%1 is a lab with its own logs. To use a separate log directory, choose one of its servers.</source>
+        <translation>%1 是自带日志的实验集群。如需使用单独的日志目录，请选择其中一台服务器。</translation>
+    </message>
+    <message>
+        <source>Unknown operation &quot;%1&quot;. Use one of these: %2.</source>
+        <translation>未知的操作“%1”。请使用以下之一：%2。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid session ID. Use an ID such as 0x100000a2b3c0001.</source>
+        <translation>“%1”不是有效的会话 ID。请使用 0x100000a2b3c0001 这样的 ID。</translation>
+    </message>
+    <message>
+        <source>The path &quot;%1&quot; must start with a slash.</source>
+        <translation>路径“%1”必须以斜杠开头。</translation>
+    </message>
+    <message>
+        <source>Unknown filter &quot;%1&quot;.</source>
+        <translation>未知的筛选条件“%1”。</translation>
+    </message>
+    <message>
+        <source>%1 is empty or has an incomplete header.</source>
+        <translation>%1 为空或文件头不完整。</translation>
+    </message>
+    <message>
+        <source>%1 does not start with the header of a transaction log.</source>
+        <translation>%1 的开头不是事务日志的文件头。</translation>
+    </message>
+    <message>
+        <source>The logs contain too many transactions. Open fewer files at once.</source>
+        <translation>日志中的事务过多。请减少一次打开的文件数。</translation>
+    </message>
+    <message>
+        <source>The record at offset %2 of %1 is not a valid transaction.</source>
+        <translation>%1 中偏移量 %2 处的记录不是有效的事务。</translation>
+    </message>
+    <message>
+        <source>The transactions %2 to %3, starting in %1, are ignored because %4 replaces them.</source>
+        <translation>从 %1 开始的事务 %2 至 %3 已被 %4 取代，因此被忽略。</translation>
+    </message>
+    <message>
+        <source>Records from offset %2 of %1 are ignored, because zxid %3 is repeated or out of order.</source>
+        <translation>由于 zxid %3 重复或顺序错误，%1 中从偏移量 %2 开始的记录被忽略。</translation>
+    </message>
+    <message>
+        <source>The record at offset %2 of %1 has a wrong checksum.</source>
+        <translation>%1 中偏移量 %2 处的记录校验和错误。</translation>
+    </message>
+    <message>
+        <source>The record at offset %2 of %1 has an invalid length or end marker.</source>
+        <translation>%1 中偏移量 %2 处的记录长度或结束标记无效。</translation>
+    </message>
+    <message>
+        <source>%1 ends with an incomplete record at offset %2.</source>
+        <translation>%1 的末尾在偏移量 %2 处有一条不完整的记录。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid zxid or time. Use a zxid such as 0x100000012, or a time such as 20:14 or 2026-03-01T20:14:07.</source>
+        <translation>“%1”不是有效的 zxid 或时间。请使用 0x100000012 这样的 zxid，或 20:14、2026-03-01T20:14:07 这样的时间。</translation>
+    </message>
+    <message>
+        <source>Zxid %1 is not in these files, which cover %2 to %3.</source>
+        <translation>zxid %1 不在这些文件中，它们涵盖 %2 至 %3。</translation>
+    </message>
+    <message>
+        <source>These files contain no transactions, so a time cannot be used. Use a zxid, such as %1.</source>
+        <translation>这些文件不含事务，因此无法使用时间。请使用 zxid，例如 %1。</translation>
+    </message>
+    <message>
+        <source>The time %1 is not in the logs, which cover %2 to %3.</source>
+        <translation>时间 %1 不在日志范围内，日志涵盖 %2 至 %3。</translation>
+    </message>
+    <message>
+        <source>Filtering transactions</source>
+        <translation>正在筛选事务</translation>
+    </message>
+    <message>
+        <source>Writing transactions</source>
+        <translation>正在写入事务</translation>
+    </message>
+    <message>
+        <source>Cannot write the transactions. Check that there is enough disk space.</source>
+        <translation>无法写入事务。请检查磁盘空间是否充足。</translation>
+    </message>
+    <message>
+        <source>The tree changed while %1 was written, so this state may contain later changes. Choose a later zxid for an exact state.</source>
+        <translation>写入 %1 期间数据树发生了变化，因此该状态可能包含之后的更改。如需精确的状态，请选择更晚的 zxid。</translation>
+    </message>
+    <message>
+        <source>Session %1 may have ended while %2 was written, and the log does not list its ephemeral znodes. They may be missing, and the pzxid of their parents may be out of date.</source>
+        <translation>会话 %1 可能在写入 %2 期间结束，而日志没有列出它的临时节点。这些节点可能缺失，其父节点的 pzxid 也可能已过时。</translation>
+    </message>
+    <message>
+        <source>The snapshot does not contain the ACL of %1, which is shown without permissions.</source>
+        <translation>快照中没有 %1 的 ACL，因此该节点显示为没有任何权限。</translation>
+    </message>
+    <message>
+        <source>This state does not match the digest in transaction %1. Transactions may be missing, or this server&apos;s data differed from the leader&apos;s.</source>
+        <translation>该状态与事务 %1 中的摘要不一致。可能缺少事务，或者此服务器的数据与 Leader 不同。</translation>
+    </message>
+    <message>
+        <source>Transactions between %1 and %2 may be missing from the logs.</source>
+        <translation>日志中可能缺少 %1 与 %2 之间的事务。</translation>
+    </message>
+    <message>
+        <source>The files do not show whether the tree changed while %1 was written, so this state may contain later changes.</source>
+        <translation>无法从这些文件判断写入 %1 期间数据树是否发生了变化，因此该状态可能包含之后的更改。</translation>
+    </message>
+    <message>
+        <source>Transaction %1 cannot be applied to the tree, so earlier transactions are missing.</source>
+        <translation>事务 %1 无法应用到数据树，说明缺少更早的事务。</translation>
+    </message>
+    <message>
+        <source>a past state cannot be changed</source>
+        <translation>过去的状态不能修改</translation>
+    </message>
+    <message>
+        <source>Writing the snapshot</source>
+        <translation>正在写入快照</translation>
+    </message>
+    <message>
+        <source>%1 already contains data. Choose a new directory.</source>
+        <translation>%1 中已有数据。请选择一个新目录。</translation>
+    </message>
+    <message>
+        <source>Reading %1</source>
+        <translation>正在读取 %1</translation>
+    </message>
+    <message>
+        <source>There is no readable snapshot before this point, so the later %1 was used. Znodes may be missing or have later values, and unknown ACLs are shown as open.</source>
+        <translation>此时间点之前没有可读取的快照，因此使用了更晚的 %1。节点可能缺失或带有之后的值，未知的 ACL 显示为完全开放。</translation>
+    </message>
+    <message>
+        <source>There is no readable snapshot, so this state has only the znodes that the logs mention. Unknown values are shown as empty, and unknown ACLs as open.</source>
+        <translation>没有可读取的快照，因此该状态只包含日志中出现的节点。未知的值显示为空，未知的 ACL 显示为完全开放。</translation>
+    </message>
+    <message>
+        <source>The transactions between %1 and %2 are missing. Znodes may be missing or out of date, and unknown ACLs are shown as open.</source>
+        <translation>缺少 %1 与 %2 之间的事务。节点可能缺失或已过时，未知的 ACL 显示为完全开放。</translation>
+    </message>
+    <message>
+        <source>The snapshot is damaged, so znodes may be missing or wrong, and unknown ACLs are shown as open: %1</source>
+        <translation>快照已损坏，节点可能缺失或有误，未知的 ACL 显示为完全开放：%1</translation>
+    </message>
+    <message>
+        <source>There is no readable snapshot or transaction.</source>
+        <translation>没有可读取的快照或事务。</translation>
+    </message>
+    <message>
+        <source>%1 does not exist at zxid %2.</source>
+        <translation>%1 在 zxid %2 时不存在。</translation>
+    </message>
+    <message>
+        <source>Copying the subtree</source>
+        <translation>正在复制子树</translation>
+    </message>
+    <message>
+        <source>The operation was cancelled.</source>
+        <translation>操作已取消。</translation>
+    </message>
+    <message>
+        <source>Transaction %1 is discarded, because an earlier one is lost.</source>
+        <translation>由于更早的事务已丢失，事务 %1 将被丢弃。</translation>
+    </message>
+    <message>
+        <source>Transaction %1 is missing or cannot be read.</source>
+        <translation>事务 %1 缺失或无法读取。</translation>
+    </message>
+    <message>
+        <source>The %1 transactions from %2 to %3 are discarded, because an earlier one is lost.</source>
+        <translation>由于更早的事务已丢失，从 %2 到 %3 的 %1 个事务将被丢弃。</translation>
+    </message>
+    <message>
+        <source>The %1 transactions from %2 to %3 are missing or cannot be read.</source>
+        <translation>从 %2 到 %3 的 %1 个事务缺失或无法读取。</translation>
+    </message>
+    <message>
+        <source>Any transactions after %1 in the unreadable part of %2 (offset %3) are lost. Their number is unknown.</source>
+        <translation>%2 中无法读取的部分（偏移量 %3）里，%1 之后的事务都已丢失，数量未知。</translation>
+    </message>
+    <message>
+        <source>The changes after %1 in the damaged snapshot %2 are lost.</source>
+        <translation>已损坏的快照 %2 中，%1 之后的更改已丢失。</translation>
+    </message>
+    <message>
+        <source>The copy contains one snapshot of the tree at zxid %1. Znodes: %2.</source>
+        <translation>副本包含数据树在 zxid %1 处的一个快照。节点数：%2。</translation>
+    </message>
+    <message>
+        <source>Transactions discarded in total: %1. Missing or unreadable: %2.</source>
+        <translation>丢弃的事务总数：%1。缺失或无法读取的事务数：%2。</translation>
+    </message>
+    <message>
+        <source>Restart the clients that have seen a later zxid, because the server refuses their connections.</source>
+        <translation>请重启见过更晚 zxid 的客户端，否则服务器会拒绝它们的连接。</translation>
+    </message>
+    <message>
+        <source>The oversized value of %1 is replaced with an empty value.</source>
+        <translation>%1 的超大值将被替换为空值。</translation>
+    </message>
+    <message>
+        <source>To keep oversized values, repair with a higher jute.maxbuffer. Otherwise the copy differs from the other members at the same zxid, so it must replace the data of all members.</source>
+        <translation>如需保留超大的值，请使用更高的 jute.maxbuffer 进行修复。否则副本与其他成员在同一 zxid 上的数据不同，因此必须用它替换所有成员的数据。</translation>
+    </message>
+    <message>
+        <source>The repair cannot correct this.</source>
+        <translation>修复无法纠正此问题。</translation>
+    </message>
+    <message>
+        <source>The logs and older snapshots are not copied. Keep the original for its history, and start the server with an empty dataLogDir if it has one.</source>
+        <translation>日志和较早的快照不会被复制。请保留原目录以便查看历史；如果服务器配置了 dataLogDir，请使用空目录启动。</translation>
+    </message>
+    <message>
+        <source>Current epoch: %1. Accepted epoch: %2.</source>
+        <translation>当前纪元：%1。已接受的纪元：%2。</translation>
+    </message>
+    <message>
+        <source>Writing the copy</source>
+        <translation>正在写入副本</translation>
+    </message>
+    <message>
+        <source>The directory cannot be repaired while files are in the wrong directory, because their data would be lost. Move them first.</source>
+        <translation>有文件位于错误的目录中，此时修复会丢失其中的数据，因此无法修复。请先移动这些文件。</translation>
+    </message>
+    <message>
+        <source>The directory cannot be repaired, because it has no intact snapshot and its logs do not start at an empty tree. Restore a snapshot from a backup or from another member.</source>
+        <translation>该目录没有完好的快照，且日志不是从空树开始，因此无法修复。请从备份或其他成员恢复快照。</translation>
+    </message>
+    <message>
+        <source>Specify a new directory for the copy.</source>
+        <translation>请为副本指定一个新目录。</translation>
+    </message>
+    <message>
+        <source>%1 is inside the original directory. Choose a directory outside it.</source>
+        <translation>%1 位于原目录之内。请选择原目录之外的目录。</translation>
+    </message>
+    <message>
+        <source>%1 is not an empty directory. Choose a new or empty directory.</source>
+        <translation>%1 不是空目录。请选择新目录或空目录。</translation>
+    </message>
+    <message>
+        <source>Searching for bursts of deletions</source>
+        <translation>正在查找集中删除</translation>
+    </message>
+    <message>
+        <source>%1 has changed since it was opened. Open the directory again.</source>
+        <translation>%1 在打开之后已被修改。请重新打开该目录。</translation>
+    </message>
+    <message>
+        <source>Reading transactions</source>
+        <translation>正在读取事务</translation>
+    </message>
+    <message>
+        <source>Reading the versions of the znode</source>
+        <translation>正在读取节点的各个版本</translation>
+    </message>
+    <message>
+        <source>Searching for deleted znodes</source>
+        <translation>正在搜索已删除的节点</translation>
+    </message>
+    <message>
+        <source>Comparing with the latest state</source>
+        <translation>正在与最新状态比较</translation>
+    </message>
+    <message>
+        <source>A client added this server (%1). The lab does not run it, and its state is unknown.</source>
+        <translation>这台服务器（%1）是客户端添加的。它不由实验集群运行，状态未知。</translation>
+    </message>
+    <message>
+        <source>Server %1 stopped before it could join the lab.</source>
+        <translation>服务器 %1 在加入实验集群之前就停止了。</translation>
+    </message>
+    <message>
+        <source>no server is serving clients</source>
+        <translation>没有服务器在为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>Cannot reconfigure the running lab (%1). Stop the lab, then add or remove the server.</source>
+        <translation>无法重新配置运行中的实验集群（%1）。请先停止实验集群，再添加或移除服务器。</translation>
+    </message>
+    <message>
+        <source>%1 did not accept the credentials (HTTP 401). Check the authentication method, the user and the password.</source>
+        <translation>%1 未接受凭据（HTTP 401）。请检查认证方式、用户名和密码。</translation>
+    </message>
+    <message>
+        <source>%1 does not allow this user to download a snapshot (HTTP 403). Use the superuser, or on Apache ZooKeeper a user who has all permissions on the root znode.</source>
+        <translation>%1 不允许此用户下载快照（HTTP 403）。请使用超级用户；在 Apache ZooKeeper 上，也可以使用对根节点拥有全部权限的用户。</translation>
+    </message>
+    <message>
+        <source>%1 has written a snapshot too recently (HTTP 429). By default it allows one every 5 minutes (admin.rateLimiterIntervalInMS). Wait, or choose another server.</source>
+        <translation>%1 刚写过快照（HTTP 429）。默认每 5 分钟只允许一次（admin.rateLimiterIntervalInMS）。请稍后再试，或选择另一台服务器。</translation>
+    </message>
+    <message>
+        <source>The snapshot command is disabled on %1 (HTTP 503). Set admin.snapshot.enabled=true and restart the server.</source>
+        <translation>%1 禁用了 snapshot 命令（HTTP 503）。请设置 admin.snapshot.enabled=true 并重启服务器。</translation>
+    </message>
+    <message>
+        <source>%1 does not have the snapshot command, which requires ZooKeeper 3.9 or later. Copy the server&apos;s data directory instead.</source>
+        <translation>%1 没有 snapshot 命令，该命令需要 ZooKeeper 3.9 或更高版本。请改为复制服务器的数据目录。</translation>
+    </message>
+    <message>
+        <source>%1 did not send a snapshot: %2</source>
+        <translation>%1 没有发送快照：%2</translation>
+    </message>
+    <message>
+        <source>%1 did not send a snapshot (HTTP %2). Check the AdminServer port and the server&apos;s log.</source>
+        <translation>%1 没有发送快照（HTTP %2）。请检查 AdminServer 端口和服务器日志。</translation>
+    </message>
+    <message>
+        <source>The connection to %1 was closed after %2 of %3 bytes. Try again.</source>
+        <translation>与 %1 的连接已关闭，只收到 %2 字节，共 %3 字节。请重试。</translation>
+    </message>
+    <message>
+        <source>The file that %1 sent is not a snapshot.</source>
+        <translation>%1 发送的文件不是快照。</translation>
+    </message>
+    <message>
+        <source>%1 is not an HTTP server. Check the AdminServer port.</source>
+        <translation>%1 不是 HTTP 服务器。请检查 AdminServer 端口。</translation>
+    </message>
+    <message>
+        <source>The snapshot needs %1 MB, but the disk has only %2 MB free. Choose another directory.</source>
+        <translation>快照需要 %1 MB，但磁盘只剩 %2 MB。请选择其他目录。</translation>
+    </message>
+    <message>
+        <source>%1 sent more than the %2 bytes that it announced.</source>
+        <translation>%1 发送的数据超过了它声明的 %2 字节。</translation>
+    </message>
+    <message>
+        <source>The AdminServer accepts only users and passwords that consist of printable ASCII characters, without spaces.</source>
+        <translation>AdminServer 只接受由可打印 ASCII 字符组成且不含空格的用户名和密码。</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Choose another directory.</source>
+        <translation>%1 已存在。请选择其他目录。</translation>
+    </message>
+    <message>
+        <source>The download failed: %1. Check the AdminServer port. Because the connection uses TLS, the AdminServer must accept HTTPS.</source>
+        <translation>下载失败：%1。请检查 AdminServer 端口。由于连接使用 TLS，AdminServer 必须接受 HTTPS。</translation>
+    </message>
+    <message>
+        <source>The download failed: %1. Check the AdminServer port, and admin.enableServer in zoo.cfg.</source>
+        <translation>下载失败：%1。请检查 AdminServer 端口，以及 zoo.cfg 中的 admin.enableServer。</translation>
+    </message>
+    <message>
+        <source>the ensemble was reconfigured, and this server is now an observer</source>
+        <translation>集群已重新配置，本服务器现在是观察者</translation>
+    </message>
+    <message>
+        <source>the ensemble was reconfigured, and this server is no longer an observer</source>
+        <translation>集群已重新配置，本服务器不再是观察者</translation>
+    </message>
+    <message>
+        <source>rejected a reconfiguration: %1</source>
+        <translation>已拒绝重新配置请求：%1</translation>
+    </message>
+    <message>
+        <source>cannot update %1 after a reconfiguration: %2. The server continues, and keeps the members in its data directory. Make the directory of that file writable</source>
+        <translation>重新配置后无法更新 %1：%2。服务器会继续运行，并把成员保存在数据目录中。请将该文件所在的目录设为可写</translation>
+    </message>
+    <message>
+        <source>the version of the members (%1) is higher than any zxid; set a lower version in the configuration of every server</source>
+        <translation>成员列表的版本（%1）高于所有 zxid；请在每台服务器的配置中设置较低的版本</translation>
+    </message>
+    <message>
+        <source>too few of the new participants are connected and synchronised; start them first</source>
+        <translation>已连接并完成同步的新参与者太少；请先启动它们</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, or was written by a newer version of Vivarium; %2</source>
+        <translation>%1 已损坏，或由较新版本的 Vivarium 写入；%2</translation>
+    </message>
+    <message>
+        <source>The operation failed unexpectedly: %1</source>
+        <translation>操作意外失败：%1</translation>
+    </message>
+    <message>
+        <source>Waiting for the server to write the snapshot</source>
+        <translation>正在等待服务器写入快照</translation>
+    </message>
+    <message>
+        <source>Downloading: %1 of %2 MB</source>
+        <translation>正在下载：%1 / %2 MB</translation>
+    </message>
+    <message>
+        <source>There is nothing to restore at %1. Ephemeral znodes and the znodes below /zookeeper are never restored.</source>
+        <translation>%1 下没有可恢复的内容。临时节点和 /zookeeper 下的节点不会被恢复。</translation>
+    </message>
+    <message>
+        <source>The subtree has more than %1 znodes or %2 MB of values. Restore its children separately.</source>
+        <translation>该子树的节点超过 %1 个，或值超过 %2 MB。请分别恢复它的各个子节点。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -7153,6 +8077,21 @@
     <message>
         <source>Added in the monitoring settings</source>
         <translation>在监控设置中添加</translation>
+    </message>
+</context>
+<context>
+    <name>HistoryMoments</name>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
     </message>
 </context>
 <context>
@@ -9910,6 +10849,318 @@
     </message>
 </context>
 <context>
+    <name>viv::CheckMembersDialog</name>
+    <message>
+        <source>Compare with other members</source>
+        <translation>与其他成员比较</translation>
+    </message>
+    <message>
+        <source>Comparison of the members</source>
+        <translation>成员的比较结果</translation>
+    </message>
+    <message>
+        <source>The members and their differences appear here.</source>
+        <translation>各成员及其差异将显示在这里。</translation>
+    </message>
+    <message>
+        <source>Show in History</source>
+        <translation>在历史中显示</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Another member</source>
+        <translation>另一个成员</translation>
+    </message>
+    <message>
+        <source>Its data directory</source>
+        <translation>它的数据目录</translation>
+    </message>
+    <message>
+        <source>Its log directory</source>
+        <translation>它的日志目录</translation>
+    </message>
+    <message>
+        <source>Only if the logs are kept separately</source>
+        <translation>仅在日志单独存放时填写</translation>
+    </message>
+    <message>
+        <source>Add and compare</source>
+        <translation>添加并比较</translation>
+    </message>
+    <message>
+        <source>Comparing the members…</source>
+        <translation>正在比较成员…</translation>
+    </message>
+    <message>
+        <source>The comparison failed.</source>
+        <translation>比较失败。</translation>
+    </message>
+    <message>
+        <source>Add the data directory of another member.</source>
+        <translation>请添加另一个成员的数据目录。</translation>
+    </message>
+    <message>
+        <source>The comparison finds the first zxid at which the members differ. It only reads their files.</source>
+        <translation>比较会找出成员之间第一个不同的 zxid，并且只读取它们的文件。</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>First logged zxid</source>
+        <translation>日志中的第一个 zxid</translation>
+    </message>
+    <message>
+        <source>Last zxid</source>
+        <translation>最后的 zxid</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Operation</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>No transactions from this zxid on</source>
+        <translation>从该 zxid 起没有事务</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>The values differ</source>
+        <translation>值不同</translation>
+    </message>
+    <message>
+        <source>The ACLs differ</source>
+        <translation>ACL 不同</translation>
+    </message>
+    <message>
+        <source>The Stats differ</source>
+        <translation>Stat 不同</translation>
+    </message>
+    <message>
+        <source>Only on %1</source>
+        <translation>仅存在于 %1</translation>
+    </message>
+</context>
+<context>
+    <name>viv::CheckPage</name>
+    <message>
+        <source>Check</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>The check was cancelled.</source>
+        <translation>检查已取消。</translation>
+    </message>
+    <message>
+        <source>Choose “Check again” to restart it.</source>
+        <translation>选择“重新检查”可再次开始。</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>重新检查</translation>
+    </message>
+    <message>
+        <source>The server&apos;s jute.maxbuffer, in bytes</source>
+        <translation>服务器的 jute.maxbuffer（字节）</translation>
+    </message>
+    <message>
+        <source>Compare with other members…</source>
+        <translation>与其他成员比较…</translation>
+    </message>
+    <message>
+        <source>Repair into a copy…</source>
+        <translation>修复到副本…</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Standalone</source>
+        <translation>单机</translation>
+    </message>
+    <message>
+        <source>Ensemble member</source>
+        <translation>集群成员</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>严重程度</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>偏移量</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>诊断结果</translation>
+    </message>
+    <message>
+        <source>Consequence</source>
+        <translation>后果</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>处理方法</translation>
+    </message>
+    <message>
+        <source>Details of the finding</source>
+        <translation>检查结果的详情</translation>
+    </message>
+    <message>
+        <source>The check failed.</source>
+        <translation>检查失败。</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>未发现问题</translation>
+    </message>
+    <message>
+        <source>Problems appear here with their causes and remedies.</source>
+        <translation>问题及其原因和处理方法会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Checking the files…</source>
+        <translation>正在检查文件…</translation>
+    </message>
+    <message>
+        <source>The check only reads the directory.</source>
+        <translation>检查只会读取目录。</translation>
+    </message>
+    <message>
+        <source>Snapshots: %1. Logs: %2. Transactions: %3. Digests compared: %4.</source>
+        <translation>快照：%1。日志：%2。事务：%3。已比较的摘要：%4。</translation>
+    </message>
+    <message>
+        <source>Similar findings that are not listed: %1.</source>
+        <translation>未列出的类似结果：%1。</translation>
+    </message>
+    <message>
+        <source>%1 as an ensemble member: %2</source>
+        <translation>%1 作为集群成员：%2</translation>
+    </message>
+    <message>
+        <source>%1, standalone: %2</source>
+        <translation>%1 单机运行：%2</translation>
+    </message>
+    <message>
+        <source>No action is needed.</source>
+        <translation>无需处理。</translation>
+    </message>
+    <message>
+        <source>Show %1 in History</source>
+        <translation>在历史中显示 %1</translation>
+    </message>
+</context>
+<context>
+    <name>viv::CheckProgress</name>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+</context>
+<context>
+    <name>viv::CheckRepairDialog</name>
+    <message>
+        <source>Directory for the copy</source>
+        <translation>副本的目录</translation>
+    </message>
+    <message>
+        <source>A new or empty directory</source>
+        <translation>新目录或空目录</translation>
+    </message>
+    <message>
+        <source>Repair into a copy</source>
+        <translation>修复到副本</translation>
+    </message>
+    <message>
+        <source>What the repair loses</source>
+        <translation>修复会丢失的内容</translation>
+    </message>
+    <message>
+        <source>Write the copy</source>
+        <translation>写入副本</translation>
+    </message>
+    <message>
+        <source>Open the copy</source>
+        <translation>打开副本</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>The repair was cancelled.</source>
+        <translation>修复已取消。</translation>
+    </message>
+    <message>
+        <source>Planning the repair…</source>
+        <translation>正在制定修复计划…</translation>
+    </message>
+    <message>
+        <source>A repair is not possible.</source>
+        <translation>无法修复。</translation>
+    </message>
+    <message>
+        <source>The copy will lack some data. The original is not changed.</source>
+        <translation>副本将缺少部分数据。原目录不会被修改。</translation>
+    </message>
+    <message>
+        <source>The repair loses no transactions. The original is not changed.</source>
+        <translation>修复不会丢失任何事务。原目录不会被修改。</translation>
+    </message>
+    <message>
+        <source>The discarded transactions change these znodes, among others:</source>
+        <translation>被丢弃的事务修改了以下节点（仅列出一部分）：</translation>
+    </message>
+    <message>
+        <source>The discarded transactions change these znodes:</source>
+        <translation>被丢弃的事务修改了以下节点：</translation>
+    </message>
+    <message>
+        <source>The repaired copy has been written.</source>
+        <translation>修复后的副本已写入。</translation>
+    </message>
+    <message>
+        <source>Use %1 as the server&apos;s data directory.</source>
+        <translation>请将 %1 用作服务器的数据目录。</translation>
+    </message>
+</context>
+<context>
     <name>viv::ClientSettingsDialog</name>
     <message>
         <source>Client settings</source>
@@ -10156,14 +11407,6 @@
         <translation>打开</translation>
     </message>
     <message>
-        <source>Open the left znode in Browse</source>
-        <translation>在“浏览”中打开左侧节点</translation>
-    </message>
-    <message>
-        <source>Open the right znode in Browse</source>
-        <translation>在“浏览”中打开右侧节点</translation>
-    </message>
-    <message>
         <source>Value on the left</source>
         <translation>左侧的值</translation>
     </message>
@@ -10186,6 +11429,14 @@
     <message>
         <source>Reading…</source>
         <translation>正在读取…</translation>
+    </message>
+    <message>
+        <source>Open the left znode</source>
+        <translation>打开左侧节点</translation>
+    </message>
+    <message>
+        <source>Open the right znode</source>
+        <translation>打开右侧节点</translation>
     </message>
 </context>
 <context>
@@ -11338,6 +12589,79 @@ Missing parents are created as persistent znodes with this ACL.</source>
     </message>
 </context>
 <context>
+    <name>viv::DeletedDialog</name>
+    <message>
+        <source>Find deleted znodes</source>
+        <translation>查找已删除的节点</translation>
+    </message>
+    <message>
+        <source>Part of the name or path</source>
+        <translation>名称或路径的一部分</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>&amp;Show tree before deletion</source>
+        <translation>显示删除前的节点树(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Znodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deleted at</source>
+        <translation>删除时间</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Deleted znodes</source>
+        <translation>已删除的节点</translation>
+    </message>
+    <message>
+        <source>The logs have not been read yet.</source>
+        <translation>日志尚未读取。</translation>
+    </message>
+    <message>
+        <source>The logs contain no matching deletion. If the znode was deleted before the logs begin, open an older backup.</source>
+        <translation>日志中没有匹配的删除记录。如果该节点在日志开始之前就已被删除，请打开更早的备份。</translation>
+    </message>
+    <message>
+        <source>ephemeral</source>
+        <translation>临时</translation>
+    </message>
+    <message>
+        <source>created again later</source>
+        <translation>之后被重新创建</translation>
+    </message>
+    <message>
+        <source>Only the latest %1 deletions are listed. Type more of the name.</source>
+        <translation>仅列出最近的 %1 次删除。请输入更完整的名称。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln deletions</source>
+        <translation>
+            <numerusform>%Ln 次删除</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::DiagnosisDialog</name>
     <message>
         <source>Ce&amp;rtificate…</source>
@@ -11548,6 +12872,72 @@ What to do: %2</source>
     </message>
 </context>
 <context>
+    <name>viv::DirectoryPages</name>
+    <message>
+        <source>Start a lab from this point…</source>
+        <translation>从此时刻启动实验集群…</translation>
+    </message>
+    <message>
+        <source>Create a lab that holds a copy of the tree at the chosen moment</source>
+        <translation>创建一个实验集群，其中包含所选时刻的节点树副本</translation>
+    </message>
+    <message>
+        <source>Read the files again (F5)</source>
+        <translation>重新读取文件 (F5)</translation>
+    </message>
+    <message>
+        <source>Close this data directory (Ctrl+W)</source>
+        <translation>关闭此数据目录 (Ctrl+W)</translation>
+    </message>
+    <message>
+        <source>Pages of the data directory</source>
+        <translation>数据目录的页面</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Space</source>
+        <translation>空间</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>比较</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Tree at %1.</source>
+        <translation>节点树的时刻：%1。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>&amp;Retry</source>
+        <translation>重试(&amp;R)</translation>
+    </message>
+</context>
+<context>
+    <name>viv::DirectoryProgress</name>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>Starting…</source>
+        <translation>正在启动…</translation>
+    </message>
+</context>
+<context>
     <name>viv::Dock</name>
     <message>
         <source>Collapse the panels (Ctrl+Shift+H)</source>
@@ -11578,6 +12968,85 @@ What to do: %2</source>
     </message>
 </context>
 <context>
+    <name>viv::DownloadDialog</name>
+    <message>
+        <source>Download a snapshot</source>
+        <translation>下载快照</translation>
+    </message>
+    <message>
+        <source>The server writes a new snapshot and sends it through its AdminServer, which requires ZooKeeper 3.9 or later. A snapshot has the current tree, but no earlier states.</source>
+        <translation>服务器会写入一个新快照，并通过 AdminServer 发送，这需要 ZooKeeper 3.9 或更高版本。快照只包含当前的节点树，不包含更早的状态。</translation>
+    </message>
+    <message>
+        <source>&amp;Download and open</source>
+        <translation>下载并打开(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Directory for the snapshot</source>
+        <translation>保存快照的目录</translation>
+    </message>
+    <message>
+        <source>User and password (digest)</source>
+        <translation>用户名和密码（digest）</translation>
+    </message>
+    <message>
+        <source>Client certificate (x509)</source>
+        <translation>客户端证书（x509）</translation>
+    </message>
+    <message>
+        <source>IP address (ip)</source>
+        <translation>IP 地址（ip）</translation>
+    </message>
+    <message>
+        <source>&amp;Connection</source>
+        <translation>连接(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Server</source>
+        <translation>服务器(&amp;S)</translation>
+    </message>
+    <message>
+        <source>AdminServer p&amp;ort</source>
+        <translation>AdminServer 端口(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Authentication</source>
+        <translation>认证方式(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>用户(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Save &amp;in</source>
+        <translation>保存位置(&amp;I)</translation>
+    </message>
+    <message>
+        <source>The snapshot contains all znodes, whatever their ACLs. It is saved in a new subdirectory that only you can read.</source>
+        <translation>快照包含所有节点，不受 ACL 限制。它会保存在一个只有您能读取的新子目录中。</translation>
+    </message>
+    <message>
+        <source>The request uses HTTPS, with the connection&apos;s TLS settings.</source>
+        <translation>请求使用 HTTPS 和该连接的 TLS 设置。</translation>
+    </message>
+    <message>
+        <source>The request uses the connection&apos;s SSH tunnel.</source>
+        <translation>请求经过该连接的 SSH 隧道。</translation>
+    </message>
+    <message>
+        <source>This connection does not use TLS, so the password and the snapshot are sent unencrypted.</source>
+        <translation>此连接未使用 TLS，因此密码和快照都以明文传输。</translation>
+    </message>
+    <message>
+        <source>The connection has been closed.</source>
+        <translation>连接已关闭。</translation>
+    </message>
+</context>
+<context>
     <name>viv::EmptyLabBar</name>
     <message>
         <source>Copy the connect string</source>
@@ -11599,12 +13068,12 @@ What to do: %2</source>
 <context>
     <name>viv::EnsembleList</name>
     <message>
-        <source>Connections and labs</source>
-        <translation>连接和实验集群</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Connections, labs and data directories</source>
+        <translation>连接、实验集群和数据目录</translation>
     </message>
 </context>
 <context>
@@ -11759,10 +13228,6 @@ This lab runs in another process.</source>
 此实验集群在另一个进程中运行。</translation>
     </message>
     <message>
-        <source>The other servers will restart one at a time to load the new configuration.</source>
-        <translation>其他服务器将逐台重启，以加载新配置。</translation>
-    </message>
-    <message>
         <source>An observer serves clients but does not vote. %1</source>
         <translation>观察者处理客户端请求，但不参与投票。%1</translation>
     </message>
@@ -11785,6 +13250,14 @@ This lab runs in another process.</source>
     <message>
         <source>Secured with %1</source>
         <translation>已启用 %1</translation>
+    </message>
+    <message>
+        <source>The standalone server will restart to form an ensemble.</source>
+        <translation>单机服务器将重启以组成集群。</translation>
+    </message>
+    <message>
+        <source>No other server has to restart.</source>
+        <translation>其他服务器都无需重启。</translation>
     </message>
 </context>
 <context>
@@ -12182,6 +13655,83 @@ This lab runs in another process.</source>
     <message>
         <source>Saved %1</source>
         <translation>已保存 %1</translation>
+    </message>
+</context>
+<context>
+    <name>viv::HistoryPage</name>
+    <message>
+        <source>Find &amp;deleted znodes…</source>
+        <translation>查找已删除的节点(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Search the names and values at this moment</source>
+        <translation>搜索此时刻的名称和值</translation>
+    </message>
+    <message>
+        <source>&amp;Go to</source>
+        <translation>转到(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Time or zxid</source>
+        <translation>时间或 zxid</translation>
+    </message>
+    <message>
+        <source>Type a time, such as 20:14 or 2026-03-01 20:14:07,
+or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
+        <translation>输入时间（如 20:14 或 2026-03-01 20:14:07）
+或 zxid（如 0x700000012 或 7.18），然后按 Enter。</translation>
+    </message>
+    <message>
+        <source>Next transaction</source>
+        <translation>下一个事务</translation>
+    </message>
+    <message>
+        <source>Previous transaction</source>
+        <translation>上一个事务</translation>
+    </message>
+    <message>
+        <source>Go to the latest state</source>
+        <translation>转到最新状态</translation>
+    </message>
+    <message>
+        <source>Latest</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>缩小</translation>
+    </message>
+    <message>
+        <source>Zoom in</source>
+        <translation>放大</translation>
+    </message>
+    <message>
+        <source>Show the whole timeline</source>
+        <translation>显示整条时间线</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>显示全部</translation>
+    </message>
+    <message>
+        <source>Check the files</source>
+        <translation>检查文件</translation>
+    </message>
+    <message numerus="yes">
+        <source>The logs have %Ln gaps.</source>
+        <translation>
+            <numerusform>日志中有 %Ln 处缺口。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln parts of the logs cannot be read.</source>
+        <translation>
+            <numerusform>日志中有 %Ln 处无法读取。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Search the tree at %1</source>
+        <translation>搜索 %1 时的节点树</translation>
     </message>
 </context>
 <context>
@@ -12768,6 +14318,72 @@ This lab runs in another process.</source>
     </message>
 </context>
 <context>
+    <name>viv::LabFromDialog</name>
+    <message>
+        <source>Start a lab from this point</source>
+        <translation>从此时刻启动实验集群</translation>
+    </message>
+    <message>
+        <source>The new lab holds a copy of the tree as it was at %1. It never contacts the original ensemble.</source>
+        <translation>新的实验集群包含节点树在 %1 时的副本，并且绝不会访问原集群。</translation>
+    </message>
+    <message>
+        <source>&amp;Start the lab</source>
+        <translation>启动实验集群(&amp;S)</translation>
+    </message>
+    <message>
+        <source>%1 copy</source>
+        <translation>%1 的副本</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Se&amp;rvers</source>
+        <translation>服务器数(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Each server keeps the whole tree in memory and on disk. The lab uses free ports on this machine.</source>
+        <translation>每台服务器都在内存和磁盘中保存整棵节点树。实验集群使用本机的空闲端口。</translation>
+    </message>
+    <message>
+        <source>ACLs</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>The ACLs are copied. To read a protected znode, authenticate as you do on the original ensemble.</source>
+        <translation>ACL 会一并复制。要读取受保护的节点，请使用与原集群相同的身份认证。</translation>
+    </message>
+    <message>
+        <source>Ephemeral znodes</source>
+        <translation>临时节点</translation>
+    </message>
+    <message>
+        <source>Their clients are not connected to the lab, so these znodes are deleted when their sessions time out, normally within a minute.</source>
+        <translation>它们的客户端没有连接到实验集群，因此这些节点会在会话超时后被删除，通常不超过一分钟。</translation>
+    </message>
+    <message>
+        <source>A lab with this name already exists.</source>
+        <translation>已有同名的实验集群。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LabHistoryTab</name>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Reading the lab&apos;s transaction logs…</source>
+        <translation>正在读取实验集群的事务日志…</translation>
+    </message>
+    <message>
+        <source>The lab has been closed.</source>
+        <translation>实验集群已关闭。</translation>
+    </message>
+</context>
+<context>
     <name>viv::LabMenu</name>
     <message>
         <source>Start all</source>
@@ -12856,6 +14472,10 @@ This lab runs in another process.</source>
     <message>
         <source>Client settings…</source>
         <translation>客户端设置…</translation>
+    </message>
+    <message>
+        <source>Show the lab&apos;s history</source>
+        <translation>查看实验集群的历史数据</translation>
     </message>
 </context>
 <context>
@@ -14002,6 +15622,22 @@ This lab runs in another process.</source>
         <source>Monitoring settings…</source>
         <translation>监控设置…</translation>
     </message>
+    <message>
+        <source>To download a snapshot, first connect to its ensemble.</source>
+        <translation>要下载快照，请先连接到相应的集群。</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>连接…</translation>
+    </message>
+    <message>
+        <source>Open data directory…</source>
+        <translation>打开数据目录…</translation>
+    </message>
+    <message>
+        <source>Download a snapshot…</source>
+        <translation>下载快照…</translation>
+    </message>
 </context>
 <context>
     <name>viv::ManualView</name>
@@ -14048,6 +15684,258 @@ This lab runs in another process.</source>
     <message>
         <source>Show health</source>
         <translation>查看健康状况</translation>
+    </message>
+</context>
+<context>
+    <name>viv::MemberChange</name>
+    <message>
+        <source>This server has no /zookeeper/config. Changing the members requires ZooKeeper 3.5 or later.</source>
+        <translation>此服务器没有 /zookeeper/config。更改成员需要 ZooKeeper 3.5 或更高版本。</translation>
+    </message>
+    <message>
+        <source>Cannot read /zookeeper/config: %1</source>
+        <translation>无法读取 /zookeeper/config：%1</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. Unlock it to change the members.</source>
+        <translation>此连接是只读的。请先解锁，再更改成员。</translation>
+    </message>
+    <message>
+        <source>The lab has been closed.</source>
+        <translation>实验集群已关闭。</translation>
+    </message>
+    <message>
+        <source>The console is not connected. The members can change only while the ensemble has a quorum.</source>
+        <translation>控制台尚未连接。只有集群达到法定人数时才能更改成员。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::MemberDialog</name>
+    <message>
+        <source>Add a member</source>
+        <translation>添加成员</translation>
+    </message>
+    <message>
+        <source>Remove a member</source>
+        <translation>移除成员</translation>
+    </message>
+    <message>
+        <source>Change a member&apos;s role</source>
+        <translation>更改成员的角色</translation>
+    </message>
+    <message>
+        <source>&amp;Server</source>
+        <translation>服务器(&amp;S)</translation>
+    </message>
+    <message>
+        <source>A&amp;uthenticate…</source>
+        <translation>认证(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Observer %1 (%2)</source>
+        <translation>观察者 %1（%2）</translation>
+    </message>
+    <message>
+        <source>Server %1 (%2)</source>
+        <translation>服务器 %1（%2）</translation>
+    </message>
+    <message>
+        <source>&amp;Add server</source>
+        <translation>添加服务器(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Remove server</source>
+        <translation>移除服务器(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Change &amp;role</source>
+        <translation>更改角色(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Add observer %1</source>
+        <translation>添加观察者 %1(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Add server %1</source>
+        <translation>添加服务器 %1(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Remove server %1</source>
+        <translation>移除服务器 %1(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Make server %1 an observer</source>
+        <translation>将服务器 %1 改为观察者(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Make server %1 a participant</source>
+        <translation>将服务器 %1 改为参与者(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Changing the members… Closing this dialog does not cancel the change.</source>
+        <translation>正在更改成员… 关闭此对话框不会取消更改。</translation>
+    </message>
+    <message>
+        <source>Reading the members…</source>
+        <translation>正在读取成员…</translation>
+    </message>
+    <message>
+        <source>The clients of server %1 will reconnect and keep their sessions.</source>
+        <translation>服务器 %1 的客户端会重新连接，会话保持不变。</translation>
+    </message>
+    <message>
+        <source>The lab creates the server and chooses its ports.</source>
+        <translation>实验集群会创建该服务器并为它选择端口。</translation>
+    </message>
+    <message>
+        <source>Server %1 and its directory will be deleted. The other servers keep their copies of the data.</source>
+        <translation>服务器 %1 及其目录将被删除。其他服务器会保留各自的数据副本。</translation>
+    </message>
+    <message>
+        <source>Server %1 keeps running and keeps its data until you stop it.</source>
+        <translation>在您停止服务器 %1 之前，它会继续运行并保留数据。</translation>
+    </message>
+    <message>
+        <source>Added server %1.</source>
+        <translation>已添加服务器 %1。</translation>
+    </message>
+    <message>
+        <source>Removed server %1.</source>
+        <translation>已移除服务器 %1。</translation>
+    </message>
+    <message>
+        <source>Removed server %1. Stop it, and remove it from your clients&apos; connect strings.</source>
+        <translation>已移除服务器 %1。请停止它，并把它从客户端的连接字符串中删除。</translation>
+    </message>
+    <message>
+        <source>Server %1 is now an observer.</source>
+        <translation>服务器 %1 现在是观察者。</translation>
+    </message>
+    <message>
+        <source>Server %1 is now a participant.</source>
+        <translation>服务器 %1 现在是参与者。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Change the members of this production ensemble?</source>
+        <translation>要更改此生产集群的成员吗？</translation>
+    </message>
+</context>
+<context>
+    <name>viv::MemberForm</name>
+    <message>
+        <source>Participant (votes)</source>
+        <translation>参与者（投票）</translation>
+    </message>
+    <message>
+        <source>Observer (does not vote)</source>
+        <translation>观察者（不投票）</translation>
+    </message>
+    <message>
+        <source>R&amp;ole</source>
+        <translation>角色(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k server</source>
+        <translation>检查服务器(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Find out whether the new server is running and has synchronised with the leader</source>
+        <translation>检查新服务器是否正在运行并已与 Leader 同步</translation>
+    </message>
+    <message>
+        <source>Lines for the new server&apos;s zoo.cfg</source>
+        <translation>新服务器的 zoo.cfg 配置行</translation>
+    </message>
+    <message>
+        <source>First start the new server with its ID in myid, the other servers&apos; settings, and these lines in zoo.cfg:</source>
+        <translation>请先启动新服务器：把它的 ID 写入 myid，沿用其他服务器的设置，并在 zoo.cfg 中加入以下各行：</translation>
+    </message>
+    <message>
+        <source>Server &amp;ID</source>
+        <translation>服务器 ID(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>主机(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Quorum port</source>
+        <translation>Quorum 端口(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>&amp;Election port</source>
+        <translation>选举端口(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Client &amp;port</source>
+        <translation>客户端端口(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;TLS port</source>
+        <translation>TLS 端口(&amp;T)</translation>
+    </message>
+</context>
+<context>
+    <name>viv::MemberPreview</name>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>NOW</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>AFTER THE CHANGE</source>
+        <translation>更改后</translation>
+    </message>
+    <message>
+        <source>Voters</source>
+        <translation>投票成员</translation>
+    </message>
+    <message>
+        <source>Observers</source>
+        <translation>观察者</translation>
+    </message>
+    <message>
+        <source>Quorum</source>
+        <translation>法定人数</translation>
+    </message>
+    <message>
+        <source>Failures tolerated</source>
+        <translation>可容忍的故障数</translation>
+    </message>
+    <message>
+        <source>Running voters</source>
+        <translation>运行中的投票成员</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1 (unknown: %2)</source>
+        <translation>%1（未知：%2）</translation>
     </message>
 </context>
 <context>
@@ -14178,6 +16066,18 @@ This lab runs in another process.</source>
     <message>
         <source>The servers appear here after the first poll.</source>
         <translation>首次轮询后，服务器会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Add member…</source>
+        <translation>添加成员…</translation>
+    </message>
+    <message>
+        <source>Remove member…</source>
+        <translation>移除成员…</translation>
+    </message>
+    <message>
+        <source>Change role…</source>
+        <translation>更改角色…</translation>
     </message>
 </context>
 <context>
@@ -14762,6 +16662,98 @@ Check the hosts and ports, and make sure that a server is running. The console k
     </message>
 </context>
 <context>
+    <name>viv::OpenDirectory</name>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>This past state is not exact.</source>
+        <translation>这个历史状态并不精确。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln snapshots</source>
+        <translation>
+            <numerusform>%Ln 个快照</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln logs</source>
+        <translation>
+            <numerusform>%Ln 个日志</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln transactions</source>
+        <translation>
+            <numerusform>%Ln 个事务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>opened read-only</source>
+        <translation>以只读方式打开</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1（%2）</translation>
+    </message>
+</context>
+<context>
+    <name>viv::OpenDirectoryDialog</name>
+    <message>
+        <source>Open data directory</source>
+        <translation>打开数据目录</translation>
+    </message>
+    <message>
+        <source>Browse a server&apos;s snapshots and transaction logs, and restore data from them. The files are only read, so the server may be running.</source>
+        <translation>浏览服务器的快照和事务日志，并从中恢复数据。文件只会被读取，因此服务器可以保持运行。</translation>
+    </message>
+    <message>
+        <source>&amp;Open</source>
+        <translation>打开(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Data directory</source>
+        <translation>数据目录</translation>
+    </message>
+    <message>
+        <source>Log directory</source>
+        <translation>日志目录</translation>
+    </message>
+    <message>
+        <source>Optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>&amp;Data directory</source>
+        <translation>数据目录(&amp;D)</translation>
+    </message>
+    <message>
+        <source>The dataDir, a lab, a zoo.cfg, or a single snapshot or log.</source>
+        <translation>可以是 dataDir、实验集群、zoo.cfg，或单个快照或日志。</translation>
+    </message>
+    <message>
+        <source>&amp;Log directory</source>
+        <translation>日志目录(&amp;L)</translation>
+    </message>
+    <message>
+        <source>The dataLogDir, if the server keeps its transaction logs separately.</source>
+        <translation>如果服务器单独存放事务日志，请填写 dataLogDir。</translation>
+    </message>
+    <message>
+        <source>Choose a &amp;file…</source>
+        <translation>选择文件(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Download a &amp;snapshot…</source>
+        <translation>下载快照(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Choose a snapshot, a log or a zoo.cfg</source>
+        <translation>选择快照、日志或 zoo.cfg</translation>
+    </message>
+</context>
+<context>
     <name>viv::OpenLab</name>
     <message>
         <source>temporary</source>
@@ -14830,6 +16822,30 @@ Check the hosts and ports, and make sure that a server is running. The console k
         <source>LABS</source>
         <translation>实验集群</translation>
     </message>
+    <message>
+        <source>Open data directory…</source>
+        <translation>打开数据目录…</translation>
+    </message>
+    <message>
+        <source>Browse earlier states of the tree in a server&apos;s files, and restore deleted znodes</source>
+        <translation>浏览服务器文件中节点树的历史状态，并恢复已删除的节点</translation>
+    </message>
+    <message>
+        <source>DATA DIRECTORIES</source>
+        <translation>数据目录</translation>
+    </message>
+    <message>
+        <source>reading…</source>
+        <translation>正在读取…</translation>
+    </message>
+    <message>
+        <source>not read</source>
+        <translation>未读取</translation>
+    </message>
+    <message>
+        <source>read-only</source>
+        <translation>只读</translation>
+    </message>
 </context>
 <context>
     <name>viv::OwnedDialog</name>
@@ -14886,6 +16902,179 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>Znodes searched: %1. Protected znodes whose children could not be searched: %2.</source>
         <translation>已搜索 %1 个节点。有 %2 个节点受保护，无法搜索其子节点。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::PastTreeModel</name>
+    <message>
+        <source>The tree is not ready yet.</source>
+        <translation>节点树尚未就绪。</translation>
+    </message>
+    <message>
+        <source>The znode does not exist at this moment.</source>
+        <translation>该节点在此时刻不存在。</translation>
+    </message>
+    <message>
+        <source>The znodes under /zookeeper belong to the servers.</source>
+        <translation>/zookeeper 下的节点属于服务器。</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode belongs to its session, and is never restored.</source>
+        <translation>临时节点属于其会话，不会被恢复。</translation>
+    </message>
+    <message>
+        <source>deleted later</source>
+        <translation>之后被删除</translation>
+    </message>
+    <message numerus="yes">
+        <source>deleted later, %Ln znodes</source>
+        <translation>
+            <numerusform>之后被删除，%Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 deleted, %2 changed</source>
+        <translation>%1 个被删除，%2 个有更改</translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 个被删除</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 个有更改</translation>
+    </message>
+    <message>
+        <source>changed later</source>
+        <translation>之后有更改</translation>
+    </message>
+</context>
+<context>
+    <name>viv::PastTreePane</name>
+    <message>
+        <source>Znodes at the chosen moment</source>
+        <translation>所选时刻的节点</translation>
+    </message>
+    <message>
+        <source>FUZZY TREE AT %1</source>
+        <translation>%1 时的节点树（模糊）</translation>
+    </message>
+    <message>
+        <source>INCOMPLETE TREE AT %1</source>
+        <translation>%1 时的节点树（不完整）</translation>
+    </message>
+    <message>
+        <source>TREE AT %1</source>
+        <translation>%1 时的节点树</translation>
+    </message>
+    <message>
+        <source>TREE</source>
+        <translation>节点树</translation>
+    </message>
+    <message>
+        <source>finding later changes…</source>
+        <translation>正在查找之后的更改…</translation>
+    </message>
+    <message>
+        <source>later changes are unknown</source>
+        <translation>之后的更改未知</translation>
+    </message>
+    <message>
+        <source>latest state</source>
+        <translation>最新状态</translation>
+    </message>
+    <message>
+        <source>marked: changed since</source>
+        <translation>标注：此后的更改</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Restore this subtree…</source>
+        <translation>恢复此子树…</translation>
+    </message>
+    <message>
+        <source>Show the transactions of this subtree</source>
+        <translation>显示此子树的事务</translation>
+    </message>
+    <message>
+        <source>Copy the path</source>
+        <translation>复制路径</translation>
+    </message>
+</context>
+<context>
+    <name>viv::PastZnodePane</name>
+    <message>
+        <source>The tree is not ready yet.</source>
+        <translation>节点树尚未就绪。</translation>
+    </message>
+    <message>
+        <source>Znode pages</source>
+        <translation>节点页面</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Stat</source>
+        <translation>Stat</translation>
+    </message>
+    <message>
+        <source>ACL</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Show the transactions of the session that owns this znode.</source>
+        <translation>显示拥有此节点的会话的事务。</translation>
+    </message>
+    <message>
+        <source>This is the value at %1. It is read-only.</source>
+        <translation>这是 %1 时的值，只读。</translation>
+    </message>
+    <message>
+        <source>version %1 · %2</source>
+        <translation>版本 %1 · %2</translation>
+    </message>
+    <message>
+        <source>This znode does not exist at %1. The History tab shows when it existed.</source>
+        <translation>此节点在 %1 时不存在。“历史”标签页会显示它何时存在过。</translation>
+    </message>
+    <message>
+        <source>does not exist at this moment</source>
+        <translation>此时刻不存在</translation>
+    </message>
+    <message>
+        <source>Select a znode to see its value and its history.
+
+To get deleted data back, click “Find deleted znodes”, or a red bar in the timeline.</source>
+        <translation>选择一个节点以查看其值和历史。
+
+如需找回已删除的数据，请单击“查找已删除的节点”或时间线上的红色竖条。</translation>
+    </message>
+    <message>
+        <source>Copy %1 and its descendants, as they were at this moment, to a connection.
+You see a preview before anything is written.</source>
+        <translation>将 %1 及其后代节点按此时刻的状态复制到某个连接。
+写入之前会先显示预览。</translation>
+    </message>
+    <message>
+        <source>Res&amp;tore %1 to a connection…</source>
+        <translation>将 %1 恢复到连接(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Res&amp;tore %1…</source>
+        <translation>恢复 %1(&amp;T)…</translation>
     </message>
 </context>
 <context>
@@ -15575,6 +17764,69 @@ Check the hosts and ports, and make sure that a server is running. The console k
     </message>
 </context>
 <context>
+    <name>viv::RestoreDialog</name>
+    <message>
+        <source>Restore a subtree</source>
+        <translation>恢复子树</translation>
+    </message>
+    <message>
+        <source>Restore %1 as it was at %2.</source>
+        <translation>将 %1 恢复为 %2 时的状态。</translation>
+    </message>
+    <message>
+        <source>Nothing is written until you confirm the preview.</source>
+        <translation>在您确认预览之前，不会写入任何内容。</translation>
+    </message>
+    <message>
+        <source>&amp;Show preview</source>
+        <translation>显示预览(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Choose a connection</source>
+        <translation>选择连接</translation>
+    </message>
+    <message>
+        <source>Co&amp;nnect…</source>
+        <translation>连接(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Connection</source>
+        <translation>连接(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Destination &amp;path</source>
+        <translation>目标路径(&amp;P)</translation>
+    </message>
+    <message>
+        <source>%1 (not connected)</source>
+        <translation>%1（未连接）</translation>
+    </message>
+    <message>
+        <source>Choose or open the connection to restore to.</source>
+        <translation>请选择或打开要恢复到的连接。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. Unlock it to restore the subtree.</source>
+        <translation>此连接是只读的。请先解锁，再恢复子树。</translation>
+    </message>
+    <message>
+        <source>This path is reserved for ZooKeeper.</source>
+        <translation>此路径是 ZooKeeper 的保留路径。</translation>
+    </message>
+    <message>
+        <source>The path is relative to the chroot %1.</source>
+        <translation>路径相对于 chroot %1。</translation>
+    </message>
+    <message>
+        <source>%1 at %2: %3</source>
+        <translation>%1（%2）：%3</translation>
+    </message>
+</context>
+<context>
     <name>viv::SaslPage</name>
     <message>
         <source>Keytab file</source>
@@ -15958,6 +18210,10 @@ Double-click for details</source>
     <message>
         <source>&amp;Remove server…</source>
         <translation>移除服务器(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>   not a member</source>
+        <translation>   非成员</translation>
     </message>
 </context>
 <context>
@@ -17026,10 +19282,6 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>此子树中没有节点含有子节点。</translation>
     </message>
     <message>
-        <source>&amp;Open in Browse</source>
-        <translation>在“浏览”中打开(&amp;O)</translation>
-    </message>
-    <message>
         <source>Show the c&amp;hildren</source>
         <translation>显示子节点(&amp;H)</translation>
     </message>
@@ -17044,6 +19296,10 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Sort &amp;by</source>
         <translation>排序依据(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Open the znode</source>
+        <translation>打开节点(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -17682,6 +19938,31 @@ A scan sends one read request per znode. It does not read values or change anyth
     </message>
 </context>
 <context>
+    <name>viv::TimelineChart</name>
+    <message>
+        <source>Timeline of writes</source>
+        <translation>写入时间线</translation>
+    </message>
+    <message>
+        <source>Chosen moment: %1. The arrow keys move it.</source>
+        <translation>所选时刻：%1。可用方向键移动。</translation>
+    </message>
+    <message>
+        <source>These files contain no transactions, so there is no timeline.</source>
+        <translation>这些文件不包含事务，因此没有时间线。</translation>
+    </message>
+    <message>
+        <source>%1
+Transactions: %2
+Deletes: %3
+Click or drag to choose a moment. Scroll to zoom.</source>
+        <translation>%1
+事务：%2
+删除：%3
+单击或拖动以选择时刻，滚动以缩放。</translation>
+    </message>
+</context>
+<context>
     <name>viv::TlsPage</name>
     <message>
         <source>Use T&amp;LS</source>
@@ -17774,6 +20055,177 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Trust store pass&amp;word</source>
         <translation>信任库密码(&amp;W)</translation>
+    </message>
+</context>
+<context>
+    <name>viv::TransactionModel</name>
+    <message>
+        <source>%1 could not be written: %2. Choose another location.</source>
+        <translation>无法写入 %1：%2。请选择其他位置。</translation>
+    </message>
+    <message>
+        <source>%1 is inside the data directory, which is opened read-only. Choose another location.</source>
+        <translation>%1 位于以只读方式打开的数据目录中。请选择其他位置。</translation>
+    </message>
+    <message>
+        <source>Filtering was cancelled. To start again, press Enter in the filter field.</source>
+        <translation>筛选已取消。如需重新开始，请在筛选框中按 Enter。</translation>
+    </message>
+    <message>
+        <source>%1, from the session history of the connection %2</source>
+        <translation>%1，来自连接 %2 的会话历史</translation>
+    </message>
+    <message>
+        <source>ZooKeeper&apos;s files do not contain client addresses.
+An address appears if Operate has recorded the session.</source>
+        <translation>ZooKeeper 的文件不包含客户端地址。
+如果“运维”记录过该会话，则会显示地址。</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Operation</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+</context>
+<context>
+    <name>viv::TransactionPanel</name>
+    <message numerus="yes">
+        <source>Exported %Ln operations to %1.</source>
+        <translation>
+            <numerusform>已将 %Ln 个操作导出到 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>TRANSACTIONS</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <source>Filter for the transactions</source>
+        <translation>事务筛选条件</translation>
+    </message>
+    <message>
+        <source>Filter, such as op:delete path:/app</source>
+        <translation>筛选，例如 op:delete path:/app</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>Add a filter condition</source>
+        <translation>添加筛选条件</translation>
+    </message>
+    <message>
+        <source>A znode and its descendants	path:/app</source>
+        <translation>某个节点及其后代节点	path:/app</translation>
+    </message>
+    <message>
+        <source>Kinds of operation	op:create,setData,delete</source>
+        <translation>操作类型	op:create,setData,delete</translation>
+    </message>
+    <message>
+        <source>The writes of a session	session:0x1000a2b</source>
+        <translation>某个会话的写入	session:0x1000a2b</translation>
+    </message>
+    <message>
+        <source>From a time or zxid	from:20:14</source>
+        <translation>从某个时间或 zxid 开始	from:20:14</translation>
+    </message>
+    <message>
+        <source>Up to a time or zxid	to:0x700000012</source>
+        <translation>到某个时间或 zxid 为止	to:0x700000012</translation>
+    </message>
+    <message>
+        <source>Paths that contain a word	config</source>
+        <translation>包含某个词的路径	config</translation>
+    </message>
+    <message>
+        <source>Show tree after this transaction</source>
+        <translation>显示此事务之后的节点树</translation>
+    </message>
+    <message>
+        <source>Show tree before this transaction</source>
+        <translation>显示此事务之前的节点树</translation>
+    </message>
+    <message>
+        <source>Filter by this path</source>
+        <translation>按此路径筛选</translation>
+    </message>
+    <message>
+        <source>Filter by this session</source>
+        <translation>按此会话筛选</translation>
+    </message>
+    <message>
+        <source>Filter by this operation</source>
+        <translation>按此操作筛选</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln operations</source>
+        <translation>
+            <numerusform>%Ln 个操作</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>No transaction matches the filter.</source>
+        <translation>没有事务符合筛选条件。</translation>
+    </message>
+    <message>
+        <source>These files contain no transactions.</source>
+        <translation>这些文件不包含事务。</translation>
+    </message>
+    <message>
+        <source>CSV (*.csv)</source>
+        <translation>CSV 文件 (*.csv)</translation>
+    </message>
+    <message>
+        <source>JSON Lines (*.jsonl)</source>
+        <translation>JSON Lines 文件 (*.jsonl)</translation>
+    </message>
+    <message>
+        <source>Text (*.txt)</source>
+        <translation>文本 (*.txt)</translation>
+    </message>
+    <message>
+        <source>Export the listed transactions</source>
+        <translation>导出列出的事务</translation>
+    </message>
+</context>
+<context>
+    <name>viv::TransactionTable</name>
+    <message>
+        <source>Transactions</source>
+        <translation>事务</translation>
     </message>
 </context>
 <context>
@@ -18184,6 +20636,122 @@ The rest of the value cannot be shown. %1</source>
     </message>
 </context>
 <context>
+    <name>viv::VersionsModel</name>
+    <message>
+        <source>null</source>
+        <translation>null</translation>
+    </message>
+    <message>
+        <source>The previous ACL is unknown.</source>
+        <translation>之前的 ACL 未知。</translation>
+    </message>
+    <message>
+        <source>The ACL was set to the same entries.</source>
+        <translation>ACL 被设置为相同的条目。</translation>
+    </message>
+    <message>
+        <source>Changes to the ACL</source>
+        <translation>ACL 的更改</translation>
+    </message>
+    <message>
+        <source>The value is unknown.</source>
+        <translation>值未知。</translation>
+    </message>
+    <message>
+        <source>Last value: %1</source>
+        <translation>最后的值：%1</translation>
+    </message>
+    <message>
+        <source>The value did not change.</source>
+        <translation>值没有变化。</translation>
+    </message>
+    <message>
+        <source>The previous value is unknown.</source>
+        <translation>之前的值未知。</translation>
+    </message>
+    <message>
+        <source>in snapshot, version %1</source>
+        <translation>来自快照，版本 %1</translation>
+    </message>
+    <message>
+        <source>created, ephemeral</source>
+        <translation>已创建，临时</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>set, version %1</source>
+        <translation>已写入，版本 %1</translation>
+    </message>
+    <message>
+        <source>ACL set</source>
+        <translation>已设置 ACL</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>%1, after a gap</source>
+        <translation>%1，之前有缺口</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>会话</translation>
+    </message>
+</context>
+<context>
+    <name>viv::VersionsPage</name>
+    <message>
+        <source>Versions of the znode</source>
+        <translation>节点的版本</translation>
+    </message>
+    <message>
+        <source>Reading the versions…</source>
+        <translation>正在读取版本…</translation>
+    </message>
+    <message>
+        <source>Reading the versions… %1%</source>
+        <translation>正在读取版本… %1%</translation>
+    </message>
+    <message>
+        <source>Changes from the previous version</source>
+        <translation>与上一版本的差异</translation>
+    </message>
+    <message>
+        <source>Show tree at this version</source>
+        <translation>显示此版本时的节点树</translation>
+    </message>
+    <message>
+        <source>The files contain no version of this znode.</source>
+        <translation>这些文件中没有此节点的任何版本。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln older versions are not listed.</source>
+        <translation>
+            <numerusform>另有 %Ln 个更早的版本未列出。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show tree before deletion</source>
+        <translation>显示删除前的节点树</translation>
+    </message>
+</context>
+<context>
     <name>viv::ViewBar</name>
     <message>
         <source>Votes</source>
@@ -18359,6 +20927,10 @@ The rest of the value cannot be shown. %1</source>
         <source>Start the first lesson, on simulated servers</source>
         <translation>在模拟的服务器上开始第一课</translation>
     </message>
+    <message>
+        <source>Open &amp;data directory…</source>
+        <translation>打开数据目录(&amp;D)…</translation>
+    </message>
 </context>
 <context>
     <name>viv::WriteDialog</name>
@@ -18433,6 +21005,65 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>%1: existing and new version</source>
         <translation>%1：现有版本与新版本</translation>
+    </message>
+    <message numerus="yes">
+        <source>Rest&amp;ore %Ln znodes</source>
+        <translation>
+            <numerusform>恢复 %Ln 个节点(&amp;O)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore to %1?</source>
+        <translation>恢复到 %1？</translation>
+    </message>
+</context>
+<context>
+    <name>viv::WriteTimeline</name>
+    <message numerus="yes">
+        <source>%Ln deletes in %1</source>
+        <translation>
+            <numerusform>%1内删除 %Ln 次</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1
+Subtree: %2
+Session: %3
+Start: %4
+Click to see the tree just before.</source>
+        <translation>%1
+子树：%2
+会话：%3
+开始时间：%4
+单击可查看删除前的节点树。</translation>
+    </message>
+    <message>
+        <source>epoch %1</source>
+        <translation>纪元 %1</translation>
+    </message>
+    <message>
+        <source>A newly elected leader started epoch %1.</source>
+        <translation>新当选的 Leader 开始了纪元 %1。</translation>
+    </message>
+    <message>
+        <source>snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>A snapshot was started at zxid %1.</source>
+        <translation>在 zxid %1 处开始生成快照。</translation>
+    </message>
+    <message>
+        <source>gap</source>
+        <translation>缺口</translation>
+    </message>
+    <message>
+        <source>Transactions are missing next to zxid %1.</source>
+        <translation>zxid %1 附近缺少事务。</translation>
+    </message>
+    <message>
+        <source>damage</source>
+        <translation>损坏</translation>
     </message>
 </context>
 <context>

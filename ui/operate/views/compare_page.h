@@ -84,7 +84,7 @@ class ComparePage : public QWidget {
     QPointer<QObject> reading_;             // Exists while the znodes of a copy are being read.
     QPointer<Journal> undoable_;
     std::optional<QString> pastWarning_; // Empty unless the left side is a past tree.
-    bool outdated_ = false; // True if the user changed znodes while the page was hidden.
+    bool outdated_ = false;              // True if the user changed znodes while the page was hidden.
 };
 
 } // namespace viv

@@ -46,7 +46,7 @@ class SpacePage : public QWidget {
 
     Session& session_;
     EnsembleHealth* health_ = nullptr; // Null for a past tree.
-    SpaceScans* scans_ = nullptr; // Null until the page is first shown, because it reads files.
+    SpaceScans* scans_ = nullptr;      // Null until the page is first shown, because it reads files.
     QComboBox *root_ = nullptr, *rate_ = nullptr;
     QPushButton* scan_ = nullptr;
     QLabel *status_ = nullptr, *problem_ = nullptr, *introduction_ = nullptr;
