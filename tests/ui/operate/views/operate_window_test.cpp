@@ -82,9 +82,10 @@ class OperateWindow : protected WithFakeMonitors, public FakeWindow {
         return all.join(QLatin1Char('|')).toStdString();
     }
     EnsembleList& list() { return *window().findChild<EnsembleList*>(); }
+    // Returns the rows of the connections and labs.
     std::string listed() {
         QStringList all;
-        for (int row = 0; row < list().count(); ++row)
+        for (int row = 0; row < list().count() && list().item(row)->text() != u"DATA DIRECTORIES"; ++row)
             all += list().item(row)->data(Qt::AccessibleTextRole).toString();
         return all.join(QLatin1Char('|')).toStdString();
     }
