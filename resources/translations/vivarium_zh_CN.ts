@@ -7142,7 +7142,7 @@
     </message>
     <message>
         <source>Note</source>
-        <translation type="unfinished"></translation>
+        <translation>备注</translation>
     </message>
     <message>
         <source>Error</source>
@@ -12612,7 +12612,7 @@ Missing parents are created as persistent znodes with this ACL.</source>
     </message>
     <message>
         <source>Znodes</source>
-        <translation type="unfinished"></translation>
+        <translation>节点数</translation>
     </message>
     <message>
         <source>Deleted at</source>
