@@ -2,6 +2,7 @@
 // read from the manual, so documenting a new one makes a test fail until a group here presses it.
 #include "tests/ui/screens/tour.h"
 
+#include "tests/core/inspect/directory_builder.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/preview_dialog.h"
 #include "ui/classroom/views/lesson_gallery.h"
@@ -12,6 +13,10 @@
 #include "ui/connections/views/authenticate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/diagnosis_dialog.h"
+#include "ui/history/models/open_directory.h"
+#include "ui/history/models/write_timeline.h"
+#include "ui/history/views/history_page.h"
+#include "ui/history/views/timeline_chart.h"
 #include "ui/labs/views/lab_dialog.h"
 #include "ui/labs/views/labs_dialog.h"
 #include "ui/operate/views/ensemble_pages.h"
@@ -393,6 +398,19 @@ void classroomShortcuts(Typist& user) {
     user.expect("Alt+H", [&] { return lesson.countsHands(); });
 }
 
+void timelineShortcuts(Typist& user) {
+    zk::inspect::DirectoryBuilder files;
+    files.create("/a");
+    const zk::Zxid before = files.create("/b"), last = files.create("/c");
+    OpenDirectory directory(files.location());
+    HistoryPage page(directory);
+    page.show();
+    ASSERT_TRUE(user.wait([&] { return directory.tree() && page.findChild<WriteTimeline*>()->hasRange(); }));
+    user.focus(*page.findChild<TimelineChart*>());
+    user.expect("Shift+Left", [&] { return directory.zxid() == before; });
+    user.expect("Shift+Right", [&] { return directory.zxid() == last; });
+}
+
 struct ShortcutGroup {
     const char* name;
     void (*press)(Typist& user);
@@ -417,6 +435,7 @@ const ShortcutGroup kShortcutGroups[] = {
     {"Views", viewShortcuts, "Alt+3 Alt+4"},
     {"ReadAs", readAsShortcut, "Alt+R"},
     {"CreateDialog", createDialogShortcut, "Ctrl+Enter"},
+    {"Timeline", timelineShortcuts, "Shift+Left Shift+Right"},
     {"Stage", stageShortcuts, "Alt+Z Alt+O Alt+J Alt+P Alt+X Alt+S Alt+T Alt+E Alt+W Alt+A"},
     {"Classroom", classroomShortcuts, "Alt+PgUp Alt+PgDown Alt+N Alt+F Alt+L Shift+F1 F5 Alt+C Alt+H"}};
 
