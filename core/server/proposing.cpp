@@ -6,13 +6,6 @@ namespace zk::server {
 
 using jute::OpCode;
 
-namespace {
-
-// Bounds for the number of transactions that a standalone server commits in one turn.
-constexpr std::size_t kCommitsInATurn = 128, kMostCommitsInATurn = 1024;
-
-} // namespace
-
 void Proposing::takeAuthority() {
     authority_ = std::make_unique<Authority>(history_.tree(), common_.config, common_.now);
     sessions_ = &authority_->sessions;

@@ -7,6 +7,9 @@
 
 namespace zk::server {
 
+// Bounds for the number of transactions that a standalone server commits in one turn.
+inline constexpr std::size_t kCommitsInATurn = 128, kMostCommitsInATurn = 1024;
+
 class Proposing : public State {
   public:
     using State::State;

@@ -2,7 +2,7 @@
 // and nothing acknowledged that is not durable.
 #include "driver.h"
 
-#include "server/role.h"
+#include "server/proposing.h"
 
 namespace zk::server::testing {
 
