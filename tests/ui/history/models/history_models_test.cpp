@@ -31,16 +31,16 @@ class HistoryModels : public testing::Test, protected DeletedConfig {
 };
 
 TEST_F(HistoryModels, TimelineMarksEventsAndZoomsWithinTheLogs) {
-    using Kind = WriteTimeline::Marker::Kind;
+    using MarkerKind = WriteTimeline::Marker::Kind;
     WriteTimeline timeline;
     timeline.setDirectory(files.open());
     ASSERT_TRUE(
-        wait([&] { return !timeline.markers().empty() && timeline.markers()[0].kind == Kind::Burst; }));
+        wait([&] { return !timeline.markers().empty() && timeline.markers()[0].kind == MarkerKind::Burst; }));
     const WriteTimeline::Marker burst = timeline.markers()[0];
     EXPECT_EQ(burst.zxid, intact);
     EXPECT_EQ(burst.path, "/app/config");
     EXPECT_TRUE(burst.label.startsWith(QLatin1String("8 deletes in 1.")));
-    EXPECT_EQ(std::ranges::count(timeline.markers(), Kind::Snapshot, &WriteTimeline::Marker::kind), 2);
+    EXPECT_EQ(std::ranges::count(timeline.markers(), MarkerKind::Snapshot, &WriteTimeline::Marker::kind), 2);
     EXPECT_FALSE(timeline.adjacentBurst(intact, true));
     EXPECT_TRUE(timeline.adjacentBurst(files.last(), false));
     EXPECT_GT(timeline.stepBar(intact, true), intact);
