@@ -21022,7 +21022,7 @@ The rest of the value cannot be shown. %1</source>
     <message numerus="yes">
         <source>%Ln deletes in %1</source>
         <translation>
-            <numerusform>%1内删除 %Ln 次</numerusform>
+            <numerusform>%1 内删除 %Ln 次</numerusform>
         </translation>
     </message>
     <message>

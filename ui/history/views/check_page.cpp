@@ -76,6 +76,7 @@ QLayout* CheckPage::makeActions() {
     maxBuffer_->setAccessibleName(tr("The server's jute.maxbuffer, in bytes"));
     maxBuffer_->setToolTip(maxBuffer_->accessibleName());
     maxBuffer_->setRange(1024, INT_MAX);
+    maxBuffer_->setButtonSymbols(QAbstractSpinBox::NoButtons);
     maxBuffer_->setSingleStep(1 << 20);
     maxBuffer_->setValue(int(zk::inspect::kDefaultMaxBuffer));
     maxBuffer_->setKeyboardTracking(false);
