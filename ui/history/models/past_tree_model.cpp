@@ -98,7 +98,8 @@ QVariant PastTreeModel::data(const QModelIndex& index, int role) const {
     if (note.isEmpty()) return TreeModel::data(index, role);
     if (role == NoteRole) return note;
     if (role != NoteColourRole) return viv::listed({TreeModel::data(index, role).toString(), note});
-    const Theme& theme = themeOf(QGuiApplication::palette());
+    const QPalette palette = QGuiApplication::palette();
+    const Theme& theme = themeOf(palette);
     return mark.deleted || mark.deletedBelow > 0 ? theme.crashed : theme.looking;
 }
 

@@ -221,7 +221,8 @@ QVariant TransactionModel::data(const QModelIndex& index, int role) const {
     const int column = index.column();
     if (role == Qt::DisplayRole) return textOf(*operation, column);
     if (role == Qt::ForegroundRole) {
-        const Theme& theme = themeOf(QGuiApplication::palette());
+        const QPalette palette = QGuiApplication::palette();
+        const Theme& theme = themeOf(palette);
         if (column == Op && operation->op == "delete") return theme.crashed;
         if (column == Op && operation->op == "error") return theme.looking;
         return column == Time || column == Author || column == Details ? theme.quiet : theme.text;

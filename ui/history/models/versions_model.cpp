@@ -121,7 +121,8 @@ QVariant VersionsModel::data(const QModelIndex& index, int role) const {
     if (version == nullptr) return {};
     const bool hasTime = version->time.ms != 0;
     if (role == Qt::ForegroundRole) {
-        const Theme& theme = themeOf(QGuiApplication::palette());
+        const QPalette palette = QGuiApplication::palette();
+        const Theme& theme = themeOf(palette);
         if (index.column() != What) return theme.quiet;
         return isDeletion(*version) ? theme.crashed : version->afterGap ? theme.looking : theme.text;
     }
