@@ -229,6 +229,14 @@ Result<Zxid> parseMoment(std::string_view text, const DataDirectory& directory) 
                                    isoTime(moment->first), isoTime(range->first), isoTime(range->second))};
 }
 
+Zxid zxidBefore(const DataDirectory& directory, Zxid zxid) {
+    const Zxid below(std::max<std::int64_t>(zxid.value, 1) - 1);
+    const Position count = directory.countUpTo(below);
+    const bool afterGap =
+        std::ranges::any_of(directory.gaps(), [zxid](const Gap& gap) { return gap.before == zxid; });
+    return count == 0 || afterGap ? below : directory.zxidAt(count - 1);
+}
+
 std::string isoTime(WallTime time) {
     const std::int64_t utcMs = TxnIndex::plausibleTime(time.ms), offsetMs = localOffsetMs(utcMs);
     const std::chrono::sys_time<std::chrono::milliseconds> local{std::chrono::milliseconds(utcMs + offsetMs)};

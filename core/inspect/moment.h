@@ -20,6 +20,11 @@ struct TypedMoment {
 // Parses the same text as parseMoment(), and fails only if it is invalid.
 Result<TypedMoment> readMoment(std::string_view text, const DataDirectory& directory);
 
+// Returns the moment just before the transaction with this zxid. If transactions are missing there, the
+// result is inside the gap, because the previous readable transaction does not show the state before this
+// one.
+Zxid zxidBefore(const DataDirectory& directory, Zxid zxid);
+
 // Returns the local time as ISO 8601, with milliseconds and the offset from UTC.
 std::string isoTime(WallTime time);
 

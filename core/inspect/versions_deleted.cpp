@@ -1,6 +1,7 @@
 // Finds deleted subtrees. The logs are searched backwards, so the root of a recursive delete is found before
 // its descendants.
 #include "base/characters.h"
+#include "inspect/moment.h"
 #include "inspect/past_changes.h"
 #include "inspect/past_replay.h"
 #include "inspect/versions.h"
@@ -16,15 +17,8 @@ constexpr Position kDeletionSearchStep = 16'384; // The number of transactions t
 
 // Times in a damaged log can be arbitrary, so they are not subtracted as signed numbers.
 bool exceedsDeletePause(WallTime earlier, WallTime later) {
-    return earlier
-        .ms<later.ms&& static_cast<std::uint64_t>(later.ms) - static_cast<std::uint64_t>(earlier.ms)>
-            kLongestDeletePauseMs;
-}
-
-Zxid zxidPreceding(const DataDirectory& directory, Zxid zxid) {
-    const Zxid previous(std::max<std::int64_t>(zxid.value, 1) - 1);
-    const Position count = directory.countUpTo(previous);
-    return previous.counter() == 0 && count > 0 ? directory.zxidAt(count - 1) : previous;
+    const auto pauseMs = static_cast<std::uint64_t>(later.ms) - static_cast<std::uint64_t>(earlier.ms);
+    return earlier.ms < later.ms && pauseMs > kLongestDeletePauseMs;
 }
 
 class DeletionSearch {
@@ -89,7 +83,7 @@ class DeletionSearch {
         if (event.kind != ZnodeChange::Kind::Delete || absorbed || found_.size() >= limit_) return;
         open_[event.path] = {found_.size(), time};
         found_.push_back({event.path, event.header.zxid, time, event.header.clientId, 1,
-                          zxidPreceding(directory_, event.header.zxid), event.ephemeral,
+                          zxidBefore(directory_, event.header.zxid), event.ephemeral,
                           created_.contains(hash)});
     }
 
@@ -108,7 +102,7 @@ class DeletionSearch {
             }
             Deletion& deletion = found_[open->second.index];
             ++deletion.znodes;
-            deletion.lastIntact = zxidPreceding(directory_, event.header.zxid);
+            deletion.lastIntact = zxidBefore(directory_, event.header.zxid);
             open->second.earliest = time;
             return true;
         }
@@ -144,7 +138,7 @@ Result<std::optional<Deletion>> deletionBefore(const DataDirectory& directory, c
     const Version& last = versions->list.back();
     if (last.change != Version::Change::Deleted && last.change != Version::Change::Expired)
         return std::optional<Deletion>();
-    Deletion deletion{path, last.zxid, last.time, last.session, 1, zxidPreceding(directory, last.zxid)};
+    Deletion deletion{path, last.zxid, last.time, last.session, 1, zxidBefore(directory, last.zxid)};
     deletion.ephemeral = last.ephemeral && last.change == Version::Change::Expired;
     if (last.ephemeral) return std::optional(deletion); // It had no descendants.
     const auto matches = [&path](std::string_view other) { return tree::isAtOrBelow(other, path); };

@@ -2,6 +2,7 @@
 #include "tests/core/inspect/directory_builder.h"
 
 #include "base/text_file.h"
+#include "inspect/moment.h"
 
 #include <gtest/gtest.h>
 
@@ -260,10 +261,12 @@ TEST(LogIndex, MarksAGapAtANewEpochOnlyIfSomethingWasLost) {
     writeDeletionLog(builder, {Zxid(2, 1)});
     builder.writeFile(builder.snapshots() + "/snapshot.200000000", "");
     EXPECT_TRUE(builder.open()->gaps().empty());
+    EXPECT_EQ(zxidBefore(*builder.open(), Zxid(2, 1)), Zxid(1, 2));
 
     // The leader sent a snapshot instead of the rest of the epoch.
     builder.writeFile(builder.snapshots() + "/snapshot.100000009", "");
     EXPECT_EQ(builder.open()->gaps().size(), 1u);
+    EXPECT_EQ(zxidBefore(*builder.open(), Zxid(2, 1)), Zxid(2, 0));
     std::filesystem::remove(pathOf(builder.snapshots() + "/snapshot.100000009"));
 
     // The server crashed while it wrote the second record.

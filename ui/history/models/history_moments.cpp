@@ -60,15 +60,6 @@ std::optional<zk::WallTime> timeOfZxid(const zk::inspect::DataDirectory& directo
     return count == 0 ? std::nullopt : std::optional(directory.timeAt(count - 1));
 }
 
-zk::Zxid zxidBefore(const zk::inspect::DataDirectory& directory, zk::Zxid zxid) {
-    const zk::Zxid below(std::max<std::int64_t>(zxid.value, 1) - 1);
-    const zk::inspect::Position count = directory.countUpTo(below);
-    // If transactions are missing here, the previous readable one is not the state before this one.
-    const bool afterGap = std::ranges::any_of(
-        directory.gaps(), [zxid](const zk::inspect::Gap& gap) { return gap.before == zxid; });
-    return count == 0 || afterGap ? below : directory.zxidAt(count - 1);
-}
-
 zk::Zxid adjacentZxid(const zk::inspect::DataDirectory& directory, zk::Zxid zxid, bool forward) {
     const zk::inspect::Position count = directory.countUpTo(zxid);
     if (forward) return count < directory.size() ? directory.zxidAt(count) : zxid;

@@ -4,7 +4,7 @@
 
 #include <QString>
 
-#include "inspect/directory.h"
+#include "inspect/moment.h"
 
 namespace viv {
 
@@ -23,8 +23,6 @@ QString singleLineText(std::string_view text);
 
 // Returns the time of the last transaction whose zxid is at most `zxid`, or nothing if there is none.
 std::optional<zk::WallTime> timeOfZxid(const zk::inspect::DataDirectory& directory, zk::Zxid zxid);
-// Returns the moment just before a transaction.
-zk::Zxid zxidBefore(const zk::inspect::DataDirectory& directory, zk::Zxid zxid);
 // Returns the next or the previous transaction. Returns `zxid` itself at either end of the logs.
 zk::Zxid adjacentZxid(const zk::inspect::DataDirectory& directory, zk::Zxid zxid, bool forward);
 
