@@ -245,6 +245,11 @@ void Leader::proposeChange(Instant now, Zxid zxid, TxnBytes txn, MemberChange ch
     propose(now, zxid, std::move(txn));
 }
 
+void Leader::epochStored(Instant now) {
+    impl_->now = now;
+    impl_->checkEstablished();
+}
+
 void Leader::synced(Instant now, Zxid upTo) {
     impl_->now = now;
     impl_->durable = std::max(impl_->durable, upTo);

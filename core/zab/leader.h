@@ -134,6 +134,9 @@ class Leader {
     // that hands over commits nothing after the change. It is no longer established, and steps down once its
     // learners have disconnected, or after half a tick.
     void proposeChange(Instant now, Zxid zxid, TxnBytes txn, MemberChange change);
+    // Reports that the epoch in `agreedEpoch` is durable. A leader that is a quorum by itself is established
+    // only then, because another leader could reuse the epoch after a power failure.
+    void epochStored(Instant now);
     // Our own log is durable up to and with this zxid.
     void synced(Instant now, Zxid upTo);
     // The members have changed, or are known to be agreed on: from now on these make a quorum.

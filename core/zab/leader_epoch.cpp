@@ -105,7 +105,6 @@ void Leader::Impl::checkAgreement() {
     tracer.tell(trace::EpochAgreed{epoch});
     acknowledgedBy.insert(options.self);
     synchroniseWhoMay();
-    checkEstablished();
 }
 
 Fault Leader::Impl::newLeaderAcknowledged(Link& link) {

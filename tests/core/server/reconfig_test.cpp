@@ -149,6 +149,19 @@ TEST_F(Reconfig, ChangesRolesShrinksToOneAndUsesGroups) {
     EXPECT_EQ(world.awaitLeader(), 3) << "its weight is a quorum";
 }
 
+TEST_F(Reconfig, ASoleVoterServesOnlyAfterItsEpochIsDurable) {
+    ASSERT_EQ(call(request("", "1,2"), 3).err, ErrorCode::Ok);
+    world.crash(3);
+    world.server(3).diskHeld = true;
+    world.start(3);
+    world.pass(std::chrono::milliseconds(500));
+    ASSERT_EQ(world.node(3).state(), trace::ServerState::Leading);
+    EXPECT_FALSE(world.node(3).serving());
+    world.server(3).diskHeld = false;
+    world.workDisk(3);
+    EXPECT_TRUE(world.awaitServing(3));
+}
+
 TEST_F(Reconfig, APendingChangeNeedsBothQuorumsAndIsCompletedByTheNextLeader) {
     TestClient client(world, 3);
     ASSERT_TRUE(client.connect());

@@ -359,6 +359,7 @@ inline void World::finishBatch(Server& server) {
             server.acceptedEpoch = accepted->epoch;
         } else if (const auto* current = std::get_if<SetCurrentEpoch>(&duty)) {
             server.currentEpoch = current->epoch;
+            if (server.leader && server.leader->epoch() == current->epoch) server.leader->epochStored(now);
         }
     }
     for (Send& send : batch.sends)
