@@ -51,6 +51,9 @@ struct ElectionLinks::Peer {
     // The different address in its last handshake. It is tried once if `where` fails, because one of the two
     // servers may have missed the reconfiguration that moved the peer.
     std::optional<config::Endpoint> announced;
+    // Its address in a pending change, and whether the current attempt to connect has tried that address.
+    std::optional<config::Endpoint> pending;
+    bool triedPending = false;
     std::unique_ptr<Connection> connection;
     std::unique_ptr<PeerHandshake> dial;
     bool calledMeanwhile = false; // it waits for our call, which may have set out before it listened
@@ -62,14 +65,16 @@ ElectionLinks::ElectionLinks(Turn& turn, PeerGate& gate, const config::ServerCon
                              std::unique_ptr<net::Listener> listener)
     : turn_(turn), connectPatience_(config.cnxTimeout), keepAlive_(config.tcpKeepAlive), gate_(gate),
       self_(*config.self), listener_(std::move(listener)) {
-    setMembers(config.servers);
+    setMembers(config.servers, {});
 }
 
 ElectionLinks::~ElectionLinks() = default;
 
-void ElectionLinks::setMembers(const std::map<Sid, config::Server>& members) {
+void ElectionLinks::setMembers(const std::map<Sid, config::Server>& members,
+                               const std::map<Sid, config::Endpoint>& pending) {
     // Who is no member is not called any more, unless it calls: its handshake says where it is.
     for (auto& [sid, peer] : peers_) {
+        peer.pending.reset();
         if (members.contains(sid)) continue;
         peer.isMember = false;
         peer.where = {};
@@ -80,6 +85,7 @@ void ElectionLinks::setMembers(const std::map<Sid, config::Server>& members) {
         peer.sid = sid;
         peer.isMember = true;
         peer.where = server.election;
+        if (const auto moved = pending.find(sid); moved != pending.end()) peer.pending = moved->second;
     }
 }
 
@@ -107,7 +113,7 @@ void ElectionLinks::cutOff(const CutPeers& peers) {
 }
 
 void ElectionLinks::finish(server::Ready& ready) {
-    if (ready.members) setMembers(*ready.members);
+    if (ready.members) setMembers(*ready.members, ready.pendingElection);
     for (server::ElectionMessage& message : ready.election)
         send(message.to, std::move(message.payload));
     if (ready.connectElectionPeers)
@@ -139,6 +145,7 @@ void ElectionLinks::pump(Peer& peer) {
 void ElectionLinks::dial(Sid to) {
     Peer& peer = peers_.at(to);
     if (peer.connection || peer.dial || peer.where.port == 0) return;
+    peer.triedPending = false;
     dial(peer, peer.where);
 }
 
@@ -154,6 +161,7 @@ void ElectionLinks::dialled(Sid to, Result<PeerStream> opened) {
     if (std::exchange(peer.calledMeanwhile, false) && !opened) return dial(to);
     if (const auto announced = std::exchange(peer.announced, {}); announced && !opened)
         return dial(peer, *announced);
+    if (!opened && peer.pending && !std::exchange(peer.triedPending, true)) return dial(peer, *peer.pending);
     if (!opened) {
         const Sentence why = opened.error().sentence();
         if (why != peer.trouble && opened.error().code != peerHandshakeFailed())

@@ -29,7 +29,8 @@ class ElectionLinks {
     struct Connection;
     friend struct Connection;
 
-    void setMembers(const std::map<Sid, config::Server>& members);
+    void setMembers(const std::map<Sid, config::Server>& members,
+                    const std::map<Sid, config::Endpoint>& pending);
     void send(Sid to, std::string payload);
     void dial(Sid to);
     void dial(Peer& peer, const config::Endpoint& where);

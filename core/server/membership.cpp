@@ -71,6 +71,15 @@ std::map<Sid, config::Server> Membership::everyone() const {
     return all;
 }
 
+std::map<Sid, config::Endpoint> Membership::pendingElectionAddresses() const {
+    std::map<Sid, config::Endpoint> moved;
+    for (const auto& [sid, server] : newest().servers)
+        if (const auto old = agreed_.servers.find(sid);
+            old != agreed_.servers.end() && old->second.election != server.election)
+            moved[sid] = server.election;
+    return moved;
+}
+
 void Membership::setProposed(std::optional<config::Members> members) {
     if (members && (members->servers.empty() || members->version <= agreed_.version)) members.reset();
     if ((members ? members->version : agreed_.version) == newest().version) return;

@@ -34,6 +34,8 @@ class Membership {
     bool observes(Zxid lastLogged) const;
     // Returns the members of both lists, with their committed addresses. A voter of either is a participant.
     std::map<Sid, config::Server> everyone() const;
+    // Returns the election addresses in the pending list that differ from the committed ones.
+    std::map<Sid, config::Endpoint> pendingElectionAddresses() const;
 
     // Records a change that may not be committed yet. It follows a log that ends at `lastLogged`. An earlier
     // change in that log is committed, because a leader proposes only one at a time.

@@ -166,6 +166,9 @@ struct Ready {
     // Set if the members have changed. Apply it before everything above. It has the addresses at which to
     // reach the other servers. This server's own entry, if there is one, has the addresses to listen on.
     std::optional<std::map<Sid, config::Server>> members;
+    // Set with `members`. It has the election addresses that a pending change moves. Try one if the address
+    // in `members` fails, because that server may have learned of the commit before this one.
+    std::map<Sid, config::Endpoint> pendingElection;
     std::vector<ClientLink*> dirty;   // `out` has bytes, or closing was set
     std::vector<ClientLink*> resumed; // read on
     bool dropClients = false;         // close every client connection at once (the server stopped serving)

@@ -251,6 +251,7 @@ void Role::quorumClosed(LinkId link, const Sentence& why) {
 bool Role::spreadMembers() {
     const Membership& members = common_.members;
     const std::map<Sid, config::Server>& everyone = common_.ready.members.emplace(members.everyone());
+    common_.ready.pendingElection = members.pendingElectionAddresses();
     std::set<Sid> sids;
     for (const auto& [sid, server] : everyone)
         sids.insert(sid);

@@ -21,6 +21,7 @@ struct World::Machine : trace::Sink {
     config::ServerConfig config;
     // The addresses that the server has for its peers. Its own entry has the ports that it listens on.
     std::map<Sid, config::Server> addresses;
+    std::map<Sid, config::Endpoint> pendingElection; // The server also tries these election addresses.
     std::unique_ptr<storage::MemoryDisk> disk = std::make_unique<storage::MemoryDisk>();
     std::unique_ptr<storage::Disk> seen; // what the server has for its disk, where it is not that one itself
     std::unique_ptr<storage::Store> store;

@@ -255,24 +255,31 @@ bool World::canAddress(Sid from, Sid to, trace::Port port) const {
         const auto &known = machine(caller).addresses, &actual = machine(peer).addresses;
         const auto endpoint =
             port == trace::Port::Quorum ? &config::Server::quorum : &config::Server::election;
-        return known.contains(peer) && actual.contains(peer) &&
-               (known.at(peer).*endpoint).port == (actual.at(peer).*endpoint).port;
+        if (!known.contains(peer) || !actual.contains(peer)) return false;
+        const auto listening = (actual.at(peer).*endpoint).port;
+        const auto& pending = machine(caller).pendingElection;
+        return (known.at(peer).*endpoint).port == listening ||
+               (port == trace::Port::Election && pending.contains(peer) &&
+                pending.at(peer).port == listening);
     };
     return knows(from, to) || (port == trace::Port::Election && knows(to, from));
 }
 
-void World::updateAddresses(Machine& at, std::map<Sid, config::Server> addresses) {
+void World::updateAddresses(Machine& at, server::Ready& ready) {
+    if (!ready.members || options_.joiners == 0) return;
+    std::map<Sid, config::Server>& addresses = *ready.members;
     addresses.try_emplace(at.sid, at.addresses[at.sid]); // A server that is not listed keeps its ports.
-    if (addresses == at.addresses) return;
+    if (addresses == at.addresses && ready.pendingElection == at.pendingElection) return;
     std::vector<Sid> unreachable = servers();
     std::erase_if(unreachable, [&](Sid peer) { return canAddress(at.sid, peer, trace::Port::Election); });
     at.addresses = std::move(addresses);
+    at.pendingElection = std::move(ready.pendingElection);
     for (const Sid peer : unreachable)
         network_.reconnectElection(at.sid, peer);
 }
 
 void World::perform(Machine& at, server::Ready ready) {
-    if (ready.members && options_.joiners > 0) updateAddresses(at, std::move(*ready.members));
+    updateAddresses(at, ready);
     performStore(at, ready);
     for (auto& message : ready.election)
         network_.sendElection(at.sid, message.to, std::move(message.payload));

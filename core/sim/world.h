@@ -167,7 +167,7 @@ class World : public ClientSide, private NetworkEnds {
     WallTime wallOf(const Machine& machine) const;
     bool endProcess(Sid sid);
     void perform(Machine& machine, server::Ready ready);
-    void updateAddresses(Machine& machine, std::map<Sid, config::Server> addresses);
+    void updateAddresses(Machine& machine, server::Ready& ready);
     void performStore(Machine& machine, server::Ready& ready);
     void performClients(Machine& machine, server::Ready& ready);
     void wake(Machine& machine, Instant when);

@@ -55,6 +55,11 @@ TEST(Seed, AVoterSupportsACandidateFromAChangeThatItMissed) {
     EXPECT_EQ(run({.seed = 191}).violations, std::vector<std::string>());
 }
 
+// Both new voters move their election ports, and the power fails when only one has recorded the commit.
+TEST(Seed, VotersThatMovedTheirElectionPortsFindEachOther) {
+    EXPECT_EQ(run({.seed = 4490}).violations, std::vector<std::string>());
+}
+
 TEST(Seed, IsOneStory) {
     const auto hashOf = [](std::uint64_t seed) { return run({.seed = seed, .hashesTrace = true}).traceHash; };
     const std::uint64_t first = hashOf(7);

@@ -87,5 +87,37 @@ TEST_F(MovingPorts, EveryPortOfEveryServerMovesWithoutARestart) {
 #endif
 }
 
+// The power failed after server 2 had recorded the commit and before server 1 did. Each now listens on a port
+// that the other one's committed list does not contain.
+TEST_F(MovingPorts, AServerAlsoTriesTheElectionPortInAPendingChange) {
+    const std::uint16_t port = freePort();
+    const std::string members = newLine(1, port) + "\n" + newLine(2, freePort()) + "\n";
+    for (const Sid sid : {1, 2}) {
+        write(sid, members);
+        start(sid);
+    }
+    ASSERT_TRUE(bothServe(1));
+    const std::uint64_t version = servers.at(1).host.view().configVersion + 1;
+    { // A pending change is kept only if the log reaches its version.
+        BlockingSession session(optionsFor({port}));
+        ASSERT_TRUE(create(session, "/a", ""));
+    }
+    servers.clear();
+
+    auto moved = config::parseMembers(newLine(1, freePort()) + "\n" + newLine(2, freePort()));
+    ASSERT_TRUE(moved);
+    moved->version = version;
+    for (const Sid sid : {1, 2}) {
+        auto parsed = loadConfig(fileOf(sid));
+        ASSERT_TRUE(parsed) << parsed.error().message();
+        if (sid == 1)
+            parsed->config.pendingMembers = *moved;
+        else
+            static_cast<config::Members&>(parsed->config) = *moved;
+        ASSERT_EQ(servers.try_emplace(sid, parsed->config).first->second.start(), "");
+    }
+    EXPECT_TRUE(bothServe(version)) << servers.at(1).record.text() << servers.at(2).record.text();
+}
+
 } // namespace
 } // namespace zk::host
