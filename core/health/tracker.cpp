@@ -47,6 +47,8 @@ class Tracker::Impl {
         std::swap(members, situation.members);
         for (const MemberTrend& former : members)
             if (!find(former.member.address)) situation.sessions.remove(former.member.address);
+        if (situation.configuredVoters > 0u && situation.configuredVoters != membership.voters)
+            situation.votersSettleAt = kNever; // The next sample sets the time.
         situation.configuredVoters = membership.voters;
         applyRules();
     }
@@ -55,6 +57,7 @@ class Tracker::Impl {
         start(sample.time);
         situation.now = std::max(situation.now, sample.at);
         situation.time = sample.time;
+        if (situation.votersSettleAt == kNever) situation.votersSettleAt = sample.at + situation.interval / 2;
         noteEndedSessions(situation.sessions.take(trend.member.address, sample));
         const State before = trend.member.state;
         trend.take(std::move(sample));

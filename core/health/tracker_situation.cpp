@@ -142,7 +142,9 @@ Voting Situation::countVotes() const {
         quorum.exists = false;
     const std::size_t possible = quorum.voters - std::min(quorum.voters, result.failed);
     quorum.serving = std::min(quorum.voters, std::max(seen, std::min(counted.value_or(0), possible)));
-    result.exact = result.sizeKnown && (counted || seen >= possible);
+    const bool settled =
+        std::ranges::all_of(members, [this](const auto& each) { return each.polledAt >= votersSettleAt; });
+    result.exact = result.sizeKnown && settled && (counted || seen >= possible);
     if (quorum.exists && quorum.serving < result.majority()) {
         // A serving member proves that a majority exists, whatever can be reached from here.
         quorum.serving = std::min(result.majority(), quorum.voters);

@@ -63,6 +63,8 @@ struct Situation {
     WallTime time; // The same moment by the calendar clock.
     std::vector<MemberTrend> members;
     std::optional<std::size_t> configuredVoters;
+    // After the number of voters has changed, samples from before this time may count the former voters.
+    Instant votersSettleAt;
     Voting voting;
     std::deque<Instant> elections; // The latest ones, oldest first.
     Series writes, watches;        // Transactions per second, and the watches on all members.

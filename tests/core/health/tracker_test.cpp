@@ -34,6 +34,22 @@ TEST(Tracker, LatencyCoversOnlyTheLatestPoll) {
     EXPECT_EQ(figureAfter(Metric::Latency, sums(1e6, 1e6), sums(10, 10)), std::nullopt) << "srst";
 }
 
+TEST(Tracker, AddingAVoterDoesNotWarnThatNoFailureIsTolerated) {
+    ModelledEnsemble model;
+    model.poll(3);
+    model.servers.emplace_back();
+    model.monitor({0, 1, 2, 3}, 4);
+    for (int round = 0; round < 3; ++round) {
+        model.poll();
+        EXPECT_FALSE(model.finding("no-failure-tolerated")) << round;
+    }
+    EXPECT_EQ(model.report.quorum.tolerated, 1U);
+
+    model.servers[3].state = State::Down;
+    model.poll(3);
+    EXPECT_TRUE(model.finding("no-failure-tolerated"));
+}
+
 TEST(Tracker, LatencyIsEstimatedFromTheLifetimeAverageIfThatIsPreciseEnough) {
     const auto estimate = [](double packets, double mean, double laterPackets, double laterMean) {
         return figureAfter(Metric::Latency, {{"packets_sent", packets}, {"avg_latency", mean}},
@@ -79,6 +95,7 @@ TEST(Tracker, TheQuorumSummaryClaimsOnlyWhatIsKnown) {
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: 3 of 3 voters, tolerates 1 failure");
     model.unseenFollowers = 2;
     model.monitor({1, 2}, 5);
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 5 of 5 voters") << "the voters have just changed";
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: 5 of 5 voters, tolerates 2 failures");
     model.monitor({1}, 5);
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 3 of 5 voters");
