@@ -11,9 +11,9 @@ namespace viv {
 namespace {
 
 using zk::ensemble::Finding;
-using Outcome = Finding::Outcome;
 
-Finding finding(zk::ensemble::Step step, Outcome outcome, const char* result, const char* advice = "") {
+Finding finding(zk::ensemble::Step step, Finding::Outcome outcome, const char* result,
+                const char* advice = "") {
     Finding made;
     made.step = step;
     made.outcome = outcome;
@@ -28,10 +28,11 @@ TEST(DiagnosisModel, ItsTextHasEveryStepWithResultTimeAndAdvice) {
     DiagnosisModel model;
     const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
     EXPECT_EQ(model.firstProblem(), -1);
-    model.add(finding(zk::ensemble::Step::Name, Outcome::Fine, "zk1 is 10.0.0.1"));
-    model.add(finding(zk::ensemble::Step::Word, Outcome::Doubtful, "not in the whitelist", "put it there"));
-    model.add(finding(zk::ensemble::Step::Read, Outcome::Failed, "NoNode", "correct the chroot"));
-    model.add(finding(zk::ensemble::Step::Tls, Outcome::Skipped, "not asked for"));
+    model.add(finding(zk::ensemble::Step::Name, Finding::Outcome::Fine, "zk1 is 10.0.0.1"));
+    model.add(finding(zk::ensemble::Step::Word, Finding::Outcome::Doubtful, "not in the whitelist",
+                      "put it there"));
+    model.add(finding(zk::ensemble::Step::Read, Finding::Outcome::Failed, "NoNode", "correct the chroot"));
+    model.add(finding(zk::ensemble::Step::Tls, Finding::Outcome::Skipped, "not asked for"));
     EXPECT_EQ(model.firstProblem(), 2) << "what failed goes before what is doubtful";
     const QString text = model.asText(QStringLiteral("payments"));
     for (const char* part : {"payments", "zk1:2181", "zk1 is 10.0.0.1", "ms", "failed",
