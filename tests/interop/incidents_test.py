@@ -9,6 +9,7 @@ are twenty times shorter than usual. This runs it at full length:
 
     HEALTHY_SECONDS=600 HEALTHY_INTERVAL=5 python3 tests/interop/incidents_test.py Replicated.test_heavy_load_raises_no_finding
 """
+import concurrent.futures
 import contextlib
 import itertools
 import json
@@ -16,6 +17,7 @@ import os
 import pathlib
 import re
 import resource
+import signal
 import socket
 import struct
 import subprocess
@@ -52,6 +54,12 @@ def set_data(path):
     return SET_DATA, text(path) + text("x" * 100) + struct.pack(">i", -1)
 
 
+def delete_queue(client, prefix):
+    for start in itertools.count(0, 500):
+        if client.requests([delete(f"{prefix}{number:010}") for number in range(start, start + 500)])[-1][0]:
+            return
+
+
 def write_snapshot(server, cversions):
     """Gives a server an initial snapshot with these znodes, each with the number of children that it has ever had."""
     znodes = {"": 0, "/zookeeper": 0, "/zookeeper/config": 0, "/zookeeper/quota": 0, **cversions}
@@ -68,12 +76,13 @@ def health_command(servers, timeout):
 
 
 class Watch:
-    """Runs `viv health --watch`. Each wait considers only the reports that arrive after it began."""
+    """Runs `viv health --watch`. `appears` considers every report since the previous wait ended, so that it cannot miss a
+    finding that lasts only a few polls. The other waits consider only the reports that arrive after they began."""
 
     def __init__(self, servers, interval=0.25, timeout=20):
         command = [*health_command(servers, timeout), "--watch", "--interval", str(interval)]
         self.process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
-        self.reports = []
+        self.reports, self.seen = [], 0
         self.reader = threading.Thread(target=lambda: [self.reports.append(json.loads(line)) for line in self.process.stdout])
         self.reader.start()
 
@@ -83,22 +92,40 @@ class Watch:
         self.reader.join()
         self.process.stdout.close()
 
-    def until(self, what, condition):
-        start = len(self.reports)
+    @contextlib.contextmanager
+    def paused(self):
+        """Makes the enclosed actions happen between two polls, however long they take."""
+        self.process.send_signal(signal.SIGSTOP)
         try:
-            return peers.wait_for(what, lambda: next(filter(None, map(condition, self.reports[start:])), None), 90)
+            yield
+        finally:
+            self.process.send_signal(signal.SIGCONT)
+
+    def until(self, what, condition, start=None):
+        start = len(self.reports) if start is None else start
+
+        def find():
+            for index, report in enumerate(self.reports[start:], start):
+                if found := condition(report):
+                    self.seen = index
+                    return found
+            return None
+        try:
+            return peers.wait_for(what, find, 90)
         except AssertionError as error:
-            raise AssertionError(f"{error}; the last report: {self.reports[-1:]}") from None
+            last = self.reports[-1] if self.reports else {}
+            raise AssertionError(f"{error}; findings: {last.get('findings')}; members: {last.get('members')}") from None
 
     def polls(self, count):
         wanted = len(self.reports) + count
         peers.wait_for(f"{count} reports", lambda: len(self.reports) >= wanted)
+        self.seen = wanted - 1
 
     def appears(self, rule, containing="", **fields):
         def find(report):
             return next((each for each in report["findings"]
                          if each["id"] == rule and containing in each["message"] and fields.items() <= each.items()), None)
-        print(f"{rule}:", self.until(f"{rule} with {containing!r} {fields}", find)["message"])
+        print(f"{rule}:", self.until(f"{rule} with {containing!r} {fields}", find, self.seen)["message"])
 
     def clears(self, *rules):
         self.until(f"{rules} to clear", lambda report: not any(each["id"] in rules for each in report["findings"]))
@@ -116,15 +143,18 @@ class Incidents(unittest.TestCase):
         self.addCleanup(client.vanish)
         return client
 
-    @contextlib.contextmanager
-    def repeating(self, client, requests, pause=0.0):
+    def repeating(self, client, requests, pause):
         """Sends the requests again and again, at most once per `pause` seconds."""
+        return self.looping(lambda: client.requests(requests), pause)
+
+    @contextlib.contextmanager
+    def looping(self, action, pause=0.0):
         stop, errors = threading.Event(), []
 
         def run():
             try:
                 while not stop.wait(pause):
-                    client.requests(requests)
+                    action()
             except OSError as error:
                 errors.append(error)
         thread = threading.Thread(target=run)
@@ -207,8 +237,10 @@ class Standalone(Incidents):
     def test_a_flood_of_watches(self):
         client = self.connect(self.server, source=OTHER_HOST)
         watch = self.watch()
-        for batch in range(24):
-            client.requests([(EXISTS, text(f"/watched-{batch}-{index}") + b"\1") for index in range(500)])
+        watch.polls(8)  # These define the usual number.
+        with watch.paused():
+            for batch in range(24):
+                client.requests([(EXISTS, text(f"/watched-{batch}-{index}") + b"\1") for index in range(500)])
         watch.appears("watch-flood", client=OTHER_HOST)
         client.close()
         watch.clears("watch-flood")
@@ -222,9 +254,7 @@ class Standalone(Incidents):
             watch.appears("large-child-list", path="/jobs")
             watch.appears("tree-growing")
             watch.appears("large-child-list", "exceeds", severity="critical")
-        for start in itertools.count(0, 500):
-            if client.requests([delete(f"{name}{number:010}") for number in range(start, start + 500)])[-1][0]:
-                break
+        delete_queue(client, name)
         watch.clears("tree-growing", "large-child-list")
 
     @covers("data-directory-growing", "two-leaders", "small-ensemble")
@@ -265,31 +295,46 @@ class Replicated(Incidents):
         watch = self.watch(interval=float(os.environ.get("HEALTHY_INTERVAL", 0.25)))
         watch.polls(3)
         clients = [self.connect(server) for server in self.ensemble.servers * 2]
-        with contextlib.ExitStack() as load:
-            for index, client in enumerate(clients):
-                client.create(f"/load{index}")
-            for index, client in enumerate(clients):
-                load.enter_context(self.repeating(client, [set_data(f"/load{index}"), (GET_DATA, text(f"/load{index}") + b"\0")] * 50))
+        paths = [f"/load{index}" for index in range(len(clients))]
+        for client, path in zip(clients, paths):
+            client.create(path)
+        batches = [[set_data(path), (GET_DATA, text(path) + b"\0")] * 100 for path in paths]
+        ends = [time.monotonic()] * 2
+
+        def send_round():
+            list(pool.map(PingingClient.requests, clients, batches))
+            ends.append(time.monotonic())
+        with concurrent.futures.ThreadPoolExecutor(len(clients)) as pool, self.looping(send_round):
             time.sleep(float(os.environ.get("HEALTHY_SECONDS", 10)))  # This is the duration of the load, not a wait.
-            self.assertEqual(self.check_once(*self.ensemble.servers), (0, {}))
-        print("heavy load:", sum(client.xid for client in clients), "requests,", len(watch.reports), "reports")
-        self.assertEqual([report["findings"] for report in watch.reports if report["findings"]][:1], [])
+            status, findings = self.check_once(*self.ensemble.servers)
+        self.assertEqual(status, 4 if findings else 0)
+        findings.update({each["id"]: each for report in watch.reports for each in report["findings"]})
+        # Every round waits for every server, so a server lags by at most two rounds. On an overloaded machine, that can be the
+        # 2 s from which the finding is true.
+        longest_lag = max(end - start for start, end in zip(ends, ends[2:]))
+        print(f"heavy load: {sum(client.xid for client in clients)} requests, {len(watch.reports)} reports, lag < {longest_lag:.1f} s")
+        if longest_lag >= 1.9:
+            findings.pop("member-lagging", None)
+        self.assertEqual(findings, {})
 
     @covers("member-hung", "write-flood")
     def test_a_frozen_follower_and_a_flooded_queue(self):
         frozen, other = self.followers
         client = self.connect(other, source=OTHER_HOST)
         client.create("/queue")
-        with self.repeating(client, [create("/queue/item-", sequential=True)] * 50, pause=0.05):
+        with self.repeating(client, [create("/queue/item-", sequential=True)] * 200, pause=0.1):
             frozen.freeze()
             self.addCleanup(frozen.thaw)
             watch = self.watch(self.leader, other, frozen, timeout=2)
             watch.appears("member-hung", member=frozen.address)
             watch.appears("write-flood", client=OTHER_HOST, severity="warning")
-            status, findings = self.check_once(*self.ensemble.servers, timeout=2)
-            self.assertEqual(status, 4)
-            self.assertLessEqual({"member-hung", "no-failure-tolerated", "write-flood"}, findings.keys())
+
+            def single_check_reports_all():  # A check in which the machine is too busy for a flood rightly reports none.
+                status, findings = self.check_once(*self.ensemble.servers, timeout=2)
+                return status == 4 and {"member-hung", "no-failure-tolerated", "write-flood"} <= findings.keys()
+            peers.wait_for("a single check to report the incident", single_check_reports_all, 90)
         frozen.thaw()
+        delete_queue(client, "/queue/item-")
         watch.clears("member-hung", "write-flood", "no-failure-tolerated")
 
     @covers("slow-disk")
