@@ -244,6 +244,15 @@ TEST_F(ServerCommands, ListTellsWhoRunsAndForgetsWhoCrashed) {
     EXPECT_TRUE(fs::is_empty(folder / "home/vivarium/running"));
 }
 
+TEST_F(ServerCommands, AServerRunsEvenIfItCannotBeListed) {
+    fs::create_directories(folder / "home/vivarium");
+    std::ofstream(folder / "home/vivarium/running") << "This file prevents the directory from being created.";
+    const Ran ran = start(alone("a"));
+    ASSERT_EQ(ran.status, 0) << ran.err;
+    EXPECT_EQ(runViv({"shell", "-server", "127.0.0.1:" + std::to_string(port), "ls", "/"}).out,
+              "[zookeeper]\n");
+}
+
 TEST_F(ServerCommands, StatusSaysWhoIsMissingAndFindsThePortInTheServerLine) {
     ASSERT_EQ(start(member(1)).status, 0);
     const Ran looking = runViv({"server", "status", data("1.cfg")});
