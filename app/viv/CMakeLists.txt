@@ -24,7 +24,7 @@ target_link_libraries(viv_shell PUBLIC zk_options zk::config zk::ensemble zk::sh
 zk_quick_build(viv_shell)
 
 zk_program(viv
-  SOURCES auth_arguments.cpp bench.cpp bench_nodes.cpp bench_outage.cpp completion.cpp ensemble.cpp ensemble_record.cpp ensemble_watch.cpp health.cpp health_text.cpp inspect.cpp lesson.cpp main.cpp server.cpp server_config.cpp server_log.cpp server_state.cpp shell.cpp tls_arguments.cpp
+  SOURCES auth_arguments.cpp bench.cpp bench_nodes.cpp bench_outage.cpp completion.cpp ensemble.cpp ensemble_record.cpp ensemble_watch.cpp health.cpp health_text.cpp inspect.cpp lesson.cpp main.cpp server.cpp server_config.cpp server_log.cpp server_readiness.cpp server_state.cpp shell.cpp tls_arguments.cpp
           ensemble_clients.cpp inspect_check.cpp
           simulate.cpp inspect_tree.cpp background_${system}.cpp service_${system}.cpp ${file_access}
   DEPENDS examine inspect launch lesson load monitor recording sim EXTERNAL viv_shell CLI11::CLI11 spdlog::spdlog)

@@ -5,6 +5,7 @@
 #include "background.h"
 #include "server_config.h"
 #include "server_log.h"
+#include "server_readiness.h"
 #include "server_state.h"
 #include "service.h"
 
@@ -33,8 +34,17 @@ constexpr auto kStopPatience = 30s;
 constexpr auto kStopPoll = 20ms;
 constexpr auto kNamePatience = 5s, kNamePause = 1s;
 
-std::string pidFile(const config::ServerConfig& config) {
-    return config.dataDir + "/zookeeper_server.pid";
+std::string pidFile(const ServerArguments& arguments, const config::ServerConfig& config) {
+    return arguments.pidFile.empty() ? config.dataDir + "/zookeeper_server.pid" : arguments.pidFile;
+}
+
+// Returns true if the file can be written. The check leaves the file as it was.
+bool canWritePidFile(const std::string& file) {
+    std::error_code ignored;
+    const bool existed = std::filesystem::exists(pathOf(file), ignored);
+    const bool opened = std::ofstream(pathOf(file), std::ios::app).is_open();
+    if (opened && !existed) std::filesystem::remove(pathOf(file), ignored);
+    return opened;
 }
 
 std::string wholePath(const std::string& path) {
@@ -54,8 +64,8 @@ std::optional<long> processIn(const std::string& pidFile) {
 
 // The server that was started in the background with this data directory, while it runs. The file outlives a
 // crash, and then the process that it names may be anybody's: a server has its directory locked.
-std::optional<long> runningServer(const config::ServerConfig& config) {
-    const auto process = processIn(pidFile(config));
+std::optional<long> runningServer(const ServerArguments& arguments, const config::ServerConfig& config) {
+    const auto process = processIn(pidFile(arguments, config));
     return process && process == storage::lockOwner(config.dataDir) ? process : std::nullopt;
 }
 
@@ -88,7 +98,8 @@ bool awaitOwnName(const config::ServerConfig& config, ServerLog& log, host::Quit
 }
 
 // Runs the server until SIGTERM, SIGINT or its own end.
-int serve(const config::Parsed& parsed, ServerLog& log, const Report& report) {
+int serve(const ServerArguments& arguments, const config::Parsed& parsed, ServerLog& log,
+          const Report& report) {
     for (const Sentence& warning : parsed.warnings)
         log.say(trace::Severity::Warning, warning.english());
     host::Quit quit;
@@ -102,8 +113,11 @@ int serve(const config::Parsed& parsed, ServerLog& log, const Report& report) {
         report("the server was stopped before its host name could be resolved");
         return 0;
     }
-    host::Host host(parsed.config.self.value_or(0), log, [&] {
-        if (host.view().state == trace::ServerState::Crashed) quit.request();
+    ReadinessLog readiness(log, parsed.config);
+    host::Host host(parsed.config.self.value_or(0), readiness, [&] {
+        const host::HostView view = host.view();
+        if (arguments.readinessLines) readiness.update(view);
+        if (view.state == trace::ServerState::Crashed) quit.request();
     });
     if (const std::string problem = askAndWait([&](const auto& done) { host.start(parsed.config, done); });
         !problem.empty()) {
@@ -137,20 +151,21 @@ int runServer(const ServerArguments& arguments) {
         if (!file) return fail(file.error().message());
         log = std::move(*file);
     }
-    return serve(*parsed, *log, [&](const std::string& problem) {
+    return serve(arguments, *parsed, *log, [&](const std::string& problem) {
         if (!problem.empty() && !arguments.logFile.empty())
             std::cerr << "Cannot start the server: " << problem << "\n";
     });
 }
 
-int serveInBackground(const config::Parsed& parsed, const std::string& logFile, const Report& report) {
+int serveInBackground(const ServerArguments& arguments, const config::Parsed& parsed,
+                      const std::string& logFile, const Report& report) {
     auto log = ServerLog::toFile(logFile);
     if (!log) {
         report(log.error().message());
         return 1;
     }
-    const std::string file = pidFile(parsed.config);
-    const int status = serve(parsed, **log, [&](const std::string& problem) {
+    const std::string file = pidFile(arguments, parsed.config);
+    const int status = serve(arguments, parsed, **log, [&](const std::string& problem) {
         if (problem.empty()) std::ofstream(file) << host::processId() << "\n";
         report(problem);
     });
@@ -163,13 +178,16 @@ int startServer(const ServerArguments& arguments) {
     const auto parsed = readConfig(arguments);
     if (!parsed) return noConfig(parsed.error());
     const config::ServerConfig& config = parsed->config;
-    if (const auto process = runningServer(config)) return fail(whoRuns(config, *process));
+    if (const auto process = runningServer(arguments, config)) return fail(whoRuns(config, *process));
     std::error_code problem;
     std::filesystem::create_directories(pathOf(config.dataDir), problem);
     if (problem) return fail("Cannot create the data directory " + config.dataDir + ": " + problem.message());
+    if (!arguments.pidFile.empty() && !canWritePidFile(arguments.pidFile))
+        return fail("Cannot write the process ID to " + arguments.pidFile +
+                    ". Check that its directory exists and is writable.");
     const std::string logFile = logFileOf(arguments, config);
-    const auto process =
-        runInBackground([&](const Report& report) { return serveInBackground(*parsed, logFile, report); });
+    const auto process = runInBackground(
+        [&](const Report& report) { return serveInBackground(arguments, *parsed, logFile, report); });
     if (!process)
         return fail("Cannot start the server: " + process.error().message() + "\nSee the log: " + logFile);
     std::cout << "STARTED as process " << *process << ", log in " << logFile << "\n";
@@ -179,8 +197,8 @@ int startServer(const ServerArguments& arguments) {
 int stopServer(const ServerArguments& arguments) {
     const auto parsed = readConfigToFindServer(arguments);
     if (!parsed) return noConfig(parsed.error());
-    const std::string file = pidFile(parsed->config);
-    const auto process = runningServer(parsed->config);
+    const std::string file = pidFile(arguments, parsed->config);
+    const auto process = runningServer(arguments, parsed->config);
     if (!process) {
         std::cout << "No server to stop: " << file << " does not refer to a running server.\n";
         return 0;
@@ -263,11 +281,24 @@ int serveAsService(const ServerArguments& arguments) {
             (*log)->say(trace::Severity::Warning, "Cannot change the working directory to " +
                                                       arguments.folder + ": " + closed.message());
         const auto parsed = readConfig(arguments);
-        if (parsed) return serve(*parsed, **log, report);
+        if (parsed) return serve(arguments, *parsed, **log, report);
         (*log)->say(trace::Severity::Error, parsed.error().message());
         return 1;
     });
     return status ? *status : fail(status.error().message());
+}
+
+// Adds the options that zkServer.sh needs to the subcommands of `server`.
+void addWrapperOptions(CLI::App& server, ServerArguments& arguments) {
+    for (const char* const name : {"run", "start", "restart"})
+        server.get_subcommand(name)->add_flag("--readiness-lines", arguments.readinessLines,
+                                              "Also log the Apache ZooKeeper messages that test harnesses "
+                                              "wait for, such as \"binding to port\"");
+    for (const char* const name : {"start", "stop", "restart"})
+        server.get_subcommand(name)
+            ->add_option("--pid-file", arguments.pidFile,
+                         "Use this file for the process ID instead of <dataDir>/zookeeper_server.pid")
+            ->type_name("FILE");
 }
 
 } // namespace
@@ -335,6 +366,7 @@ void addServerCommand(CLI::App& program, Action& chosen) {
     addWithLog("service", "Entry point for the Windows service manager", serveAsService)
         ->group("")
         ->add_option("--in", arguments->folder);
+    addWrapperOptions(*server, *arguments);
     server->footer("Exit status:\n  0  success (for stop, also if no server was running)\n  1  failure, such "
                    "as a server that cannot start or is not serving clients\n  2  invalid command line, or "
                    "no zoo.cfg was given or found");

@@ -13,11 +13,13 @@ struct ServerArguments {
     std::string config; // If empty, the default locations are searched.
     // If empty, the log goes to standard output, or to <dataDir>/viv-server.log in the background.
     std::string logFile;
+    std::string pidFile;                  // If empty, it is <dataDir>/zookeeper_server.pid.
     std::vector<std::string> definitions; // "zookeeper.x=y"
     std::string jaas;                     // The JAAS file, if it was given with --jaas.
     std::string service = "main";         // The Windows service's name, without "vivarium-".
     std::string folder;                   // The Windows service's working directory.
     bool json = false;
+    bool readinessLines = false; // See server_readiness.h.
 };
 
 // Returns the settings from the environment and the command line, which overrides it. `file` is the zoo.cfg.

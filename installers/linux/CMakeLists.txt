@@ -1,10 +1,16 @@
 # Installs the Linux integration files: the desktop entry, AppStream metadata, man pages generated from --help, shell
-# completions, the systemd unit, and the Debian changelog.
+# completions, the systemd unit, the Apache-style scripts, and the Debian changelog.
 install(FILES io.vivarium.Vivarium.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
 install(FILES io.vivarium.Vivarium.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
 install(FILES ${PROJECT_SOURCE_DIR}/resources/vivarium.svg
         DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
 install(FILES viv@.service DESTINATION lib/systemd/system)
+
+# The scripts are not on the PATH, and Debian's zookeeper package uses share/zookeeper, so both can be installed.
+set(layout ${CMAKE_INSTALL_DATADIR}/vivarium/zookeeper)
+install(PROGRAMS ../zookeeper/bin/zkServer.sh ../zookeeper/bin/zkCli.sh DESTINATION ${layout}/bin)
+install(FILES ../zookeeper/bin/zkEnv.sh DESTINATION ${layout}/bin)
+install(FILES ../zookeeper/conf/zoo_sample.cfg DESTINATION ${layout}/conf)
 
 foreach(program IN LISTS programs)
   target_link_options(${program} PRIVATE LINKER:-z,relro,-z,now) # Full RELRO: relocations are read-only after loading.

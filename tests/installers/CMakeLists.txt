@@ -1,6 +1,21 @@
-# Tests CPack's output. The Debian package is inspected, and then installed, used and purged in a minimal root. The portable
-# Linux archive is inspected, and then unpacked and used in a minimal root.
-if(NOT TARGET viv OR NOT TARGET vivarium OR VIV_SANITIZE OR VIV_COVERAGE)
+# Tests the Apache-style scripts, the container image and CPack's output.
+if(NOT TARGET viv)
+  return()
+endif()
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+function(test_with_viv label name)
+  add_test(NAME ${label}.${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
+  set_tests_properties(${label}.${name} PROPERTIES LABELS ${label} TIMEOUT 600 SKIP_RETURN_CODE 77
+    ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1")
+endfunction()
+test_with_viv(scripts wrappers)
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  test_with_viv(scripts entrypoint)
+endif()
+
+# The Debian package is inspected, and then installed, used and purged in a minimal root. The portable Linux archive is
+# inspected, and then unpacked and used in a minimal root.
+if(NOT TARGET vivarium OR VIV_SANITIZE OR VIV_COVERAGE)
   return()
 endif()
 find_program(DPKG_SHLIBDEPS dpkg-shlibdeps)
@@ -8,7 +23,7 @@ if(NOT DPKG_SHLIBDEPS)
   message(STATUS "Skipping the package tests: they require the Debian package dpkg-dev")
   return()
 endif()
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
+test_with_viv(package container)
 foreach(package DEB TGZ)
   add_test(NAME package.${package} COMMAND ${CMAKE_CPACK_COMMAND} --config ${CMAKE_BINARY_DIR}/CPackConfig.cmake -G ${package}
     -B ${CMAKE_CURRENT_BINARY_DIR}/${package})

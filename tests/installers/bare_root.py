@@ -73,6 +73,11 @@ def use(root, prefix):
     assert "hello" in user("viv shell get /greeting")
     user("viv server stop zoo.cfg")
 
+    scripts = f"'{prefix}/share/vivarium/zookeeper/bin'"
+    user(f"{scripts}/zkServer.sh --config . start")
+    assert "hello" in user(f"{scripts}/zkCli.sh get /greeting")
+    assert "STOPPED" in user(f"{scripts}/zkServer.sh --config . stop")
+
     user("viv ensemble up --detach")
     user("viv shell create /member one")  # Succeeds once the ensemble has a leader.
     states = json.loads(user("viv ensemble status --json"))["servers"]

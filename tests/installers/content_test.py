@@ -54,6 +54,11 @@ class Content(unittest.TestCase):
                     target = page.parent / link.split("#")[0]
                     self.assertTrue(target.exists(), f"{page.relative_to(self.documents)}: {link}")
 
+    def test_the_apache_style_scripts_do_not_conflict_with_debians_zookeeper(self):
+        scripts = sorted(str(file.relative_to(self.root)) for file in self.root.rglob("zk*.sh"))
+        self.assertEqual(scripts, [f"usr/share/vivarium/zookeeper/bin/zk{name}.sh" for name in ("Cli", "Env", "Server")])
+        self.assertEqual(list(self.root.rglob("zookeeper")), [self.root / "usr/share/vivarium/zookeeper"])
+
     def test_every_subcommand_has_its_manual_page(self):
         viv = self.root / "usr/bin/viv"
         listed = run(viv, "--help").stdout.lower().split("subcommands:\n")[1]

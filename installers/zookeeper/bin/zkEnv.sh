@@ -1,0 +1,32 @@
+# shellcheck shell=sh disable=SC2034
+# Sourced by zkServer.sh and zkCli.sh after they have set ZOOBINDIR. Reads the environment files as Apache ZooKeeper's script of
+# this name does, and sets ZOOCFGDIR and viv, the path of the program.
+#
+# The scripts run in bash because existing environment files are written for it.
+
+if [ $# -gt 1 ] && [ "$1" = --config ]; then
+  ZOOCFGDIR=$2
+  shift 2
+fi
+ZOOKEEPER_PREFIX=$ZOOBINDIR/..
+ZOOCFGDIR=${ZOOCFGDIR:-$ZOOKEEPER_PREFIX/conf}
+
+for environment_file in zookeeper-env.sh java.env; do
+  [ -f "$ZOOCFGDIR/$environment_file" ] || continue
+  # The file may enable authentication or TLS, so it must not be skipped.
+  if [ ! -r "$ZOOCFGDIR/$environment_file" ] || ! bash -n "$ZOOCFGDIR/$environment_file" 2>/dev/null; then
+    echo "Cannot read $ZOOCFGDIR/$environment_file. Check its permissions and its syntax." >&2
+    exit 1
+  fi
+  # shellcheck source=/dev/null
+  . "$ZOOCFGDIR/$environment_file"
+done
+# Apache's scripts expand these variables themselves, so the files need not export them.
+export ZOOCFGDIR JVMFLAGS SERVER_JVMFLAGS CLIENT_JVMFLAGS ZOO_DATADIR_AUTOCREATE_DISABLE
+
+# Installed scripts use the viv of their own installation. A copy of the directory uses the one on the PATH.
+viv=${ZOOBINDIR%/share/vivarium/zookeeper/bin}/bin/viv
+if [ ! -x "$viv" ] && ! viv=$(command -v viv); then
+  echo "Cannot find the program viv. Install Vivarium, or add the directory that contains viv to the PATH." >&2
+  exit 1
+fi
