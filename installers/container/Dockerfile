@@ -16,6 +16,7 @@ RUN installers/container/make-root build/release/bin/viv /image
 FROM scratch
 COPY --from=build /image /
 ENV PATH=/usr/local/bin:/usr/bin:/usr/share/vivarium/zookeeper/bin
+ENV HOME=/home/zookeeper
 ENV LANG=C.UTF-8
 ENV ZOOCFGDIR=/conf
 WORKDIR /usr/share/vivarium/zookeeper

@@ -384,13 +384,26 @@ has_security_settings() {
   done
 }
 
+# find_config_file COMMAND...: sets `config_file` to the file that the command reads, by the rules of zkServer.sh.
+find_config_file() {
+  local directory=$conf_dir
+  config_file=zoo.cfg
+  if [[ ${1##*/} == zkServer.sh ]]; then
+    if [[ ${2-} == --config && $# -gt 2 ]]; then directory=$3 && shift 2; fi
+    config_file=${3:-${ZOOCFG:-zoo.cfg}}
+  fi
+  [[ $config_file == */* ]] || config_file=$directory/$config_file
+}
+
 # Decides what to do with zoo.cfg, by comparing it with the copy of the last generated text. Sets `config` to "write", to "keep"
 # if the user or a reconfiguration has edited it but the variables are the same, or to "foreign" if the variables do not apply.
 choose_config() {
   local last=''
   text=$(config_text)
   [[ ! -r $conf_dir/.zoo.cfg.generated ]] || last=$(<"$conf_dir/.zoo.cfg.generated")
-  if [[ ! -e $conf_dir/zoo.cfg || ($last && $(<"$conf_dir/zoo.cfg") == "$last") ]]; then
+  if [[ $(readlink -m "$config_file") != "$(readlink -m "$conf_dir/zoo.cfg")" ]]; then
+    config=foreign
+  elif [[ ! -e $conf_dir/zoo.cfg || ($last && $(<"$conf_dir/zoo.cfg") == "$last") ]]; then
     config='write'
   elif [[ $text == "$last" ]] && has_security_settings; then
     config=keep
@@ -415,7 +428,7 @@ report_unapplied_variables() {
   for name in "${!given[@]}"; do
     case ${used[$name]-}/$config in
       always/* | generated/write | generated/keep) continue ;;
-      generated/foreign) cause="$conf_dir/zoo.cfg was mounted or edited, and it takes precedence. Move the setting to that file" ;;
+      generated/foreign) cause="$config_file was mounted or edited, and it takes precedence. Move the setting to that file" ;;
       *) cause="it is not supported, or its feature is not enabled. See the manual page container.md" ;;
     esac
     if is_unsafe_to_ignore "$name"; then
@@ -447,7 +460,7 @@ if [[ ${1##*/} == zkServer.sh ]]; then
   if [[ $EUID == 0 ]]; then
     mkdir -p "${directories[@]}" "$log_dir"
     chown -R zookeeper "${directories[@]}" "$log_dir"
-    HOME=/home/zookeeper exec setpriv --reuid zookeeper --regid zookeeper --init-groups "$0" "$@"
+    exec setpriv --reuid zookeeper --regid zookeeper --init-groups "$0" "$@"
   fi
   for each in "${directories[@]}"; do require_writable "$each"; done
 fi
@@ -464,6 +477,7 @@ map admin.serverAddress ZOO_ADMIN_SERVER_ADDRESS
 add_extra_settings
 add_missing_client_port
 require_consistent_java_options
+find_config_file "$@"
 choose_config
 report_unapplied_variables
 write_files

@@ -8,9 +8,15 @@ function(test_with_viv label name)
   set_tests_properties(${label}.${name} PROPERTIES LABELS ${label} TIMEOUT 600 SKIP_RETURN_CODE 77
     ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1")
 endfunction()
-test_with_viv(scripts wrappers)
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   test_with_viv(scripts entrypoint)
+endif()
+# The other two tests import tests/interop/peers.py, which reads this file.
+set(apache /usr/share/java/zookeeper.jar)
+if(EXISTS ${apache})
+  test_with_viv(scripts wrappers)
+else()
+  message(STATUS "Skipping the tests of zkServer.sh and of the container image: they require the Debian package libzookeeper-java")
 endif()
 
 # The Debian package is inspected, and then installed, used and purged in a minimal root. The portable Linux archive is
@@ -23,7 +29,9 @@ if(NOT DPKG_SHLIBDEPS)
   message(STATUS "Skipping the package tests: they require the Debian package dpkg-dev")
   return()
 endif()
-test_with_viv(package container)
+if(EXISTS ${apache})
+  test_with_viv(package container)
+endif()
 foreach(package DEB TGZ)
   add_test(NAME package.${package} COMMAND ${CMAKE_CPACK_COMMAND} --config ${CMAKE_BINARY_DIR}/CPackConfig.cmake -G ${package}
     -B ${CMAKE_CURRENT_BINARY_DIR}/${package})
