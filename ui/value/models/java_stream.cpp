@@ -5,6 +5,7 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
 #include <bit>
 #include <map>
 #include <memory>
@@ -53,11 +54,75 @@ struct Stop {
     QString why;
 };
 
+// A line of the outline while the stream is being read.
+struct JavaLine {
+    int depth = 0;
+    QString text;
+    QString className = {}; // The class that the line shows, or the class of its object.
+    bool isCustomData = false;
+};
+using JavaLines = std::vector<JavaLine>;
+
+// Scala serializes its singletons and collections through proxy objects, which only hide the application's
+// data. In the next three functions, `lines[proxy]` is such an object, and all later lines are its contents.
+
+// Returns the class that a collection's factory builds. Returns an empty string if the factory is unknown or
+// has data of its own, such as the ordering of a sorted set. The factory's lines end before `end`.
+QString scalaFactoryProduct(const JavaLines& lines, std::size_t proxy, std::size_t end) {
+    if (end == proxy + 1) return {};
+    const QString& factory = lines[proxy + 1].className;
+    if (factory.endsWith(QLatin1String("$ToFactory")) && end == proxy + 3) return lines[proxy + 2].className;
+    const bool hasOnlySizes =
+        factory.endsWith(QLatin1String("$DeserializationFactory")) &&
+        std::all_of(lines.begin() + std::ptrdiff_t(proxy + 2), lines.begin() + std::ptrdiff_t(end),
+                    [](const JavaLine& line) { return line.className.isEmpty(); });
+    return hasOnlySizes ? factory.section(QLatin1Char('$'), 0, 0) : QString();
+}
+
+void removeScalaEndMarker(JavaLines& lines, std::size_t proxy) {
+    const JavaLine& last = lines.back();
+    if (last.depth == lines[proxy].depth + 1 &&
+        (last.className == QLatin1String("scala.collection.generic.SerializeEnd$") ||
+         last.className == QLatin1String("scala.collection.immutable.ListSerializeEnd$")))
+        lines.pop_back();
+}
+
+// Removes the lines that belong to the proxy itself, and returns the class that it replaces. Returns an empty
+// string if the object is not a known proxy.
+QString unwrapScalaProxy(JavaLines& lines, std::size_t proxy) {
+    const QString name = lines[proxy].className;
+    // A singleton since Scala 2.13. Its only field is the singleton's class.
+    if (name == QLatin1String("scala.runtime.ModuleSerializationProxy") && lines.size() == proxy + 2) {
+        QString singleton = lines.back().className;
+        if (!singleton.isEmpty()) lines.pop_back();
+        return singleton;
+    }
+    // A list up to Scala 2.12: the elements and an end marker.
+    if (name == QLatin1String("scala.collection.immutable.List$SerializationProxy")) {
+        removeScalaEndMarker(lines, proxy);
+        return QStringLiteral("scala.collection.immutable.List");
+    }
+    // A collection since Scala 2.13: a factory, the size as custom data, the elements, and an end marker if
+    // the size is -1.
+    if (name != QLatin1String("scala.collection.generic.DefaultSerializationProxy")) return {};
+    removeScalaEndMarker(lines, proxy);
+    const auto contents = lines.begin() + std::ptrdiff_t(proxy + 1);
+    const auto size = std::find_if(contents, lines.end(), [depth = lines[proxy].depth](const JavaLine& line) {
+        return line.isCustomData && line.depth == depth + 1;
+    });
+    if (size == lines.end()) return {};
+    QString product = scalaFactoryProduct(lines, proxy, std::size_t(size - lines.begin()));
+    if (product.endsWith(QLatin1Char('$'))) product.chop(1); // The factory is the class's companion object.
+    lines.erase(product.isEmpty() ? size : contents, size + 1);
+    return product;
+}
+
 class Reader {
   public:
     explicit Reader(std::string_view bytes) : bytes_(bytes) {}
 
     JavaOutline run() {
+        JavaOutline outline;
         try {
             if (!isJavaStream(bytes_))
                 throw Stop{JavaText::tr("The value is not a Java serialization stream.")};
@@ -65,9 +130,11 @@ class Reader {
             while (at_ < bytes_.size())
                 content(0, {});
         } catch (const Stop& stop) {
-            outline_.problem = stop.why;
+            outline.problem = stop.why;
         }
-        return std::move(outline_);
+        for (const JavaLine& line : lines_)
+            outline.lines.push_back({line.depth, line.text});
+        return outline;
     }
 
   private:
@@ -92,10 +159,10 @@ class Reader {
     unsigned char byte() { return number<std::uint8_t>(); }
     QString utf() { return fromUtf8(take(number<std::uint16_t>())); }
 
-    void say(int depth, const QString& text) {
-        if (outline_.lines.size() >= kOutlineLines)
+    void say(int depth, const QString& text, const QString& className = {}) {
+        if (lines_.size() >= kOutlineLines)
             throw Stop{JavaText::tr("The outline has reached its line limit.")};
-        outline_.lines.push_back({depth, text});
+        lines_.push_back({depth, text, className});
     }
     static QString labelled(const QString& label, const QString& text) {
         return label.isEmpty() ? text : QStringLiteral("%1 = %2").arg(label, text);
@@ -106,6 +173,7 @@ class Reader {
     struct Handle {
         QString what;
         DescriptionPtr description;
+        QString repeated = {}; // If it is not empty, a reference shows this text instead of pointing back.
     };
     const Handle& referred() {
         const std::int64_t index = std::int64_t(number<std::int32_t>()) - kFirstHandle;
@@ -120,15 +188,15 @@ class Reader {
         const Deeper deeper(*this);
         switch (tag) {
         case Null: return say(depth, labelled(label, QStringLiteral("null")));
-        case Reference:
-            return say(depth, labelled(label, JavaText::tr("the same %1 as above").arg(referred().what)));
+        case Reference: return reference(depth, label);
         case ClassDesc:
         case ProxyClassDesc:
             return say(depth, labelled(label, JavaText::tr("class %1").arg(description(tag)->name)));
         case Class: {
             const DescriptionPtr of = description();
-            remember(of ? of->name : QString());
-            return say(depth, labelled(label, JavaText::tr("class %1").arg(of ? of->name : QString())));
+            const QString name = of ? of->name : QString();
+            remember(name);
+            return say(depth, labelled(label, JavaText::tr("class %1").arg(name)), name);
         }
         case String: return string(utf(), depth, label);
         case LongString: {
@@ -153,16 +221,23 @@ class Reader {
         }
     }
 
+    void reference(int depth, const QString& label) {
+        const Handle& handle = referred();
+        const QString text = handle.repeated.isEmpty() ? JavaText::tr("the same %1 as above").arg(handle.what)
+                                                       : handle.repeated;
+        say(depth, labelled(label, text), handle.what);
+    }
     void string(const QString& text, int depth, const QString& label) {
-        remember(QStringLiteral("String"));
         constexpr int kShown = 200;
-        say(depth,
-            labelled(label, QStringLiteral("\u201c%1\u201d")
-                                .arg(text.size() > kShown ? text.left(kShown) + QChar(0x2026) : text)));
+        const QString quoted = QStringLiteral("\u201c%1\u201d")
+                                   .arg(text.size() > kShown ? text.left(kShown) + QChar(0x2026) : text);
+        handles_.push_back({QStringLiteral("String"), nullptr, quoted});
+        say(depth, labelled(label, quoted));
     }
     void block(std::size_t length, int depth, const QString& label) {
         take(length);
         say(depth, labelled(label, JavaText::tr("%Ln bytes of custom data", nullptr, int(length))));
+        lines_.back().isCustomData = true;
     }
     void enumerator(int depth, const QString& label) {
         const DescriptionPtr of = description();
@@ -209,9 +284,9 @@ class Reader {
     // Reads without saying anything.
     template <class Function>
     void quietly(Function read) {
-        const std::size_t before = outline_.lines.size();
+        const std::size_t before = lines_.size();
         read();
-        outline_.lines.resize(before);
+        lines_.resize(before);
     }
     void annotation(int depth) {
         for (unsigned char tag = byte(); tag != EndBlockData; tag = byte())
@@ -221,8 +296,9 @@ class Reader {
     void object(int depth, const QString& label) {
         const DescriptionPtr of = description();
         if (!of) throw Stop{JavaText::tr("An object has no class descriptor.")};
+        const std::size_t line = lines_.size(), handle = handles_.size();
         remember(of->name);
-        say(depth, labelled(label, of->name));
+        say(depth, labelled(label, of->name), of->name);
         std::vector<DescriptionPtr> chain; // its own class last
         for (DescriptionPtr each = of; each; each = each->super) {
             chain.insert(chain.begin(), each);
@@ -243,6 +319,12 @@ class Reader {
                 value(field.type, depth + 1, field.name);
             if (each->flags & WriteMethod) annotation(depth + 1);
         }
+        const QString replaced = unwrapScalaProxy(lines_, line);
+        if (replaced.isEmpty()) return;
+        lines_[line] = {depth, labelled(label, replaced), replaced};
+        if (handle >= handles_.size()) return; // The stream was reset inside the object.
+        handles_[handle].what = replaced;
+        if (lines_.size() == line + 1) handles_[handle].repeated = replaced;
     }
     void array(int depth, const QString& label) {
         const DescriptionPtr of = description();
@@ -288,7 +370,7 @@ class Reader {
     std::size_t at_ = 0;
     int nested_ = 0;
     std::vector<Handle> handles_;
-    JavaOutline outline_;
+    JavaLines lines_;
 };
 
 } // namespace
