@@ -178,7 +178,7 @@ class TreeModel : public QAbstractItemModel {
     int generation_ = 0; // of the session: answers for an older one are dropped
     std::uint32_t tickets_ = 0;
     std::int32_t announceAbove_ = kAnnounceAbove;
-    TreeOrder order_ = TreeOrder::Name;
+    TreeOrder order_ = TreeOrder::Sequence; // This sorts names without a sequence number by name.
     std::set<std::string> ranking_; // levels whose children are being asked for their stats
     bool decoded_ = true;
     std::size_t marked_ = 0;

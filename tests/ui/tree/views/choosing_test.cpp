@@ -104,6 +104,25 @@ TEST_F(Choosing, OrdersByWhatTheServerKnows) {
     EXPECT_TRUE(stands(TreeOrder::Name, {"a", "b", "c", "d"}));
 }
 
+TEST_F(Choosing, SequentialSiblingsAreInSequenceOrderUnlessTheUserSelectsAnother) {
+    const Paths bySequence{"b9", "b10", "_c_f3-latch-0000000000", "_c_07-latch-0000000001"};
+    make("/latch");
+    for (const std::string& name : bySequence)
+        make("/latch/" + name);
+    ASSERT_TRUE(openBranch("/latch", 4));
+    EXPECT_EQ(shownBelow("/latch"), bySequence);
+
+    // Earlier versions saved their default order as if the user had selected it.
+    tree().setLook({{QStringLiteral("order"), int(TreeOrder::Name)}});
+    EXPECT_EQ(model().order(), TreeOrder::Sequence);
+    tree().setOrder(TreeOrder::Name);
+    const QVariantMap saved = tree().look();
+    tree().setLook({{QStringLiteral("order"), int(TreeOrder::NameBackwards)}});
+    EXPECT_EQ(model().order(), TreeOrder::NameBackwards);
+    tree().setLook(saved);
+    EXPECT_TRUE(wait([&] { return shownBelow("/latch").front() == bySequence.back(); }));
+}
+
 TEST_F(Choosing, AChrootIsInSightAndPathsAreCopiedWhole) {
     make("/shop");
     make("/shop/config", "of the shop");
