@@ -78,7 +78,8 @@ bool isPartlyReplaced(const Image& now, const Stat& left, const Image& wanted) {
            (stat.aversion == left.aversion || (stat.aversion == left.aversion + 1 && now.acl == wanted.acl));
 }
 
-// `retried` is true if an earlier attempt lost its response.
+// `retried` is true if an earlier attempt lost its response. If `wanted` has no ACL, as in a zkui file, the
+// znode keeps its own.
 void replace(Client& client, const Image& wanted, const Stat& left, bool retried,
              const std::shared_ptr<Kept>& kept, const Callback<void>& done) {
     client.sync(wanted.path, [](const auto&) {}); // The server that responds may lag behind the leader.
@@ -93,12 +94,17 @@ void replace(Client& client, const Image& wanted, const Stat& left, bool retried
                 refusal(ErrorCode::NoAuth,
                         Core::tr("the server hides part of its ACL from this connection, so the change could "
                                  "not be undone later. Authenticate as a user with the admin permission.")));
-        std::make_shared<Replacing>(client, wanted, std::move(*now), kept, done)->begin();
+        Image complete = wanted;
+        if (complete.acl.empty()) complete.acl = now->acl;
+        std::make_shared<Replacing>(client, std::move(complete), std::move(*now), kept, done)->begin();
     });
 }
 
+// If `wanted` has no ACL, the znode gets the open one.
 void make(Client& client, const Image& wanted, bool retried, const std::shared_ptr<Kept>& kept,
           const Callback<void>& done) {
+    if (wanted.acl.empty())
+        return make(client, {wanted.path, wanted.bytes, jute::openAcl(), wanted.stat}, retried, kept, done);
     createKept(client, wanted, retried, kept, [done](const Result<void>& made) {
         if (!made && is(made.error(), ErrorCode::NodeExists))
             return done(refusal(ErrorCode::NodeExists,
@@ -137,7 +143,8 @@ Subtree::Known asPlanned(std::shared_ptr<const Images> images, std::size_t ances
                     read.mzxid == now.mzxid && read.mtime == now.mtime && read.aversion == now.aversion &&
                     wanted.bytes == there.bytes)
                     return Obstacle::Itself;
-                const bool value = wanted.bytes != there.bytes, acl = wanted.acl != there.acl;
+                const bool value = wanted.bytes != there.bytes;
+                const bool acl = !wanted.acl.empty() && wanted.acl != there.acl;
                 return value && acl ? Obstacle::OtherValueAndAcl
                        : value      ? Obstacle::OtherValue
                        : acl        ? Obstacle::OtherAcl

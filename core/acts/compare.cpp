@@ -56,11 +56,13 @@ std::optional<Difference> differenceOfContents(const ComparedPath& each) {
     using enum Difference::Kind;
     const std::vector<jute::Acl>& left = each.znode.left.acl;
     const std::vector<jute::Acl>& right = each.znode.right.acl;
-    const bool masked = hasMaskedDigest(left) || hasMaskedDigest(right);
+    // A zkui file has no ACLs, so only its values are compared.
+    const bool hasAcls = !left.empty() && !right.empty();
+    const bool masked = hasAcls && (hasMaskedDigest(left) || hasMaskedDigest(right));
     const auto comparable = [masked](const std::vector<jute::Acl>& acl) {
         return normalisedAcl(masked ? withDigestsMasked(acl) : acl);
     };
-    if (left != right && comparable(left) != comparable(right))
+    if (hasAcls && left != right && comparable(left) != comparable(right))
         return Difference{each.path, each.sameValue ? Acl : ValueAndAcl};
     if (masked)
         return Difference{each.path, each.sameValue ? Unreadable : Value,

@@ -1,6 +1,7 @@
 # File and value formats that the console and the command line share.
 zk_module(formats
-  SOURCES branch_file.cpp branch_json.cpp branch_lines.cpp json_merge.cpp packing.cpp space_file.cpp znode_text.cpp
+  SOURCES branch_file.cpp branch_json.cpp branch_lines.cpp branch_zkui.cpp branch_zoonavigator.cpp
+          json_merge.cpp packing.cpp space_file.cpp znode_text.cpp
   DEPENDS acts
   EXTERNAL Boost::json fmt::fmt)
 if(TARGET Snappy::snappy)

@@ -1,5 +1,5 @@
-// Writes the text and JSON forms of an exported subtree, and validates parsed files. The parsers are in
-// branch_lines.cpp and branch_json.cpp.
+// Writes the text and JSON forms of an exported subtree, detects the format of a file, and validates its
+// znodes. Each format has its parser in another branch_*.cpp file.
 #include "formats/branch_file.h"
 
 #include "acts/znode_kind.h"
@@ -7,6 +7,7 @@
 #include "base/characters.h"
 #include "base/text_file.h"
 #include "formats/branch_entry.h"
+#include "formats/packing.h"
 #include "formats/znode_text.h"
 #include "tree/path.h"
 
@@ -50,6 +51,65 @@ void addValue(std::string& text, const std::string& value) {
         at = end + std::size_t(plain);
         if (!plain && at == shown.size()) break;
     }
+}
+
+bool isGzipFile(std::string_view bytes) {
+    return bytes.starts_with("\x1f\x8b");
+}
+
+// Returns the first character other than white space, or 0 if there is none.
+char firstSymbolOf(std::string_view text) {
+    const std::size_t begin = text.find_first_not_of(" \t\r\n");
+    return begin == std::string_view::npos ? '\0' : text[begin];
+}
+
+EntriesRead entriesOfAnyFormat(std::string_view text) {
+    if (firstSymbolOf(text) == '{') return entriesOfJson(text);
+    if (firstSymbolOf(text) == '[') return entriesOfZooNavigator(text);
+    return isZkuiExport(text) ? entriesOfZkui(text) : entriesOfLines(text);
+}
+
+Result<std::string> decompressExport(std::string_view bytes) {
+    const Result<std::string> content = unpacked(bytes, Packing::Gzip);
+    if (!content) return content.error();
+    if (unknownTrailerBytes(bytes, Packing::Gzip) > 0)
+        return Error{Errc::Malformed, Core::tr("More data follows the compressed stream.")};
+    return decodeText(*content);
+}
+
+// If this returns false for the start of a file, parsing that start fails, so the rest need not be read.
+bool mayStartExport(std::string_view start) {
+    return start.find(kLinesBegin) != std::string_view::npos ||
+           start.find(kJsonVersion) != std::string_view::npos ||
+           start.find("\"znodes\"") != std::string_view::npos || firstSymbolOf(start) == '[' ||
+           isZkuiExport(start);
+}
+
+// Returns the bytes of a gzip file, or the decoded text of any other. It reads the file only once, because it
+// may be a pipe.
+Result<std::string> readExportContents(const std::string& file) {
+    TextDecoder decoder;
+    std::string contents;
+    bool gzip = false, binary = false;
+    const auto done = readPieces(file, kBranchFileLimit, [&](std::string_view bytes) {
+        const bool first = contents.empty();
+        gzip = gzip || (first && isGzipFile(bytes));
+        if (gzip) {
+            contents += bytes;
+            return true;
+        }
+        decoder.add(bytes, contents);
+        if (!first) return true;
+        // zkui writes zero bytes of values as they are.
+        binary = contents.find('\0') != std::string::npos && !isZkuiExport(contents);
+        return !binary && mayStartExport(contents);
+    });
+    if (!done) return done.error();
+    if (binary)
+        return Error{Errc::Malformed,
+                     Core::tr("%1 is not a text file. Check that it is the right file.", file)};
+    if (!gzip) decoder.finish(contents);
+    return contents;
 }
 
 } // namespace
@@ -113,10 +173,27 @@ Sentence branchFileVersionProblem(std::int64_t version) {
                     version, kBranchFileVersion);
 }
 
+Sentence importLimitProblem(std::size_t number, std::string_view path) {
+    if (number > kMaxImportZnodes)
+        return Core::tr("the file has more than %1 znodes. Export the subtree in parts.", kMaxImportZnodes);
+    if (static_cast<std::size_t>(std::ranges::count(path, '/')) > kMaxImportDepth)
+        return Core::tr("the path has more than %1 levels. Export a smaller subtree.", kMaxImportDepth);
+    return {};
+}
+
+Sentence joinWarnings(const Sentence& first, const Sentence& second) {
+    if (first && second) return Sentence::phrase("%1 %2", {first, second});
+    return first ? first : second;
+}
+
 BranchFile readBranchFile(std::string_view text) {
-    const std::size_t begin = text.find_first_not_of(" \t\r\n");
-    const bool json = begin != std::string_view::npos && text[begin] == '{';
-    EntriesRead read = json ? entriesOfJson(text) : entriesOfLines(text);
+    const bool gzip = isGzipFile(text);
+    const auto decompressed = gzip ? decompressExport(text) : Result<std::string>(std::string());
+    if (!decompressed)
+        return {{},
+                Core::tr("%1 Decompress the file with gunzip, and open the result.", decompressed.error())};
+    EntriesRead read = entriesOfAnyFormat(gzip ? std::string_view(*decompressed) : text);
+    const bool hasLines = !read.lines.empty();
     BranchFile file{{}, read.problem};
     std::unordered_set<std::string_view> paths;
     for (std::size_t at = 0; at < read.entries.size() && file.problem.empty(); ++at) {
@@ -126,8 +203,8 @@ BranchFile readBranchFile(std::string_view text) {
         if (!fault && tree::isReserved(path)) fault = Core::tr("this path is reserved for ZooKeeper.");
         if (!fault && !paths.insert(path).second) fault = Core::tr("this path appears twice.");
         const auto withPlace = [&](const Sentence& what) {
-            return json ? Core::tr("Znode %1, \"%2\": %3", at + 1, path, what)
-                        : Core::tr("Line %1, \"%2\": %3", read.lines[at], path, what);
+            return hasLines ? Core::tr("Line %1, \"%2\": %3", read.lines[at], path, what)
+                            : Core::tr("Znode %1, \"%2\": %3", at + 1, path, what);
         };
         if (fault) file.problem = withPlace(fault);
         if (const Sentence doubt = file.warning ? Sentence() : doubtAbout(path))
@@ -135,6 +212,7 @@ BranchFile readBranchFile(std::string_view text) {
     }
     if (!file.problem && read.entries.empty()) file.problem = Core::tr("The file contains no znodes.");
     if (!file.problem.empty()) return file;
+    file.warning = joinWarnings(read.warning, file.warning);
     for (const acts::Image& one : read.entries)
         if (one.path == "/" || !paths.contains(tree::parentOf(one.path)))
             file.branch.roots.push_back(one.path);
@@ -144,13 +222,9 @@ BranchFile readBranchFile(std::string_view text) {
 }
 
 BranchFile openBranchFile(const std::string& file) {
-    const auto text = readTextFile(file, kBranchFileLimit, [](std::string_view start) {
-        return start.find(kLinesBegin) != std::string_view::npos ||
-               start.find(kJsonVersion) != std::string_view::npos ||
-               start.find("\"znodes\"") != std::string_view::npos;
-    });
-    if (!text) return {{}, text.error().sentence()};
     try {
+        const Result<std::string> text = readExportContents(file);
+        if (!text) return {{}, text.error().sentence()};
         BranchFile read = readBranchFile(*text);
         if (read.problem) read.problem = Core::tr("%1 could not be loaded. %2", file, read.problem);
         return read;

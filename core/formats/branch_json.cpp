@@ -15,19 +15,6 @@ namespace {
 
 namespace json = boost::json;
 
-// Describes the first key that is not among the known ones, or returns an empty message.
-Sentence unknownKey(const json::object& object, std::initializer_list<std::string_view> known) {
-    for (const auto& member : object) {
-        if (std::ranges::find(known, std::string_view(member.key())) != known.end()) continue;
-        std::string names;
-        for (const std::string_view name : known)
-            names += (names.empty() ? "" : ", ") + std::string(name);
-        return Core::tr("unknown key \"%1\". The keys are case-sensitive: %2.",
-                        std::string_view(member.key()), names);
-    }
-    return {};
-}
-
 // Returns the offset of the first key that occurs twice in one object of this valid JSON text, or npos. The
 // parser would keep only the last value.
 std::size_t findRepeatedKey(std::string_view text) {
@@ -106,9 +93,22 @@ Sentence readEntry(const json::value& in, acts::Image& one) {
 
 } // namespace
 
-EntriesRead entriesOfJson(std::string_view text) {
-    EntriesRead read;
-    json::stream_parser parser;
+Sentence unknownKey(const json::object& object, std::initializer_list<std::string_view> known) {
+    for (const auto& member : object) {
+        if (std::ranges::find(known, std::string_view(member.key())) != known.end()) continue;
+        std::string names;
+        for (const std::string_view name : known)
+            names += (names.empty() ? "" : ", ") + std::string(name);
+        return Core::tr("unknown key \"%1\". The keys are case-sensitive: %2.",
+                        std::string_view(member.key()), names);
+    }
+    return {};
+}
+
+Sentence parseExportJson(std::string_view text, std::size_t maxNesting, json::value& out) {
+    json::parse_options options;
+    options.max_depth = maxNesting;
+    json::stream_parser parser(json::storage_ptr(), options);
     boost::system::error_code error;
     const std::size_t taken = parser.write_some(text.data(), text.size(), error);
     if (!error) parser.finish(error);
@@ -116,20 +116,27 @@ EntriesRead entriesOfJson(std::string_view text) {
     const auto lineAt = [&](std::size_t offset) {
         return 1 + std::ranges::count(text.substr(0, offset), '\n');
     };
+    if (error == json::error::too_deep)
+        return Core::tr("Line %1: the JSON is nested too deeply. Export a smaller subtree.", lineAt(taken));
     if (error) {
         const auto character = lookAlike(text.substr(taken, 3));
-        read.problem = Core::tr("Line %1: invalid JSON (%2).", lineAt(taken),
-                                character       ? *character
-                                : !isUtf8(text) ? Core::tr("the file is not valid UTF-8")
-                                                : toSentence(error.message()));
-        return read;
+        return Core::tr("Line %1: invalid JSON (%2).", lineAt(taken),
+                        character       ? *character
+                        : !isUtf8(text) ? Core::tr("the file is not valid UTF-8")
+                                        : toSentence(error.message()));
     }
-    if (const std::size_t repeated = findRepeatedKey(text); repeated != std::string_view::npos) {
-        read.problem = Core::tr("Line %1: the same key appears twice in one object. Remove one of them.",
-                                lineAt(repeated));
-        return read;
-    }
-    const json::value whole = parser.release();
+    if (const std::size_t repeated = findRepeatedKey(text); repeated != std::string_view::npos)
+        return Core::tr("Line %1: the same key appears twice in one object. Remove one of them.",
+                        lineAt(repeated));
+    out = parser.release();
+    return {};
+}
+
+EntriesRead entriesOfJson(std::string_view text) {
+    EntriesRead read;
+    json::value whole;
+    read.problem = parseExportJson(text, json::parse_options().max_depth, whole);
+    if (read.problem) return read;
     const json::object& object = whole.get_object(); // The text starts with a brace, so it is an object.
     const json::value* version = object.if_contains(kJsonVersion);
     const json::value* znodes = object.if_contains("znodes");

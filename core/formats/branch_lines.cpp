@@ -50,8 +50,8 @@ struct LineReader {
             character && text.find("vivarium") != std::string_view::npos)
             return fail(Core::tr("%1.", *character));
         if (!text.starts_with(kLinesBegin) || number(trimmed(text.substr(kLinesBegin.size()))) < 1)
-            return fail(Core::tr("this file is not a subtree exported by Vivarium. It must start with "
-                                 "\"%1%2\", or with { if it is JSON.",
+            return fail(Core::tr("this file is not a subtree exported by Vivarium, zkui or ZooNavigator. "
+                                 "Vivarium's files start with \"%1%2\", or with { if they are JSON.",
                                  kLinesBegin, kBranchFileVersion));
         read.problem = branchFileVersionProblem(number(trimmed(text.substr(kLinesBegin.size()))));
     }

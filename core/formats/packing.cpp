@@ -16,8 +16,10 @@ namespace zk::formats {
 namespace {
 
 constexpr int kZlibWindow = 15, kGzipWindow = 15 + 16;
+#ifdef VIV_SNAPPY
 constexpr std::string_view kStreamHeader{"\x82SNAPPY\0\0\0\0\1\0\0\0\1", 16};
 constexpr std::size_t kStreamMagic = 8;
+#endif
 
 Sentence tooLarge(std::size_t atMost) {
     return Core::tr("The decompressed value is larger than the limit of %1 bytes.", atMost);

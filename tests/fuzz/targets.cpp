@@ -23,6 +23,7 @@ const std::vector<Target>& targets() {
         {"zoo_cfg", zooCfg, {".conf"}},
         {"monitor_words", monitorWords, {"standalone.", "leader.", "follower."}, 16},
         {"connect_string", connectString},
+        {"export_file", exportFile},
         {"session", session},
         {"digest_server", digestServer},
         {"digest_client", digestClient},

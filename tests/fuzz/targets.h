@@ -43,6 +43,8 @@ void accessControl(std::string_view bytes);
 // inspect
 void inspectLog(std::string_view bytes);
 void inspectFilter(std::string_view bytes);
+// formats
+void exportFile(std::string_view bytes);
 // config, admin, client
 void zooCfg(std::string_view bytes);
 void monitorWords(std::string_view bytes);

@@ -196,6 +196,25 @@ TEST_F(ShellSubtrees, ExportAndImportRoundTrip) {
     EXPECT_TRUE(type("import " + file("app.txt")).out.starts_with("Created /app/binary\nCreated: 1,"));
 }
 
+TEST_F(ShellSubtrees, AZkuiFileNeitherChangesNorComparesAcls) {
+    put("/shop", "top");
+    put("/shop/pool", "5").acl = restricted;
+    put("/shop/same", "x").acl = restricted;
+    std::ofstream(folder / "zkui") << "/shop=pool=10\n/shop=same=x\n/shop/dev=url=a=b\n";
+    const Outcome imported = type("import -f " + file("zkui"));
+    EXPECT_EQ(imported.status, kStatusOk);
+    EXPECT_TRUE(imported.out.ends_with("Created: 2, overwritten: 1, unchanged: 1, skipped: 0, failed: 0.\n"))
+        << imported.out;
+    EXPECT_TRUE(imported.err.starts_with("zkui files contain no ACLs.")) << imported.err;
+    EXPECT_EQ(client.znodes["/shop"].data, "top");
+    EXPECT_EQ(client.znodes["/shop/pool"].data, "10");
+    EXPECT_EQ(client.znodes["/shop/pool"].acl, restricted);
+    EXPECT_EQ(client.znodes["/shop/dev/url"].acl, jute::openAcl());
+    EXPECT_EQ(type("diff /shop file:" + file("zkui")).status, kStatusOk);
+    client.znodes["/shop/pool"].data = "11";
+    EXPECT_NE(type("diff /shop file:" + file("zkui")).out.find("/pool"), std::string::npos);
+}
+
 TEST_F(ShellSubtrees, ExportProtectsExistingFiles) {
     std::ofstream(folder / "a") << "mine";
     std::ofstream(folder / "a.tmp") << "also mine";

@@ -323,8 +323,14 @@ void PreviewDialog::showRows(const std::vector<Subtree::Found>& rows) {
     }
     if (act_.showsAcls)
         for (const Image& image : *known_.images)
-            if (const auto row = changedRows.find(image.path); row != changedRows.end())
-                rows_->setItem(row->second, AppliedAcl, new QStandardItem(aclText(image.acl)));
+            if (const auto row = changedRows.find(image.path); row != changedRows.end()) {
+                QString acl = aclText(image.acl);
+                if (act_.writing && image.acl.empty()) // The znode is from a zkui file.
+                    acl = rows[std::size_t(row->second)].obstacle == Subtree::Obstacle::None
+                              ? aclText(zk::jute::openAcl())
+                              : tr("keeps its ACL");
+                rows_->setItem(row->second, AppliedAcl, new QStandardItem(acl));
+            }
     list_->setCurrentIndex(rows_->index(0, 0));
 }
 

@@ -86,12 +86,19 @@ Operation operationFor(const WriteDialog::Plan& plan) {
 
 // Shows the difference between the values, or between the ACLs if the values are equal.
 void showDifference(QWidget* parent, const Image& wanted, const Image& there) {
-    const bool ofValues = wanted.bytes != there.bytes;
+    const bool ofValues = wanted.bytes != there.bytes || wanted.acl.empty();
     auto* dialog = new DiffDialog(WriteDialog::tr("%1: existing and new version").arg(fromUtf8(wanted.path)),
                                   ofValues ? there.bytes.value_or("") : aclLines(there.acl),
                                   ofValues ? wanted.bytes.value_or("") : aclLines(wanted.acl), {}, parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->open();
+}
+
+// The script only creates znodes, so those without an ACL get the open one.
+QString scriptThatCreates(Images znodes) {
+    for (Image& znode : znodes)
+        if (znode.acl.empty()) znode.acl = zk::jute::openAcl();
+    return puttingBackScript(znodes);
 }
 
 } // namespace
@@ -119,7 +126,7 @@ BulkAct WriteDialog::actFor(Session& session, const Plan& plan, const std::share
     act.dangerous = plan.why == Why::Move;
     act.buttonText = [why = plan.why](int count) { return buttonFor(why, count); };
     act.remark = [text = notesFor(plan)](const Subtree::Survey&) { return text; };
-    act.script = [work](const std::vector<std::string>&) { return puttingBackScript(*work->wanted); };
+    act.script = [work](const std::vector<std::string>&) { return scriptThatCreates(*work->wanted); };
     act.writing = work->writing;
     act.compare = [work = std::weak_ptr(work), &session](const std::string& path) {
         if (const auto held = work.lock()) held->compare(session, path);

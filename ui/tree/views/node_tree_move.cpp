@@ -259,7 +259,7 @@ void NodeTree::exportTo(const QString& file) {
 void NodeTree::askToImport() {
     if (!mayWrite()) return;
     auto* dialog = new QFileDialog(this, tr("Import a subtree"), {},
-                                   tr("Exported subtrees (*.txt *.json);;All files (*)"));
+                                   tr("Exported subtrees (*.txt *.json *.gz);;All files (*)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, &NodeTree::importFrom);

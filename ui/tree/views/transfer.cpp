@@ -10,6 +10,7 @@
 #include "ui/tree/views/tree_bar.h"
 
 #include <algorithm>
+#include <set>
 
 namespace viv {
 namespace {
@@ -92,11 +93,14 @@ void writeLoggedPlan(NodeTree& tree, const Journal::Interruption& found,
                            {operation.roots, {}, 0, {}, 0},
                            operation.roots};
     // Takes only the znodes at or below the roots. The others are ancestors, which WriteDialog adds again.
-    for (const Image& image : *found.plan)
-        if (std::ranges::any_of(operation.roots, [&](const std::string& root) {
-                return zk::tree::isAtOrBelow(image.path, root);
-            }))
-            plan.branch.znodes.push_back(image);
+    // An import from zkui has a root for each znode, so the roots are looked up instead of searched.
+    const std::set<std::string_view> roots(operation.roots.begin(), operation.roots.end());
+    for (const Image& image : *found.plan) {
+        std::string_view path = image.path;
+        while (path.size() > 1 && !roots.contains(path))
+            path = zk::tree::parentOf(path);
+        if (roots.contains(path)) plan.branch.znodes.push_back(image);
+    }
     if (operation.kind == Operation::Kind::Move)
         plan.warning = NodeTree::tr(
             "The source is on another connection and will not be deleted. To delete it, repeat the move.");

@@ -11,8 +11,10 @@
 #include <QCheckBox>
 #include <QClipboard>
 #include <QDropEvent>
+#include <QFile>
 #include <QLabel>
 #include <QMimeData>
+#include <QTreeView>
 
 namespace viv::test {
 namespace {
@@ -209,6 +211,35 @@ TEST_F(Moves, ABranchGoesToAFileAndFromItAnywhere) {
     tree().importFrom(broken.fileName());
     EXPECT_TRUE(wait([this] { return notice().contains(QStringLiteral("Line 4")); }))
         << notice().toStdString();
+}
+
+TEST_F(Moves, AZkuiImportKeepsExistingAclsAndCanBeUndone) {
+    const std::vector<Acl> noDelete{{zk::jute::kPermAll & ~zk::jute::kPermDelete, {"world", "anyone"}}};
+    make("/app/pool", "5", zk::jute::CreateMode::Persistent, noDelete);
+    QFile file(folder.filePath(QStringLiteral("zkui.txt")));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.write("/app=pool=10\n/app/dev=url=a=b\n");
+    file.close();
+    tree().importFrom(file.fileName());
+    ASSERT_TRUE(place("/app"));
+    auto* preview = shown<WriteDialog>();
+    const QAbstractItemModel* rows = preview->findChild<QTreeView*>(QStringLiteral("first"))->model();
+    ASSERT_TRUE(wait([&] { return rows->rowCount() >= 3; }));
+    EXPECT_EQ(rows->index(0, 3).data().toString().toStdString(), "keeps its ACL");
+    EXPECT_EQ(rows->index(2, 3).data().toString().toStdString(), "world:anyone cdrwa");
+    EXPECT_TRUE(preview->script().contains(QStringLiteral("create /app/dev/url ")));
+    if (qEnvironmentVariableIsSet("VIV_PICTURES"))
+        preview->grab().save(qEnvironmentVariable("VIV_PICTURES") + QStringLiteral("/import-zkui.png"));
+    ASSERT_TRUE(agree(true));
+    EXPECT_EQ(bytesOf("/app/pool"), "10");
+    EXPECT_EQ(aclOf("/app/pool").acl, noDelete);
+    EXPECT_EQ(bytesOf("/app/dev/url"), "a=b");
+    EXPECT_EQ(aclOf("/app/dev/url").acl, zk::jute::openAcl());
+    EXPECT_EQ(bytesOf("/app"), "one");
+    undo();
+    EXPECT_EQ(bytesOf("/app/pool"), "5");
+    EXPECT_EQ(aclOf("/app/pool").acl, noDelete);
+    EXPECT_FALSE(exists("/app/dev"));
 }
 
 TEST_F(Moves, WhatIsDroppedOnAZnodeMovesBelowIt) {
