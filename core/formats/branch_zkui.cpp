@@ -72,6 +72,8 @@ Sentence readZkuiLine(std::string_view line, acts::Image& znode) {
 Sentence doubtAboutZkuiZnode(const acts::Image& znode) {
     if (tree::parentOf(znode.path).ends_with(' ') || tree::nameOf(znode.path).starts_with(' '))
         return Core::tr("a space next to the first = becomes part of the path.");
+    if (znode.bytes && znode.bytes->ends_with(' '))
+        return Core::tr("the line ends with a space, which becomes part of the value.");
     if (!isPlainText(znode.bytes.value_or("")))
         return Core::tr("the value looks binary, and zkui does not export binary values reliably.");
     return {};

@@ -79,6 +79,8 @@ TEST(ZkuiExport, LinesThatCannotBeImportedFaithfullyAreRejected) {
 TEST(ZkuiExport, LikelyMistakesAreReported) {
     EXPECT_NE(readBranchFile("/shop = pool = 10").warning.english().find("Line 1: a space next to"),
               std::string::npos);
+    EXPECT_NE(readBranchFile("/shop=pool=10 ").warning.english().find("Line 1: the line ends with a space"),
+              std::string::npos);
     const BranchFile read = openExportWith(std::string("/shop=counter=\0\1", 16));
     EXPECT_NE(read.warning.english().find("Line 1: the value looks binary"), std::string::npos);
     EXPECT_EQ(shown(read.branch.znodes), shown({{"/shop/counter", std::string("\0\1", 2), {}, {}}}));

@@ -210,9 +210,10 @@ TEST_F(ShellSubtrees, AZkuiFileNeitherChangesNorComparesAcls) {
     EXPECT_EQ(client.znodes["/shop/pool"].data, "10");
     EXPECT_EQ(client.znodes["/shop/pool"].acl, restricted);
     EXPECT_EQ(client.znodes["/shop/dev/url"].acl, jute::openAcl());
-    EXPECT_EQ(type("diff /shop file:" + file("zkui")).status, kStatusOk);
+    const std::string operand = "'file:" + file("zkui").substr(1);
+    EXPECT_EQ(type("diff /shop " + operand).status, kStatusOk);
     client.znodes["/shop/pool"].data = "11";
-    EXPECT_NE(type("diff /shop file:" + file("zkui")).out.find("/pool"), std::string::npos);
+    EXPECT_NE(type("diff /shop " + operand).out.find("/pool"), std::string::npos);
 }
 
 TEST_F(ShellSubtrees, ExportProtectsExistingFiles) {

@@ -228,8 +228,6 @@ TEST_F(Moves, AZkuiImportKeepsExistingAclsAndCanBeUndone) {
     EXPECT_EQ(rows->index(0, 3).data().toString().toStdString(), "keeps its ACL");
     EXPECT_EQ(rows->index(2, 3).data().toString().toStdString(), "world:anyone cdrwa");
     EXPECT_TRUE(preview->script().contains(QStringLiteral("create /app/dev/url ")));
-    if (qEnvironmentVariableIsSet("VIV_PICTURES"))
-        preview->grab().save(qEnvironmentVariable("VIV_PICTURES") + QStringLiteral("/import-zkui.png"));
     ASSERT_TRUE(agree(true));
     EXPECT_EQ(bytesOf("/app/pool"), "10");
     EXPECT_EQ(aclOf("/app/pool").acl, noDelete);
