@@ -69,11 +69,6 @@ struct CheckedSnapshot {
 // Returns an empty tree if there is no file. Fails if the file is damaged, or with cancelled().
 Result<CheckedSnapshot> loadCheckedSnapshot(const std::optional<DataFile>& file, const OnProgress& progress);
 
-// Returns the last component of a path.
-inline std::string fileNameIn(std::string_view path) {
-    return std::string(path.substr(path.find_last_of("/\\") + 1));
-}
-
 // Returns the remedy for data that is lost or damaged.
 Sentence resynchroniseOrRepair();
 

@@ -28,10 +28,6 @@ std::string withoutFinalSlash(const std::string& path) {
     return text;
 }
 
-std::string lastFileName(const std::string& path) {
-    return path.substr(path.rfind('/') + 1);
-}
-
 std::filesystem::file_type typeOfFile(const std::string& path) {
     std::error_code ignored;
     return std::filesystem::status(pathOf(path), ignored).type();
@@ -106,7 +102,7 @@ Result<Files> listDataDirectory(const std::string& directory) {
 
 Result<Files> listSingleFile(const std::string& path, FileContents contents, const OnProgress& progress) {
     Files files;
-    files.name = lastFileName(path);
+    files.name = fileNameIn(path);
     files.snapshotDirectory = files.logDirectory = storage::parentOf(path);
     files.singleFile = true;
     const bool isLog = contents == FileContents::Log;
@@ -123,8 +119,8 @@ Result<Files> listSingleFile(const std::string& path, FileContents contents, con
 
 // A file with a server's name counts as a snapshot or a log even if it is damaged.
 Result<FileContents> classifyDataFile(const std::string& path) {
-    if (storage::zxidOfName("log", lastFileName(path))) return FileContents::Log;
-    if (storage::zxidOfName("snapshot", lastFileName(path))) return FileContents::Snapshot;
+    if (storage::zxidOfName("log", fileNameIn(path))) return FileContents::Log;
+    if (storage::zxidOfName("snapshot", fileNameIn(path))) return FileContents::Snapshot;
     return identifyFile(path);
 }
 
@@ -148,7 +144,7 @@ Result<std::string> findConfiguredDirectory(const std::string& configFile, const
                 return withoutFinalSlash(filePathText(pathOf(candidate).lexically_normal()));
     if (isExistingDirectory(named)) return named;
     // The directory may have been moved or copied together with the zoo.cfg.
-    if (const std::string moved = home + "/" + lastFileName(named); isExistingDirectory(moved + "/version-2"))
+    if (const std::string moved = home + "/" + fileNameIn(named); isExistingDirectory(moved + "/version-2"))
         return moved;
     return Error{
         storage::Errc::Missing,
@@ -251,10 +247,10 @@ std::string absoluteDirectory(const std::string& path) {
 void identifyServer(Files& files) {
     if (files.singleFile) return;
     std::string dataDir = absoluteDirectory(files.snapshotDirectory);
-    if (lastFileName(dataDir) == "version-2") dataDir = storage::parentOf(dataDir);
+    if (fileNameIn(dataDir) == "version-2") dataDir = storage::parentOf(dataDir);
     const std::string home = storage::parentOf(dataDir);
     files.name =
-        lastFileName(isExistingFile(home + "/zoo.cfg") && lastFileName(dataDir) == "data" ? home : dataDir);
+        fileNameIn(isExistingFile(home + "/zoo.cfg") && fileNameIn(dataDir) == "data" ? home : dataDir);
     if (!isExistingFile(dataDir + "/myid")) return;
     const auto text = readTextFile(dataDir + "/myid", kSmallFileLimit);
     if (!text) return;
@@ -298,7 +294,7 @@ Result<std::vector<Files>> findMembers(const Location& location, const OnProgres
         if (!files && files.error().code != storage::Errc::Missing) return files.error();
         if (!files || !hasDataFiles(*files)) continue;
         identifyServer(*files);
-        files->name = lastFileName(absoluteDirectory(path)) + "/" + lastFileName(home);
+        files->name = fileNameIn(absoluteDirectory(path)) + "/" + fileNameIn(home);
         members.push_back(std::move(*files));
     }
     if (!members.empty() && !location.logPath.empty())
@@ -336,6 +332,10 @@ Result<Files> findFiles(const Location& location, const OnProgress& progress) {
         best = &member;
     }
     return std::move(*best);
+}
+
+std::string fileNameIn(std::string_view path) {
+    return std::string(path.substr(path.find_last_of("/\\") + 1));
 }
 
 } // namespace zk::inspect

@@ -6,6 +6,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace zk::inspect {
@@ -41,5 +42,8 @@ struct Files {
 Result<Files> findFiles(const Location& location, const OnProgress& progress = {});
 // Like findFiles(), but returns the files of every server if the location is a lab.
 Result<std::vector<Files>> findMembers(const Location& location, const OnProgress& progress = {});
+
+// Returns the last component of a path.
+std::string fileNameIn(std::string_view path);
 
 } // namespace zk::inspect

@@ -21,14 +21,14 @@ bool continuesCaptionWord(const QString& caption, qsizetype index) {
 
 } // namespace
 
-void drawPanelHeading(Canvas& canvas, const QString& heading, const QRectF& area, const QString& remark) {
+void drawPanelHeading(Canvas& canvas, const QString& heading, const QRectF& area, const QString& note) {
     const double y = area.top() + 12;
     canvas.begin(FrameItem::Role::Label);
     const QRectF title =
         canvas.text(heading.toUpper(), {kSmallestText, {Hue::Quiet}, true}, {area.left(), y});
-    if (remark.isEmpty() || title.right() + 16 + widthOfText(remark, kQuietText) > area.right()) return;
+    if (note.isEmpty() || title.right() + 16 + widthOfText(note, kQuietText) > area.right()) return;
     canvas.begin(FrameItem::Role::Label);
-    canvas.text(remark, kQuietText, {area.right(), y}, Qt::AlignRight | Qt::AlignVCenter);
+    canvas.text(note, kQuietText, {area.right(), y}, Qt::AlignRight | Qt::AlignVCenter);
 }
 
 void drawEmptyPanel(Canvas& canvas, const QString& text, const QRectF& area) {

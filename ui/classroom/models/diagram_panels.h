@@ -20,8 +20,8 @@ QSizeF leastClientsSize(bool stacked);
 inline constexpr double kPanelHeadingHeight = 32;
 inline constexpr TextStyle kQuietText{kSmallestText, {Hue::Quiet}};
 
-// Draws a heading in capitals at the top left of the area. `remark` is drawn at the top right if it fits.
-void drawPanelHeading(Canvas& canvas, const QString& heading, const QRectF& area, const QString& remark = {});
+// Draws a heading in capitals at the top left of the area. `note` is drawn at the top right if it fits.
+void drawPanelHeading(Canvas& canvas, const QString& heading, const QRectF& area, const QString& note = {});
 // Draws a text that explains why the area is empty, and adds it to the description.
 void drawEmptyPanel(Canvas& canvas, const QString& text, const QRectF& area);
 
