@@ -156,6 +156,9 @@ PerSide<ComparedZnode> compareForDisplay(const PerSide<ZnodeReply>& values, cons
     }
     PerSide<AlignedText> valueRows = alignReadable(values, textsForComparison(documents));
     PerSide<AlignedText> aclRows = alignReadable(acls, entries);
+    for (const WhichSide side : kBothSides) // A zkui file has no ACLs to compare.
+        if (acls[side].status == ZnodeReply::Status::Present && acls[side].acl.empty())
+            aclRows[otherSide(side)].changedRows.clear();
     PerSide<ComparedZnode> znodes;
     for (const WhichSide side : kBothSides)
         znodes[side] = {values[side].status != ZnodeReply::Status::Missing,

@@ -68,5 +68,14 @@ TEST(ComparedTexts, AreDecodedUnlessThatHidesTheDifference) {
     EXPECT_EQ(blank.right.summary, QLatin1String("empty"));
 }
 
+TEST(ComparedTexts, AnAclIsNotMarkedIfTheOtherSideSpecifiesNone) {
+    PerSide<ZnodeReply> replies;
+    replies.left.status = replies.right.status = ZnodeReply::Status::Present;
+    replies.left.acl = zk::jute::openAcl();
+    EXPECT_TRUE(compareForDisplay(replies, replies, {"/a", "/b"}).left.acl.changedRows.empty());
+    replies.right.acl = {{1, {"world", "anyone"}}};
+    EXPECT_FALSE(compareForDisplay(replies, replies, {"/a", "/b"}).left.acl.changedRows.empty());
+}
+
 } // namespace
 } // namespace viv
