@@ -1053,10 +1053,6 @@
         <translation>文本不是有效的 UTF-8。请将文件保存为 UTF-8。</translation>
     </message>
     <message>
-        <source>this file is not a subtree exported by Vivarium. It must start with &quot;%1%2&quot;, or with { if it is JSON.</source>
-        <translation>此文件不是 Vivarium 导出的子树。它必须以“%1%2”开头；如果是 JSON，则以 { 开头。</translation>
-    </message>
-    <message>
         <source>Server %1 could not be started: %2</source>
         <translation>无法启动服务器 %1：%2</translation>
     </message>
@@ -7836,6 +7832,98 @@
         <source>The subtree has more than %1 znodes or %2 MB of values. Restore its children separately.</source>
         <translation>该子树的节点超过 %1 个，或值超过 %2 MB。请分别恢复它的各个子节点。</translation>
     </message>
+    <message>
+        <source>More data follows the compressed stream.</source>
+        <translation>压缩流之后还有其他数据。</translation>
+    </message>
+    <message>
+        <source>the file has more than %1 znodes. Export the subtree in parts.</source>
+        <translation>文件中的节点超过 %1 个。请分批导出该子树。</translation>
+    </message>
+    <message>
+        <source>the path has more than %1 levels. Export a smaller subtree.</source>
+        <translation>路径超过 %1 层。请导出更小的子树。</translation>
+    </message>
+    <message>
+        <source>%1 Decompress the file with gunzip, and open the result.</source>
+        <translation>%1请先用 gunzip 解压该文件，再打开解压结果。</translation>
+    </message>
+    <message>
+        <source>Line %1: the JSON is nested too deeply. Export a smaller subtree.</source>
+        <translation>第 %1 行：JSON 嵌套过深。请导出更小的子树。</translation>
+    </message>
+    <message>
+        <source>this file is not a subtree exported by Vivarium, zkui or ZooNavigator. Vivarium&apos;s files start with &quot;%1%2&quot;, or with { if they are JSON.</source>
+        <translation>此文件不是 Vivarium、zkui 或 ZooNavigator 导出的子树。Vivarium 的文件以“%1%2”开头；如果是 JSON，则以 { 开头。</translation>
+    </message>
+    <message>
+        <source>this line deletes a znode, but an import never deletes. Remove the line, and delete the znode separately.</source>
+        <translation>此行要删除节点，但导入从不删除节点。请去掉此行，再单独删除该节点。</translation>
+    </message>
+    <message>
+        <source>expected /parent=name=value at the start of the line, as in zkui&apos;s export files.</source>
+        <translation>此行应以 /parent=name=value 开头，与 zkui 的导出文件一致。</translation>
+    </message>
+    <message>
+        <source>the name after the first = contains a slash. zkui&apos;s format cannot represent a path that contains =. Correct or remove the line.</source>
+        <translation>第一个 = 之后的名称含有斜杠。zkui 的格式无法表示含有 = 的路径。请更正或去掉此行。</translation>
+    </message>
+    <message>
+        <source>zkui replaced this password with a placeholder. Export again as a zkui administrator, or enter the real value.</source>
+        <translation>zkui 已把此密码替换为占位文本。请以 zkui 管理员身份重新导出，或填入真实的值。</translation>
+    </message>
+    <message>
+        <source>zkui damaged this value, because it could not decode it as text. Remove the line, and copy the znode from the original server.</source>
+        <translation>zkui 无法把此值解码为文本，因而损坏了它。请去掉此行，再从原服务器复制该节点。</translation>
+    </message>
+    <message>
+        <source>a space next to the first = becomes part of the path.</source>
+        <translation>第一个 = 旁边的空格会成为路径的一部分。</translation>
+    </message>
+    <message>
+        <source>the line ends with a space, which becomes part of the value.</source>
+        <translation>此行以空格结尾，该空格会成为值的一部分。</translation>
+    </message>
+    <message>
+        <source>the value looks binary, and zkui does not export binary values reliably.</source>
+        <translation>此值像是二进制数据，而 zkui 无法可靠地导出二进制值。</translation>
+    </message>
+    <message>
+        <source>Line %1: the file defines %2, but not its descendant %3, which is the parent of this znode. Add a line for it.</source>
+        <translation>第 %1 行：文件定义了 %2，但没有定义其后代节点 %3，即此节点的父节点。请为它添加一行。</translation>
+    </message>
+    <message>
+        <source>zkui files contain no ACLs. Existing znodes keep their ACLs, and new znodes give everyone full access.</source>
+        <translation>zkui 文件不含 ACL。现有节点保留其 ACL，新节点对所有人开放全部权限。</translation>
+    </message>
+    <message>
+        <source>expected an object with the key &quot;%1&quot;, as in ZooNavigator&apos;s export files.</source>
+        <translation>此处应为含有键“%1”的对象，与 ZooNavigator 的导出文件一致。</translation>
+    </message>
+    <message>
+        <source>in an ACL entry, &quot;scheme&quot; and &quot;id&quot; must be strings, and &quot;permissions&quot; must be a list.</source>
+        <translation>在 ACL 条目中，“scheme”和“id”必须是字符串，“permissions”必须是列表。</translation>
+    </message>
+    <message>
+        <source>unknown permission %1. Use create, delete, read, write or admin.</source>
+        <translation>未知的权限 %1。请使用 create、delete、read、write 或 admin。</translation>
+    </message>
+    <message>
+        <source>the server hid the password digest in its ACL from ZooNavigator, so that user would lose access. Export again as a user with the admin permission.</source>
+        <translation>服务器对 ZooNavigator 隐藏了其 ACL 中的密码摘要，导入后该用户将无法访问。请以拥有 admin 权限的用户重新导出。</translation>
+    </message>
+    <message>
+        <source>it is listed as a child of %1, but its path has a different parent.</source>
+        <translation>它被列为 %1 的子节点，但其路径属于另一个父节点。</translation>
+    </message>
+    <message>
+        <source>&quot;t&quot; must be a list of the znode&apos;s children.</source>
+        <translation>“t”必须是该节点的子节点列表。</translation>
+    </message>
+    <message>
+        <source>/zookeeper and its descendants are skipped, because they are reserved for ZooKeeper.</source>
+        <translation>/zookeeper 及其后代节点由 ZooKeeper 保留，因此会被跳过。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -11446,10 +11534,6 @@
         <translation>导出文件</translation>
     </message>
     <message>
-        <source>Exported subtrees (*.txt *.json)</source>
-        <translation>导出的子树 (*.txt *.json)</translation>
-    </message>
-    <message>
         <source>Path on the left</source>
         <translation>左侧路径</translation>
     </message>
@@ -11504,6 +11588,10 @@
     <message>
         <source>Choose the export file to compare with.</source>
         <translation>请选择要比较的导出文件。</translation>
+    </message>
+    <message>
+        <source>Exported subtrees (*.txt *.json *.gz)</source>
+        <translation>导出的子树 (*.txt *.json *.gz)</translation>
     </message>
 </context>
 <context>
@@ -16583,10 +16671,6 @@ Check the hosts and ports, and make sure that a server is running. The console k
         <translation>导入子树</translation>
     </message>
     <message>
-        <source>Exported subtrees (*.txt *.json);;All files (*)</source>
-        <translation>导出的子树 (*.txt *.json);;所有文件 (*)</translation>
-    </message>
-    <message>
         <source>The operation was stopped.</source>
         <translation>操作已停止。</translation>
     </message>
@@ -16621,6 +16705,10 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>Logging in…</source>
         <translation>正在登录…</translation>
+    </message>
+    <message>
+        <source>Exported subtrees (*.txt *.json *.gz);;All files (*)</source>
+        <translation>导出的子树 (*.txt *.json *.gz);;所有文件 (*)</translation>
     </message>
 </context>
 <context>
@@ -17453,6 +17541,10 @@ You see a preview before anything is written.</source>
         <translation>
             <numerusform>%Ln 个节点在此期间已被修改或删除，将被跳过。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>keeps its ACL</source>
+        <translation>保留原有 ACL</translation>
     </message>
 </context>
 <context>
