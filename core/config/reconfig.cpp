@@ -38,7 +38,7 @@ std::vector<Endpoint> endpointsOf(const Server& server) {
 Result<void> checkAddressesAreFree(const Server& joiner, const Members& members) {
     for (const Endpoint& wanted : endpointsOf(joiner)) {
         const std::string host = lowered(wanted.host);
-        if (isWildcard(host) || host == "localhost" || host == "::1" || host.starts_with("127.")) continue;
+        if (isWildcard(host) || isLoopback(host)) continue;
         for (const auto& [sid, other] : members.servers)
             for (const Endpoint& used : endpointsOf(other))
                 if (sid != joiner.sid && used.port == wanted.port && lowered(used.host) == host)

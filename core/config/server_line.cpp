@@ -105,6 +105,10 @@ boost::system::result<Server, Sentence> parseServerLine(Sid sid, std::string_vie
     return server;
 }
 
+bool isLoopback(std::string_view host) {
+    return host == "localhost" || host == "::1" || host.starts_with("127.");
+}
+
 bool isWildcard(std::string_view host) {
     return host.empty() || host == "0.0.0.0" || host == "::" || host == "0:0:0:0:0:0:0:0";
 }

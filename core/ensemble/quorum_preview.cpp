@@ -1,5 +1,7 @@
 #include "ensemble/quorum_preview.h"
 
+#include "config/server_line.h"
+
 #include <algorithm>
 #include <limits>
 
@@ -121,6 +123,12 @@ config::Server suggestedMember(const config::Members& members) {
     ++next.election.port;
     if (next.client) ++next.client->port;
     return next;
+}
+
+std::string suggestedClientHost(const config::Members& members, const std::string& host) {
+    const auto client = members.servers.empty() ? std::nullopt : members.servers.rbegin()->second.client;
+    if (!client || config::isWildcard(client->host)) return {};
+    return config::isLoopback(client->host) ? client->host : host;
 }
 
 } // namespace zk::ensemble

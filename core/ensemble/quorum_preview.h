@@ -49,4 +49,9 @@ Result<QuorumPreview> previewQuorum(const config::Members& before, const config:
 // host, it has that host and the next ports. Otherwise it has the same ports and an empty host.
 config::Server suggestedMember(const config::Members& members);
 
+// Returns the address on which a new member at `host` should accept clients, so that it is not more exposed
+// than the member with the highest id. The result is empty if that member listens on every address, the same
+// loopback address if it listens on one, and otherwise `host`.
+std::string suggestedClientHost(const config::Members& members, const std::string& host);
+
 } // namespace zk::ensemble

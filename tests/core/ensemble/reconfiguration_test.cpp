@@ -102,6 +102,17 @@ TEST(QuorumPreviews, SuggestANewMemberLikeTheOthers) {
               (config::Server{8, {"h", 2890}, {"h", 3890}, {}, config::Endpoint{"", 2183}}));
 }
 
+TEST(QuorumPreviews, ANewMemberIsNotMoreExposedThanTheOthers) {
+    const auto hostLike = [](const std::string& client) {
+        return suggestedClientHost(parseConfiguration("server.1=zk1:2888:3888" + client)->members, "zk2");
+    };
+    EXPECT_EQ(hostLike(""), "");
+    EXPECT_EQ(hostLike(";2181"), "");
+    EXPECT_EQ(hostLike(";0.0.0.0:2181"), "");
+    EXPECT_EQ(hostLike(";127.0.0.1:2181"), "127.0.0.1");
+    EXPECT_EQ(hostLike(";zk1:2181"), "zk2");
+}
+
 TEST(ReconfigRequests, AreIncrementalUnlessALineHasNoClientPort) {
     const MemberEdit demote = editOf(EditKind::ChangeRole, 2, config::Role::Observer);
     EXPECT_EQ(requestFor(votersOnHosts(3), editOf(EditKind::Add, 4))->joining,

@@ -157,7 +157,8 @@ void MemberForm::edited() {
     server.election = {host(), std::uint16_t(electionPort_->value())};
     server.role = role_->currentIndex() == 0 ? zk::config::Role::Participant : zk::config::Role::Observer;
     if (clientPort_->value() != 0)
-        server.client = zk::config::Endpoint{{}, std::uint16_t(clientPort_->value())};
+        server.client = zk::config::Endpoint{zk::ensemble::suggestedClientHost(change_.members(), host()),
+                                             std::uint16_t(clientPort_->value())};
     if (checked_ && checked_ != clientAddress()) {
         checked_.reset();
         change_.checkJoiner(checked_);
