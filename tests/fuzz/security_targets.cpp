@@ -2,6 +2,7 @@
 #include "input.h"
 #include "targets.h"
 
+#include "base/characters.h"
 #include "host/peer_sasl.h"
 #include "net/jks.h"
 #include "sasl/digest_md5.h"
@@ -92,6 +93,7 @@ void jaasFile(std::string_view bytes) {
         if (text.find("${") != std::string::npos || text.size() > sasl::kJaasLimit ||
             std::search(text.begin(), text.end(), url.begin(), url.end(), lower) != text.end())
             continue;
+        if (!isUtf8(text)) continue; // A file URL can name any bytes, but a text file cannot contain them.
         const auto again = sasl::parseJaas(text, "jaas.conf");
         require(again && again->size() == 1 && again->front().login &&
                 *again->front().login == *section.login);
