@@ -95,7 +95,8 @@ TEST(Tracker, TheQuorumSummaryClaimsOnlyWhatIsKnown) {
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: 3 of 3 voters, tolerates 1 failure");
     model.unseenFollowers = 2;
     model.monitor({1, 2}, 5);
-    EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 5 of 5 voters") << "the voters have just changed";
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 5 of 5 voters")
+        << "the voters have just changed";
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: 5 of 5 voters, tolerates 2 failures");
     model.monitor({1}, 5);
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 3 of 5 voters");

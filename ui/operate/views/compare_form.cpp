@@ -21,8 +21,8 @@ namespace viv {
 CompareForm::CompareForm(Session& left, ConnectionTabs& tabs, QWidget* parent)
     : QWidget(parent), left_(&left), tabs_(tabs), leftName_(new CutLabel(this)),
       paths_{new QLineEdit(this), new QLineEdit(this)}, source_(new QComboBox(this)),
-      file_(
-          new FileField(tr("Export file"), tr("Export file"), tr("Exported subtrees (*.txt *.json *.gz)"), this)),
+      file_(new FileField(tr("Export file"), tr("Export file"), tr("Exported subtrees (*.txt *.json *.gz)"),
+                          this)),
       button_(new QPushButton(this)) {
     paths_.left->setObjectName(QStringLiteral("leftPath"));
     paths_.left->setAccessibleName(tr("Path on the left"));
