@@ -39,6 +39,9 @@ def setUpModule():
     temporary = tempfile.TemporaryDirectory(dir=os.environ.get("TMPDIR", "/var/tmp"))
     unittest.addModuleCleanup(temporary.cleanup)
     folder = pathlib.Path(temporary.name)
+    # The mounts of the containers must stay private, even if this test runs in a chroot, where / cannot be made private.
+    run("mount", "--bind", "--make-private", folder, folder)
+    unittest.addModuleCleanup(run, "umount", "--lazy", folder)
     run(RECIPE / "make-root", VIV, folder / "image")
 
 
@@ -78,8 +81,8 @@ class Container:
     def start(self):
         with self.log.open("w") as log:
             self.process = subprocess.Popen(
-                [*self.in_network, UNSHARE, "--pid", "--fork", "--mount-proc", f"--root={self.root}", f"--wd={SETTINGS['WORKDIR']}",
-                 *self.identity, *json.loads(SETTINGS["ENTRYPOINT"]), *json.loads(SETTINGS["CMD"])],
+                [*self.in_network, UNSHARE, "--pid", "--fork", "--mount-proc", "--propagation=unchanged", f"--root={self.root}",
+                 f"--wd={SETTINGS['WORKDIR']}", *self.identity, *json.loads(SETTINGS["ENTRYPOINT"]), *json.loads(SETTINGS["CMD"])],
                 env=self.environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         return self
 
