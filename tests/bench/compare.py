@@ -18,7 +18,8 @@ client (viv bench); rounds alternate between the two. Apache is warmed up first.
              until the server serves again
   outage     the longest time without a write, one after the other, while the leader is killed with SIGKILL
 
-With --beside OTHER_VIV another build of ours takes Apache's place: is this one slower than that?
+With --beside OTHER_VIV another build of ours takes Apache's place: is this one slower than that? The TLS row then
+needs --only-quorum-tls.
 
 Prints a table with medians and spreads as Markdown, and keeps every figure in DIR/raw.jsonl.
 """
@@ -291,7 +292,8 @@ def main():
         comparison.loads("pipelined reads a second, three servers", 3, "read")
         comparison.loads("pipelined writes a second, one server", 1, "write")
         comparison.loads("pipelined writes a second, three servers", 3, "write")
-        comparison.quorum_tls()
+        if not arguments.beside:  # Older builds do not support it.
+            comparison.quorum_tls()
         comparison.ceiling(", 16 sessions by 16 requests", SIXTEEN)
         comparison.loads("reads a second, 16 sessions by 16 requests", 1, "read", SIXTEEN)
         comparison.loads("writes a second, 16 sessions by 16 requests", 1, "write", SIXTEEN)
