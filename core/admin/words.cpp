@@ -235,6 +235,7 @@ bool isWord(std::string_view four) {
 }
 
 bool isAllowed(std::string_view word, const std::vector<std::string>& whitelist) {
+    if (word == "srvr") return true; // As in Apache ZooKeeper, because zkServer.sh depends on it.
     return std::any_of(whitelist.begin(), whitelist.end(),
                        [&](const std::string& entry) { return entry == "*" || entry == word; });
 }

@@ -32,7 +32,9 @@ std::vector<jute::Id> identitiesOf(const admin::CommandRequest& request, const c
 // The answer to a four-letter word; null: it is not whole yet.
 std::optional<std::string> Node::Impl::word(std::string_view bytes) {
     const std::string_view word = bytes.substr(0, kWordBytes);
-    const std::vector<std::string>& whitelist = common.config.whitelist;
+    std::vector<std::string> whitelist = common.config.whitelist;
+    // Clients of a read-only server use isro to find a writable one, so Apache ZooKeeper always allows it.
+    if (common.config.readOnlyMode) whitelist.emplace_back("isro");
     if (!admin::isAllowed(word, whitelist)) return admin::answer(word, {}, whitelist);
     if (word == "crst" && role.isServing()) carryOut(Effect::ResetConnections, 0);
     if (word == "srst" && role.isServing()) carryOut(Effect::ResetServer, 0);

@@ -224,12 +224,12 @@ TEST_F(ExaminationTest, FilesThatCannotBeRead) {
 }
 
 TEST_F(ExaminationTest, AWordThatIsNotInTheWhitelist) {
-    server.whitelist = {"ruok"};
-    start();
-    examine(optionsFor({port()}));
+    // ZooKeeper always allows srvr, but ClickHouse Keeper does not.
+    const Stranger keeper("srvr is not executed because it is not in the whitelist.\n");
+    examine(optionsFor({keeper.port()}), *hasty);
     EXPECT_EQ(at(Step::Word).outcome, Outcome::Doubtful);
     EXPECT_NE(at(Step::Word).advice.english().find("4lw.commands.whitelist"), std::string::npos);
-    EXPECT_EQ(at(Step::Read).outcome, Outcome::Fine);
+    EXPECT_NE(at(Step::Session).outcome, Outcome::Skipped);
 }
 
 TEST_F(ExaminationTest, AChrootThatDoesNotExist) {

@@ -92,6 +92,18 @@ TEST(Admin, NoWordChangesAnythingOutsideTheWhitelist) {
     EXPECT_GT(figure(world, "packets_received"), 0);
 }
 
+TEST(Admin, SrvrIsAlwaysAllowedAndIsroWithReadOnlyMode) {
+    World plain{0, [](config::ServerConfig& config) { config.whitelist = {"ruok"}; }};
+    EXPECT_NE(word(plain, "srvr").find("Mode: standalone"), std::string::npos);
+    EXPECT_NE(word(plain, "isro").find("not in the whitelist"), std::string::npos);
+    World readOnly{0, [](config::ServerConfig& config) {
+                       config.whitelist = {};
+                       config.readOnlyMode = true;
+                   }};
+    EXPECT_EQ(word(readOnly, "isro"), "rw");
+    EXPECT_NE(word(readOnly, "stat").find("not in the whitelist"), std::string::npos);
+}
+
 // Gathering takes the server's only thread, whoever asks.
 TEST(Admin, OnlyWhatAWordNeedsIsGathered) {
     World world{0, [](config::ServerConfig& config) { config.whitelist = {"ruok", "dirs", "mntr"}; }};
