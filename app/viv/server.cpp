@@ -195,10 +195,10 @@ int startServer(const ServerArguments& arguments) {
 }
 
 int stopServer(const ServerArguments& arguments) {
-    const auto parsed = readConfigToFindServer(arguments);
-    if (!parsed) return noConfig(parsed.error());
-    const std::string file = pidFile(arguments, parsed->config);
-    const auto process = runningServer(arguments, parsed->config);
+    const auto server = findServer(arguments);
+    if (!server) return noConfig(server.error());
+    const std::string file = pidFile(arguments, server->config);
+    const auto process = runningServer(arguments, server->config);
     if (!process) {
         std::cout << "No server to stop: " << file << " does not refer to a running server.\n";
         return 0;
@@ -212,7 +212,8 @@ int stopServer(const ServerArguments& arguments) {
                         " to exit. It is still running.");
         std::this_thread::sleep_for(kStopPoll);
     }
-    std::cout << "STOPPED\n";
+    std::cout << "STOPPED\n" << std::flush;
+    warnIfInvalid(*server);
     return 0;
 }
 

@@ -1,13 +1,16 @@
 #include "server_config.h"
 #include "base/path.h"
 
+#include "base/text_file.h"
 #include "config/environment.h"
 #include "config/keys.h"
 #include "host/config_file.h"
+#include "host/running_servers.h"
 
 #include <filesystem>
 #include <iostream>
 #include <optional>
+#include <sstream>
 
 namespace zk::viv {
 
@@ -43,6 +46,58 @@ Result<std::string> chooseConfig(const ServerArguments& arguments) {
     return file;
 }
 
+// Nothing in the environment makes this function fail.
+Result<config::Parsed> loadWithoutStarting(const ServerArguments& arguments, const std::string& file) {
+    config::Outside outside = outsideOf(arguments, file);
+    outside.starts = false;
+    if (auto parsed = host::loadConfig(file, outside)) return parsed;
+    std::erase_if(outside.definitions, [](const config::Property& each) { return !each.file.empty(); });
+    return host::loadConfig(file, outside);
+}
+
+// Reads the lines of an invalid zoo.cfg that say where its server is, and skips those that are invalid too.
+// `dataDir` is used if the file has no valid line for it.
+std::optional<config::ServerConfig> readLocation(const std::string& file, const std::string& dataDir) {
+    const auto text = readTextFile(file, kSmallFileLimit);
+    std::string accepted = dataDir.empty() ? "" : "dataDir=" + config::escapeValue(dataDir) + "\n";
+    std::optional<config::ServerConfig> location;
+    const auto accept = [&](const std::string& line) {
+        const auto parsed =
+            config::parse(accepted + line + "\n", file,
+                          [](const std::string&) { return std::optional<std::string>(); }, {.starts = false});
+        if (!parsed) return;
+        accepted += line + "\n";
+        location = parsed->config;
+    };
+    accept({});
+    // A line is valid only after those that it depends on.
+    for (const char* const key : {"dataDir", "clientPort", "clientPortAddress", "secureClientPort",
+                                  "secureClientPortAddress", "ssl."}) {
+        std::istringstream lines(text ? decodeText(*text) : std::string());
+        for (std::string line; std::getline(lines, line);)
+            if (line.find(key) != std::string::npos) accept(line);
+    }
+    return location;
+}
+
+// Returns the server that this user started with `file`. If there are several, it prefers the one in
+// `dataDir`.
+std::optional<host::RunningServer> startedWith(const std::string& file, const std::string& dataDir) {
+    std::error_code unknown;
+    const std::filesystem::path directory = pathOf(dataDir);
+    const auto whole =
+        std::filesystem::weakly_canonical(std::filesystem::absolute(pathOf(file), unknown), unknown);
+    // With a relative dataDir, each working directory can have a server of its own.
+    const bool allowsOther = directory.is_absolute() || !std::filesystem::exists(directory, unknown);
+    std::optional<host::RunningServer> found;
+    for (host::RunningServer& server : host::runningServers()) {
+        if (server.configFile != whole.string()) continue;
+        if (std::filesystem::equivalent(pathOf(server.dataDir), directory, unknown)) return server;
+        if (allowsOther) found = std::move(server);
+    }
+    return found;
+}
+
 } // namespace
 
 config::Outside outsideOf(const ServerArguments& arguments, const std::string& file) {
@@ -66,14 +121,27 @@ Result<config::Parsed> readConfig(const ServerArguments& arguments) {
     return parsed;
 }
 
-Result<config::Parsed> readConfigToFindServer(const ServerArguments& arguments) {
+Result<FoundServer> findServer(const ServerArguments& arguments) {
     const auto file = chooseConfig(arguments);
     if (!file) return file.error();
-    config::Outside outside = outsideOf(arguments, *file);
-    outside.starts = false;
-    if (auto parsed = host::loadConfig(*file, outside)) return parsed;
-    std::erase_if(outside.definitions, [](const config::Property& each) { return !each.file.empty(); });
-    return host::loadConfig(*file, outside);
+    const auto parsed = loadWithoutStarting(arguments, *file);
+    auto config = parsed ? parsed->config : readLocation(*file, {});
+    const auto running = startedWith(*file, config ? config->dataDir : "");
+    if (running && !config) config = readLocation(*file, running->dataDir);
+    if (!config) return parsed.error();
+    if (running) {
+        config->dataDir = running->dataDir;
+        config->client = running->client;
+        config->plainClients = running->client.port != 0;
+        config->secureClient = running->secureClient;
+    }
+    return FoundServer{std::move(*config), parsed ? std::nullopt : std::optional(parsed.error())};
+}
+
+void warnIfInvalid(const FoundServer& server) {
+    if (server.problem)
+        std::cerr << "Warning: the server cannot start again until its configuration is corrected: "
+                  << server.problem->message() << "\n";
 }
 
 int noConfig(const Error& error) {

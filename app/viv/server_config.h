@@ -4,6 +4,7 @@
 
 #include "config/config.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,9 +29,19 @@ config::Outside outsideOf(const ServerArguments& arguments, const std::string& f
 // file's errors, or with invalid_argument if no file was given or found. It also fails if the zoo.cfg names
 // another JAAS file than --jaas.
 Result<config::Parsed> readConfig(const ServerArguments& arguments);
-// Like readConfig(), for a command that only has to find a running server. Settings that would prevent a
-// start are accepted, and nothing in the environment makes it fail.
-Result<config::Parsed> readConfigToFindServer(const ServerArguments& arguments);
+
+// What `stop` and `status` need to know about a server.
+struct FoundServer {
+    config::ServerConfig config;
+    // The reason why the zoo.cfg is invalid. If it is set, `config` has only the data directory, the client
+    // ports and the TLS settings.
+    std::optional<Error> problem;
+};
+// Finds the server that was started with the zoo.cfg, even if the file has since been changed, damaged or
+// deleted. Fails like readConfig(), but only if the server's data directory cannot be determined.
+Result<FoundServer> findServer(const ServerArguments& arguments);
+// Warns on standard error if the server could not start again with its zoo.cfg.
+void warnIfInvalid(const FoundServer& server);
 // Prints the error and returns the exit status: 2 if no zoo.cfg was given or found, otherwise 1.
 int noConfig(const Error& error);
 

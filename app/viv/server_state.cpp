@@ -121,18 +121,21 @@ Result<void> checkCredentials(const config::ServerConfig& config) {
 } // namespace
 
 int printStatus(const ServerArguments& arguments) {
-    const auto parsed = readConfigToFindServer(arguments);
-    if (!parsed) return noConfig(parsed.error());
-    const StatusEndpoint endpoint = statusEndpointOf(parsed->config);
+    const auto server = findServer(arguments);
+    if (!server) return noConfig(server.error());
+    const config::ServerConfig& config = server->config;
+    if (server->problem && !config.plainClients && !config.secureClient) return noConfig(*server->problem);
+    const StatusEndpoint endpoint = statusEndpointOf(config);
     std::cout << "Client port found: " << endpoint.address.port
               << ". Client address: " << endpoint.address.host
               << ". Client SSL: " << (endpoint.tls ? "true" : "false") << ".\n"
               << std::flush;
     const ModeResponse answer = queryMode(endpoint);
     if (!answer.mode.empty()) std::cout << "Mode: " << answer.mode << "\n" << std::flush;
-    if (!answer.mode.empty() && answer.mode != kLooking) return 0;
-    std::cerr << (answer.mode.empty() ? answer.problem : whyLooking(parsed->config)) << "\n";
-    return 1;
+    if (answer.mode.empty()) std::cerr << answer.problem << "\n";
+    if (answer.mode == kLooking && !server->problem) std::cerr << whyLooking(config) << "\n";
+    warnIfInvalid(*server);
+    return answer.mode.empty() || answer.mode == kLooking ? 1 : 0;
 }
 
 int printServers(const ServerArguments& arguments) {

@@ -91,6 +91,30 @@ Parser::Done Parser::checkServers() {
     return {};
 }
 
+// A member that loses its list of servers would accept writes that the rest of its ensemble never sees.
+Parser::Done Parser::checkStandalone() {
+    const ServerConfig& config = parsed_.config;
+    if (!config.standalone()) return {};
+    const auto dynamic = lines_.find("dynamicConfigFile");
+    const std::string list = dynamic == lines_.end() ? file_ : dynamic->second.value;
+    if (!config.standaloneEnabled)
+        return contradiction("standaloneEnabled",
+                             Core::tr("standaloneEnabled=false requires at least one server.N line, but %1 "
+                                      "has none; add the ensemble's servers to that file",
+                                      list));
+    if (disk_.exists && disk_.exists(config.dataDir + "/version-2/currentEpoch"))
+        warn("dataDir", Core::tr("this server runs standalone, but its data comes from a member of an "
+                                 "ensemble; if that ensemble still exists, stop this server and list all "
+                                 "members in %1",
+                                 list));
+    else if (dynamic != lines_.end())
+        warn("dynamicConfigFile",
+             Core::tr("the dynamic configuration file %1 defines no ensemble, so this server runs "
+                      "standalone; to join an ensemble, add its server.N lines to that file",
+                      list));
+    return {};
+}
+
 Parser::Done Parser::checkGroups() {
     ServerConfig& config = parsed_.config;
     for (const auto& [sid, weight] : std::map(config.weights)) {
@@ -249,8 +273,8 @@ Result<Parsed> Parser::finish(const Outside& outside) {
         if (auto done = findSelf(); !done) return done.error();
         if (auto done = checkSelf(); !done) return done.error();
     }
-    for (const auto check : {&Parser::checkProtection, &Parser::checkTls, &Parser::checkPorts,
-                             &Parser::checkEnforcement, &Parser::checkQuorumSwitches}) {
+    for (const auto check : {&Parser::checkStandalone, &Parser::checkProtection, &Parser::checkTls,
+                             &Parser::checkPorts, &Parser::checkEnforcement, &Parser::checkQuorumSwitches}) {
         const Done done = (this->*check)();
         if (!done && outside.starts) return done.error();
         if (!done) parsed_.warnings.push_back(done.error().sentence());

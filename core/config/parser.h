@@ -88,6 +88,7 @@ class Parser {
     Done checkTls();
     Done checkProtection();
     Done checkServers();
+    Done checkStandalone();
     Done checkGroups();
     Done checkPorts();
     Done findSelf();

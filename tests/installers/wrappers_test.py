@@ -130,6 +130,20 @@ class Wrappers(unittest.TestCase):
         self.assertEqual(self.server("restart"), (1, "FAILED TO RESTART\n"))
         self.assertEqual(self.server("status")[0], 0)
 
+    def test_status_and_stop_work_after_a_typo_and_without_the_file(self):
+        self.configure("4lw.commands.whitelist=ruok,mntr")
+        self.start()
+        self.configure("tickTime=2OOO")
+        status, output = self.server("status")
+        self.assertEqual((status, output.splitlines()[1:]), (0, ["Mode: standalone"]))
+        self.assertEqual(self.server("stop"), (0, "Stopping zookeeper ... STOPPED\n"))
+        self.assertIn("tickTime=2OOO", self.last.stderr)
+        self.configure()
+        self.start()
+        (self.home / "conf/zoo.cfg").unlink()
+        self.assertEqual(self.server("stop"), (0, "Stopping zookeeper ... STOPPED\n"))
+        self.assertIn("no zookeeper to stop", self.server("stop")[1])
+
     def test_the_environment_files_enable_authentication(self):
         conf = self.home / "conf"
         (self.folder / "server.jaas").write_text(JAAS % ("Server", 'user_ann="secret"'))

@@ -40,15 +40,17 @@ start() {
 
 stop() {
   printf 'Stopping zookeeper ... '
-  if [ ! -e "$config" ] && [ ! -e "$ZOOPIDFILE" ]; then
+  if ! output=$("$viv" server stop ${ZOOPIDFILE:+--pid-file "$ZOOPIDFILE"} "$config" 2>&1); then
+    # If viv has found a server without the file, its error names the process.
+    if [ -e "$config" ] || [ -e "$ZOOPIDFILE" ] || [[ $output == *" process "* ]]; then fail "FAILED TO STOP" "$output"; fi
     echo "no zookeeper to stop (could not find file $config)"
     return
   fi
-  output=$("$viv" server stop ${ZOOPIDFILE:+--pid-file "$ZOOPIDFILE"} "$config" 2>&1) || fail "FAILED TO STOP" "$output"
   file=${output#No server to stop: }
   file=${file% does not refer to a running server.}
   if [ "$file" = "$output" ]; then
     echo STOPPED
+    printf '%s\n' "$output" | sed '/^STOPPED$/d' >&2
   elif [ -e "$file" ]; then
     echo "no zookeeper to stop ($file does not refer to a running Vivarium server with this configuration)"
   else
@@ -58,7 +60,8 @@ stop() {
 
 status() {
   if output=$("$viv" server status "$config" 2>&1); then
-    printf '%s\n' "$output"
+    printf '%s\n' "$output" | sed '/^Warning: /d'
+    printf '%s\n' "$output" | sed '/^Warning: /!d' >&2
     return
   fi
   # Health checks search for "Mode", so that line must not appear while the server has no quorum.

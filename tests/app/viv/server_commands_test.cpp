@@ -163,6 +163,55 @@ TEST_F(ServerCommands, StatusAndStopWorkWhateverTheJvmOptionsAre) {
     }
 }
 
+TEST_F(ServerCommands, StatusAndStopWorkWhateverHappensToTheConfiguration) {
+    const std::string file = alone("a");
+    const std::string dataDir = "dataDir=" + data("a") + "\n",
+                      client = "clientPort=" + std::to_string(port) + "\n";
+    const std::string valid = dataDir + client + "preAllocSize=64\n";
+    const auto expectStops = [&](const std::string& text) {
+        const Ran status = runViv({"server", "status", file});
+        EXPECT_EQ(status.status, 0) << text << status.err;
+        EXPECT_TRUE(has(status.out, "Mode: standalone\n")) << text;
+        const Ran stop = runViv({"server", "stop", file});
+        EXPECT_EQ(stop.out, "STOPPED\n") << text << stop.err;
+        return stop.err;
+    };
+    for (const std::string& text :
+         {client, dataDir + "clientPort=2l81\n", "dataDir=/none\nclientPort=1\n" + std::string()}) {
+        ASSERT_EQ(start(write("a.cfg", valid)).status, 0);
+        write("a.cfg", text);
+        expectStops(text);
+    }
+    ASSERT_EQ(start(write("a.cfg", valid)).status, 0);
+    fs::remove(file);
+    expectStops("The file was deleted.");
+
+    // Another user has no record of the server, and depends on the lines that are still valid.
+    for (const std::string typo :
+         {"tickTime=2OOO\n", "server.1=a\n", "x=\\uZZ\n", "dynamicConfigFile=/none\n"}) {
+        ASSERT_EQ(start(write("a.cfg", valid)).status, 0);
+        write("a.cfg", typo + valid);
+        const Variable otherHome("XDG_DATA_HOME", data("other"));
+        EXPECT_TRUE(has(expectStops(typo), "cannot start again")) << typo;
+        EXPECT_EQ(runViv({"server", "stop", file}).status, 0);
+    }
+}
+
+TEST_F(ServerCommands, AMemberWithoutAListOfServersDoesNotSilentlyRunStandalone) {
+    const std::string dynamic = "dynamicConfigFile=" + write("members", "# No servers\n") + "\n";
+    const Ran warned = runViv({"server", "check", alone("a", dynamic)});
+    EXPECT_EQ(warned.status, 0);
+    EXPECT_TRUE(has(warned.err, data("members") + " defines no ensemble")) << warned.err;
+    for (const std::string& list : {dynamic, std::string()}) {
+        const Ran refused = start(alone("a", list + "standaloneEnabled=false\n"));
+        EXPECT_EQ(refused.status, 1);
+        EXPECT_TRUE(has(refused.err, "requires at least one server.N line")) << refused.err;
+    }
+    EXPECT_FALSE(has(runViv({"server", "check", alone("a")}).err, "standalone"));
+    write("a/version-2/currentEpoch", "3");
+    EXPECT_TRUE(has(runViv({"server", "check", alone("a")}).err, "comes from a member of an ensemble"));
+}
+
 TEST_F(ServerCommands, AJaasFileIsNeededOnlyToStartAndNoPasswordIsPrinted) {
     const std::string jaas = write("jaas.conf", "Server { org.apache.zookeeper.server.auth.DigestLoginModule "
                                                 "required user_super=\"hush1\"; };");
