@@ -174,15 +174,7 @@ Result<void> checkPastExportFile(const std::string& file) {
 
 Result<void> writePastExportFile(const std::string& file, std::string_view text) {
     if (auto unused = checkPastExportFile(file); !unused) return unused;
-    const auto disk = storage::systemDisk();
-    auto created = disk->createPrivate(file);
-    if (!created) return created.error();
-    Result<void> written = (*created)->write(0, text);
-    if (written) written = (*created)->sync();
-    created->reset();
-    if (!written)
-        static_cast<void>(disk->remove(file)); // A part of an export could be mistaken for all of it.
-    return written;
+    return storage::replaceFile(*storage::systemDisk(), file, text, storage::kPrivateFile);
 }
 
 int exportPastSubtree(const PastArguments& arguments, const PastTree& past, const tree::Znode& /*znode*/) {

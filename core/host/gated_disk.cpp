@@ -149,10 +149,15 @@ Result<std::unique_ptr<storage::File>> GatedDisk::createPrivate(const std::strin
     return gated(disk_->createPrivate(path), path);
 }
 
-Result<std::unique_ptr<storage::File>> GatedDisk::createInPlaceOf(const std::string& path,
-                                                                  const std::string& other) {
+Result<std::unique_ptr<storage::File>> GatedDisk::createNew(const std::string& path,
+                                                            const storage::Permissions& permissions) {
     if (*shut_) return refused();
-    return gated(disk_->createInPlaceOf(path, other), path);
+    return gated(disk_->createNew(path, permissions), path);
+}
+
+Result<std::string> GatedDisk::resolve(const std::string& path) {
+    if (*shut_) return refused();
+    return disk_->resolve(path);
 }
 
 Result<void> GatedDisk::makeDirectories(const std::string& path) {

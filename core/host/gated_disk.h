@@ -34,8 +34,9 @@ class GatedDisk : public storage::Disk {
     Result<std::unique_ptr<storage::File>> openToRead(const std::string& path) override;
     Result<std::unique_ptr<storage::File>> create(const std::string& path) override;
     Result<std::unique_ptr<storage::File>> createPrivate(const std::string& path) override;
-    Result<std::unique_ptr<storage::File>> createInPlaceOf(const std::string& path,
-                                                           const std::string& other) override;
+    Result<std::unique_ptr<storage::File>> createNew(const std::string& path,
+                                                     const storage::Permissions& permissions) override;
+    Result<std::string> resolve(const std::string& path) override;
     Result<void> makeDirectories(const std::string& path) override;
     Result<std::vector<std::string>> list(const std::string& path) override;
     Result<bool> exists(const std::string& path) override;

@@ -9,7 +9,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <sstream>
 
 namespace zk::host {
@@ -88,11 +87,9 @@ RunningSign::RunningSign(const config::ServerConfig& config, std::uint16_t clien
     fs::create_directories(signs(), failed);
     // The file is named after the data directory, which only one server can use at a time.
     file_ = (signs() / (std::to_string(std::hash<std::string>()(dataDir)) + ".json")).string();
-    const std::string draft = file_ + ".new";
     std::ostringstream text; // write_json() throws if its stream fails, but the server runs without the file.
     boost::property_tree::write_json(text, tree);
-    std::ofstream(draft) << text.str();
-    fs::rename(pathOf(draft), pathOf(file_), failed);
+    (void)storage::replaceFile(*storage::systemDisk(), file_, text.str(), {.syncs = false});
 }
 
 RunningSign::~RunningSign() {

@@ -247,7 +247,7 @@ Result<void> repairInto(const DataDirectory& directory, const RepairPlan& plan,
         if (done) return done;
         static_cast<void>(disk->rename(destination + "/version-2", unfinished));
     }
-    for (const std::string& written : {unfinished, myid + ".tmp", myid})
+    for (const std::string& written : {unfinished, myid})
         std::filesystem::remove_all(pathOf(written), ignored);
     if (!existed) std::filesystem::remove(pathOf(destination), ignored);
     return done;

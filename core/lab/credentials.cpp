@@ -64,7 +64,8 @@ Result<void> saveCredentials(storage::Disk& disk, const std::string& lab, const 
     if (files.empty()) return {};
     if (auto made = disk.makeDirectories(credentialsDirectory(lab)); !made) return made;
     for (const auto& [path, bytes] : files)
-        if (auto written = storage::replaceFilePrivately(disk, path, bytes); !written) return written;
+        if (auto written = storage::replaceFile(disk, path, bytes, storage::kPrivateFile); !written)
+            return written;
     return {};
 }
 

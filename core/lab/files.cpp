@@ -47,6 +47,7 @@ bool isData(std::string_view name) {
 }
 
 bool isOwnFile(Place place, std::string_view name) {
+    if (storage::isTemporaryName(name)) return true;
     switch (place) {
     case Place::Lab:
         return isOneOf(name, {"ensemble.json", "ensemble.json.new", kLock, kTemporaryMark}) || isOwnLog(name);

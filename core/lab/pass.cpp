@@ -30,13 +30,8 @@ Result<void> writePass(storage::Disk& disk, const std::string& directory, const 
     tree.put("token", pass.token);
     std::ostringstream text;
     boost::property_tree::write_json(text, tree);
-    const std::string path = passFile(directory), draft = path + ".new";
-    {
-        const auto file = disk.createPrivate(draft); // the token is the owner's alone
-        if (!file) return file.error();
-        if (auto written = (*file)->write(0, text.str()); !written) return written;
-    }
-    return disk.rename(draft, path);
+    return storage::replaceFile(disk, passFile(directory), text.str(),
+                                {.permissions = {.isPrivate = true}, .syncs = false});
 }
 
 std::optional<Pass> readPass(storage::Disk& disk, const std::string& directory) {

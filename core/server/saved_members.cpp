@@ -31,21 +31,10 @@ Result<config::Members> membersWithPrefix(std::string_view prefix, std::string_v
     return config::parseMembers(lines);
 }
 
-// Like storage::replaceFile(), but the new file gets the permissions of `model`, which may hold passwords.
+// The new file gets the permissions of zoo.cfg, because it may hold the same passwords.
 Result<void> replaceConfigFile(storage::Disk& disk, const std::string& path, std::string_view text,
-                               const std::string& model) {
-    const std::string temporary = path + ".tmp";
-    const auto write = [&]() -> Result<void> {
-        const auto file = disk.createInPlaceOf(temporary, model);
-        if (!file) return file.error();
-        if (auto done = (*file)->write(0, text); !done) return done;
-        return (*file)->sync();
-    };
-    Result<void> done = write();
-    if (done) done = disk.rename(temporary, path);
-    if (done) return disk.syncDirectory(storage::parentOf(path));
-    (void)disk.remove(temporary);
-    return done;
+                               const std::string& zooCfg) {
+    return storage::replaceFile(disk, path, text, {.permissions = {.like = zooCfg}});
 }
 
 Result<void> writeCommittedFiles(storage::Disk& disk, const config::ServerConfig& config,

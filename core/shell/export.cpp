@@ -16,34 +16,17 @@ namespace {
 // Returns why the file must not be written, or an empty message.
 Sentence exportObstacle(const std::string& file, bool replaces) {
     std::error_code ignored; // Writing the file reports any other problem.
-    const auto status = std::filesystem::symlink_status(pathOf(file), ignored);
+    const auto status = std::filesystem::status(pathOf(file), ignored);
     if (!std::filesystem::exists(status)) return {};
     if (!std::filesystem::is_regular_file(status))
         return Core::tr("%1 is not a regular file. Choose another file.", file);
     return replaces ? Sentence() : Core::tr("%1 already exists. Use -f to replace it.", file);
 }
 
-// Writes a file that only this user can read. Unlike storage::replaceFilePrivately(), it expects a directory
-// that holds other files of the user: it neither replaces nor leaves behind a temporary file.
+// Writes a file that only this user can read. The file may have appeared while the subtree was being read.
 Result<void> writeExportFile(const std::string& file, std::string_view text, bool replaces) {
-    const auto disk = storage::systemDisk();
-    std::string temporary = file + ".tmp";
-    std::error_code ignored;
-    while (std::filesystem::exists(pathOf(temporary), ignored))
-        temporary += '~';
-    const auto write = [&]() -> Result<void> {
-        const auto created = disk->createPrivate(temporary);
-        if (!created) return created.error();
-        if (auto result = (*created)->write(0, text); !result) return result;
-        return (*created)->sync();
-    };
-    Result<void> result = write();
-    if (const Sentence obstacle = result ? exportObstacle(file, replaces) : Sentence())
-        result = Error{Errc::Malformed, obstacle};
-    if (result) result = disk->rename(temporary, file);
-    if (result) return disk->syncDirectory(storage::parentOf(file));
-    std::filesystem::remove(pathOf(temporary), ignored);
-    return result;
+    if (const Sentence obstacle = exportObstacle(file, replaces)) return Error{Errc::Malformed, obstacle};
+    return storage::replaceFile(*storage::systemDisk(), file, text, storage::kPrivateFile);
 }
 
 // `file` is empty for standard output.

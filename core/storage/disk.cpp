@@ -17,10 +17,39 @@ class StorageCategory : public boost::system::error_category {
         case Errc::Corrupt: return Core::tr("a data file is corrupt").english();
         case Errc::Locked: return Core::tr("the directory is in use by another process").english();
         case Errc::Missing: return Core::tr("a required file is missing").english();
+        case Errc::Exists: return Core::tr("the file already exists").english();
         }
         return Core::tr("unknown storage error").english();
     }
 };
+
+constexpr std::string_view kTemporaryMarker = ".viv-", kTemporarySuffix = ".tmp";
+
+struct TemporaryFile {
+    std::string path;
+    std::unique_ptr<File> file;
+};
+
+// Creates NAME.viv-N.tmp next to `target`, with the first number that is not in use.
+Result<TemporaryFile> createTemporary(Disk& disk, const std::string& target, const ReplaceOptions& options) {
+    constexpr std::size_t kLongestName = 200; // File systems allow 255 bytes.
+    constexpr int kMostAttempts = 10000;
+    Permissions permissions = options.permissions;
+    if (permissions.like.empty()) permissions.like = target;
+    const std::size_t nameStart = target.find_last_of("/\\") + 1;
+    const std::string stem = target.size() - nameStart > kLongestName ? parentOf(target) + "/file" : target;
+    for (int number = 0;; ++number) {
+        std::string path = options.usesFixedTemporary
+                               ? target
+                               : stem + std::string(kTemporaryMarker) + std::to_string(number);
+        path += kTemporarySuffix;
+        auto file = disk.createNew(path, permissions);
+        if (file) return TemporaryFile{std::move(path), std::move(*file)};
+        if (file.error().code != Errc::Exists || number == kMostAttempts) return file.error();
+        if (!options.usesFixedTemporary) continue;
+        if (auto removed = disk.remove(path); !removed) return removed.error();
+    }
+}
 
 } // namespace
 
@@ -44,24 +73,31 @@ Result<std::string> readFile(Disk& disk, const std::string& path) {
     return (*file)->read(0, static_cast<std::size_t>(*size));
 }
 
-static Result<void> replaceWith(Disk& disk, const std::string& path, std::string_view bytes, bool isPrivate) {
-    const std::string temporary = path + ".tmp";
-    {
-        auto file = isPrivate ? disk.createPrivate(temporary) : disk.createInPlaceOf(temporary, path);
-        if (!file) return file.error();
-        if (auto done = (*file)->write(0, bytes); !done) return done;
-        if (auto done = (*file)->sync(); !done) return done;
-    } // closed: some systems do not rename an open file
-    if (auto done = disk.rename(temporary, path); !done) return done;
-    return disk.syncDirectory(parentOf(path));
+Result<void> replaceFile(Disk& disk, const std::string& path, const std::function<Result<void>(File&)>& write,
+                         const ReplaceOptions& options) {
+    const auto target = disk.resolve(path);
+    if (!target) return target.error();
+    auto temporary = createTemporary(disk, *target, options);
+    if (!temporary) return temporary.error();
+    Result<void> done = write(*temporary->file);
+    if (done && options.syncs) done = temporary->file->sync();
+    temporary->file.reset(); // Some systems cannot rename an open file.
+    if (done) done = disk.rename(temporary->path, *target);
+    if (done) return options.syncs ? disk.syncDirectory(parentOf(*target)) : done;
+    if (!options.usesFixedTemporary) (void)disk.remove(temporary->path);
+    return done;
 }
 
-Result<void> replaceFile(Disk& disk, const std::string& path, std::string_view bytes) {
-    return replaceWith(disk, path, bytes, false);
+Result<void> replaceFile(Disk& disk, const std::string& path, std::string_view bytes,
+                         const ReplaceOptions& options) {
+    return replaceFile(disk, path, [bytes](File& file) { return file.write(0, bytes); }, options);
 }
 
-Result<void> replaceFilePrivately(Disk& disk, const std::string& path, std::string_view bytes) {
-    return replaceWith(disk, path, bytes, true);
+bool isTemporaryName(std::string_view name) {
+    if (!name.ends_with(kTemporarySuffix)) return false;
+    name.remove_suffix(kTemporarySuffix.size());
+    const std::size_t digits = name.find_last_not_of("0123456789") + 1;
+    return digits < name.size() && name.substr(0, digits).ends_with(kTemporaryMarker);
 }
 
 Result<void> File::append(std::uint64_t offset, std::string_view bytes, std::size_t zeros) {
@@ -69,6 +105,10 @@ Result<void> File::append(std::uint64_t offset, std::string_view bytes, std::siz
     // If the disk is full, the write that really needs the space reports it.
     if (zeros > 0) (void)write(offset + bytes.size(), std::string(zeros, '\0'));
     return {};
+}
+
+Error notRegularError(const std::string& path) {
+    return {Errc::Io, describeFailure(DiskOperation::Replace, path, Core::tr("it is not a regular file"))};
 }
 
 Sentence describeFailure(DiskOperation operation, const std::string& path, const Sentence& cause) {
@@ -84,7 +124,6 @@ Sentence describeFailure(DiskOperation operation, const std::string& path, const
     case DiskOperation::Sync: return Core::tr("cannot sync %1: %2", path, cause);
     case DiskOperation::Truncate: return Core::tr("cannot truncate %1: %2", path, cause);
     case DiskOperation::Lock: return Core::tr("cannot lock %1: %2", path, cause);
-    case DiskOperation::SetPermissions: return Core::tr("cannot set the permissions of %1: %2", path, cause);
     case DiskOperation::Stat: return Core::tr("cannot access %1: %2", path, cause);
     case DiskOperation::FreeSpace:
         return Core::tr("cannot determine the free disk space in %1: %2", path, cause);

@@ -8,6 +8,7 @@
 #include "base/result.h"
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -21,6 +22,7 @@ enum class Errc {
     Corrupt = 2, // bytes on the disk that are not what was written
     Locked = 3,  // another process has this directory
     Missing = 4, // a file that should be there is not
+    Exists = 5,  // A file that must be new already exists.
 };
 const boost::system::error_category& storageCategory();
 inline boost::system::error_code make_error_code(Errc code) {
@@ -52,6 +54,13 @@ class DirectoryLock {
     virtual ~DirectoryLock() = default;
 };
 
+// Who may access a new file.
+struct Permissions {
+    bool isPrivate = false; // Only this user may access the file. It overrides `like`.
+    // The file whose permissions are copied. If there is no such file, the disk's defaults apply.
+    std::string like = {};
+};
+
 class Disk {
   public:
     virtual ~Disk() = default;
@@ -63,12 +72,15 @@ class Disk {
     // A new file in the place of what is there, which nobody but this user can open, not for a moment. A disk
     // without users makes one as any other.
     virtual Result<std::unique_ptr<File>> createPrivate(const std::string& path) { return create(path); }
-    // A new file that is to take the place of another: who may read that one may read it, and nobody else,
-    // not for a moment. Where there is no other it is as create() makes it.
-    virtual Result<std::unique_ptr<File>> createInPlaceOf(const std::string& path,
-                                                          const std::string& /*other*/) {
+    // Creates a file that is at no moment more accessible than `permissions` allow. Fails with Errc::Exists
+    // if the name is taken. A disk in memory has no other users, so it replaces the file instead.
+    virtual Result<std::unique_ptr<File>> createNew(const std::string& path,
+                                                    const Permissions& /*permissions*/) {
         return create(path);
     }
+    // Returns the path of the file that a write to `path` would change, after following symbolic links. The
+    // file need not exist. Fails if it is not a regular file, or if another user could have planted the link.
+    virtual Result<std::string> resolve(const std::string& path) { return path; }
     virtual Result<void> makeDirectories(const std::string& path) = 0;
     // The names in a directory, sorted; empty where there is no such directory.
     virtual Result<std::vector<std::string>> list(const std::string& path) = 0;
@@ -102,11 +114,25 @@ std::string parentOf(const std::string& path);
 
 // Returns the contents of a small file, such as an epoch or myid. Fails if it exceeds kSmallFileLimit.
 Result<std::string> readFile(Disk& disk, const std::string& path);
-// Replaces a file so that a crash leaves the old or the new one, whole: .tmp, sync, rename, sync of the
-// directory. Who may read the old one may read the new one.
-Result<void> replaceFile(Disk& disk, const std::string& path, std::string_view bytes);
-// Like replaceFile(), but only this user can read the new file.
-Result<void> replaceFilePrivately(Disk& disk, const std::string& path, std::string_view bytes);
+
+struct ReplaceOptions {
+    Permissions permissions =
+        {};            // By default, the new file gets the permissions of the one that it replaces.
+    bool syncs = true; // If false, the new file survives the process, but perhaps not a power loss.
+    // Overwrites PATH.tmp instead of choosing an unused temporary name. Recovery reads currentEpoch.tmp.
+    bool usesFixedTemporary = false;
+};
+// Creates or replaces a file atomically, so that readers and crashes see either the whole old file or the
+// whole new one. If `path` is a symbolic link, its target is replaced. No other file is changed, and a
+// failure leaves no temporary file behind. `write` fills the empty file; its error is returned unchanged.
+Result<void> replaceFile(Disk& disk, const std::string& path, const std::function<Result<void>(File&)>& write,
+                         const ReplaceOptions& options = {});
+Result<void> replaceFile(Disk& disk, const std::string& path, std::string_view bytes,
+                         const ReplaceOptions& options = {});
+// The options for a file that only this user may read, even if others could read the one that it replaces.
+inline const ReplaceOptions kPrivateFile{.permissions = {.isPrivate = true}};
+// Returns true if replaceFile() gives such names to its temporary files, which a crash can leave behind.
+bool isTemporaryName(std::string_view name);
 
 } // namespace zk::storage
 

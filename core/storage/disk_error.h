@@ -1,7 +1,7 @@
 // The messages for failed disk operations, shared by the POSIX and Windows disks.
 #pragma once
 
-#include "base/sentence.h"
+#include "base/result.h"
 
 #include <string>
 
@@ -19,7 +19,6 @@ enum class DiskOperation {
     Sync,
     Truncate,
     Lock,
-    SetPermissions,
     Stat,
     FreeSpace,
     MakeDirectory,
@@ -28,5 +27,8 @@ enum class DiskOperation {
 
 // Returns a message such as "cannot write /data/log.1: No space left on device".
 Sentence describeFailure(DiskOperation operation, const std::string& path, const Sentence& cause);
+
+// Returns the error for an attempt to replace a directory, a device or a pipe.
+Error notRegularError(const std::string& path);
 
 } // namespace zk::storage

@@ -12,6 +12,7 @@
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
+#include <filesystem>
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -43,8 +44,8 @@ Sentence withAdvice(const Sentence& failure, DiskOperation operation, int code) 
 // "cannot write /data/log.1: No space left on device; free some disk space"
 Error systemError(DiskOperation operation, const std::string& path, int code) {
     const Sentence cause = toSentence(std::error_code(code, std::generic_category()));
-    return {code == ENOENT ? Errc::Missing : Errc::Io,
-            withAdvice(describeFailure(operation, path, cause), operation, code)};
+    const Errc kind = code == ENOENT ? Errc::Missing : code == EEXIST ? Errc::Exists : Errc::Io;
+    return {kind, withAdvice(describeFailure(operation, path, cause), operation, code)};
 }
 
 // A descriptor that closes itself.
@@ -86,6 +87,16 @@ int syncDescriptor(int descriptor) {
 #else
     return retrying([&] { return ::fdatasync(descriptor); });
 #endif
+}
+
+// Gives a private file the owner, group and mode of `model`, as far as this user and the file system allow.
+void copyPermissions(int descriptor, const struct stat& model) {
+    const bool hasGroup = ::fchown(descriptor, model.st_uid, model.st_gid) == 0 ||
+                          ::fchown(descriptor, static_cast<uid_t>(-1), model.st_gid) == 0;
+    mode_t mode = model.st_mode & 0777;
+    // A different group gets only what everybody had.
+    if (!hasGroup) mode = static_cast<mode_t>((mode & 0707) | ((mode & 07) << 3));
+    (void)::fchmod(descriptor, mode);
 }
 
 class PosixFile : public File {
@@ -199,19 +210,39 @@ class PosixDisk : public Disk {
     Result<std::unique_ptr<File>> createPrivate(const std::string& path) override {
         if (::unlink(path.c_str()) != 0 && errno != ENOENT)
             return systemError(DiskOperation::Replace, path, errno);
-        auto descriptor = openDescriptor(DiskOperation::Create, path, O_RDWR | O_CREAT | O_EXCL, 0600);
+        return createNew(path, {.isPrivate = true});
+    }
+
+    Result<std::unique_ptr<File>> createNew(const std::string& path,
+                                            const Permissions& permissions) override {
+        struct stat model{};
+        const bool hasModel = !permissions.isPrivate && ::stat(permissions.like.c_str(), &model) == 0;
+        auto descriptor = openDescriptor(DiskOperation::Create, path, O_RDWR | O_CREAT | O_EXCL,
+                                         permissions.isPrivate || hasModel ? 0600 : fileMode_);
         if (!descriptor) return descriptor.error();
+        if (hasModel) copyPermissions(descriptor->get(), model);
         return std::make_unique<PosixFile>(std::move(*descriptor), path);
     }
 
-    Result<std::unique_ptr<File>> createInPlaceOf(const std::string& path,
-                                                  const std::string& other) override {
-        struct stat status{};
-        if (::stat(other.c_str(), &status) != 0) return create(path);
-        auto file = createPrivate(path);
-        if (file && ::chmod(path.c_str(), status.st_mode & 0777) != 0)
-            return systemError(DiskOperation::SetPermissions, path, errno);
-        return file;
+    Result<std::string> resolve(const std::string& path) override {
+        constexpr int kMostLinks = 40;
+        struct stat target{}, link{};
+        const bool targetExists = ::stat(path.c_str(), &target) == 0;
+        if (targetExists && !S_ISREG(target.st_mode)) return notRegularError(path);
+        std::filesystem::path file = path;
+        for (int links = 0; ::lstat(file.c_str(), &link) == 0 && S_ISLNK(link.st_mode); ++links) {
+            if (links == kMostLinks) return systemError(DiskOperation::Replace, path, ELOOP);
+            // Another user's link, for example in /tmp, must not redirect the write to a file of ours.
+            const bool ownsTarget = targetExists && link.st_uid == target.st_uid;
+            if (link.st_uid != ::geteuid() && link.st_uid != 0 && !ownsTarget)
+                return Error{Errc::Io,
+                             describeFailure(DiskOperation::Replace, path,
+                                             Core::tr("it is a symbolic link that belongs to another user"))};
+            std::error_code failed;
+            file = file.parent_path() / std::filesystem::read_symlink(file, failed);
+            if (failed) return systemError(DiskOperation::Replace, path, failed.value());
+        }
+        return file.string();
     }
 
     Result<void> makeDirectories(const std::string& path) override {

@@ -206,6 +206,41 @@ class WindowsDisk : public Disk {
         return openFile(DiskOperation::Create, path, CREATE_ALWAYS);
     }
 
+    // Without a model, the file inherits the access control list of its folder, even if it is private.
+    Result<std::unique_ptr<File>> createNew(const std::string& path,
+                                            const Permissions& permissions) override {
+        const std::wstring model = systemName(permissions.like);
+        DWORD size = 0;
+        if (!permissions.like.empty())
+            GetFileSecurityW(model.c_str(), DACL_SECURITY_INFORMATION, nullptr, 0, &size);
+        std::vector<char> descriptor(size);
+        SECURITY_ATTRIBUTES security{sizeof security, nullptr, FALSE};
+        if (size > 0 &&
+            GetFileSecurityW(model.c_str(), DACL_SECURITY_INFORMATION, descriptor.data(), size, &size))
+            security.lpSecurityDescriptor = descriptor.data();
+        auto file =
+            openFile(DiskOperation::Create, path, CREATE_NEW, GENERIC_READ | GENERIC_WRITE, &security);
+        if (!file && GetFileAttributesW(systemName(path).c_str()) != INVALID_FILE_ATTRIBUTES)
+            return Error{Errc::Exists, file.error().sentence()};
+        return file;
+    }
+
+    Result<std::string> resolve(const std::string& path) override {
+        const std::wstring name = systemName(path);
+        const DWORD attributes = GetFileAttributesW(name.c_str());
+        if (attributes == INVALID_FILE_ATTRIBUTES) return path;
+        if ((attributes & FILE_ATTRIBUTE_DIRECTORY) != 0) return notRegularError(path);
+        if ((attributes & FILE_ATTRIBUTE_REPARSE_POINT) == 0) return path;
+        const Handle handle(CreateFileW(name.c_str(), 0,
+                                        FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr,
+                                        OPEN_EXISTING, FILE_ATTRIBUTE_NORMAL, nullptr));
+        if (handle.get() == INVALID_HANDLE_VALUE) return systemError(DiskOperation::Replace, path);
+        std::wstring target(GetFinalPathNameByHandleW(handle.get(), nullptr, 0, 0), L'\0');
+        if (GetFinalPathNameByHandleW(handle.get(), target.data(), static_cast<DWORD>(target.size()), 0) == 0)
+            return systemError(DiskOperation::Replace, path);
+        return narrow(target.c_str());
+    }
+
     Result<void> makeDirectories(const std::string& named) override {
         std::string path = named;
         std::replace(path.begin(), path.end(), '\\', '/');
@@ -291,9 +326,10 @@ class WindowsDisk : public Disk {
 
   private:
     static Result<std::unique_ptr<File>> openFile(DiskOperation operation, const std::string& path, DWORD how,
-                                                  DWORD access = GENERIC_READ | GENERIC_WRITE) {
+                                                  DWORD access = GENERIC_READ | GENERIC_WRITE,
+                                                  SECURITY_ATTRIBUTES* security = nullptr) {
         Handle handle(CreateFileW(systemName(path).c_str(), access,
-                                  FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr, how,
+                                  FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, security, how,
                                   FILE_ATTRIBUTE_NORMAL, nullptr));
         if (handle.get() == INVALID_HANDLE_VALUE) return systemError(operation, path);
         return std::make_unique<WindowsFile>(std::move(handle), path);

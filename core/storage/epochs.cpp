@@ -22,7 +22,7 @@ Result<std::optional<std::int64_t>> readEpoch(Disk& disk, const std::string& pat
 }
 
 Result<void> writeEpoch(Disk& disk, const std::string& path, std::int64_t epoch) {
-    return replaceFile(disk, path, std::to_string(epoch));
+    return replaceFile(disk, path, std::to_string(epoch), {.usesFixedTemporary = true});
 }
 
 } // namespace zk::storage

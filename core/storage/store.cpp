@@ -239,7 +239,7 @@ Result<void> DiskStore::removeUnfinished() {
     const auto names = disk_.list(snapDir_);
     if (!names) return names.error();
     for (const std::string& name : *names)
-        if (name.starts_with(kUnfinishedPrefix))
+        if (name.starts_with(kUnfinishedPrefix) || isTemporaryName(name))
             if (auto done = disk_.remove(snapDir_ + "/" + name); !done) return done;
     return {};
 }

@@ -132,17 +132,8 @@ std::vector<Change> History::load() const {
 }
 
 Result<void> History::save(const Change& change) const {
-    const auto disk = storage::privateDisk();
-    const std::string path = folder_ + "/" + change.name + std::string(kChangeSuffix),
-                      temporary = path + ".tmp";
-    if (auto made = disk->makeDirectories(folder_); !made) return made;
-    const auto written = [&]() -> Result<void> {
-        auto file = RecordWriter::create(temporary);
-        return file ? file->add(encodeChange(change)) : file.error();
-    }();
-    if (written) return disk->rename(temporary, path);
-    (void)disk->remove(temporary);
-    return written;
+    if (auto made = storage::privateDisk()->makeDirectories(folder_); !made) return made;
+    return replaceRecordFile(folder_ + "/" + change.name + std::string(kChangeSuffix), encodeChange(change));
 }
 
 void History::remove(const Change& change) const {

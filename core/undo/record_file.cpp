@@ -10,14 +10,30 @@
 namespace zk::undo {
 
 namespace {
+
 constexpr std::string_view kFileMagic = "VIVUNDO\n";
+
+std::string fileHeader() {
+    std::string header(kFileMagic);
+    jute::Writer(header).i32(kFileVersion);
+    return header;
 }
+
+std::string framedRecord(std::string_view record) {
+    std::string framed;
+    jute::Writer out(framed);
+    out.i32(static_cast<std::int32_t>(record.size()));
+    out.i32(static_cast<std::int32_t>(adler32(record)));
+    out.raw(record);
+    return framed;
+}
+
+} // namespace
 
 Result<RecordWriter> RecordWriter::create(const std::string& path) {
     auto file = storage::privateDisk()->createPrivate(path);
     if (!file) return file.error();
-    std::string header(kFileMagic);
-    jute::Writer(header).i32(kFileVersion);
+    const std::string header = fileHeader();
     if (auto written = (*file)->write(0, header); !written) return written.error();
     RecordWriter writer(std::move(*file));
     writer.size_ = header.size();
@@ -25,14 +41,15 @@ Result<RecordWriter> RecordWriter::create(const std::string& path) {
 }
 
 Result<void> RecordWriter::add(std::string_view record) {
-    std::string framed;
-    jute::Writer out(framed);
-    out.i32(static_cast<std::int32_t>(record.size()));
-    out.i32(static_cast<std::int32_t>(adler32(record)));
-    out.raw(record);
+    const std::string framed = framedRecord(record);
     if (state_) state_ = file_->write(size_, framed);
     size_ += framed.size();
     return state_;
+}
+
+Result<void> replaceRecordFile(const std::string& path, std::string_view record) {
+    return storage::replaceFile(*storage::privateDisk(), path, fileHeader() + framedRecord(record),
+                                {.permissions = {.isPrivate = true}, .syncs = false});
 }
 
 Result<std::vector<std::string>> readRecords(const std::string& path, std::size_t most) {

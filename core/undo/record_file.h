@@ -33,6 +33,9 @@ class RecordWriter {
     Result<void> state_;
 };
 
+// Atomically replaces a file with one that contains only this record. The file is not synced.
+Result<void> replaceRecordFile(const std::string& path, std::string_view record);
+
 // Returns a file's intact records, up to `most`. Fails if the file cannot be read, is too large or has
 // another format or version.
 Result<std::vector<std::string>> readRecords(const std::string& path, std::size_t most = SIZE_MAX);

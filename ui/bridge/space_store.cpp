@@ -65,7 +65,8 @@ void SpaceStore::add(const std::shared_ptr<zk::acts::SpaceSummary>& scan) {
         const auto disk = zk::storage::privateDisk();
         zk::Result<void> written = disk->makeDirectories(directory);
         if (written)
-            written = zk::storage::replaceFilePrivately(*disk, path, zk::formats::writeSpaceFile(*scan));
+            written = zk::storage::replaceFile(*disk, path, zk::formats::writeSpaceFile(*scan),
+                                               zk::storage::kPrivateFile);
         if (!written) back(written.error().sentence());
     });
 }

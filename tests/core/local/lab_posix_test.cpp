@@ -54,8 +54,8 @@ TEST(Lab, ALockThatLeadsElsewhereIsNotWrittenThrough) {
 TEST(Lab, WhoOpenedTheFileBeforeTheTokenStoodInItDoesNotReadIt) {
     Directory directory;
     std::filesystem::create_directories(directory / "lab");
-    std::ofstream(directory / "lab/ensemble.json.new").close();
-    std::ifstream early(directory / "lab/ensemble.json.new");
+    std::ofstream(directory / "lab/ensemble.json.viv-0.tmp").close();
+    std::ifstream early(directory / "lab/ensemble.json.viv-0.tmp");
     ASSERT_TRUE(early.is_open());
     const auto lab = openLab(options(directory));
     ASSERT_TRUE(lab.has_value()) << lab.error().message();

@@ -119,6 +119,28 @@ TEST_F(SystemDisk, ReplaceFileReplaces) {
     EXPECT_EQ(*disk_->list(root_.string()), std::vector<std::string>{"a"});
 }
 
+TEST_F(SystemDisk, ReplacingChangesNoOtherFile) {
+    const std::vector<std::string> names{"r.html", "r.html.tmp", "r.html.viv-0.tmp"};
+    for (const std::string& name : names)
+        std::ofstream(path(name)) << name;
+    const auto whileWriting = [&](File& file) -> Result<void> {
+        const auto all = disk_->list(root_.string());
+        EXPECT_EQ(all->size(), names.size() + 1);
+        EXPECT_TRUE(isTemporaryName(all->back())) << all->back();
+        EXPECT_TRUE(replaceFile(*disk_, path("r.html"), "a concurrent writer"));
+        return file.write(0, "new");
+    };
+    ASSERT_TRUE(replaceFile(*disk_, path("r.html"), whileWriting));
+    const auto failing = [](File&) -> Result<void> { return Error{Errc::Io, Sentence::data("full")}; };
+    EXPECT_EQ(replaceFile(*disk_, path("r.html"), failing).error().message(), "full");
+    EXPECT_EQ(*disk_->list(root_.string()), names);
+    for (const std::string& name : names)
+        EXPECT_EQ(*readFile(*disk_, path(name)), name == "r.html" ? "new" : name);
+    EXPECT_FALSE(isTemporaryName("r.html.tmp"));
+    EXPECT_FALSE(isTemporaryName("r.viv-.tmp"));
+    EXPECT_TRUE(replaceFile(*disk_, path(std::string(250, 'n')), "a name near the limit"));
+}
+
 #if !defined(_WIN32)
 // What others may do with it; 0: it is not there.
 mode_t modeOf(const std::string& path) {
@@ -133,6 +155,48 @@ TEST_F(SystemDisk, AReplacedFileIsReadByThoseWhoReadItBefore) {
         ASSERT_TRUE(replaceFile(*disk_, path("zoo.cfg"), "two"));
         EXPECT_EQ(modeOf(path("zoo.cfg")), mode);
     }
+}
+
+TEST_F(SystemDisk, ReplacingFollowsLinksAndKeepsThem) {
+    ASSERT_TRUE(disk_->makeDirectories(path("other")));
+    std::filesystem::create_symlink("other/second", path("first"));
+    std::filesystem::create_symlink("../target", path("other/second"));
+    ASSERT_TRUE(replaceFile(*disk_, path("first"), "created through a dangling link"));
+    ASSERT_EQ(::chmod(path("target").c_str(), 0600), 0);
+    ASSERT_TRUE(replaceFile(*disk_, path("first"), "new"));
+    EXPECT_TRUE(std::filesystem::is_symlink(path("first")));
+    EXPECT_TRUE(std::filesystem::is_symlink(path("other/second")));
+    EXPECT_EQ(*readFile(*disk_, path("target")), "new");
+    EXPECT_EQ(modeOf(path("target")), 0600U);
+
+    std::filesystem::create_symlink("loop", path("loop"));
+    EXPECT_FALSE(replaceFile(*disk_, path("loop"), "new"));
+    EXPECT_TRUE(std::filesystem::is_symlink(path("loop")));
+}
+
+TEST_F(SystemDisk, ReplacingRefusesAPipe) {
+    ASSERT_EQ(::mkfifo(path("pipe").c_str(), 0600), 0);
+    const auto replaced = replaceFile(*disk_, path("pipe"), "new");
+    ASSERT_FALSE(replaced);
+    EXPECT_NE(replaced.error().message().find("not a regular file"), std::string::npos);
+    EXPECT_TRUE(std::filesystem::is_fifo(path("pipe")));
+}
+
+TEST_F(SystemDisk, ReplacingKeepsTheOwnerAndRefusesAnotherUsersLink) {
+    if (::geteuid() != 0) GTEST_SKIP() << "Only root can give a file to another user.";
+    ASSERT_TRUE(replaceFile(*disk_, path("theirs"), "old"));
+    ASSERT_EQ(::chown(path("theirs").c_str(), 1234, 5678), 0);
+    ASSERT_TRUE(replaceFile(*disk_, path("theirs"), "new"));
+    struct stat status{};
+    ASSERT_EQ(::stat(path("theirs").c_str(), &status), 0);
+    EXPECT_EQ(status.st_uid, 1234U);
+    EXPECT_EQ(status.st_gid, 5678U);
+
+    ASSERT_TRUE(replaceFile(*disk_, path("ours"), "old"));
+    std::filesystem::create_symlink("ours", path("link"));
+    ASSERT_EQ(::lchown(path("link").c_str(), 1234, 5678), 0);
+    EXPECT_FALSE(replaceFile(*disk_, path("link"), "new"));
+    EXPECT_EQ(*readFile(*disk_, path("ours")), "old");
 }
 
 // Whoever can open the file can hold the lock, and keep the server from starting.

@@ -3,6 +3,7 @@
 #include "ui/znode/views/node_page.h"
 
 #include "ui/bridge/text.h"
+#include "ui/bridge/written_file.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/common/models/settings.h"
 #include "ui/value/views/code_editor.h"
@@ -15,7 +16,6 @@
 #include <QFileDialog>
 #include <QPushButton>
 #include <QRegularExpression>
-#include <QSaveFile>
 
 namespace viv {
 
@@ -35,12 +35,9 @@ void NodePage::saveToFile() {
 }
 
 void NodePage::writeFile(const QString& file, const std::string& bytes) {
-    QSaveFile out(file); // Replaces the file atomically.
-    if (out.open(QIODevice::WriteOnly) &&
-        out.write(bytes.data(), qint64(bytes.size())) == qint64(bytes.size()) && out.commit())
-        return Q_EMIT done(
-            tr("Saved %1 to %2").arg(sizeText(qint64(bytes.size())), QDir::toNativeSeparators(file)));
-    Q_EMIT said(tr("%1 could not be written: %2").arg(QDir::toNativeSeparators(file), out.errorString()));
+    const QString name = QDir::toNativeSeparators(file);
+    if (const QString problem = viv::writeFile(name, bytes); !problem.isEmpty()) return Q_EMIT said(problem);
+    Q_EMIT done(tr("Saved %1 to %2").arg(sizeText(qint64(bytes.size())), name));
 }
 
 void NodePage::takeFromFile() {
