@@ -191,6 +191,15 @@ error_code bind(tcp::acceptor& acceptor, const tcp::endpoint& endpoint, bool dua
     return error;
 }
 
+// Listens on one address. As in Java, both 0.0.0.0 and :: stand for all IPv4 and IPv6 addresses.
+error_code listenOn(tcp::acceptor& acceptor, const tcp::endpoint& endpoint, int backlog) {
+    if (!endpoint.address().is_unspecified()) return bind(acceptor, endpoint, false, backlog);
+    const error_code error = bind(acceptor, {tcp::v6(), endpoint.port()}, true, backlog);
+    // The error on a machine without IPv6 depends on the system and on how IPv6 was disabled.
+    if (!error || error == asio::error::address_in_use || endpoint.address().is_v6()) return error;
+    return bind(acceptor, endpoint, false, backlog);
+}
+
 bool isUnknownName(const error_code& error) {
     return error == asio::error::host_not_found || error == asio::error::host_not_found_try_again ||
            error == asio::error::no_data;
@@ -227,9 +236,7 @@ Result<std::unique_ptr<Listener>> Listener::open(Loop& loop, const std::string& 
     auto impl = std::make_shared<Impl>(loop);
     error_code error;
     if (host.empty()) {
-        error = bind(impl->acceptor, {tcp::v6(), port}, true, backlog);
-        if (error == asio::error::address_family_not_supported || error == asio::error::no_protocol_option)
-            error = bind(impl->acceptor, {tcp::v4(), port}, false, backlog);
+        error = listenOn(impl->acceptor, {tcp::v4(), port}, backlog);
     } else {
         tcp::resolver resolver(loop.context());
         const auto found = resolver.resolve(host, std::to_string(port), tcp::resolver::passive, error);
@@ -237,8 +244,8 @@ Result<std::unique_ptr<Listener>> Listener::open(Loop& loop, const std::string& 
         const auto ipv4 = std::find_if(found.begin(), found.end(),
                                        [](const auto& entry) { return entry.endpoint().address().is_v4(); });
         if (!error)
-            error = bind(impl->acceptor, (ipv4 == found.end() ? found.begin() : ipv4)->endpoint(), false,
-                         backlog);
+            error = listenOn(impl->acceptor, (ipv4 == found.end() ? found.begin() : ipv4)->endpoint(),
+                             backlog);
     }
     if (error)
         return Error{error, cannotListen(purpose, hostAndPort(host.empty() ? "*" : host, port), port, error)};
@@ -251,7 +258,7 @@ bool portIsFree(const std::string& host, std::uint16_t port) {
     tcp::acceptor acceptor(context);
     error_code error;
     const auto address = asio::ip::make_address(host, error);
-    return !error && !bind(acceptor, {address, port}, false, 1);
+    return !error && !listenOn(acceptor, {address, port}, 1);
 }
 
 Listener::Listener(std::shared_ptr<Impl> impl) : impl_(std::move(impl)) {}
