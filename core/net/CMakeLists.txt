@@ -12,7 +12,7 @@ else()
   endif()
 endif()
 zk_module(net
-  SOURCES jks.cpp
+  SOURCES jks.cpp pkcs12.cpp
           sockets.cpp stream.cpp tls.cpp tls_store.cpp tls_session.cpp tls_certificate.cpp ${of_system}
           sasl_stepper.cpp
           transport.cpp sounding.cpp dialer.cpp http_server.cpp proxy.cpp resolver.cpp

@@ -3,11 +3,11 @@
 #include "base/bytes.h"
 #include "base/text_file.h"
 #include "net/jks.h"
+#include "net/pkcs12.h"
 
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/pkcs12.h>
-#include <openssl/provider.h>
 #include <openssl/x509v3.h>
 
 #include <algorithm>
@@ -147,23 +147,73 @@ Result<Store> readPem(const KeyStore& from, const std::string& bytes, std::strin
     return store;
 }
 
-// False where the password is wrong or the file is none; older ones are encrypted in a way that OpenSSL keeps
-// apart.
-bool parsePkcs12(PKCS12* file, const std::string& password, Store& store) {
-    EVP_PKEY* key = nullptr;
-    X509* own = nullptr;
-    STACK_OF(X509)* others = nullptr;
-    if (PKCS12_parse(file, password.c_str(), &key, &own, &others) != 1) return false;
-    store.key.reset(key);
-    if (own != nullptr) store.certificates.emplace_back(own);
-    for (int index = 0; index < sk_X509_num(others); ++index)
-        store.certificates.emplace_back(sk_X509_value(others, index));
-    sk_X509_free(others);
-    return true;
+// Returns whether the certificate is valid now, allows use on this side, and was issued by an authority.
+std::array<bool, 3> suitabilityOf(X509* certificate, TlsContext::Side side) {
+    const int use = side == TlsContext::Side::Server ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT;
+    return {X509_cmp_current_time(X509_get0_notBefore(certificate)) < 0 &&
+                X509_cmp_current_time(X509_get0_notAfter(certificate)) > 0,
+            X509_check_purpose(certificate, use, 0) == 1,
+            X509_NAME_cmp(X509_get_subject_name(certificate), X509_get_issuer_name(certificate)) != 0};
+}
+
+bool belongsTo(const Pkcs12Certificate& one, const Owned<EVP_PKEY>& key) {
+    return X509_check_private_key(one.certificate.get(), key.get()) == 1;
+}
+
+// Removes a certificate and its issuers from `all`, and returns them as a chain. keytool stores each chain in
+// order, so the search for an issuer starts after the previous certificate.
+std::vector<Owned<X509>> takeChain(std::vector<Pkcs12Certificate>& all,
+                                   std::vector<Pkcs12Certificate>::iterator next) {
+    std::vector<Owned<X509>> chain;
+    while (next != all.end()) {
+        std::rotate(all.begin(), next, all.end());
+        X509* const last = chain.emplace_back(std::move(all.front().certificate)).get();
+        all.erase(all.begin());
+        if (X509_self_signed(last, 0) == 1) break;
+        next = std::ranges::find_if(all, [&](const Pkcs12Certificate& one) {
+            return X509_check_issued(one.certificate.get(), last) == X509_V_OK;
+        });
+    }
+    return chain;
+}
+
+// Returns the most suitable key with its chain. The chain is empty if no key has a certificate.
+Result<Store> choosePkcs12Key(Pkcs12Contents contents, TlsContext::Side side) {
+    if (contents.keys.empty() && contents.hasUnreadableKey)
+        return Error{Errc::Malformed, Core::tr("the private key cannot be decrypted; it must have the same "
+                                               "password as the store")};
+    if (contents.keys.empty()) return Store();
+    auto& all = contents.certificates;
+    auto best = all.end();
+    auto bestKey = contents.keys.begin();
+    for (auto key = contents.keys.begin(); key != contents.keys.end(); ++key)
+        for (auto own = all.begin(); own != all.end(); ++own) {
+            if (!belongsTo(*own, *key)) continue;
+            if (best != all.end() && suitabilityOf(own->certificate.get(), side) <=
+                                         suitabilityOf(best->certificate.get(), side))
+                continue;
+            best = own;
+            bestKey = key;
+        }
+    return Store{std::move(*bestKey), takeChain(all, best)};
+}
+
+// Returns the trusted certificate entries and each key's own certificate. An empty purpose gets all of them.
+Result<Store> choosePkcs12Certificates(Pkcs12Contents contents, const std::string& purpose) {
+    Store store;
+    for (Pkcs12Certificate& one : contents.certificates)
+        if (purpose.empty() || one.isTrusted ||
+            std::ranges::any_of(contents.keys, [&](const auto& key) { return belongsTo(one, key); }))
+            store.certificates.push_back(std::move(one.certificate));
+    if (store.certificates.empty() && !contents.certificates.empty())
+        return Error{Errc::Malformed,
+                     Core::tr("none of its certificates is marked as trusted, so Apache ZooKeeper would not "
+                              "trust them either; add them with \"keytool -importcert\", or use a PEM file")};
+    return store;
 }
 
 Result<Store> readPkcs12(const KeyStore& from, const std::string& bytes, const std::string& password,
-                         const std::string& purpose) {
+                         const std::string& purpose, TlsContext::Side side) {
     const Owned<BIO> in = reader(bytes);
     const std::unique_ptr<PKCS12, decltype(&PKCS12_free)> file(d2i_PKCS12_bio(in.get(), nullptr),
                                                                &PKCS12_free);
@@ -178,15 +228,13 @@ Result<Store> readPkcs12(const KeyStore& from, const std::string& bytes, const s
         ERR_clear_error();
         return refusal(purpose, from.location, wrongStorePassword(password, purpose));
     }
-    Store store;
-    if (parsePkcs12(file.get(), password, store)) return store;
-    if (!hasPassword && parsePkcs12(file.get(), "", store)) return store;
-    // Files of Java 8 and older have their certificates under RC2.
-    OSSL_PROVIDER_try_load(nullptr, "legacy", 1);
+    auto contents = unpackPkcs12(*file, password);
+    if (!contents) return refusal(purpose, from.location, contents.error().sentence());
+    auto store = purpose.ends_with("keyStore") ? choosePkcs12Key(std::move(*contents), side)
+                                               : choosePkcs12Certificates(std::move(*contents), purpose);
     ERR_clear_error();
-    if (parsePkcs12(file.get(), password, store)) return store;
-    return refusal(purpose, from.location,
-                   Core::tr("the PKCS12 file cannot be parsed: %1", takeOpensslError()));
+    if (!store) return refusal(purpose, from.location, store.error().sentence());
+    return store;
 }
 
 // Appends the first `most` certificates of an entry.
@@ -202,15 +250,6 @@ Result<void> addJksCertificates(const JksEntry& entry, std::size_t most, Store& 
         store.certificates.push_back(std::move(certificate));
     }
     return {};
-}
-
-// Returns whether the certificate is valid now, allows use on this side, and was issued by an authority.
-std::array<bool, 3> suitabilityOf(X509* certificate, TlsContext::Side side) {
-    const int use = side == TlsContext::Side::Server ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT;
-    return {X509_cmp_current_time(X509_get0_notBefore(certificate)) < 0 &&
-                X509_cmp_current_time(X509_get0_notAfter(certificate)) > 0,
-            X509_check_purpose(certificate, use, 0) == 1,
-            X509_NAME_cmp(X509_get_subject_name(certificate), X509_get_issuer_name(certificate)) != 0};
 }
 
 // Returns the most suitable key that has the store's password. The result is empty if there are no keys.
@@ -253,7 +292,7 @@ Result<Store> readJks(const std::string& bytes, const std::string& password, con
         return Error{Errc::Malformed, wrongStorePassword(password, purpose)};
     if (needsKey) return chooseJksKey(*file, password, side);
     Store store;
-    // Java trusts a key's own certificate, but not the authorities in its chain.
+    // Java's default trust manager trusts a key's own certificate, but not the authorities in its chain.
     for (const JksEntry& entry : file->entries)
         if (auto added = addJksCertificates(entry, purpose.empty() ? kJksItemLimit : 1, store); !added)
             return added.error();
@@ -389,7 +428,7 @@ Result<Store> readStore(const KeyStore& from, const std::string& purpose, TlsCon
     Result<Store> store = [&]() -> Result<Store> {
         switch (formatOf(from, *bytes)) {
         case Format::Pem: return readPem(from, pemText(*bytes), *password, purpose);
-        case Format::Pkcs12: return readPkcs12(from, *bytes, *password, purpose);
+        case Format::Pkcs12: return readPkcs12(from, *bytes, *password, purpose, side);
         case Format::Jceks:
             return refusal(purpose, from.location, unsupportedStoreFormat("JCEKS", from.location));
         case Format::Bcfks:

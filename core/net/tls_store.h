@@ -33,9 +33,10 @@ struct Store {
 // Reads the store. `purpose` is the configuration key that errors name, such as "ssl.keyStore". It is empty
 // if the file does not come from a configuration.
 //
-// The purpose also selects entries from a JKS file. A key that ends in "keyStore" gets the private key that
-// is most suitable for `side`, with its chain. Any other key gets the certificates that Java would trust. An
-// empty purpose gets all certificates. Only the first of these needs a password.
+// The purpose also selects entries from a JKS or PKCS12 file. A key that ends in "keyStore" gets the private
+// key that is most suitable for `side`, with its chain. Any other key gets the trusted certificate entries
+// and the first certificate of each key entry. An empty purpose gets all certificates. For a JKS file, only
+// the first of these needs a password.
 Result<Store> readStore(const KeyStore& store, const std::string& purpose,
                         TlsContext::Side side = TlsContext::Side::Server);
 

@@ -31,7 +31,7 @@ class Authority {
     Certificate own_;
 };
 
-// The same as a PKCS12 file. Without a key: a trust store.
+// The same as a PKCS12 file. Without a key, it has a certificate that lacks Java's mark of trust.
 std::string pkcs12(const Certificate& certificate, const std::string& password);
 // The key, encrypted, and the certificate.
 std::string encryptedPem(const Certificate& certificate, const std::string& password);

@@ -1,5 +1,6 @@
 // Tests reading the stores that keytool wrote. stores/generate.py creates them.
 #include "tests/core/host/fixture.h"
+#include "tests/core/net/certificates.h"
 
 #include "base/bytes.h"
 #include "base/text_file.h"
@@ -91,6 +92,20 @@ TEST_F(Jks, AContextUsesTheKeyForItsSide) {
 TEST_F(Jks, TheAuthorityInTheChainOfAKeyIsNotTrusted) {
     EXPECT_EQ(trusted(several()), (Subjects{"CN=client", "CN=expired", "CN=self-signed", "CN=server"}));
     EXPECT_EQ(subjects(several(), "").size(), 7U);
+}
+
+TEST_F(Jks, APkcs12FileIsReadLikeAJksFile) {
+    const KeyStore store = stored("several.p12");
+    EXPECT_EQ(subjects(store, "ssl.keyStore", Side::Server), (Subjects{"CN=server", "CN=authority"}));
+    EXPECT_EQ(subjects(store, "ssl.keyStore", Side::Client), (Subjects{"CN=client", "CN=authority"}));
+    EXPECT_EQ(trusted(store),
+              (Subjects{"CN=client", "CN=expired", "CN=modern", "CN=self-signed", "CN=server"}));
+}
+
+TEST_F(Jks, Pkcs12CertificatesWithoutJavasMarkAreNotTrusted) {
+    const KeyStore store = written("unmarked.p12", pkcs12({"", Authority().certificate()}, "changeit"));
+    expectError(store, "ssl.trustStore", "none of its certificates is marked as trusted");
+    EXPECT_EQ(subjects(store, ""), Subjects{"CN=Test authority"});
 }
 
 TEST_F(Jks, ATrustStoreNeedsNoPasswordButRefusesAWrongOne) {

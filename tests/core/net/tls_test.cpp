@@ -199,12 +199,11 @@ TEST_F(Tls, TheCertificateMustBeMadeOutToTheHost) {
 TEST_F(Tls, StoresMayBePkcs12OrEncryptedAndPasswordsInFiles) {
     const Certificate own = authority.issue();
     server.tls.keyStore = {file("server.p12", pkcs12(own, "secret")), "secret", "", "PKCS12"};
-    server.tls.trustStore = {file("trust.p12", pkcs12({"", authority.certificate()}, "open")), "",
-                             file("password", "open\n"), ""};
+    const Certificate client = authority.issue(); // A key entry's own certificate is trusted.
+    server.tls.trustStore = {file("trust.p12", pkcs12(client, "open")), "", file("password", "open\n"), ""};
     ASSERT_EQ(start(), "");
-    known.keyStore = {file("client-encrypted.pem", encryptedPem(authority.issue(), "pass")), "pass", "",
-                      "PEM"};
-    known.trustStore = server.tls.trustStore;
+    known.keyStore = {file("client-encrypted.pem", encryptedPem(client, "pass")), "pass", "", "PEM"};
+    known.trustStore = server.tls.keyStore;
     EXPECT_EQ(refusal(known), "");
 }
 

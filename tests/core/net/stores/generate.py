@@ -21,6 +21,19 @@ def add_key(store, alias, *options, password=PASSWORD, kind="JKS", days=36500):
             "-dname", f"CN={alias}", "-validity", days, *(() if "-keyalg" in options else ("-keyalg", "EC")), *options)
 
 
+def write_pkcs12():
+    """Writes the keys of several.jks, a secret key and the trusted certificate CN=modern into several.p12."""
+    store = HERE / "several.p12"
+    for alias in ("expired", "self-signed", "client", "server"):
+        keytool("-importkeystore", "-srckeystore", HERE / "several.jks", "-srcstorepass", UNUSUAL_PASSWORD, "-srcalias", alias,
+                "-destkeystore", store, "-deststoretype", "PKCS12", "-deststorepass", PASSWORD, "-destkeypass", PASSWORD)
+    keytool("-genseckey", "-keystore", store, "-storepass", PASSWORD, "-alias", "secret", "-keyalg", "AES", "-keysize", 128)
+    with tempfile.TemporaryDirectory() as folder:
+        certificate = pathlib.Path(folder) / "modern"
+        keytool("-exportcert", "-keystore", HERE / "pkcs12.jks", "-storepass", PASSWORD, "-alias", "modern", "-file", certificate)
+        trust_store(certificate, store, "PKCS12", alias="modern")
+
+
 def main():
     for old in HERE.glob("*.*"):
         if old.suffix != ".py":
@@ -46,6 +59,7 @@ def main():
         keytool(*imported, "-keystore", HERE / "no-password.p12", "-storetype", "PKCS12",
                 "-J-Dkeystore.pkcs12.certProtectionAlgorithm=NONE", "-J-Dkeystore.pkcs12.macAlgorithm=NONE")
     keytool("-delete", *unusual, "-alias", "authority")
+    write_pkcs12()
 
 
 if __name__ == "__main__":
