@@ -17,7 +17,7 @@ constexpr std::string_view kNoThrottle =
 constexpr std::string_view kNoDeadWatchers =
     "Obsolete watches are removed immediately, without a cleaner thread";
 constexpr std::string_view kNoCache = "The server has no response cache";
-constexpr std::string_view kNoTls = "The AdminServer does not support TLS";
+constexpr std::string_view kNoHttpCount = "Unencrypted connections to the AdminServer are not counted";
 constexpr std::string_view kNoEnsembleName = "The ensemble authentication scheme is not supported";
 constexpr std::string_view kNoObserverMaster = "Followers cannot act as observer masters";
 constexpr std::string_view kJvm = "The server does not run on a JVM";
@@ -57,7 +57,7 @@ const std::vector<CounterRow>& counterRows() {
         {"throttled_ops", {}, kNoThrottle},
         {"stale_requests_dropped", Counter::StaleRequestsDropped},
         {"large_requests_rejected", Counter::LargeRequestsRejected},
-        {"insecure_admin_count", {}, kNoTls},
+        {"insecure_admin_count", {}, kNoHttpCount},
         {"connection_rejected", Counter::ConnectionRejected},
         {"cnxn_closed_without_zk_server_running", Counter::CnxnClosedWithoutZkServerRunning},
         {"sessionless_connections_expired", Counter::SessionlessConnectionsExpired},

@@ -223,6 +223,7 @@ Parser::Done Parser::checkProtection() {
         if (part == Protects::Admin && !config.admin.enabled) return Core::tr("the AdminServer is disabled");
         if (part == Protects::Metrics && !config.prometheus.enabled)
             return Core::tr("the Prometheus metrics provider is disabled");
+        if (part == Protects::QuorumTls && config.admin.usesTls()) return {};
         if ((part == Protects::Ensemble || part == Protects::QuorumTls) && config.standalone())
             return Core::tr("this server runs standalone");
         if (part == Protects::QuorumTls && !config.peers.useTls && !config.peers.portUnification)
@@ -250,7 +251,8 @@ Result<Parsed> Parser::finish(const Outside& outside) {
         if (auto done = checkSelf(); !done) return done.error();
     }
     for (const auto check : {&Parser::checkProtection, &Parser::checkTls, &Parser::checkPorts,
-                             &Parser::checkEnforcement, &Parser::checkQuorumSwitches}) {
+                             &Parser::checkEnforcement, &Parser::checkQuorumSwitches,
+                             &Parser::checkAdminTls}) {
         const Done done = (this->*check)();
         if (!done && outside.starts) return done.error();
         if (!done) parsed_.warnings.push_back(done.error().sentence());

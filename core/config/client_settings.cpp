@@ -2,6 +2,7 @@
 
 #include "base/characters.h"
 #include "config/keys.h"
+#include "config/misplaced.h"
 #include "config/protection.h"
 #include "sasl/jaas.h"
 
@@ -74,11 +75,24 @@ bool isForClient(const Property& property) {
     return property.line != 0 || property.file == "CLIENT_JVMFLAGS";
 }
 
+Error unprotected(const Sentence& what) {
+    return {zk::Errc::Malformed,
+            Core::tr("%1. The client will not connect, because it cannot apply this security setting", what)};
+}
+
+// Returns true if the key is client.secure or one of its aliases, however it is spelt.
+bool resemblesTlsSwitch(const std::string& key) {
+    return nearestName(withoutPrefixInAnyCase(key), {"client.secure", "ssl.client.enable"}).has_value();
+}
+
 class ClientReader {
   public:
     // Later properties override earlier ones.
     Result<void> add(const Property& property) {
         const std::string_view name = canonicalName(property.key);
+        if (const auto why = misplacedProtection(property, !name.empty());
+            why && !lookAlikeAtName(property.key))
+            return unprotected(Core::tr("%1: %2", placeOf(property), *why));
         if (name.empty()) return addUnknown(property);
         if (const auto before = set_.find(name); name == "client.secure" && before != set_.end() &&
                                                  !meansOff(before->second.value) && meansOff(property.value))
@@ -111,7 +125,9 @@ class ClientReader {
         const std::string_view name = withoutPrefixInAnyCase(property.key);
         if (const auto character = lookAlikeAtName(property.key))
             return Error{zk::Errc::Malformed, Core::tr("%1: %2", placeOf(property), *character)};
-        const bool isOfServerOrJava = findKey(name) != nullptr || property.key.starts_with("javax.");
+        const bool isOfServerOrJava =
+            (findKey(name) != nullptr && canonicalName(std::string(name)).empty()) ||
+            property.key.starts_with("javax.");
         if (isOfServerOrJava && !isForClient(property)) return {};
         const auto nearest = isOfServerOrJava ? std::nullopt : nearestName(name, clientKeys());
         const Sentence unknown = nearest
@@ -119,8 +135,9 @@ class ClientReader {
                                                 property.key, "zookeeper." + std::string(*nearest))
                                      : Core::tr("%1: unknown key %2", placeOf(property), property.key);
         Protects part = nearest ? weakenedWithout(*nearest) : suggestedProtection(name);
-        if (nearest == "client.secure") part = Protects::Plaintext;
+        if (resemblesTlsSwitch(property.key)) part = Protects::Plaintext;
         if (meansOff(property.value) || isCommentedOut(property.key)) part = Protects::Nothing;
+        if (part == Protects::Server && nearest) withoutSasl_.push_back(unknown);
         if (part == Protects::Tls) withTls_.push_back(unknown);
         if (part == Protects::Plaintext || (part == Protects::Server && !isOfServerOrJava))
             withoutTls_.push_back(unknown);
@@ -195,6 +212,7 @@ class ClientReader {
 
     // Reports the settings that ask for SASL although there is no JAAS file.
     Result<void> checkWithoutJaas(const std::vector<Property>& unread) {
+        if (!withoutSasl_.empty()) return unprotected(withoutSasl_.front());
         const Sentence why = Core::tr("SASL needs a JAAS file; name it with --jaas or "
                                       "java.security.auth.login.config");
         if (const auto section = set_.find("sasl.clientconfig");
@@ -216,7 +234,7 @@ class ClientReader {
         if (set_.contains("client.secure")) return {}; // The user has turned TLS off explicitly.
         if (!withoutTls_.empty()) return unprotected(withoutTls_.front());
         for (const Property& property : unread)
-            if (canonicalName(property.key) == "client.secure" && !meansOff(property.value))
+            if (resemblesTlsSwitch(property.key) && !meansOff(property.value))
                 return unprotected(Core::tr("%1 enables TLS, but viv does not apply settings from that "
                                             "source; use --tls or --client-configuration",
                                             property.file));
@@ -231,12 +249,6 @@ class ClientReader {
         return {};
     }
 
-    static Error unprotected(const Sentence& what) {
-        return {
-            zk::Errc::Malformed,
-            Core::tr("%1. The client will not connect, because it cannot apply this security setting", what)};
-    }
-
     Result<void> readTls() {
         if (!withTls_.empty()) return unprotected(withTls_.front());
         ServerConfig server; // A client's TLS keys are the same as a server's.
@@ -245,7 +257,7 @@ class ClientReader {
             if (key == nullptr || std::ranges::find(kHarmless, name) != std::end(kHarmless)) continue;
             if (const auto* const row = std::get_if<Text>(&key->value))
                 if (const auto wrong = row->read(property.value, server)) return refusal(property, *wrong);
-            if (const auto warning = obsoleteProtocolWarning(name, property.value))
+            if (const auto warning = obsoleteTlsWarning(name, property.value))
                 settings_.warnings.push_back(Core::tr("%1: %2", placeOf(property), *warning));
             if (const auto* const row = std::get_if<Unused>(&key->value);
                 row != nullptr && row->refused && !meansOff(property.value))
@@ -261,8 +273,8 @@ class ClientReader {
     }
 
     std::map<std::string_view, Property> set_;
-    // Unknown keys that prevent a connection without TLS, and those that prevent one with TLS.
-    std::vector<Sentence> withoutTls_, withTls_;
+    // Unknown keys that prevent a connection without TLS, one with TLS, and one without SASL.
+    std::vector<Sentence> withoutTls_, withTls_, withoutSasl_;
     ClientSettings settings_;
 };
 
@@ -271,6 +283,7 @@ class ClientReader {
 Result<ClientSettings> readClientSettings(std::string_view text, const std::string& file,
                                           const Outside& outside, bool forceTls,
                                           const std::string& jaasFile) {
+    if (!outside.misplaced.empty()) return unprotected(outside.misplaced.front());
     auto properties = readProperties(text, file);
     if (!properties) return Error{zk::Errc::Malformed, properties.error().sentence()};
     for (Property& property : *properties)

@@ -47,6 +47,8 @@ Result<Parsed> parse(std::string_view text, const std::string& file,
     const auto properties = readProperties(text, file);
     if (!properties) return properties.error();
     Parser parser(file, {read, exists});
+    for (const Sentence& why : outside.misplaced)
+        parser.cannotHonour(Protects::Server, why);
     if (auto done = parser.take(*properties); !done) return done.error();
     parser.define(outside.definitions);
     parser.reportUnread(outside.unread);

@@ -62,6 +62,9 @@ struct AdminServer {
     std::chrono::milliseconds idleTimeout{30000};
     std::chrono::milliseconds rateLimit{300000}; // between two snapshots that it takes
     bool snapshotEnabled = true;
+    // HTTPS uses the stores of ssl.quorum.*, as in Apache ZooKeeper. forceHttps overrides portUnification.
+    bool portUnification = false, forceHttps = false, needClientAuth = false;
+    bool usesTls() const { return enabled && (portUnification || forceHttps); }
     bool operator==(const AdminServer&) const = default;
 };
 
@@ -212,6 +215,8 @@ struct Outside {
     bool starts = true;
     // The system properties of Java and of other products. A JAAS file can refer to them as ${name}.
     std::map<std::string, std::string> javaProperties = {};
+    // Explains each word that mentions a security setting without setting it. See config/misplaced.h.
+    std::vector<Sentence> misplaced = {};
 };
 
 // Parses the text of a zoo.cfg; `file` is its name in messages. `read` gives the text of the other files that

@@ -2,6 +2,8 @@
 
 #include "base/text_file.h"
 #include "config/keys.h"
+#include "config/misplaced.h"
+#include "config/plain_text.h"
 #include "config/protection.h"
 
 #include <algorithm>
@@ -65,13 +67,47 @@ bool concernsZooKeeper(const Property& property) {
         if (key.starts_with(start)) return true;
     const bool ofOtherProduct = key.find(".zookeeper.") != std::string::npos ||
                                 key.find(".zk.") != std::string::npos || key.starts_with("zk.");
-    return isUnprefixed(property.key) || findNearest(key) != nullptr ||
+    return isUnprefixed(property.key) || withoutPrefixInAnyCase(key) != key || findNearest(key) != nullptr ||
            (ofOtherProduct && suggestedProtection(property.key) != Protects::Nothing);
 }
 
 void addOptions(std::vector<Property>& to, std::string_view options, const std::string& origin) {
     for (Property& property : definitionsIn(options, origin))
         if (concernsZooKeeper(property)) to.push_back(std::move(property));
+}
+
+// Reports the words of a variable that mention a security setting without setting it. Each setting in the
+// variable starts with `prefix`.
+void findMisplaced(Outside& outside, std::string_view text, const std::string& origin,
+                   std::string_view prefix) {
+    const std::vector<std::string> words = optionWords(text);
+    for (std::size_t index = 0; index < words.size(); ++index) {
+        const std::string& word = words[index];
+        Property property = word.starts_with(prefix) ? definition(word.substr(prefix.size())) : Property();
+        property.typed = word;
+        // In "-Dname= value", the space leaves the option empty.
+        if (word.ends_with('=') && index + 1 < words.size() && !words[index + 1].starts_with('-') &&
+            words[index + 1].find('=') == std::string::npos)
+            property.typed += " " + words[index + 1];
+        property.line = prefix.empty() ? 1 : 0; // Without -D, each word becomes a line of zoo.cfg.
+        if (const auto why = misplacedProtection(property))
+            outside.misplaced.push_back(Core::tr("%1: %2", origin, *why));
+    }
+}
+
+// Collects the settings in a line of a script that do not follow a separate -D. Only a shell could tell
+// whether they are typing errors or valid, as in ${FLAGS:--Dname=value}.
+void addJoinedSettings(std::vector<Property>& to, std::string_view line, const std::string& file) {
+    for (std::string word : optionWords(line.substr(0, commentStart(line)))) {
+        word.erase(word.find_last_not_of(")}") + 1);
+        for (const std::string_view start : {std::string_view("zookeeper."), kJaasProperty}) {
+            const std::size_t at = word.rfind(start);
+            if (at == std::string::npos || (at == 2 && word.starts_with("-D"))) continue;
+            Property property = definition(word.substr(at), file);
+            const bool isPartOfName = at > 0 && (word[at - 1] == '/' || word[at - 1] == '.');
+            if (!isPartOfName && !meansOff(property.value)) to.push_back(std::move(property));
+        }
+    }
 }
 
 // Collects the -D options of a shell script without running it. Skips assignments to the variable `others`,
@@ -87,10 +123,14 @@ void addScript(std::vector<Property>& to, const std::string& file, std::string_v
         if (const std::size_t name = std::min(line.find("FLAGS="), line.find("OPTS="));
             name != std::string::npos)
             skipping = std::string_view(line).substr(0, line.find('=', name)).ends_with(others);
-        for (std::size_t at = 0; at < line.size(); ++at)
-            if (line[at] == '"' || line[at] == '\'' || line[at] == '\\' || line.compare(at, 3, "=-D") == 0)
+        if (skipping) continue;
+        for (std::size_t at = 0; at + 1 < line.size(); ++at)
+            if ((line[at] == '"' || line[at] == '\'' || line[at] == '=') &&
+                line.compare(at + 1, 2, "-D") == 0)
                 line[at] = ' ';
-        if (!skipping) addOptions(to, line, file);
+        std::erase_if(line, [](char c) { return c == '"' || c == '\'' || c == '\\'; });
+        addOptions(to, line, file);
+        addJoinedSettings(to, line, file);
     }
 }
 
@@ -101,6 +141,7 @@ Outside fromVariables(const char* own, const Environment& variable) {
     const auto add = [&](std::vector<Property>& to, const char* name) {
         const std::string options = variable(name);
         addOptions(to, options, name);
+        findMisplaced(outside, options, name, "-D");
         for (const Property& property : definitionsIn(options, name))
             outside.javaProperties[property.key] = property.value;
     };
@@ -167,6 +208,7 @@ Outside serverEnvironment(const std::string& configFile, const Environment& vari
         outside.unread.push_back({key, variable(name), 0, name});
     for (const std::string& word : optionWords(variable("ZOO_CFG_EXTRA")))
         outside.unread.push_back(definition(word, "ZOO_CFG_EXTRA"));
+    findMisplaced(outside, variable("ZOO_CFG_EXTRA"), "ZOO_CFG_EXTRA", "");
     return outside;
 }
 

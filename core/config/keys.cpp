@@ -75,7 +75,7 @@ std::vector<Key> tlsKeys() {
               },
               nothing},
          Core::tr("Highest TLS version to use if ssl.enabledProtocols is not set.")},
-        {"ssl.ciphersuites", "", words<readNames>(ZK_AT(tls.ciphersuites)),
+        {"ssl.ciphersuites", "", words<readCipherSuites>(ZK_AT(tls.ciphersuites)),
          Core::tr("Comma-separated list of the allowed cipher suites, by IANA or OpenSSL name. If unset, "
                   "OpenSSL's defaults apply.")},
         {"ssl.clientAuth", "need", words<readClientAuth>(ZK_AT(tls.clientAuth)),
@@ -381,6 +381,14 @@ std::vector<Key> adminKeys() {
          Core::tr("Minimum interval between two snapshots requested through the AdminServer.")},
         {"admin.snapshot.enabled", "true", onOff(ZK_AT(admin.snapshotEnabled)),
          Core::tr("Enables the AdminServer's snapshot command.")},
+        {"admin.forceHttps", "false", onOff<Switch::Words::TrueOrFalse>(ZK_AT(admin.forceHttps)),
+         Core::tr("Makes the AdminServer accept only HTTPS, with the key in ssl.quorum.keyStore.location.")},
+        {"admin.portUnification", "false", onOff(ZK_AT(admin.portUnification)),
+         Core::tr("Makes the AdminServer accept both HTTP and HTTPS on its port. admin.forceHttps overrides "
+                  "this key.")},
+        {"admin.needClientAuth", "false", onOff<Switch::Words::TrueOrFalse>(ZK_AT(admin.needClientAuth)),
+         Core::tr("Requires the AdminServer's HTTPS clients to present a certificate that "
+                  "ssl.quorum.trustStore.location trusts.")},
         {"metricsProvider.className", "org.apache.zookeeper.metrics.impl.DefaultMetricsProvider",
          line<&Parser::readMetricsProvider>([](const ServerConfig& from) {
              return from.prometheus.enabled ? Written(kPrometheusProvider) : std::nullopt;

@@ -1,6 +1,7 @@
 #include "config/parser.h"
 
 #include "base/characters.h"
+#include "config/misplaced.h"
 #include "config/plain_text.h"
 
 #include <algorithm>
@@ -113,7 +114,7 @@ Parser::Done Parser::read(const Key&, const Switch& row, const Property& propert
 
 Parser::Done Parser::read(const Key& key, const Text& row, const Property& property) {
     if (const auto wrong = row.read(property.value, parsed_.config)) return bad(property, *wrong);
-    if (const auto warning = obsoleteProtocolWarning(key.name, property.value)) warn(property, *warning);
+    if (const auto warning = obsoleteTlsWarning(key.name, property.value)) warn(property, *warning);
     return {};
 }
 
@@ -166,6 +167,11 @@ void Parser::reportUnknown(const Property& property, const std::string& name) {
         parsed_.warnings.push_back(Core::tr("%1. The setting is ignored", unknown));
     else
         cannotHonour(part, unknown);
+}
+
+void Parser::reportMisplaced(const Property& property) {
+    if (const auto why = misplacedProtection(property, findKey(withoutPrefix(property.key)) != nullptr))
+        cannotHonour(Protects::Server, Core::tr("%1: %2", where(property), *why));
 }
 
 Parser::Done Parser::handleInvalid(const Key& key, const Property& property, const Error& error) {
@@ -224,8 +230,10 @@ void Parser::note(const Property& property) {
 }
 
 Result<void> Parser::take(const std::vector<Property>& properties) {
-    for (const Property& property : properties)
+    for (const Property& property : properties) {
         note(property);
+        reportMisplaced(property);
+    }
     for (const Property& property : properties) {
         const std::string key(withoutPrefix(property.key));
         if (const auto last = lines_.find(key); last == lines_.end() || last->second.line != property.line)
@@ -244,6 +252,7 @@ void Parser::define(const std::vector<Property>& definitions) {
         if (isRead(property)) last[withoutPrefix(property.key)] = &property;
     for (const Property& property : definitions) {
         const std::string key(withoutPrefix(property.key));
+        reportMisplaced(property);
         if (!isRead(property)) reportUnknown(property, key);
         if (!isRead(property) || last.at(key) != &property) continue;
         const auto [before, isNew] = lines_.emplace(key, property);
@@ -267,13 +276,17 @@ void Parser::define(const std::vector<Property>& definitions) {
 void Parser::reportUnread(const std::vector<Property>& unread) {
     for (const Property& property : unread) {
         const std::string name(withoutPrefix(property.key));
-        const Key* const key = findKey(name);
-        if (key == nullptr || has(name) || property.value.empty()) continue;
+        const Key* key = findKey(name);
+        const bool isMisspelt = key == nullptr;
+        if (isMisspelt) key = findNearest(withoutPrefixInAnyCase(name));
+        if (key == nullptr || property.value.empty()) continue;
+        const std::string meant = isMisspelt ? std::string(key->name) : name;
+        if (has(meant)) continue;
         if (meansOff(property.value) && meansOff(defaultOf(*key))) continue;
         const Sentence what = Core::tr("%1 sets %2, but viv does not apply settings from that source; add "
                                        "the setting to %3, or remove it",
                                        property.file, name, file_);
-        if (const Protects part = weakenedWithout(name);
+        if (const Protects part = weakenedWithout(meant);
             part != Protects::Nothing && !meansOff(property.value))
             cannotHonour(part, what);
         else

@@ -38,6 +38,8 @@ class Parser {
     void define(const std::vector<Property>& definitions);
     // Reports the known settings among Outside::unread that are not set in any other way.
     void reportUnread(const std::vector<Property>& unread);
+    // Records a request for protection that is not honoured. checkProtection() decides what follows from it.
+    void cannotHonour(Protects part, const Sentence& why) { unhonoured_.emplace_back(part, why); }
     // Checks the whole configuration, and reads the JAAS file if the server is to start.
     Result<Parsed> finish(const Outside& outside);
     // As far as lines have been taken.
@@ -74,8 +76,8 @@ class Parser {
     Done read(const Key& key, const Family& row, const Property& property);
     Done read(const Key& key, const Unused& row, const Property& property);
     void reportUnknown(const Property& property, const std::string& name);
-    // Records a request for protection that is not honoured. checkProtection() decides what follows from it.
-    void cannotHonour(Protects part, const Sentence& why) { unhonoured_.emplace_back(part, why); }
+    // Records a security setting that the line or option mentions without setting it.
+    void reportMisplaced(const Property& property);
     Result<std::int64_t> number(const Property& property, const Bounds& bounds);
     Result<bool> onOrOff(const Property& property, Switch::Words words);
     void findWhatApacheLeft(const Property& property, std::string& directory);
@@ -96,6 +98,7 @@ class Parser {
     // --- security_checks.cpp ---
     Done checkEnforcement();
     Done checkQuorumSwitches();
+    Done checkAdminTls();
     Done readLogins(const std::map<std::string, std::string>& javaProperties);
     Done readJaasFile(const std::map<std::string, std::string>& javaProperties);
     Done readQuorumLogins();

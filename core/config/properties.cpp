@@ -42,6 +42,7 @@ class PropertiesReader {
             }
             auto property = split(whole, at);
             if (!property) return property.error();
+            property->typed = trimmed(whole);
             properties.push_back(std::move(*property));
         }
         return properties;
@@ -147,8 +148,10 @@ Result<std::vector<Property>> readProperties(std::string_view text, const std::s
 
 Property definition(std::string_view text, std::string origin) {
     const std::size_t equals = std::min(text.find('='), text.size());
-    return {std::string(text.substr(0, equals)), std::string(text.substr(std::min(equals + 1, text.size()))),
-            0, std::move(origin)};
+    const std::string_view value = text.substr(std::min(equals + 1, text.size()));
+    Property property{std::string(text.substr(0, equals)), std::string(value), 0, std::move(origin)};
+    property.typed = "-D" + std::string(text);
+    return property;
 }
 
 std::string_view withoutPrefix(std::string_view key) {

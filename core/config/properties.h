@@ -21,6 +21,7 @@ struct Property {
     std::string file;
     std::string inJava = {}; // what Java makes of a path of Windows; empty: the value, or nothing at all
     std::string notUtf8 = {}; // The original bytes, if the parser had to read the value as ISO 8859-1.
+    std::string typed = {};   // The whole line or option, for messages. It may contain a password.
 };
 
 // Returns the properties in the order of the text, which is decoded by decodeText(). Fails with Unreadable,

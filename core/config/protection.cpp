@@ -131,8 +131,14 @@ bool isCommentedOut(std::string_view key) {
 }
 
 std::string_view withoutPrefixInAnyCase(std::string_view key) {
-    const std::string lower = lowered(std::string(key));
-    return key.substr(key.size() - withoutPrefix(lower).size());
+    for (std::size_t end = key.find_first_of("._"); end != std::string_view::npos;
+         end = key.find_first_of("._")) {
+        const std::string prefix = lettersAndDigits(key.substr(0, end));
+        // Without the test for the z, "bookkeeper" would be similar enough.
+        if (prefix.find('z') == std::string::npos || editDistance(prefix, "zookeeper") > 2) break;
+        key.remove_prefix(end + 1);
+    }
+    return key;
 }
 
 std::optional<std::string_view> nearestName(std::string_view name,

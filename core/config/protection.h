@@ -26,7 +26,7 @@ bool meansOff(std::string_view value);
 // Returns true if the key starts with the comment marker of another file format, or with a full-width #.
 bool isCommentedOut(std::string_view key);
 
-// Returns the key without a leading "zookeeper.", which may be miscased.
+// Returns the key without a leading "zookeeper.", which may be miscased, misspelt or repeated.
 std::string_view withoutPrefixInAnyCase(std::string_view key);
 // Returns the known name that is most similar to `name`, or nothing if none is similar enough. Case and
 // punctuation are ignored, and so is everything from a full-width equals sign or colon on.

@@ -113,7 +113,7 @@ Parser::Done Parser::checkQuorumSwitches() {
     if (peers.learnerRequireSasl && !peers.enableSasl)
         return lacks("quorum.auth.learnerRequireSasl", kEnableSaslKey);
     if (!peers.useTls && !peers.portUnification) {
-        if (!peers.tls.keyStore.location.empty() && !has("sslQuorum"))
+        if (!peers.tls.keyStore.location.empty() && !has("sslQuorum") && !parsed_.config.admin.usesTls())
             warn("ssl.quorum.keyStore.location",
                  Core::tr("a key store is set, but the servers do not use TLS; add sslQuorum=true"));
         return {};
@@ -125,6 +125,40 @@ Parser::Done Parser::checkQuorumSwitches() {
     if (peers.tls.trustStore.location.empty())
         return contradiction(key, Core::tr("other servers cannot be verified without a trust store; set "
                                            "ssl.quorum.trustStore.location to a file of CA certificates"));
+    return {};
+}
+
+Parser::Done Parser::checkAdminTls() {
+    AdminServer& admin = parsed_.config.admin;
+    const TlsOptions& tls = parsed_.config.peers.tls;
+    if (!admin.enabled) {
+        for (const auto& [key, on] : {std::pair("admin.forceHttps", admin.forceHttps),
+                                      std::pair("admin.portUnification", admin.portUnification),
+                                      std::pair("admin.needClientAuth", admin.needClientAuth)})
+            if (on) warn(key, Core::tr("%1 is ignored, because the AdminServer is disabled", key));
+        return {};
+    }
+    if (admin.usesTls() && tls.keyStore.location.empty()) {
+        const char* const key = admin.forceHttps ? "admin.forceHttps" : "admin.portUnification";
+        const Sentence why = Core::tr("%1 requires a private key and a certificate; set "
+                                      "ssl.quorum.keyStore.location to a PEM, PKCS12 or JKS file",
+                                      key);
+        if (admin.forceHttps || admin.needClientAuth) return contradiction(key, why);
+        warn(key, Core::tr("%1. The AdminServer accepts only HTTP", why));
+        admin.portUnification = false;
+    }
+    if (!admin.needClientAuth) return {};
+    const std::string key = "admin.needClientAuth";
+    if (!admin.usesTls())
+        return contradiction(
+            key, Core::tr("%1 requires %2; add the line %2=true", key, std::string_view("admin.forceHttps")));
+    if (tls.trustStore.location.empty())
+        return contradiction(key,
+                             Core::tr("client certificates cannot be verified without a trust store; set "
+                                      "ssl.quorum.trustStore.location to a file of CA certificates"));
+    if (!admin.forceHttps)
+        warn(key, Core::tr("admin.portUnification still admits HTTP clients without a certificate; to refuse "
+                           "them, set admin.forceHttps=true"));
     return {};
 }
 

@@ -136,7 +136,7 @@ std::vector<Key> quorumTlsKeys() {
         {"ssl.quorum.protocol", "TLSv1.3",
          Text{words<readNewestProtocol>(ZK_AT(peers.tls.protocols)).read, nothing},
          Core::tr("Highest TLS version to use if ssl.quorum.enabledProtocols is not set.")},
-        {"ssl.quorum.ciphersuites", "", words<readNames>(ZK_AT(peers.tls.ciphersuites)),
+        {"ssl.quorum.ciphersuites", "", words<readCipherSuites>(ZK_AT(peers.tls.ciphersuites)),
          Core::tr("Comma-separated list of the allowed cipher suites, by IANA or OpenSSL name. If unset, "
                   "OpenSSL's defaults apply.")},
         {"ssl.quorum.clientAuth", "need", words<readClientAuth>(ZK_AT(peers.tls.clientAuth)),

@@ -8,7 +8,7 @@ namespace {
 constexpr Unused kWarned, kRefused{.refused = true};
 constexpr Unused kWarnedIfTrue{.onlyTrue = true}, kRefusedIfTrue{.refused = true, .onlyTrue = true};
 
-const Sentence kNoTls = Core::tr("TLS is supported only on client ports");
+const Sentence kNoTls = Core::tr("the Prometheus endpoint does not support HTTPS");
 const Sentence kOneThread =
     Core::tr("the server has no thread pools; it uses one thread for requests and one for disk I/O");
 const Sentence kNoCache =
@@ -63,9 +63,6 @@ std::vector<Key> unusedAdminKeys() {
     return {
         {"admin.restore.enabled", "true", kWarned,
          Core::tr("the AdminServer's restore command is not supported")},
-        {"admin.needClientAuth", "false", kRefusedIfTrue, kNoTls},
-        {"admin.forceHttps", "false", kRefusedIfTrue, kNoTls},
-        {"admin.portUnification", "false", kWarnedIfTrue, kNoTls},
         {"admin.httpVersion", "11", kWarned,
          Core::tr("the AdminServer always accepts HTTP/1.1 and HTTP/1.0")},
     };

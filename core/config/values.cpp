@@ -26,6 +26,13 @@ bool isObsoleteProtocol(std::string_view name) {
     return name == "SSL" || name == "SSLv2Hello" || name == "SSLv3" || name == "TLSv1" || name == "TLSv1.1";
 }
 
+// Returns true for the suites that Java knows, but that are insecure or that OpenSSL has removed.
+bool isObsoleteSuite(std::string_view name) {
+    constexpr std::string_view kParts[] = {"_anon_",  "_NULL_", "_RC4_",  "_DES_",
+                                           "_DES40_", "_3DES_", "_KRB5_", "_ECDH_"};
+    return std::ranges::any_of(kParts, [&](auto part) { return name.find(part) != std::string_view::npos; });
+}
+
 std::string uppered(std::string text) {
     for (char& c : text)
         if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 32);
@@ -124,8 +131,13 @@ std::string intervalText(std::chrono::milliseconds interval) {
     return std::to_string(interval.count() / unit->second) + std::string(unit->first);
 }
 
-std::optional<Sentence> obsoleteProtocolWarning(std::string_view key, const std::string& value) {
+std::optional<Sentence> obsoleteTlsWarning(std::string_view key, const std::string& value) {
     std::vector<std::string> names;
+    if (key.ends_with(".ciphersuites")) {
+        (void)readNames(value, names);
+        std::erase_if(names, [](const std::string& name) { return !isObsoleteSuite(name); });
+        if (!names.empty()) return Core::tr("obsolete cipher suites are not offered (%1)", text(names));
+    }
     if (key.starts_with("ssl.") && (key.ends_with(".protocol") || key.ends_with(".enabledProtocols")))
         (void)readNames(value, names);
     std::erase_if(names, [](const std::string& name) { return !isObsoleteProtocol(name); });
@@ -173,6 +185,21 @@ Wrong readProtocols(const std::string& value, std::vector<std::string>& to) {
     for (const std::string& name : names)
         if (name != "TLSv1.2" && name != "TLSv1.3")
             return Core::tr("the list contains an unsupported protocol; use TLSv1.2, TLSv1.3 or both");
+    to = names;
+    return std::nullopt;
+}
+
+Wrong readCipherSuites(const std::string& value, std::vector<std::string>& to) {
+    std::vector<std::string> names;
+    (void)readNames(value, names);
+    // A signalling value such as TLS_EMPTY_RENEGOTIATION_INFO_SCSV is not a cipher. OpenSSL sends it by
+    // itself.
+    const auto removed = std::erase_if(
+        names, [](const std::string& name) { return name.ends_with("_SCSV") || isObsoleteSuite(name); });
+    // An empty list would allow all of OpenSSL's default suites.
+    if (removed > 0 && names.empty())
+        return Core::tr(
+            "the list contains no supported cipher suite; add one such as TLS_AES_256_GCM_SHA384");
     to = names;
     return std::nullopt;
 }

@@ -24,15 +24,17 @@ Wrong readVersion(const std::string& value, std::uint64_t& to); // hexadecimal
 Wrong readInterval(const std::string& value, std::chrono::milliseconds& to);
 // Writes whole hours without a unit, as Apache ZooKeeper 3.9 requires.
 std::string intervalText(std::chrono::milliseconds interval);
-// Returns a warning if `key` lists protocols and `value` names SSL, or TLS before 1.2. Those are accepted,
-// but never offered.
-std::optional<Sentence> obsoleteProtocolWarning(std::string_view key, const std::string& value);
+// Returns a warning if `key` lists protocols or cipher suites, and `value` names SSL, TLS before 1.2 or an
+// obsolete suite. Those are accepted, but never offered.
+std::optional<Sentence> obsoleteTlsWarning(std::string_view key, const std::string& value);
 
 Wrong readSuperDigest(const std::string& value, std::string& to);
 Wrong readDigestAlgorithm(const std::string& value, std::string& to);
 
 Wrong readStoreType(const std::string& value, std::string& to);
 Wrong readProtocols(const std::string& value, std::vector<std::string>& to);
+// Leaves out obsolete suites and Java's pseudo-suites. net::TlsContext checks the remaining names.
+Wrong readCipherSuites(const std::string& value, std::vector<std::string>& to);
 Wrong readNewestProtocol(const std::string& value, std::vector<std::string>& to);
 Wrong readClientAuth(const std::string& value, ClientAuth& to);
 Wrong readHandshakeTimeout(const std::string& value, std::chrono::milliseconds& to);

@@ -2,6 +2,7 @@
 
 #include "admin/commands.h"
 #include "admin/prometheus.h"
+#include "net/tls.h"
 
 namespace zk::host {
 
@@ -44,17 +45,37 @@ AdminServer::AdminServer(Turn& turn, net::Loop& loop, const config::ServerConfig
                          storage::Compression compression)
     : turn_(turn), config_(config), disk_(disk), compression_(compression) {
     const auto& admin = config.admin;
-    if (admin.enabled)
-        commands_ =
-            open(loop, admin.at, admin.idleTimeout, Core::tr("AdminServer port"), &AdminServer::command);
+    if (auto secure = loadTls(); !secure)
+        turn_.log(trace::Severity::Error,
+                  Core::tr("The server will run without the AdminServer, because HTTPS is not available: %1",
+                           secure.error()));
+    else if (admin.enabled)
+        commands_ = open(loop, admin.at, admin.idleTimeout, Core::tr("AdminServer port"),
+                         &AdminServer::command, std::move(*secure));
     if (config.prometheus.enabled)
         metrics_ = open(loop, config.prometheus.at, kMetricsIdle, Core::tr("Prometheus metrics port"),
                         &AdminServer::metrics);
 }
 
+Result<net::HttpServer::Secure> AdminServer::loadTls() {
+    if (!config_.admin.usesTls()) return net::HttpServer::Secure();
+    TlsOptions options = config_.peers.tls;
+    options.clientAuth = config_.admin.needClientAuth ? ClientAuth::Need : ClientAuth::None;
+    auto opened = net::TlsSource::open(options, net::TlsContext::Side::Server, "ssl.quorum");
+    if (!opened) return opened.error();
+    return net::HttpServer::Secure([this, source = std::shared_ptr<net::TlsSource>(std::move(*opened))] {
+        Sentence trouble, news;
+        auto context = source->context(trouble, news);
+        if (!trouble.empty()) turn_.log(trace::Severity::Warning, std::move(trouble));
+        if (!news.empty()) turn_.log(trace::Severity::Info, std::move(news));
+        return net::Security{std::move(context), {}, !config_.admin.forceHttps, config_.admin.idleTimeout};
+    });
+}
+
 std::unique_ptr<net::HttpServer>
 AdminServer::open(net::Loop& loop, const config::Endpoint& at, Duration idleTimeout, const Sentence& purpose,
-                  void (AdminServer::*handle)(const net::HttpRequest&, const net::HttpServer::Answer&)) {
+                  void (AdminServer::*handle)(const net::HttpRequest&, const net::HttpServer::Answer&),
+                  net::HttpServer::Secure secure) {
     auto listener = net::Listener::open(loop, at.host, at.port, 0, purpose);
     if (!listener) {
         turn_.log(trace::Severity::Warning,
@@ -68,7 +89,8 @@ AdminServer::open(net::Loop& loop, const config::Endpoint& at, Duration idleTime
             if (auto refused = refusedMethod(request.method)) return answer(std::move(*refused));
             (this->*handle)(request, answer);
         },
-        [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); });
+        [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); },
+        std::move(secure));
 }
 
 void AdminServer::command(const net::HttpRequest& request, const net::HttpServer::Answer& answer) {

@@ -19,7 +19,10 @@ class AdminServer {
   private:
     std::unique_ptr<net::HttpServer>
     open(net::Loop& loop, const config::Endpoint& at, Duration idleTimeout, const Sentence& purpose,
-         void (AdminServer::*handle)(const net::HttpRequest&, const net::HttpServer::Answer&));
+         void (AdminServer::*handle)(const net::HttpRequest&, const net::HttpServer::Answer&),
+         net::HttpServer::Secure secure = {});
+    // Loads the stores for HTTPS. The result is an empty function if the AdminServer uses only HTTP.
+    Result<net::HttpServer::Secure> loadTls();
     void command(const net::HttpRequest& request, const net::HttpServer::Answer& answer);
     void metrics(const net::HttpRequest& request, const net::HttpServer::Answer& answer);
     void snapshot(const admin::CommandRequest& request, const net::HttpServer::Answer& answer);

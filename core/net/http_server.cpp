@@ -157,6 +157,8 @@ struct HttpServer::Connection : StreamUser, std::enable_shared_from_this<Connect
     void answer(HttpResponse response) {
         const auto alive = shared_from_this();
         const std::uint64_t size = response.more ? response.size : response.body.size();
+        if (stream->tls() != nullptr) // Apache ZooKeeper sends the same value.
+            response.headers.emplace_back("Strict-Transport-Security", "max-age=86400; includeSubDomains");
         out += head(response, size, keepAlive);
         if (!withoutBody) {
             out += response.body;
@@ -203,8 +205,9 @@ struct HttpServer::Connection : StreamUser, std::enable_shared_from_this<Connect
 };
 
 HttpServer::HttpServer(Loop& loop, std::unique_ptr<Listener> listener, Duration idleTimeout, Handler handler,
-                       Trouble trouble)
-    : loop_(loop), listener_(std::move(listener)), idleTimeout_(idleTimeout), handler_(std::move(handler)) {
+                       Trouble trouble, Secure secure)
+    : loop_(loop), listener_(std::move(listener)), idleTimeout_(idleTimeout), handler_(std::move(handler)),
+      secure_(std::move(secure)) {
     listener_->accept([this](std::unique_ptr<Stream> stream) { accepted(std::move(stream)); },
                       std::move(trouble), Listener::Callers::Clients);
 }
@@ -216,6 +219,7 @@ HttpServer::~HttpServer() {
 
 void HttpServer::accepted(std::unique_ptr<Stream> stream) {
     if (connections_.size() >= kHttpConnections) return;
+    if (secure_) stream->secure(secure_());
     const std::uint64_t id = ++lastId_;
     const auto connection = std::make_shared<Connection>(*this, id, std::move(stream));
     connections_.emplace(id, connection);

@@ -46,9 +46,12 @@ class HttpServer {
     // Answers at once or later, once. An answer that comes after the client has gone is thrown away.
     using Handler = std::function<void(const HttpRequest& request, Answer answer)>;
     using Trouble = std::function<void(Sentence)>;
+    // Returns the TLS settings for a new connection.
+    using Secure = std::function<Security()>;
 
+    // Without `secure`, the server accepts only plain HTTP.
     HttpServer(Loop& loop, std::unique_ptr<Listener> listener, Duration idleTimeout, Handler handler,
-               Trouble trouble);
+               Trouble trouble, Secure secure = {});
     ~HttpServer();
     std::uint16_t port() const { return listener_->port(); }
     std::size_t connections() const { return connections_.size(); }
@@ -62,6 +65,7 @@ class HttpServer {
     std::unique_ptr<Listener> listener_;
     const Duration idleTimeout_;
     const Handler handler_;
+    const Secure secure_;
     std::uint64_t lastId_ = 0;
     std::unordered_map<std::uint64_t, std::shared_ptr<Connection>> connections_;
 };

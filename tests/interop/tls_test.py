@@ -1,5 +1,6 @@
 """TLS: our client to Apache's server, kazoo and Apache's shell to ours, and the names that certificates give their owners
 on either server."""
+import http.client
 import os
 import pathlib
 import re
@@ -188,6 +189,70 @@ class Tls(unittest.TestCase):
         self.assertIn("x509: CN=jo,O=Acme", shell.stdout + shell.stderr)
         stranger = self.configuration(ssl_keyStore_location=self.stranger.issue("unknown"), ssl_trustStore_location=trust)
         self.assertIn("rejected our certificate", self.shell(port, "ls", "/", configuration=stranger).stderr)
+
+    def test_both_servers_choose_the_same_key_and_trust_the_same_clients(self):
+        """One file is both stores. It has an expired key, a valid key with its authority, and another, trusted authority."""
+        chain = self.folder / "chain.pem"
+        chain.write_text(self.own.read_text() + self.authority.certificate.read_text())
+        expired, friend = self.authority.issue("old", until=["-days", "0"]), self.stranger.issue("friend")
+        for kind, name in (("PKCS12", "both.p12"), ("JKS", "both.jks")):
+            store = stores.key_store(expired, self.folder / name, kind, alias="expired")
+            stores.key_store(chain, store, kind)
+            stores.trust_store(self.stranger.certificate, store, kind)
+            for server in ("apache", "vivarium"):
+                with self.subTest(kind=kind, server=server):
+                    passwords = f"ssl.keyStore.password={stores.PASSWORD}\nssl.trustStore.password={stores.PASSWORD}\n"
+                    _, port = self.server(server, passwords, store, store)
+                    admitted, rejected = (self.shell(port, "whoami", configuration=self.configuration(ssl_keyStore_location=key))
+                                          for key in (friend, self.client))
+                    self.assertIn("x509: CN=localhost", admitted.stdout, admitted.stderr)
+                    self.assertIn("rejected our certificate", rejected.stderr, rejected.stdout)
+
+    def test_both_servers_accept_the_suites_that_only_java_knows(self):
+        suites = ("TLS_EMPTY_RENEGOTIATION_INFO_SCSV,SSL_RSA_WITH_3DES_EDE_CBC_SHA,TLS_ECDH_ECDSA_WITH_AES_128_GCM_SHA256,"
+                  "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384")
+        for kind in ("apache", "vivarium"):
+            _, port = self.server(kind, f"ssl.ciphersuites={suites}\n")
+            self.assertEqual(TlsStream(port, self.authority, self.client).socket.cipher()[0], "ECDHE-ECDSA-AES256-GCM-SHA384")
+            shell = self.shell(port, "whoami", configuration=self.configuration(ssl_ciphersuites=suites))
+            self.assertIn("x509", shell.stdout, shell.stderr)
+
+    def admin_response(self, port, secure, certificate=None):
+        """Returns the status and the HSTS header of ruok, or None if the request is refused."""
+        context = ssl.create_default_context(cafile=self.authority.certificate)
+        if certificate:
+            context.load_cert_chain(certificate)
+        connection = (http.client.HTTPSConnection("localhost", port, timeout=60, context=context) if secure else
+                      http.client.HTTPConnection("localhost", port, timeout=60))
+        try:
+            for _ in range(2):  # The connection stays usable.
+                connection.request("GET", "/commands/ruok")
+                response = connection.getresponse()
+                self.assertIn(b'"ruok"', response.read())
+            return response.status, response.getheader("Strict-Transport-Security")
+        except (ssl.SSLError, ConnectionError, http.client.BadStatusLine):
+            return None
+        finally:
+            connection.close()
+
+    def test_both_admin_servers_admit_the_same_https_clients(self):
+        plain, secure = (200, None), (200, "max-age=86400; includeSubDomains")
+        unknown = self.stranger.issue("unknown")
+        # The results for HTTP, and for HTTPS without a certificate, with an untrusted one and with a trusted one.
+        for switches, expected in ((("portUnification",), [plain, secure, secure, secure]),
+                                   (("portUnification", "forceHttps", "needClientAuth"), [None, None, None, secure])):
+            for kind in ("apache", "vivarium"):
+                # Apache ZooKeeper 3.8 ignores admin.needClientAuth.
+                older = kind == "apache" and peers.APACHE < (3, 9) and "needClientAuth" in switches
+                port = peers.free_ports(1)[0]
+                config = (f"admin.enableServer=true\nadmin.serverAddress=127.0.0.1\nadmin.serverPort={port}\n"
+                          f"ssl.quorum.keyStore.location={self.own}\nssl.quorum.trustStore.location={self.authority.certificate}\n"
+                          + "".join(f"admin.{switch}=true\n" for switch in switches))
+                with self.subTest(kind=kind, switches=switches), peers.Ensemble([kind], extra=config) as ensemble:
+                    ensemble.start()
+                    peers.wait_for("the AdminServer", lambda: self.admin_response(port, True, self.client), 60)
+                    found = [self.admin_response(port, True, certificate) for certificate in (None, unknown, self.client)]
+                    self.assertEqual([self.admin_response(port, False), *found], [None, secure, secure, secure] if older else expected)
 
     def test_both_servers_make_the_same_name_of_a_certificate(self):
         identities = {}

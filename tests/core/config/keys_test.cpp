@@ -183,7 +183,10 @@ TEST(Keys, ANumberIsAcceptedInRangeAndReportedOutOfRange) {
 
 TEST(Keys, ASwitchAcceptsItsOwnValues) {
     for (const Key& key : rowsOf<Switch>()) {
-        if (isSecurityKey(key)) continue;
+        // The AdminServer's HTTPS switches depend on other keys. protection_test.cpp checks them.
+        if (isSecurityKey(key) || protectedBy(key.name) == Protects::Admin ||
+            key.name == "admin.portUnification")
+            continue;
         const std::string name(key.name);
         SCOPED_TRACE(name);
         const Switch& row = std::get<Switch>(key.value);

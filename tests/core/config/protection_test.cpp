@@ -68,12 +68,51 @@ TEST(Protection, ARequestIsRefusedOnlyIfItsPartIsInUse) {
              {kTls, "ssl.enabled.protocols=TLSv1.3"},
              {kTls, "ssl.cipherSuites=TLS_AES_256_GCM_SHA384"},
              {kTls, "ssl.crl.enable=true"},
-             {admin, "admin.forceHttps=true"},
+             {admin, "admin.forceHttps=yes"},
              {admin, "admin.forcehttps=true"},
              {metrics, "metricsProvider.httpsPort=7001"}}) {
         expectRefused(base, line);
         expectWarning(kAlone, line);
     }
+}
+
+TEST(Protection, HttpsForTheAdminServerNeedsItsStores) {
+    const std::string admin = kAlone + "admin.enableServer=true\n", key = "ssl.quorum.keyStore.location=/k\n";
+    const std::string stores = key + "ssl.quorum.trustStore.location=/t\n", force = "admin.forceHttps=true\n";
+    const std::string need = "admin.needClientAuth=true\n", unified = "admin.portUnification=true\n";
+    for (const auto& [lines, advice] : std::initializer_list<std::pair<std::string, std::string>>{
+             {force, "set ssl.quorum.keyStore.location"},
+             {unified + need, "set ssl.quorum.keyStore.location"},
+             {force + need + key, "set ssl.quorum.trustStore.location"},
+             {need + stores, "add the line admin.forceHttps=true"},
+             {force + key + "ssl.quorum.crl=true\n", "revocation checks are not supported"}}) {
+        const auto result = parsed(admin + lines);
+        ASSERT_FALSE(result) << lines;
+        EXPECT_NE(result.error().message().find(advice), std::string::npos) << result.error().message();
+    }
+    EXPECT_TRUE(parsed(admin + force + need + stores).value().warnings.empty());
+    EXPECT_TRUE(parsed(kThree + "admin.enableServer=true\n" + unified + key).value().warnings.empty());
+    expectWarning(admin + unified + stores, need);
+    expectWarning(admin, unified);
+    EXPECT_FALSE(parsed(admin + unified).value().config.admin.usesTls());
+    expectWarning(kAlone, force);
+    const ServerConfig all = parsed(admin + force + unified + need + stores).value().config;
+    EXPECT_TRUE(all.admin.forceHttps && all.admin.portUnification && all.admin.needClientAuth);
+    EXPECT_EQ(parsed(write(all)).value().config.admin, all.admin);
+}
+
+TEST(Protection, SuitesThatOnlyJavaKnowsAreLeftOut) {
+    const std::string modern = "TLS_AES_128_GCM_SHA256", pseudo = "TLS_EMPTY_RENEGOTIATION_INFO_SCSV";
+    const Parsed result = parsed(kTls + "ssl.ciphersuites=" + pseudo + "," + modern +
+                                 "\nssl.quorum.ciphersuites=" + modern + ",TLS_FALLBACK_SCSV\n")
+                              .value();
+    EXPECT_EQ(result.config.tls.ciphersuites, std::vector{modern});
+    EXPECT_EQ(result.config.peers.tls.ciphersuites, std::vector{modern});
+    EXPECT_TRUE(result.warnings.empty());
+    for (const char* obsolete : {"SSL_RSA_WITH_3DES_EDE_CBC_SHA", "TLS_ECDH_RSA_WITH_AES_128_GCM_SHA256",
+                                 "TLS_DH_anon_WITH_AES_128_CBC_SHA", "TLS_RSA_WITH_NULL_SHA256"})
+        expectWarning(kTls, "ssl.ciphersuites=" + modern + "," + obsolete);
+    expectRefused(kTls, "ssl.ciphersuites=" + pseudo); // An empty list would allow every suite.
 }
 
 TEST(Protection, LinesThatAskForNothingOnlyGiveAWarning) {

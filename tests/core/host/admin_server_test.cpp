@@ -63,6 +63,15 @@ TEST_F(AdminServerTest, CommandsAnswerAsJson) {
     EXPECT_NE(body(get("/commands/lsnp")).find("\"zxid\" : \"0\""), std::string::npos);
 }
 
+TEST_F(AdminServerTest, AnUnreadableKeyStoreDoesNotFallBackToHttp) {
+    start([this](config::ServerConfig& config) {
+        config.admin.forceHttps = true;
+        config.peers.tls.keyStore.location = directory_ / "missing.pem";
+    });
+    EXPECT_TRUE(net::portIsFree("127.0.0.1", port_));
+    EXPECT_FALSE(net::portIsFree("127.0.0.1", metricsPort_));
+}
+
 TEST_F(AdminServerTest, WhatIsNoCommandGetsItsStatus) {
     start([](config::ServerConfig& config) { config.admin.commandUrl = "/zk"; });
     EXPECT_EQ(statusLine(get("/zk/ruok")), "HTTP/1.1 200 OK");
