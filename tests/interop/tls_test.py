@@ -212,7 +212,7 @@ class Tls(unittest.TestCase):
         suites = ("TLS_EMPTY_RENEGOTIATION_INFO_SCSV,SSL_RSA_WITH_3DES_EDE_CBC_SHA,TLS_ECDH_ECDSA_WITH_AES_128_GCM_SHA256,"
                   "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384")
         for kind in ("apache", "vivarium"):
-            _, port = self.server(kind, f"ssl.ciphersuites={suites}\n")
+            _, port = self.server(kind, f"ssl.enabledProtocols=TLSv1.2\nssl.ciphersuites={suites}\n")
             self.assertEqual(TlsStream(port, self.authority, self.client).socket.cipher()[0], "ECDHE-ECDSA-AES256-GCM-SHA384")
             shell = self.shell(port, "whoami", configuration=self.configuration(ssl_ciphersuites=suites))
             self.assertIn("x509", shell.stdout, shell.stderr)
