@@ -57,6 +57,10 @@ void warnAboutDamage(const inspect::DataDirectory& directory) {
                                       ". Run viv inspect check for details."));
 }
 
+Error errorOfOption(const std::string& option, const Error& error) {
+    return {error.code, Sentence::data(option + ": " + error.message())};
+}
+
 struct InspectLogArguments : InspectArguments {
     std::string path, from, to;
     std::vector<std::string> ops, sessions;
@@ -67,20 +71,31 @@ struct InspectLogArguments : InspectArguments {
 std::optional<inspect::Filter> inspectLogFilter(const InspectLogArguments& arguments,
                                                 const inspect::DataDirectory& directory) {
     std::vector<std::pair<std::string, std::string>> conditions;
-    for (const auto& [key, value] :
-         {std::pair("path", arguments.path), {"from", arguments.from}, {"to", arguments.to}})
-        if (!value.empty()) conditions.emplace_back(key, value);
+    if (!arguments.path.empty()) conditions.emplace_back("path", arguments.path);
     for (const std::string& op : arguments.ops)
         conditions.emplace_back("op", op);
     for (const std::string& session : arguments.sessions)
         conditions.emplace_back("session", session);
     inspect::Filter filter;
     for (const auto& [key, value] : conditions)
-        if (const auto added = inspect::addCondition(filter, key, value, directory); !added) {
+        if (const auto added = inspect::addCondition(filter, key, value); !added) {
             std::cerr << (key == "path" ? "" : "--" + key + ": ") << withoutControls(added.error().message())
                       << "\n";
             return std::nullopt;
         }
+    const auto given = [](const std::string& text) {
+        return text.empty() ? std::nullopt : std::optional(text);
+    };
+    const bool hasAt = !arguments.at.empty();
+    const auto range =
+        inspectedRange({"--from", given(arguments.from)},
+                       {hasAt ? "--at" : "--to", given(hasAt ? arguments.at : arguments.to)}, directory);
+    const Result<void> possible = range ? inspect::checkCanMatch(filter) : Result<void>(range.error());
+    if (!possible) {
+        failInspection(possible.error());
+        return std::nullopt;
+    }
+    filter.range = *range;
     return filter;
 }
 
@@ -88,13 +103,20 @@ int inspectLog(const InspectLogArguments& arguments) {
     using Format = inspect::Selection::Format;
     const auto directory = openInspected(arguments);
     if (!directory) return failInspection(directory.error());
+    // An invalid --at has the same exit status as in the other subcommands.
+    if (!arguments.at.empty() && !inspect::readMoment(arguments.at, **directory))
+        return failInspection(inspectedZxid(arguments, **directory).error());
     auto filter = inspectLogFilter(arguments, **directory);
     if (!filter) return 2;
-    if (!arguments.at.empty()) {
-        const auto zxid = inspectedZxid(arguments, **directory);
+    inspect::TypedRange shown = filter->range;
+    if (std::optional<inspect::TypedMoment>& end = filter->range.to; end && !arguments.at.empty()) {
+        const auto zxid = inspectedZxid("--at", *end, **directory);
         if (!zxid) return failInspection(zxid.error());
-        filter->toZxid = *zxid;
+        if (!end->truncated) end->last = end->first; // Unlike --to, --at names an instant.
+        shown.to = end;
+        end->zxid = *zxid;
     }
+    if (const Sentence range = inspect::describeRange(shown, **directory)) std::cerr << range << "\n";
     if ((*directory)->files().logs.empty())
         warnInspection(Sentence::data("There are no transaction logs in " + arguments.directory +
                                       ". If the server has a dataLogDir, name it with --log-dir."));
@@ -180,9 +202,28 @@ Result<std::shared_ptr<const inspect::DataDirectory>> openInspected(const Inspec
 
 Result<Zxid> inspectedZxid(const InspectArguments& arguments, const inspect::DataDirectory& directory) {
     if (arguments.at.empty()) return directory.lastZxid();
-    auto zxid = inspect::parseMoment(arguments.at, directory);
-    if (!zxid) return Error{zxid.error().code, Sentence::data("--at: " + zxid.error().message())};
+    const auto moment = inspect::readMoment(arguments.at, directory);
+    if (!moment) return errorOfOption("--at", moment.error());
+    return inspectedZxid("--at", *moment, directory);
+}
+
+Result<Zxid> inspectedZxid(const std::string& option, const inspect::TypedMoment& moment,
+                           const inspect::DataDirectory& directory) {
+    auto zxid = inspect::zxidOfMoment(moment, directory);
+    if (!zxid) return errorOfOption(option, zxid.error());
     return zxid;
+}
+
+Result<inspect::TypedRange> inspectedRange(const RangeOption& from, const RangeOption& to,
+                                           const inspect::DataDirectory& directory) {
+    for (const RangeOption& option : {from, to}) {
+        if (!option.value) continue;
+        if (const auto moment = inspect::readMoment(*option.value, directory); !moment)
+            return errorOfOption(option.name, moment.error());
+    }
+    auto range = inspect::readRange(from.value, to.value, directory);
+    if (!range) return errorOfOption(from.name + " and " + to.name, range.error());
+    return range;
 }
 
 int failInspection(const Error& error) {

@@ -5,6 +5,7 @@
 #include "commands.h"
 
 #include "inspect/directory.h"
+#include "inspect/moment.h"
 
 namespace zk::viv {
 
@@ -34,6 +35,18 @@ Result<std::shared_ptr<const inspect::DataDirectory>> openInspected(const Inspec
                                                                     bool warn = true);
 // Returns the zxid that --at names, or the last one if the option was not given.
 Result<Zxid> inspectedZxid(const InspectArguments& arguments, const inspect::DataDirectory& directory);
+// Returns the zxid of a moment that this option has named.
+Result<Zxid> inspectedZxid(const std::string& option, const inspect::TypedMoment& moment,
+                           const inspect::DataDirectory& directory);
+
+// An option that limits a range, such as --from. The value is empty if the option was not given.
+struct RangeOption {
+    std::string name;
+    std::optional<std::string> value;
+};
+// Calls inspect::readRange(), and adds the names of the options to its errors.
+Result<inspect::TypedRange> inspectedRange(const RangeOption& from, const RangeOption& to,
+                                           const inspect::DataDirectory& directory);
 
 // Prints the error without control characters, and returns the exit status 1.
 int failInspection(const Error& error);

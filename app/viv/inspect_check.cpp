@@ -207,6 +207,29 @@ void printZnodeDifference(const inspect::ZnodeDifference& difference, const Diff
                              checkedText(difference.path), aspects, aspects.empty() ? "" : ")");
 }
 
+// Resolves --at and --to. If either is a time, it prints the result on standard error.
+Result<std::pair<Zxid, Zxid>> comparedZxids(const DiffArguments& arguments,
+                                            const inspect::DataDirectory& directory) {
+    const auto range = inspectedRange({"--at", arguments.at}, {"--to", arguments.to}, directory);
+    if (!range) return range.error();
+    const inspect::TypedMoment latest{directory.lastZxid(), {}, {}};
+    const inspect::TypedMoment start = range->from.value_or(latest), end = range->to.value_or(latest);
+    const auto from = inspectedZxid("--at", start, directory), to = inspectedZxid("--to", end, directory);
+    if (!from || !to) return (from ? to : from).error();
+    // The times can be in order although the zxids are not, because the clocks of leaders differ.
+    if (*from > *to)
+        return Error{Errc::Malformed, Sentence::data(fmt::format(
+                                          "The range runs backwards: --at is zxid {}, and --to is zxid {}.",
+                                          hex(*from), hex(*to)))};
+    const auto text = [](const inspect::TypedMoment& moment, Zxid zxid) {
+        return moment.zxid ? "zxid " + hex(zxid)
+                           : fmt::format("{} (zxid {})", inspect::isoTime(moment.first), hex(zxid));
+    };
+    if (!start.zxid || !end.zxid)
+        std::cerr << "Range: from " << text(start, *from) << " to " << text(end, *to) << ".\n";
+    return std::pair(*from, *to);
+}
+
 int diffMoments(DiffArguments arguments) {
     if (arguments.others.size() > 1 || arguments.logDirectories.size() > 1) {
         fail("--at compares two moments of one directory. Give one DIR and at most one PATH.");
@@ -220,14 +243,12 @@ int diffMoments(DiffArguments arguments) {
     if (!arguments.logDirectories.empty()) arguments.logDirectory = arguments.logDirectories.front();
     const auto directory = openInspected(arguments);
     if (!directory) return failInspection(directory.error());
-    const auto from = inspectedZxid(arguments, **directory);
-    if (!from) return failInspection(from.error());
-    const auto to = arguments.to ? inspect::parseMoment(*arguments.to, **directory)
-                                 : Result<Zxid>((*directory)->lastZxid());
-    if (!to) return fail("--to: " + checkedText(to.error().sentence()));
+    const auto zxids = comparedZxids(arguments, **directory);
+    if (!zxids) return failInspection(zxids.error());
+    const auto [from, to] = *zxids;
     std::vector<std::shared_ptr<const inspect::PastTree>> trees;
     bool exact = true;
-    for (const Zxid zxid : {*from, *to}) {
+    for (const Zxid zxid : {from, to}) {
         auto past = inspect::PastTree::at(*directory, zxid, terminalProgress());
         if (!past) return failInspection(past.error());
         if ((*past)->caveat()) warnInspection((*past)->caveat());
@@ -235,7 +256,7 @@ int diffMoments(DiffArguments arguments) {
         trees.push_back(std::move(*past));
     }
     if (trees[0]->tree().find(path) == nullptr && trees[1]->tree().find(path) == nullptr)
-        return fail(checkedText(path) + " exists at neither " + hex(*from) + " nor " + hex(*to) + ".");
+        return fail(checkedText(path) + " exists at neither " + hex(from) + " nor " + hex(to) + ".");
     const auto print = [&](const inspect::ZnodeDifference& difference) {
         constexpr DifferenceNames kNames{"deleted", "created", "changed"};
         if (!arguments.json) {
@@ -263,7 +284,8 @@ boost::json::object memberComparisonJson(const inspect::MemberComparison& result
                                                      {"session", hex(operation.session)},
                                                      {"op", operation.op},
                                                      {"path", checkedText(operation.path)},
-                                                     {"details", checkedText(operation.details)}});
+                                                     {"details", checkedText(operation.details)},
+                                                     {"rolledBack", operation.rolledBack}});
         members.push_back(boost::json::object{{"name", checkedText(member.name)},
                                               {"firstZxid", optionalZxidJson(member.firstLogged)},
                                               {"lastZxid", hex(member.last)},

@@ -5,6 +5,7 @@
 #include "base/characters.h"
 #include "inspect/moment.h"
 #include "inspect/txn_decoder.h"
+#include "tree/path.h"
 
 #include <algorithm>
 
@@ -90,19 +91,26 @@ Result<void> addPathCondition(Filter& filter, std::string_view path) {
                      Core::tr("The path \"%1\" must start with a slash.", shortened(path, 100))};
     while (path.size() > 1 && path.ends_with('/'))
         path.remove_suffix(1);
+    if (const Sentence fault = tree::pathFault(path))
+        return Error{Errc::Malformed,
+                     Core::tr("No znode can have the path \"%1\". %2", shortened(path, 100), fault)};
     filter.subtrees.emplace_back(path);
     return {};
 }
 
-Result<void> addLimitCondition(Filter& filter, bool isStart, std::string_view text,
-                               const DataDirectory& directory) {
-    const auto moment = readMoment(text, directory);
-    if (!moment) return moment.error();
-    if (moment->zxid)
-        (isStart ? filter.fromZxid : filter.toZxid) = moment->zxid;
-    else
-        (isStart ? filter.fromTime : filter.toTime) = isStart ? moment->first : moment->last;
-    return {};
+// A time needs no quotation marks. This function extends it with as many of the following terms as belong to
+// it, and advances `at` to the last of them.
+void extendFilterTime(std::string& value, const std::vector<std::string>& terms, std::size_t& at,
+                      const DataDirectory& directory) {
+    constexpr std::size_t kMostTimeTerms = 10;
+    const std::size_t end = std::min(terms.size(), at + kMostTimeTerms);
+    std::string longer = value;
+    for (std::size_t next = at + 1; next < end; ++next) {
+        const auto moment = readMoment(longer.append(" ").append(terms[next]), directory);
+        if (!moment && moment.error().code == Errc::Malformed) continue;
+        value = longer;
+        at = next;
+    }
 }
 
 // Returns the key of a term such as "op:delete" and removes it from the term, or returns nothing for a word.
@@ -119,19 +127,12 @@ std::optional<std::string_view> takeFilterKey(std::string_view& term) {
 
 } // namespace
 
-bool Filter::operator==(const Filter& other) const {
-    const auto ms = [](const std::optional<WallTime>& time) {
-        return time ? std::optional(time->ms) : std::nullopt;
-    };
-    return subtrees == other.subtrees && words == other.words && ops == other.ops &&
-           sessions == other.sessions && ms(fromTime) == ms(other.fromTime) &&
-           ms(toTime) == ms(other.toTime) && fromZxid == other.fromZxid && toZxid == other.toZxid;
+bool Filter::empty() const {
+    return subtrees.empty() && words.empty() && ops.empty() && sessions.empty() && !range.from && !range.to;
 }
 
-Result<void> addCondition(Filter& filter, std::string_view key, std::string_view value,
-                          const DataDirectory& directory) {
+Result<void> addCondition(Filter& filter, std::string_view key, std::string_view value) {
     if (key == "path") return addPathCondition(filter, value);
-    if (key == "from" || key == "to") return addLimitCondition(filter, key == "from", value, directory);
     if (key != "op" && key != "session")
         return Error{Errc::Malformed, Core::tr("Unknown filter \"%1\".", key)};
     std::vector<std::string> values = splitFilterValues(value);
@@ -143,8 +144,29 @@ Result<void> addCondition(Filter& filter, std::string_view key, std::string_view
     return {};
 }
 
+Result<void> checkCanMatch(const Filter& filter) {
+    for (const std::string& word : filter.words)
+        if (!tree::isValidPath("/x" + word + "x"))
+            return Error{Errc::Malformed,
+                         Core::tr("No path can contain \"%1\". Paths have no empty names, relative names or "
+                                  "control characters.",
+                                  shortened(word, 100))};
+    const auto hasNoPath = [](const std::string& op) {
+        return op == "createSession" || op == "closeSession" || op == "error";
+    };
+    if ((filter.subtrees.empty() && filter.words.empty()) || filter.ops.empty() ||
+        !std::ranges::all_of(filter.ops, hasNoPath))
+        return {};
+    return Error{
+        Errc::Malformed,
+        Core::tr("The operation %1 has no path, so the filter cannot match anything. Remove the path or "
+                 "choose another operation.",
+                 filter.ops.front())};
+}
+
 Result<Filter> parseFilter(std::string_view text, const DataDirectory& directory) {
     Filter filter;
+    std::optional<std::string> from, to;
     const std::vector<std::string> terms = splitFilterTerms(text);
     for (std::size_t at = 0; at < terms.size(); ++at) {
         std::string_view term = terms[at];
@@ -158,12 +180,21 @@ Result<Filter> parseFilter(std::string_view text, const DataDirectory& directory
             if (at + 1 == terms.size()) break;
             value = terms[++at];
         }
-        // A date and a time need no quotation marks.
-        if ((*key == "from" || *key == "to") && at + 1 < terms.size() &&
-            readMoment(value + " " + terms[at + 1], directory))
-            value += " " + terms[++at];
-        if (auto added = addCondition(filter, *key, value, directory); !added) return added.error();
+        if (*key != "from" && *key != "to") {
+            if (auto added = addCondition(filter, *key, value); !added) return added.error();
+            continue;
+        }
+        std::optional<std::string>& limit = *key == "from" ? from : to;
+        if (limit)
+            return Error{Errc::Malformed,
+                         Core::tr("The filter contains \"%1:\" twice. Remove one of them.", *key)};
+        extendFilterTime(value, terms, at, directory);
+        limit = value;
     }
+    const auto range = readRange(from, to, directory);
+    if (!range) return range.error();
+    filter.range = *range;
+    if (const auto possible = checkCanMatch(filter); !possible) return possible.error();
     return filter;
 }
 

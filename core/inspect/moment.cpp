@@ -1,23 +1,25 @@
 #include "inspect/moment.h"
 
 #include "base/parse.h"
+#include "inspect/past_replay.h"
+#include "inspect/time_text.h"
 #include "inspect/txn_index.h"
 #include "shell/local_time.h"
 
 #include <algorithm>
 #include <cstdio>
+#include <ctime>
+#include <utility>
 
 namespace zk::inspect {
 
 namespace {
 
-constexpr std::int64_t kMomentDayMs = 24 * 3600 * 1000;
-
 // Returns the milliseconds since 1970 that the calendar fields would mean in UTC.
 std::int64_t calendarAsUtcMs(const std::tm& time) {
     const std::chrono::sys_days date =
         std::chrono::year(time.tm_year + 1900) / (time.tm_mon + 1) / time.tm_mday;
-    return date.time_since_epoch().count() * kMomentDayMs +
+    return date.time_since_epoch().count() * kDayMs +
            std::int64_t{(time.tm_hour * 60 + time.tm_min) * 60 + time.tm_sec} * 1000;
 }
 
@@ -29,47 +31,19 @@ std::int64_t localOffsetMs(std::int64_t utcMs) {
     return (calendarAsUtcMs(local) - seconds * 1000) / 60'000 * 60'000;
 }
 
-// Converts a local time to UTC. When clocks are set back, an hour occurs twice; the result is then the later
-// time, unless that is after `latestMs`.
-std::int64_t localToUtcMs(std::int64_t localMs, std::int64_t latestMs) {
-    const std::int64_t early = localMs - localOffsetMs(localMs - kMomentDayMs);
-    const std::int64_t late = localMs - localOffsetMs(localMs + kMomentDayMs);
-    const auto fits = [localMs](std::int64_t utcMs) { return utcMs + localOffsetMs(utcMs) == localMs; };
-    return fits(late) && (late <= latestMs || !fits(early)) ? late : early;
+std::string localZoneName(std::int64_t utcMs) {
+    const std::tm local = shell::localTime(static_cast<std::time_t>(TxnIndex::plausibleTime(utcMs) / 1000));
+    std::array<char, 128> name{};
+    return plainZoneName({name.data(), std::strftime(name.data(), name.size(), "%Z", &local)});
 }
 
-// Trims the text and converts it to lower case. A Chinese keyboard types full-width characters, and copied
-// text can contain no-break spaces; both become ASCII.
-std::string plainMomentText(std::string_view text) {
-    std::string plain;
-    while (!text.empty()) {
-        const auto byte = [&text](std::size_t at) {
-            return at < text.size() ? static_cast<unsigned char>(text[at]) : 0;
-        };
-        int code = byte(0);
-        std::size_t length = 1;
-        if (code == 0xEF && (byte(1) == 0xBC || byte(1) == 0xBD) && (byte(2) & 0xC0) == 0x80) {
-            code = ' ' + (byte(1) - 0xBC) * 64 + (byte(2) & 0x3F);
-            length = 3;
-        }
-        for (const auto& [spelling, ascii] : {std::pair<std::string_view, char>{"\u00b7", '.'},
-                                              {"\u3002", '.'},
-                                              {"\u00a0", ' '},
-                                              {"\u202f", ' '},
-                                              {"\u3000", ' '},
-                                              {"\t", ' '},
-                                              {"\r", ' '},
-                                              {"\n", ' '}})
-            if (text.starts_with(spelling)) {
-                code = ascii;
-                length = spelling.size();
-            }
-        if (code >= 'A' && code <= 'Z') code += 'a' - 'A';
-        if (code != ' ' || (!plain.empty() && plain.back() != ' ')) plain += static_cast<char>(code);
-        text.remove_prefix(length);
-    }
-    if (plain.ends_with(' ')) plain.pop_back();
-    return plain;
+// Converts a local time to UTC. There are two results in the hour that repeats when clocks are set back.
+std::vector<std::int64_t> localToUtcMs(std::int64_t localMs) {
+    const std::int64_t early = localMs - localOffsetMs(localMs - kDayMs);
+    const std::int64_t late = localMs - localOffsetMs(localMs + kDayMs);
+    const auto fits = [localMs](std::int64_t utcMs) { return utcMs + localOffsetMs(utcMs) == localMs; };
+    if (early == late || !fits(late)) return {early};
+    return fits(early) ? std::vector{early, late} : std::vector{late};
 }
 
 std::optional<std::int64_t> wholeMomentNumber(std::string_view text, int base = 10) {
@@ -88,111 +62,180 @@ std::optional<Zxid> typedZxid(std::string_view text) {
     return value ? std::optional(Zxid(*value)) : std::nullopt;
 }
 
-// Parses a date, a time of day, or both. A time of day may be followed by a zone.
-class TimeTextParser {
-  public:
-    explicit TimeTextParser(std::string_view text) : text_(text) {}
+// Both limits are inclusive, in milliseconds since 1970.
+struct TimePeriod {
+    std::int64_t first = 0, last = 0;
+    std::int64_t day = 0; // The date in the zone of the typed text, in days since 1970.
+    bool operator==(const TimePeriod&) const = default;
 
-    std::optional<std::int64_t> dateMs, zoneMs;
-    std::int64_t clockMs = 0, precisionMs = kMomentDayMs;
-
-    // Returns false if the text is invalid.
-    bool parse() {
-        if (text_.size() > 4 && text_.find_first_of("-/:") == 4) {
-            date();
-            if (text_.empty()) return valid_;
-            valid_ = valid_ && skip("t ");
-        }
-        clock();
-        zone();
-        return valid_ && text_.empty();
+    // Returns 0 if the periods overlap.
+    std::int64_t distanceTo(const TimePeriod& other) const {
+        return std::max({first - other.last, other.first - last, std::int64_t{0}});
     }
-
-  private:
-    bool skip(std::string_view characters) {
-        if (text_.empty() || characters.find(text_.front()) == std::string_view::npos) return false;
-        text_.remove_prefix(1);
-        return true;
-    }
-    std::size_t digits() const { return std::min(text_.find_first_not_of("0123456789"), text_.size()); }
-    int number(std::size_t leastDigits, std::size_t mostDigits, int highest) {
-        const std::size_t count = std::min(digits(), mostDigits);
-        const auto value = static_cast<int>(wholeMomentNumber(text_.substr(0, count)).value_or(0));
-        valid_ = valid_ && count >= leastDigits && value <= highest;
-        text_.remove_prefix(count);
-        return value;
-    }
-
-    void date() {
-        const int year = number(4, 4, 9999);
-        valid_ = valid_ && skip("-/");
-        const int month = number(1, 2, 12);
-        valid_ = valid_ && skip("-/");
-        const std::chrono::year_month_day day = std::chrono::year(year) / month / number(1, 2, 31);
-        valid_ = valid_ && day.ok();
-        if (valid_) dateMs = std::chrono::sys_days(day).time_since_epoch().count() * kMomentDayMs;
-    }
-
-    void clock() {
-        clockMs = std::int64_t{number(1, 2, 23)} * 3'600'000;
-        valid_ = valid_ && skip(":");
-        clockMs += std::int64_t{number(2, 2, 59)} * 60'000;
-        precisionMs = 60'000;
-        if (!skip(":")) return;
-        clockMs += std::int64_t{number(2, 2, 59)} * 1000;
-        precisionMs = 1000;
-        if (!skip(".,")) return; // Apache's log messages have a comma before the milliseconds.
-        do {
-            const int digit = number(1, 1, 9);
-            if (precisionMs == 1) continue;
-            precisionMs /= 10;
-            clockMs += digit * precisionMs;
-        } while (digits() > 0);
-    }
-
-    void zone() {
-        skip(" ");
-        if (text_ == "z" || text_ == "utc" || text_ == "gmt") {
-            zoneMs = 0;
-            text_ = {};
-        }
-        const int sign = text_.starts_with('-') ? -1 : 1;
-        if (!skip("+-")) return;
-        int minutes = number(2, 2, 23) * 60;
-        if (skip(":") || !text_.empty()) minutes += number(2, 2, 59);
-        zoneMs = std::int64_t{sign * minutes} * 60'000;
-    }
-
-    std::string_view text_;
-    bool valid_ = true;
 };
 
-// Converts a parsed time. Without a date, it is on the last day of the logs that has this time, or else on
-// their last day.
-TypedMoment placeTypedTime(const TimeTextParser& typed, const DataDirectory& directory) {
-    const auto [earliest, latest] = directory.timeRange().value_or(std::pair(WallTime(), WallTime()));
-    const auto onDay = [&typed, latestMs = latest.ms](std::int64_t dateMs) {
-        const auto utc = [&](std::int64_t ms) {
-            return typed.zoneMs ? ms - *typed.zoneMs : localToUtcMs(ms, latestMs);
-        };
-        const std::int64_t first = utc(dateMs + typed.clockMs);
-        const std::int64_t end =
-            typed.precisionMs == kMomentDayMs ? utc(dateMs + kMomentDayMs) : first + typed.precisionMs;
-        return TypedMoment{std::nullopt, {first}, {end - 1}};
-    };
-    if (typed.dateMs) return onDay(*typed.dateMs);
-    const std::int64_t lastDay =
-        (latest.ms + typed.zoneMs.value_or(localOffsetMs(latest.ms))) / kMomentDayMs * kMomentDayMs;
-    const TypedMoment last = onDay(lastDay), before = onDay(lastDay - kMomentDayMs);
-    return last.first.ms > latest.ms && before.last.ms >= earliest.ms ? before : last;
+std::int64_t localDayOf(std::int64_t utcMs) {
+    return (utcMs + localOffsetMs(utcMs)) / kDayMs;
 }
 
-} // namespace
+TimePeriod periodOfLogs(const DataDirectory& directory) {
+    const auto [earliest, latest] = directory.timeRange().value_or(std::pair(WallTime(), WallTime()));
+    return {earliest.ms, latest.ms};
+}
 
-Result<TypedMoment> readMoment(std::string_view text, const DataDirectory& directory) {
+bool isTypedDay(const TimeText& time, std::chrono::sys_days day) {
+    const std::chrono::year_month_day date(day);
+    const auto fits = [](std::optional<int> typed, unsigned actual) {
+        return !typed || *typed == static_cast<int>(actual);
+    };
+    return fits(time.month, unsigned{date.month()}) && fits(time.day, unsigned{date.day()}) &&
+           fits(time.weekday, std::chrono::weekday(day).c_encoding());
+}
+
+// Returns, in order, the periods that the text can mean. If it has no year, they are those around `nearMs`.
+std::vector<TimePeriod> occurrencesOf(const TimeText& time, std::int64_t nearMs) {
+    const std::int64_t reach = time.year ? 0 : time.month ? 367 : time.weekday ? 8 : 2;
+    std::int64_t middle = nearMs / kDayMs;
+    if (time.year) {
+        const auto date = std::chrono::year(*time.year) / time.month.value_or(0) / time.day.value_or(0);
+        if (!date.ok() || time.day > 31) return {};
+        middle = std::chrono::sys_days(date).time_since_epoch().count();
+    }
+    std::vector<TimePeriod> periods;
+    for (std::int64_t day = middle - reach; day <= middle + reach; ++day) {
+        if (!isTypedDay(time, std::chrono::sys_days(std::chrono::days(day)))) continue;
+        const std::int64_t ms = day * kDayMs + time.clockMs;
+        for (const std::int64_t first : time.offsetMs ? std::vector{ms - *time.offsetMs} : localToUtcMs(ms)) {
+            const std::int64_t end =
+                time.precisionMs == kDayMs ? localToUtcMs(ms + kDayMs).front() : first + time.precisionMs;
+            if (time.zone.empty() || time.zone == localZoneName(first))
+                periods.push_back({first, end - 1, day});
+        }
+    }
+    return periods;
+}
+
+// These return the nearest occurrence that starts by `ms`, or that ends no earlier than `ms`. If there is
+// none, they return the nearest on the other side.
+std::optional<TimePeriod> occurrenceBefore(const TimeText& time, std::int64_t ms) {
+    std::optional<TimePeriod> found;
+    for (const TimePeriod& period : occurrencesOf(time, ms))
+        if (!found || period.first <= ms) found = period;
+    return found;
+}
+std::optional<TimePeriod> occurrenceAfter(const TimeText& time, std::int64_t ms) {
+    std::optional<TimePeriod> found;
+    for (const TimePeriod& period : occurrencesOf(time, ms))
+        if (!found || found->last < ms) found = period;
+    return found;
+}
+
+// Returns the last occurrence in the logs. If there is none, it prefers one on a day of the logs, and then
+// the nearest.
+std::optional<TimePeriod> occurrenceIn(const TimeText& time, const TimePeriod& logs) {
+    const auto before = occurrenceBefore(time, logs.last), after = occurrenceAfter(time, logs.last);
+    if (!before || !after || before->distanceTo(logs) == 0) return before;
+    const auto remoteness = [&logs](const TimePeriod& period) {
+        const bool otherDay = localDayOf(period.last) < localDayOf(logs.first) ||
+                              localDayOf(period.first) > localDayOf(logs.last);
+        return std::pair(otherDay, period.distanceTo(logs));
+    };
+    return remoteness(*before) <= remoteness(*after) ? before : after;
+}
+
+// One end of a range.
+struct RangeEnd {
+    std::optional<Zxid> zxid;
+    std::optional<TimeText> time;     // It is empty for a number.
+    std::optional<TimePeriod> period; // It is empty for a zxid outside the logs.
+
+    bool isTimeOfDay() const { return time && !time->month && !time->weekday; }
+    TypedMoment moment() const {
+        const TimePeriod known = period.value_or(TimePeriod());
+        return {zxid, {known.first}, {known.last}, time && time->truncated};
+    }
+};
+
+// A number can also be a time since 1970, as in JSON output and the response to cons. That is assumed if the
+// time is within a year of the logs, and no transaction has this zxid.
+RangeEnd readMomentNumber(Zxid zxid, bool isDecimal, const DataDirectory& directory) {
+    RangeEnd end;
+    const bool mayBeTime = isDecimal && directory.size() > 0 && zxid.value >= 1'000'000'000 &&
+                           zxid.value == TxnIndex::plausibleTime(zxid.value) &&
+                           !loggedPosition(directory, zxid);
+    for (const std::int64_t unitMs : {1, 1000}) {
+        if (!mayBeTime) break;
+        const std::int64_t ms = zxid.value * unitMs;
+        const TimePeriod period{ms, ms + unitMs - 1, localDayOf(ms)};
+        if (period.distanceTo(periodOfLogs(directory)) > 366 * kDayMs) continue;
+        end.period = period;
+        return end;
+    }
+    end.zxid = zxid;
+    if (const Position count = directory.countUpTo(zxid); count > 0 && zxid <= directory.lastZxid()) {
+        const std::int64_t ms = directory.timeAt(count - 1).ms;
+        end.period = TimePeriod{ms, ms, localDayOf(ms)};
+    }
+    return end;
+}
+
+// Returns each reading of the text that names an existing time. The name of the local zone overrides the
+// other zones that have the same abbreviation.
+std::vector<RangeEnd> placeReadings(const std::vector<TimeText>& readings, const TimePeriod& logs) {
+    std::vector<RangeEnd> ends;
+    const auto add = [&](const TimeText& time) {
+        const auto period = occurrenceIn(time, logs);
+        if (period && std::ranges::find(ends, period, &RangeEnd::period) == ends.end())
+            ends.push_back({std::nullopt, time, period});
+        return period.has_value();
+    };
+    for (TimeText time : readings) {
+        if (add(time)) continue;
+        for (const std::int64_t offsetMs : zoneOffsetsMs(std::exchange(time.zone, {}))) {
+            time.offsetMs = offsetMs;
+            add(time);
+        }
+    }
+    return ends;
+}
+
+// Of several readings, only those inside the logs are kept, and then only those at which a transaction was
+// logged.
+Result<RangeEnd> chooseReading(std::vector<RangeEnd> ends, std::string_view text,
+                               const DataDirectory& directory) {
+    const auto prefer = [&ends](const auto& isLikely) {
+        const auto isUnlikely = [&isLikely](const RangeEnd& end) { return !isLikely(end.moment()); };
+        if (!std::ranges::all_of(ends, isUnlikely)) std::erase_if(ends, isUnlikely);
+    };
+    const TimePeriod logs = periodOfLogs(directory);
+    for (const std::int64_t marginMs : {7 * kDayMs, std::int64_t{0}})
+        prefer([&](const TypedMoment& moment) {
+            return logs.distanceTo({moment.first.ms, moment.last.ms}) <= marginMs;
+        });
+    prefer([&directory](const TypedMoment& moment) {
+        const auto position = directory.lastAt(moment.last);
+        return position && directory.timeAt(*position).ms >= moment.first.ms;
+    });
+    if (ends.size() == 1) return ends.front();
+    return Error{make_error_code(boost::system::errc::invalid_argument),
+                 Core::tr("The time \"%1\" is ambiguous. It can mean %2 or %3. Use one of these instead.",
+                          shortened(text, 100), isoTime(ends[0].moment().first),
+                          isoTime(ends[1].moment().first))};
+}
+
+Result<RangeEnd> readRangeEnd(std::string_view text, const DataDirectory& directory) {
     const std::string plain = plainMomentText(text);
-    if (const auto zxid = typedZxid(plain)) return TypedMoment{zxid, {}, {}};
-    if (TimeTextParser typed(plain); typed.parse()) return placeTypedTime(typed, directory);
+    if (const auto zxid = typedZxid(plain))
+        return readMomentNumber(*zxid, wholeMomentNumber(plain).has_value(), directory);
+    const std::vector<TimeText> readings = parseTimeText(plain);
+    if (auto ends = placeReadings(readings, periodOfLogs(directory)); !ends.empty())
+        return chooseReading(std::move(ends), text, directory);
+    if (!readings.empty() && readings[0].zoneBeforeYear && zoneOffsetsMs(readings[0].zone).empty())
+        return Error{
+            make_error_code(boost::system::errc::invalid_argument),
+            Core::tr("The time zone in \"%1\" is unknown. Replace it with its offset from UTC, such as "
+                     "+08:00.",
+                     shortened(text, 100))};
     return Error{
         Errc::Malformed,
         Core::tr(
@@ -201,11 +244,80 @@ Result<TypedMoment> readMoment(std::string_view text, const DataDirectory& direc
             shortened(text, 100))};
 }
 
+// Moves a time of day to the day that fits the other end. Returns false if the range runs backwards.
+bool joinRangeEnds(RangeEnd& from, RangeEnd& to, const TimePeriod& logs) {
+    if (from.zxid && to.zxid) return *from.zxid <= *to.zxid;
+    if (!from.period || !to.period) return true;
+    if (from.time && from.isTimeOfDay())
+        from.period = occurrenceBefore(*from.time, to.isTimeOfDay() ? logs.last : to.period->last);
+    if (from.period && to.time && (to.isTimeOfDay() || to.time->year))
+        to.period = occurrenceAfter(*to.time, from.period->first);
+    if (!from.period || !to.period || from.period->first > to.period->last) return false;
+    if (from.period->day == to.period->day || (!from.isTimeOfDay() && !to.isTimeOfDay())) return true;
+    // A zxid does not show its day, so the user cannot be expected to stay within that day.
+    if ((from.zxid || to.zxid) && from.period->distanceTo(logs) + to.period->distanceTo(logs) == 0)
+        return true;
+    // "23:00 to 01:00" crosses midnight, but in "15:00 to 13:00" the ends have been swapped.
+    return to.period->first - from.period->last < kDayMs / 2;
+}
+
+} // namespace
+
+Result<TypedMoment> readMoment(std::string_view text, const DataDirectory& directory) {
+    const auto end = readRangeEnd(text, directory);
+    if (!end) return end.error();
+    return end->moment();
+}
+
+Result<TypedRange> readRange(std::optional<std::string_view> from, std::optional<std::string_view> to,
+                             const DataDirectory& directory) {
+    auto start = from ? readRangeEnd(*from, directory) : RangeEnd();
+    if (!start) return start.error();
+    auto end = to ? readRangeEnd(*to, directory) : RangeEnd();
+    if (!end) return end.error();
+    if (from && to && !joinRangeEnds(*start, *end, periodOfLogs(directory)))
+        return Error{
+            make_error_code(boost::system::errc::invalid_argument),
+            Core::tr("The range from \"%1\" to \"%2\" runs backwards. Swap its ends, or give both of "
+                     "them a date.",
+                     shortened(*from, 100), shortened(*to, 100))};
+    TypedRange range;
+    if (from) range.from = start->moment();
+    if (to) range.to = end->moment();
+    if (from && to) range.to->followsStart = end->isTimeOfDay();
+    return range;
+}
+
+Sentence describeRange(const TypedRange& range, const DataDirectory& directory) {
+    const auto& [from, to] = range;
+    const auto isTime = [](const std::optional<TypedMoment>& end) { return end && !end->zxid; };
+    const auto logs = directory.timeRange();
+    const bool late =
+        logs && from && (from->zxid ? *from->zxid > directory.lastZxid() : from->first.ms > logs->second.ms);
+    const bool early =
+        logs && to && (to->zxid ? *to->zxid < directory.zxidAt(0) : to->last.ms < logs->first.ms);
+    if (!isTime(from) && !isTime(to) && !late && !early) return {};
+    const std::string start = !from ? "" : from->zxid ? hex(*from->zxid) : isoTime(from->first);
+    const std::string end = !to ? "" : to->zxid ? hex(*to->zxid) : isoTime(to->last);
+    const Sentence text = !to     ? Core::tr("Range: from %1 to the end of the logs.", start)
+                          : !from ? Core::tr("Range: from the start of the logs to %1.", end)
+                                  : Core::tr("Range: from %1 to %2.", start, end);
+    if (!late && !early) return text;
+    return Core::tr("%1 %2", text,
+                    Core::tr("This is outside the logs, which cover %1 (zxid %2) to %3 (zxid %4).",
+                             isoTime(logs->first), hex(directory.zxidAt(0)), isoTime(logs->second),
+                             hex(directory.zxidAt(directory.size() - 1))));
+}
+
 Result<Zxid> parseMoment(std::string_view text, const DataDirectory& directory) {
     const auto moment = readMoment(text, directory);
     if (!moment) return moment.error();
+    return zxidOfMoment(*moment, directory);
+}
+
+Result<Zxid> zxidOfMoment(const TypedMoment& moment, const DataDirectory& directory) {
     const auto outside = make_error_code(boost::system::errc::result_out_of_range);
-    if (const std::optional<Zxid> zxid = moment->zxid) {
+    if (const std::optional<Zxid> zxid = moment.zxid) {
         Zxid first = directory.size() > 0 ? directory.zxidAt(0) : directory.lastZxid();
         for (const DataFile& snapshot : directory.files().snapshots)
             first = std::min(first, snapshot.zxid);
@@ -219,10 +331,11 @@ Result<Zxid> parseMoment(std::string_view text, const DataDirectory& directory) 
             outside,
             Core::tr("These files contain no transactions, so a time cannot be used. Use a zxid, such as %1.",
                      hex(directory.lastZxid()))};
-    const auto position = directory.lastAt(moment->first);
-    if (position && moment->first.ms <= range->second.ms) return directory.zxidAt(*position);
+    const auto position = directory.lastAt(moment.truncated ? moment.last : moment.first);
+    if (position && (moment.first.ms <= range->second.ms || moment.followsStart))
+        return directory.zxidAt(*position);
     return Error{outside, Core::tr("The time %1 is not in the logs, which cover %2 to %3.",
-                                   isoTime(moment->first), isoTime(range->first), isoTime(range->second))};
+                                   isoTime(moment.first), isoTime(range->first), isoTime(range->second))};
 }
 
 Zxid zxidBefore(const DataDirectory& directory, Zxid zxid) {

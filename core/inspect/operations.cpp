@@ -16,7 +16,8 @@ Operation operationOfPart(const jute::TxnHeader& header, const TxnPart& part) {
                         opKindName(part.kind),
                         std::string(part.path),
                         static_cast<jute::OpCode>(header.type),
-                        {}};
+                        {},
+                        part.rolledBack};
     appendPartDetails(operation.details, part);
     return operation;
 }
@@ -24,11 +25,12 @@ Operation operationOfPart(const jute::TxnHeader& header, const TxnPart& part) {
 // Applies a Filter in two steps: first to the index, and only then, if necessary, to the transaction itself.
 class OperationMatcher {
   public:
-    explicit OperationMatcher(const Filter& filter)
-        : filter_(filter), fromMs_(filter.fromTime.value_or(WallTime{INT64_MIN}).ms),
-          toMs_(filter.toTime.value_or(WallTime{INT64_MAX}).ms),
-          fromZxid_(filter.fromZxid.value_or(Zxid(INT64_MIN))),
-          toZxid_(filter.toZxid.value_or(Zxid(INT64_MAX))) {
+    explicit OperationMatcher(const Filter& filter) : filter_(filter) {
+        const auto& [from, to] = filter.range;
+        if (from && from->zxid) fromZxid_ = *from->zxid;
+        if (from && !from->zxid) fromMs_ = from->first.ms;
+        if (to && to->zxid) toZxid_ = *to->zxid;
+        if (to && !to->zxid) toMs_ = to->last.ms;
         for (std::size_t kind = 0; kind < kOpKindNames.size(); ++kind)
             kinds_[kind] = filter.ops.empty() || contains(filter.ops, kOpKindNames[kind]);
         for (const SessionId session : filter.sessions)
@@ -80,8 +82,8 @@ class OperationMatcher {
     }
 
     const Filter& filter_;
-    std::int64_t fromMs_, toMs_;
-    Zxid fromZxid_, toZxid_;
+    std::int64_t fromMs_ = INT64_MIN, toMs_ = INT64_MAX;
+    Zxid fromZxid_{INT64_MIN}, toZxid_{INT64_MAX};
     std::array<bool, kOpKindNames.size()> kinds_{};
     std::vector<std::uint16_t> sessions_;
 };
@@ -137,7 +139,7 @@ Result<std::shared_ptr<const Selection>> Selection::of(std::shared_ptr<const Dat
 Result<void> Selection::select(const Filter& filter, const OnProgress& progress) {
     const TxnIndex& index = directory_->index();
     rowsBefore_.reserve(index.blocks().size() + 1);
-    if (filter == Filter{}) {
+    if (filter.empty()) {
         for (const TxnIndex::Block& block : index.blocks())
             rowsBefore_.push_back(static_cast<std::size_t>(block.operationsBefore));
         rowsBefore_.push_back(static_cast<std::size_t>(index.operations()));

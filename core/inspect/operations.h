@@ -3,6 +3,7 @@
 #pragma once
 
 #include "inspect/directory.h"
+#include "inspect/moment.h"
 
 #include <iosfwd>
 
@@ -17,9 +18,10 @@ struct Operation {
     // One of create, delete, setData, setACL, check, reconfig, createSession, closeSession and error. A multi
     // without any operation has the single row "multi".
     std::string_view op;
-    std::string path;    // Empty if the operation has none.
-    jute::OpCode txn{};  // The type of the whole transaction, such as Multi.
-    std::string details; // Text that is not translated, such as "ephemeral, 12 bytes" or "NodeExists".
+    std::string path;        // Empty if the operation has none.
+    jute::OpCode txn{};      // The type of the whole transaction, such as Multi.
+    std::string details;     // Text that is not translated, such as "ephemeral, 12 bytes" or "NodeExists".
+    bool rolledBack = false; // True for each part of a multi that failed, and therefore changed nothing.
 };
 std::vector<Operation> operationsOf(const jute::Txn& txn);
 
@@ -29,16 +31,19 @@ struct Filter {
     std::vector<std::string> words;    // The path contains all of these, ignoring the case of ASCII letters.
     std::vector<std::string> ops;      // "multi" selects all operations that are part of a multi.
     std::vector<SessionId> sessions;
-    std::optional<WallTime> fromTime, toTime; // All four limits are inclusive.
-    std::optional<Zxid> fromZxid, toZxid;
-    bool operator==(const Filter& other) const;
+    TypedRange range; // Both ends are inclusive.
+
+    // Returns true if no condition is set.
+    bool empty() const;
 };
-// Parses text such as "op:delete path:/app session:0x1000a from:20:14 to:0x700000012 word".
+// Parses text such as "op:delete path:/app session:0x1000a from:20:14 to:0x700000012 word". Fails if the text
+// is invalid, or if no log could match it.
 Result<Filter> parseFilter(std::string_view text, const DataDirectory& directory);
-// Adds one condition, such as the key "op" with the value "create,delete". The keys are path, op, session,
-// from and to. Fails if the key or the value is invalid.
-Result<void> addCondition(Filter& filter, std::string_view key, std::string_view value,
-                          const DataDirectory& directory);
+// Adds one condition, such as the key "op" with the value "create,delete". The keys are path, op and session.
+// Fails if the key or the value is invalid.
+Result<void> addCondition(Filter& filter, std::string_view key, std::string_view value);
+// Fails if the conditions exclude each other, or if no path can contain one of the words.
+Result<void> checkCanMatch(const Filter& filter);
 
 // The operations that match a filter. It is immutable, and stores at most one bit per operation of the
 // directory.

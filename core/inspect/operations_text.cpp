@@ -108,7 +108,7 @@ class OperationFormatter {
             .append(name(static_cast<jute::OpCode>(header.type)))
             .append(R"(","details":")");
         appendPartDetails(text_, part);
-        text_.append("\"}\n");
+        text_.append(R"(","rolledBack":)").append(part.rolledBack ? "true}\n" : "false}\n");
     }
 
     void addCsv(const jute::TxnHeader& header, const TxnPart& part) {

@@ -1,10 +1,9 @@
 // Splits a transaction into the changes that it makes to single znodes. Private to core/inspect.
 #pragma once
 
+#include "jute/failed_multi.h"
 #include "jute/txn.h"
 #include "tree/path.h"
-
-#include <algorithm>
 
 namespace zk::inspect {
 
@@ -25,10 +24,7 @@ template <class Take>
 void forEachAppliedPart(const jute::Txn& txn, const Take& take) {
     const auto* const multi = std::get_if<jute::MultiTxn>(&txn.body);
     if (multi == nullptr) return take(static_cast<jute::OpCode>(txn.header.type), txn.body);
-    const auto failed = [](const jute::SubTxn& part) {
-        return static_cast<jute::OpCode>(part.type) == jute::OpCode::Error;
-    };
-    if (std::ranges::any_of(multi->txns, failed)) return;
+    if (jute::isFailedMulti(txn.body)) return;
     for (const jute::SubTxn& part : multi->txns) {
         const auto type = static_cast<jute::OpCode>(part.type);
         jute::Reader in(part.body ? std::string_view(*part.body) : std::string_view());

@@ -35,7 +35,8 @@ Result<void> findLostPaths(const DataDirectory& directory, RepairPlan& plan, con
     std::set<std::string> paths;
     const auto collect = [&](Position, const jute::Txn& txn) {
         for (Operation& operation : operationsOf(txn)) {
-            if (operation.path.empty() || operation.op == "check" || paths.contains(operation.path)) continue;
+            const bool changes = !operation.path.empty() && operation.op != "check" && !operation.rolledBack;
+            if (!changes || paths.contains(operation.path)) continue;
             plan.morePaths = paths.size() == kMaxLostPaths;
             if (plan.morePaths) return false;
             paths.insert(std::move(operation.path));

@@ -46,8 +46,8 @@ Result<std::vector<BurstCandidate>> findBurstCandidates(const TxnIndex& index, c
         if (progress && !progress({stage, block.first, index.size()})) return cancelled();
         for (Position position = block.first; position < block.end; ++position) {
             const TxnIndex::Entry& entry = index[position];
-            const std::int64_t change = std::int64_t{index.countOperations(entry, OpKind::Delete)} -
-                                        index.countOperations(entry, OpKind::Create);
+            const std::int64_t change = std::int64_t{index.countApplied(entry, OpKind::Delete)} -
+                                        index.countApplied(entry, OpKind::Create);
             if (change == 0) continue;
             BurstCandidate& candidate = open[entry.session];
             const std::int64_t timeMs = block.timeOf(entry);
@@ -89,7 +89,7 @@ Result<Burst> readBurst(const TxnIndex& index, const BurstCandidate& candidate, 
     std::size_t read = 0;
     for (Position position = candidate.first; position <= candidate.last; ++position) {
         const TxnIndex::Entry& entry = index[position];
-        if (entry.session != candidate.session || index.countOperations(entry, OpKind::Delete) == 0) continue;
+        if (entry.session != candidate.session || index.countApplied(entry, OpKind::Delete) == 0) continue;
         if (read++ % kReportEvery == 0 && progress && !progress({stage, position, index.size()}))
             return cancelled();
         const auto txn = cursor.read(position);
@@ -128,7 +128,7 @@ void fillTimelineBars(Timeline& timeline, const TxnIndex& index) {
             if (ms < from || ms > to) continue;
             Timeline::Bar& bar = barAt(ms);
             ++bar.transactions;
-            bar.deletes += index.countOperations(index[position], OpKind::Delete);
+            bar.deletes += index.countApplied(index[position], OpKind::Delete);
         }
     }
 }

@@ -101,7 +101,13 @@ struct PartDetailsWriter {
 } // namespace
 
 void appendPartDetails(std::string& out, const TxnPart& part) {
+    if (!part.rolledBack) return std::visit(PartDetailsWriter{out, part}, *part.body);
+    out += "rolled back";
+    // Vivarium's server logs the parts before the failed one as errors with the code Ok.
+    if (const auto* error = std::get_if<jute::ErrorTxn>(part.body); error && error->err == 0) return;
+    out += ", ";
     std::visit(PartDetailsWriter{out, part}, *part.body);
+    if (out.ends_with(", ")) out.resize(out.size() - 2);
 }
 
 bool TxnDecoder::isTxnType(std::int32_t type) {

@@ -2,6 +2,7 @@
 // of earlier transactions, so it rarely allocates. Use an object on one thread at a time.
 #pragma once
 
+#include "jute/failed_multi.h"
 #include "jute/txn.h"
 
 #include <array>
@@ -35,6 +36,7 @@ struct TxnPart {
         type{}; // The type of this operation, or CloseSession for an ephemeral znode that it deletes.
     std::string_view path;
     const jute::TxnBody* body = nullptr;
+    bool rolledBack = false; // True for each part of a failed multi.
 };
 
 // Appends the text of Operation::details. It consists of ASCII letters, digits, spaces and ",-".
@@ -54,8 +56,12 @@ class TxnDecoder {
     void forEachPart(const jute::Txn& txn, const Take& take) {
         const auto type = static_cast<jute::OpCode>(txn.header.type);
         if (const auto* multi = std::get_if<jute::MultiTxn>(&txn.body); multi && !multi->txns.empty()) {
-            for (const jute::SubTxn& sub : multi->txns)
-                take(decodePart(sub));
+            const bool failed = jute::isFailedMulti(txn.body);
+            for (const jute::SubTxn& sub : multi->txns) {
+                TxnPart part = decodePart(sub);
+                part.rolledBack = failed;
+                take(part);
+            }
             return;
         }
         take(partOf(type, txn.body));

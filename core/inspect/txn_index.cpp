@@ -57,6 +57,7 @@ bool TxnIndex::add(const jute::Txn& txn, const RecordPlace& place, TxnDecoder& d
         pending = hashOfPath(part.path) << 5 | static_cast<std::uint32_t>(part.kind) << 1;
     });
     entry.several = count > 1;
+    entry.rolledBack = jute::isFailedMulti(txn.body);
     if (entry.several)
         keys_.add(pending | 1);
     else
@@ -85,7 +86,7 @@ void TxnIndex::finish() {
             block.earliestMs = std::min(block.earliestMs, block.timeOf(entry));
             block.latestMs = std::max(block.latestMs, block.timeOf(entry));
             operations_ += countOperations(entry);
-            block.deletes += countOperations(entry, OpKind::Delete);
+            block.deletes += countApplied(entry, OpKind::Delete);
         }
     }
 }

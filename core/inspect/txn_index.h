@@ -50,7 +50,8 @@ class TxnIndex {
         std::uint32_t keys = 0;    // The Key itself or, if there are several, the number of the first.
         std::uint16_t session = 0; // A hash.
         std::int8_t type = 0;
-        bool several = false;
+        bool several : 1 = false;
+        bool rolledBack : 1 = false; // True for a failed multi.
     };
     // Adjacent records of one log, with consecutive zxids.
     struct Block {
@@ -111,7 +112,9 @@ class TxnIndex {
         forEachKey(entry, [&count](Key) { ++count; });
         return count;
     }
-    std::uint32_t countOperations(const Entry& entry, OpKind kind) const {
+    // Returns the number of operations of this kind that took effect.
+    std::uint32_t countApplied(const Entry& entry, OpKind kind) const {
+        if (entry.rolledBack) return 0;
         std::uint32_t count = 0;
         forEachKey(entry, [&](Key key) { count += key.kind == kind ? 1 : 0; });
         return count;

@@ -2,6 +2,7 @@
 // its descendants.
 #include "base/characters.h"
 #include "inspect/moment.h"
+#include "inspect/operations.h"
 #include "inspect/past_changes.h"
 #include "inspect/past_replay.h"
 #include "inspect/versions.h"
@@ -121,6 +122,9 @@ class DeletionSearch {
 
 Result<std::vector<Deletion>> findDeleted(const DataDirectory& directory, std::string_view text,
                                           std::size_t limit, const OnProgress& progress) {
+    Filter filter;
+    filter.words.emplace_back(text);
+    if (const auto possible = checkCanMatch(filter); !possible) return possible.error();
     const auto matches = [wanted = lowered(text)](std::string_view path) {
         return lowered(path).find(wanted) != std::string::npos;
     };

@@ -1,6 +1,7 @@
 #include "server/logged_event.h"
 
 #include "base/bytes.h"
+#include "jute/failed_multi.h"
 #include "jute/txn.h"
 
 #include <string>
@@ -24,6 +25,7 @@ std::string pathOfOperation(const jute::TxnBody& body) {
 std::string pathOfTransaction(const jute::TxnBody& body) {
     const auto* const multi = std::get_if<jute::MultiTxn>(&body);
     if (multi == nullptr) return pathOfOperation(body);
+    if (jute::isFailedMulti(body)) return {};
     for (const jute::SubTxn& operation : multi->txns) {
         if (!operation.body) continue;
         jute::Reader in(*operation.body);

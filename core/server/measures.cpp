@@ -1,6 +1,7 @@
 #include "server/measures.h"
 
 #include "base/bytes.h"
+#include "jute/failed_multi.h"
 
 #include <algorithm>
 
@@ -129,7 +130,7 @@ void Measures::written(const jute::TxnBody& body) {
     if (const auto* const set = std::get_if<jute::SetDataTxn>(&body)) return withData(*set);
     if (const auto* const gone = std::get_if<jute::DeleteTxn>(&body)) return written(gone->path, 0);
     const auto* const multi = std::get_if<jute::MultiTxn>(&body);
-    if (multi == nullptr) return;
+    if (multi == nullptr || jute::isFailedMulti(body)) return;
     for (const jute::SubTxn& part : multi->txns) {
         if (!part.body) continue;
         jute::Reader in(*part.body);

@@ -32,7 +32,7 @@ def inspect(*words, status=0):
 
 def rows(*words):
     output, warnings = inspect("log", *words, "--json")
-    assert not warnings, warnings
+    assert re.fullmatch(r"(Range: .*\n)?", warnings), warnings
     return [json.loads(line) for line in output.splitlines()]
 
 
@@ -133,10 +133,28 @@ class InspectLog(unittest.TestCase):
         self.assertEqual(rows(self.config, "--from", "3", "--at", "0x5"), everything[2:5])
         self.assertEqual(rows(self.config, "--from", everything[0]["time"], "--to", everything[-1]["time"]), everything)
         table = csv.DictReader(io.StringIO(inspect("log", self.config, "--csv")[0].removeprefix("\ufeff")))
-        self.assertEqual([{**row, "path": row["path"] or None} for row in table], everything)
+        self.assertEqual([{**row, "path": row["path"] or None, "rolledBack": row["details"].startswith("rolled back")}
+                          for row in table], everything)
         self.assertEqual(len(inspect("log", self.config)[0].splitlines()), len(everything))
         self.assertIn("--op: Unknown operation", inspect("log", self.config, "--op", "remove", status=2)[1])
         self.assertIn("which cover 0x0 to", inspect("log", self.config, "--at", "9.9", status=1)[1])
+
+    def test_a_failed_multi_is_rolled_back(self):
+        parts = [(row["op"], row["rolledBack"]) for row in rows(self.old, "--op", "multi")]
+        self.assertEqual(parts, [("check", False), ("create", False), ("setData", False), ("delete", False),
+                                 ("check", True), ("error", True), ("error", True), ("error", True)])
+
+    def test_ranges_are_printed_and_impossible_filters_are_refused(self):
+        last = rows(self.config)[-1]
+        as_in_stat = datetime.datetime.fromisoformat(last["time"]).strftime("%a %b %d %H:%M:%S UTC %Y")
+        self.assertEqual(rows(self.config, "--at", as_in_stat)[-1], last)
+        second = last["time"][:19]
+        self.assertEqual(inspect("log", self.config, "--from", second[11:], "--to", second[11:])[1],
+                         f"Range: from {second}.000+00:00 to {second}.999+00:00.\n")
+        self.assertIn(f"(zxid {last['zxid']})", inspect("diff", self.config, "--at", "3", "--to", as_in_stat)[1])
+        self.assertIn("backwards", inspect("diff", self.config, "--at", "5", "--to", "3", status=1)[1])
+        for words in (["--from", "5", "--to", "3"], ["--from", "5", "--at", "3"], ["//new"], ["/new", "--op", "error"]):
+            self.assertEqual(inspect("log", self.config, *words, status=2)[0], "")
 
     def test_no_command_changes_the_directory(self):
         torn = self.home.parent / "torn"  # A server would truncate this log.

@@ -1,6 +1,6 @@
 zk_test(inspect
   SOURCES
-    directory_test.cpp operations_test.cpp
+    directory_test.cpp moment_test.cpp operations_test.cpp
 
     past_tree_test.cpp versions_test.cpp
 

@@ -85,6 +85,13 @@ TEST_F(DirectoryCheck, AGapThatASnapshotCoversIsSound) {
     EXPECT_TRUE(checked.sound());
 }
 
+TEST_F(DirectoryCheck, ARepairDoesNotLoseWhatAFailedMultiNamed) {
+    builder.multi({builder.part(jute::OpCode::Delete, jute::DeleteTxn{"/n1"}),
+                   builder.part(jute::OpCode::Error, jute::ErrorTxn{-101})});
+    builder.overwrite(builder.logPath({2, 1}), offsetOf({2, 4}) + 50, "?");
+    EXPECT_EQ(plan().lostPaths, std::vector<std::string>{"/n15"});
+}
+
 TEST_F(DirectoryCheck, ABadChecksumStopsEveryServerAndTheRepairCutsThere) {
     const std::uint64_t offset = offsetOf({1, 8});
     builder.overwrite(middleLog, offset + 50, "?");

@@ -1,13 +1,13 @@
-// The transaction table, its filters and formats, typed zxids and times, and the timeline.
+// The transaction table, its filters and formats, and the timeline.
 #include "tests/core/inspect/directory_builder.h"
 
 #include "inspect/moment.h"
 #include "inspect/operations.h"
 #include "inspect/timeline.h"
+#include "inspect/versions.h"
 
 #include <gtest/gtest.h>
 
-#include <ctime>
 #include <sstream>
 
 namespace zk::inspect {
@@ -85,6 +85,56 @@ TEST_F(OperationTable, AppliesFilters) {
         EXPECT_FALSE(parseFilter(text, *builder.open())) << text;
 }
 
+TEST_F(OperationTable, RefusesAFilterThatCannotMatch) {
+    const auto directory = builder.open();
+    for (const char* const text : {"path://app", "path:/app/../apple", "path:/app/.", "path:/a\x01",
+                                   "app//Lock", "/./", "path:/app op:closeSession",
+                                   "app op:error,createSession", "from:1.5 to:1.4", "from:1.2 from:12:00Z"})
+        EXPECT_FALSE(parseFilter(text, *directory)) << text;
+    EXPECT_EQ(matching("path:/apple op:error,delete"), RowTexts{"5 delete /apple"});
+    EXPECT_EQ(matching("app/ op:create"), RowTexts{"4 create /app/Lock"});
+    EXPECT_FALSE(findDeleted(*directory, "//app", 10));
+}
+
+TEST_F(OperationTable, ATimeInAFilterNeedsNoQuotationMarks) {
+    EXPECT_EQ(matching("from:Sun Mar 01 12:00:01 UTC 2026 apple to:3/1/26, 12:00:03 PM UTC"),
+              RowTexts{"3 create /apple"});
+    EXPECT_FALSE(parseFilter("from:Sun Mar 01 12:00:01 XYZ 2026", *builder.open()));
+}
+
+TEST_F(OperationTable, MarksAFailedMultiAsRolledBack) {
+    const auto failure = [](jute::ErrorCode code) {
+        return DirectoryBuilder::part(jute::OpCode::Error, jute::ErrorTxn{static_cast<std::int32_t>(code)});
+    };
+    // Apache logs the operations before the failure, and Vivarium logs errors in their place.
+    std::vector<jute::SubTxn> parts(6, builder.part(jute::OpCode::Delete, jute::DeleteTxn{"/app"}));
+    parts.push_back(builder.part(jute::OpCode::SetData, jute::SetDataTxn{"/app", "w", 2}));
+    parts.push_back(failure(jute::ErrorCode::NoNode));
+    builder.advance(60'000).multi(parts);
+    builder.multi({failure(jute::ErrorCode::Ok), failure(jute::ErrorCode::BadVersion)});
+
+    RowTexts details;
+    const std::vector<Operation> rows = select("")->rows(0, 100).value();
+    for (const Operation& row : rows) {
+        EXPECT_EQ(row.rolledBack, row.zxid >= Zxid(1, 9)) << row.zxid.counter();
+        if (row.rolledBack) details.push_back(row.details);
+    }
+    details.erase(details.begin(), details.begin() + 5);
+    EXPECT_EQ(details, (RowTexts{"rolled back", "rolled back, version 2, 1 byte", "rolled back, NoNode",
+                                 "rolled back", "rolled back, BadVersion"}));
+    for (const auto format : {Selection::Format::Text, Selection::Format::JsonLines, Selection::Format::Csv})
+        EXPECT_NE(written("from:1.9 op:setData", format).find("rolled back"), std::string::npos);
+    EXPECT_TRUE(
+        written("from:1.9 op:setData", Selection::Format::JsonLines).ends_with("\"rolledBack\":true}\n"));
+
+    const auto directory = builder.open();
+    EXPECT_EQ(timelineOf(*directory, 1).bars.at(0).deletes, 2u);
+    EXPECT_EQ(timelineOf(*directory, 2).bars.at(1).deletes, 0u);
+    EXPECT_TRUE(findBursts(*directory).value().empty());
+    EXPECT_EQ(findDeleted(*directory, "/app", 10).value().size(), 2u);
+    EXPECT_EQ(versionsOf(*directory, "/app", {}).value().list.back().zxid, Zxid(1, 5));
+}
+
 TEST_F(OperationTable, FindsRowsAnywhereInALongLog) {
     for (int number = 0; number < 1500; ++number) {
         builder.setData("/app", "v");
@@ -116,7 +166,8 @@ TEST_F(OperationTable, WritesEachFormatWithPathsAsText) {
     EXPECT_EQ(
         written("op:setData", Selection::Format::JsonLines),
         R"({"zxid":"0x100000005","time":")" + time +
-            R"(","session":"0xb2","op":"setData","path":"/app","txn":"multi","details":"version 1, 1 byte"})"
+            R"(","session":"0xb2","op":"setData","path":"/app","txn":"multi","details":"version 1, 1 byte",)"
+            R"("rolledBack":false})"
             "\n");
     EXPECT_EQ(written("op:setData", Selection::Format::Csv),
               "\xEF\xBB\xBFtime,zxid,session,op,path,txn,details\r\n" + time +
@@ -141,63 +192,6 @@ TEST_F(OperationTable, ReportsCancellationAndFailedOutput) {
     out.setstate(std::ios::badbit);
     EXPECT_FALSE(select("")->write(out, Selection::Format::Text));
 }
-
-TEST(TypedMoments, NameZxidsAndTimes) {
-    DirectoryBuilder builder;
-    builder.every(3'600'000);
-    for (int hour = 0; hour < 31; ++hour) // Until 18:00 UTC on the next day.
-        builder.createSession();
-    const auto directory = builder.open();
-    const std::pair<std::string, Zxid> valid[] = {{"0x100000012", {1, 18}},
-                                                  {" 0X10000000A\n", {1, 10}},
-                                                  {"4294967298", {1, 2}},
-                                                  {"1.18", {1, 18}},
-                                                  {"1\u00b718", {1, 18}},
-                                                  {"0", {0, 0}},
-                                                  {"2026-03-01T13:59:59.999Z", {1, 2}},
-                                                  {"2026/3/1 14:00:00,000 UTC", {1, 3}},
-                                                  {"2026-03-01T19:30+05:30", {1, 3}},
-                                                  {"2026-03-01 06:00 -0800", {1, 3}},
-                                                  {"13:00Z", {1, 26}},
-                                                  {"20\uff1a14Z", {1, 9}},
-                                                  {isoTime(directory->timeAt(20)), {1, 21}},
-                                                  {isoTime(directory->timeAt(20)).substr(0, 19), {1, 21}}};
-    for (const auto& [text, zxid] : valid) {
-        const auto parsed = parseMoment(text, *directory);
-        ASSERT_TRUE(parsed) << text << ": " << parsed.error().message();
-        EXPECT_EQ(*parsed, zxid) << text;
-    }
-    for (const char* const text :
-         {"", "0x", "-1", "1.4294967296", "20:1", "24:00", "01/02/2026", "13:00 PM", "2026-03-01T"})
-        EXPECT_FALSE(readMoment(text, *directory)) << text;
-    for (const char* const text : {"0x100000020", "2026-03-01T11:59Z", "2026-03-02T18:01Z"})
-        EXPECT_NE(parseMoment(text, *directory).error().message().find("which cover"), std::string::npos)
-            << text;
-}
-
-#ifndef _WIN32
-TEST(TypedMoments, FollowDaylightSavingTime) {
-    const char* const before = std::getenv("TZ");
-    const std::string saved = before ? before : "";
-    ::setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1);
-    ::tzset();
-    DirectoryBuilder builder;
-    builder.at({1'792'886'400'000})
-        .every(1'800'000); // 2026-10-25 00:00 UTC, an hour before clocks are set back.
-    builder.createSession();
-    builder.createSession();
-    EXPECT_EQ(parseMoment("02:30", *builder.open()).value(), Zxid(1, 2));
-    builder.createSession();
-    builder.createSession();
-    const auto directory = builder.open();
-    EXPECT_EQ(isoTime(directory->timeAt(1)), "2026-10-25T02:30:00.000+02:00");
-    EXPECT_EQ(isoTime(directory->timeAt(3)), "2026-10-25T02:30:00.000+01:00");
-    EXPECT_EQ(parseMoment("02:30", *directory).value(), Zxid(1, 4));
-    EXPECT_EQ(parseMoment("02:30+02:00", *directory).value(), Zxid(1, 2));
-    before ? ::setenv("TZ", saved.c_str(), 1) : ::unsetenv("TZ");
-    ::tzset();
-}
-#endif
 
 TEST(ActivityTimeline, CountsWritesAndMarksLandmarks) {
     DirectoryBuilder builder;

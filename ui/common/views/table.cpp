@@ -73,8 +73,10 @@ class RowDelegate : public QStyledItemDelegate {
     static constexpr int kBefore = 12, kBehind = 4;
 
     QFont fontOf(const QStyleOptionViewItem& option, const QModelIndex& index) const {
-        return std::ranges::find(monospaced_, index.column()) != monospaced_.end() ? fixedFont()
-                                                                                   : option.font;
+        const bool isFixed = std::ranges::find(monospaced_, index.column()) != monospaced_.end();
+        QFont font = isFixed ? fixedFont() : option.font;
+        if (index.data(Qt::FontRole).value<QFont>().strikeOut()) font.setStrikeOut(true);
+        return font;
     }
 
     std::vector<int> monospaced_;

@@ -7,6 +7,7 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QFont>
 #include <QGuiApplication>
 #include <QRegularExpression>
 #include <QSaveFile>
@@ -23,6 +24,7 @@ constexpr std::size_t kOperationsReadAhead = 128;
 struct SelectedOperations {
     std::shared_ptr<const zk::inspect::Selection> selection;
     bool isFiltered = false;
+    zk::Sentence range;
 };
 
 // Lets a std::ostream write to a QSaveFile, which does the buffering.
@@ -90,7 +92,8 @@ void TransactionModel::setFilter(const QString& text) {
             if (!filter) return filter.error();
             const auto selection = zk::inspect::Selection::of(files, *filter, report);
             if (!selection) return selection.error();
-            return SelectedOperations{*selection, !(*filter == zk::inspect::Filter())};
+            return SelectedOperations{*selection, !filter->empty(),
+                                      zk::inspect::describeRange(filter->range, *files)};
         },
         [this, files](const zk::Result<SelectedOperations>& selected) {
             if (!selected) return setProblem(fromCore(selected.error().sentence()));
@@ -100,6 +103,7 @@ void TransactionModel::setFilter(const QString& text) {
             BackgroundTask::release(std::exchange(selection_, selected->selection));
             isCurrent_ = true;
             isFiltered_ = selected->isFiltered;
+            rangeText_ = selected->range ? fromCore(selected->range) : QString();
             if (!isFiltered_) total_ = size();
             first_ = firstRead_ = 0;
             rows_ = 0;
@@ -220,9 +224,16 @@ QVariant TransactionModel::data(const QModelIndex& index, int role) const {
     if (operation == nullptr) return {};
     const int column = index.column();
     if (role == Qt::DisplayRole) return textOf(*operation, column);
+    const bool struck = operation->rolledBack && operation->op != "error" && (column == Op || column == Path);
+    if (role == Qt::FontRole && struck) {
+        QFont font;
+        font.setStrikeOut(true);
+        return font;
+    }
     if (role == Qt::ForegroundRole) {
         const QPalette palette = QGuiApplication::palette();
         const Theme& theme = themeOf(palette);
+        if (struck) return theme.quiet;
         if (column == Op && operation->op == "delete") return theme.crashed;
         if (column == Op && operation->op == "error") return theme.looking;
         return column == Time || column == Author || column == Details ? theme.quiet : theme.text;
@@ -230,6 +241,8 @@ QVariant TransactionModel::data(const QModelIndex& index, int role) const {
     if (role != Qt::ToolTipRole) return {};
     if (column == Time) return fullTimeText(operation->time, true);
     if (column == Number) return fromUtf8(zk::hex(operation->zxid));
+    if (column != Address && operation->rolledBack)
+        return tr("This multi failed, so all of its operations were rolled back.");
     if (column != Address) return {};
     const auto client = open_.clientOf(operation->session);
     if (!client) return {};

@@ -36,6 +36,8 @@ class TransactionModel : public QAbstractTableModel {
     // Returns true if the listed operations are those of the latest filter.
     bool isCurrent() const { return isCurrent_; }
     bool isFiltered() const { return isFiltered_; }
+    // Returns the dates and the zone to which the filter's times were resolved, or an empty string.
+    QString rangeText() const { return isCurrent_ ? rangeText_ : QString(); }
     // Returns the number of all operations in the directory, if they have been counted.
     std::optional<std::size_t> total() const { return total_; }
     // Returns the number of listed operations whose zxid is at most `zxid`.
@@ -72,7 +74,7 @@ class TransactionModel : public QAbstractTableModel {
     std::shared_ptr<const zk::inspect::Selection> selection_;
     std::optional<std::size_t> total_;
     bool isCurrent_ = false, isFiltered_ = false;
-    QString problem_;
+    QString problem_, rangeText_;
     std::size_t first_ = 0;
     int rows_ = 0;
     std::size_t firstRead_ = 0; // The number of the first operation in read_.

@@ -36,10 +36,21 @@ TransactionPanel::TransactionPanel(OpenDirectory& directory, QWidget* parent)
     problem_ = new QLabel(this);
     problem_->setObjectName(QStringLiteral("transactionProblem"));
     problem_->setProperty("problem", true);
-    problem_->setWordWrap(true);
-    problem_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    problem_->setContentsMargins(20, 0, 12, 4);
-    column->addWidget(problem_);
+    auto* range = new QLabel(this);
+    range->setObjectName(QStringLiteral("transactionRange"));
+    makeQuiet(*range);
+    range->hide();
+    connect(model_, &TransactionModel::statusChanged, range, [this, range] {
+        range->setText(model_->rangeText());
+        range->setVisible(!range->text().isEmpty());
+    });
+    for (QLabel* label : {problem_, range}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setWordWrap(true);
+        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        label->setContentsMargins(20, 0, 12, 4);
+        column->addWidget(label);
+    }
     auto* scrollBar = new QScrollBar(Qt::Vertical, this);
     scrollBar->setObjectName(QStringLiteral("transactionScrollBar"));
     table_ = new TransactionTable(*model_, *scrollBar, this);

@@ -208,6 +208,30 @@ TEST_F(HistoryPageTest, TheTableHasOnlyTheVisibleRowsAndGoesToATransaction) {
     EXPECT_FALSE(child<QPushButton>("exportTransactions").isEnabled());
 }
 
+TEST_F(HistoryPageTest, TheTableShowsTheResolvedRangeAndMarksAFailedMulti) {
+    const zk::WallTime time = files.now();
+    files.multi({files.part(zk::jute::OpCode::Delete, zk::jute::DeleteTxn{"/jobs"}),
+                 files.part(zk::jute::OpCode::Error, zk::jute::ErrorTxn{-101})});
+    files.remove("/jobs");
+    show();
+    page->resize(1280, 720);
+    enter("transactionFilter", "from:" + fromUtf8(zk::inspect::isoTime(time).substr(11, 8)));
+    auto& model = child<TransactionModel>();
+    ASSERT_TRUE(wait([&] { return model.size() == 3 && model.operationAt(2) != nullptr; }));
+    EXPECT_NE(textOf("transactionRange").find(zk::inspect::isoTime(time)), std::string::npos);
+    const auto isStruck = [&model](int row) {
+        return model.index(row, TransactionModel::Path).data(Qt::FontRole).value<QFont>().strikeOut();
+    };
+    EXPECT_TRUE(isStruck(0));
+    EXPECT_FALSE(isStruck(2));
+    EXPECT_EQ(model.index(0, TransactionModel::Details).data().toString().toStdString(), "rolled back");
+    savePicture(*page, "rolled-back");
+
+    enter("transactionFilter", QStringLiteral("from:15:00 to:13:00"));
+    ASSERT_TRUE(wait([&] { return textOf("transactionProblem").find("backwards") != std::string::npos; }));
+    EXPECT_FALSE(child<QLabel>("transactionRange").isVisible());
+}
+
 TEST_F(HistoryPageTest, TheContextMenuOfARowFiltersByItsSession) {
     show();
     enter("transactionFilter", QStringLiteral("wishlist"));
