@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <utility>
 
 namespace zk::server {
 
@@ -122,13 +123,58 @@ std::string auditAcl(const std::vector<jute::Acl>& acl) {
     return auditEscaped(text);
 }
 
+// Returns Java's String.hashCode() for UTF-8 text. Java hashes the UTF-16 code units.
+std::uint32_t javaHashOf(std::string_view text) {
+    std::uint32_t hash = 0;
+    for (std::size_t at = 0; at < text.size();) {
+        std::uint32_t code = static_cast<unsigned char>(text[at++]);
+        const int following = code < 0xC0 ? 0 : code < 0xE0 ? 1 : code < 0xF0 ? 2 : 3;
+        if (following > 0) code &= 0x3FU >> following;
+        for (int left = following; left > 0 && at < text.size(); --left)
+            code = code << 6 | (static_cast<unsigned char>(text[at++]) & 0x3FU);
+        if (code > 0xFFFF) hash = hash * 31 + 0xD7C0 + (code >> 10);
+        hash = hash * 31 + (code > 0xFFFF ? 0xDC00 + (code & 0x3FF) : code);
+    }
+    return hash;
+}
+
+// Returns the identities in the order of Apache's ServerCnxn, which adds them to a ConcurrentHashMap. That
+// map starts with 16 buckets and doubles them when it is three quarters full. When it splits a bucket, it
+// reverses the entries that precede the last run with the same destination.
+std::vector<const jute::Id*> inApacheOrder(const std::vector<jute::Id>& identities) {
+    using Entry = std::pair<std::uint32_t, const jute::Id*>;
+    std::vector<Entry> entries;
+    std::uint32_t buckets = 16;
+    const auto bucketOf = [&buckets](const Entry& entry) { return entry.first & (buckets - 1); };
+    for (const jute::Id& identity : identities) {
+        const std::uint32_t hash = (17 * 37 + javaHashOf(identity.scheme)) * 37 + javaHashOf(identity.id);
+        const Entry entry{hash ^ hash >> 16, &identity};
+        entries.insert(std::ranges::upper_bound(entries, bucketOf(entry), {}, bucketOf), entry);
+        if (entries.size() < std::size_t{buckets} / 4 * 3) continue;
+        for (auto first = entries.begin(); first != entries.end();) {
+            const auto end = std::ranges::upper_bound(first, entries.end(), bucketOf(*first), {}, bucketOf);
+            auto run = end - 1;
+            while (run != first && ((run[-1].first ^ run->first) & buckets) == 0)
+                --run;
+            std::reverse(std::exchange(first, end), run);
+        }
+        buckets *= 2;
+        std::ranges::stable_sort(entries, {}, bucketOf);
+    }
+    std::vector<const jute::Id*> ordered;
+    ordered.reserve(entries.size());
+    for (const Entry& entry : entries)
+        ordered.push_back(entry.second);
+    return ordered;
+}
+
 // Only digest names are ever left out, so that a client cannot use them to hide a verified identity.
 std::string auditUsers(const std::vector<jute::Id>& identities) {
     std::string users;
     std::size_t digestBytes = 0;
-    for (const jute::Id& identity : identities) {
-        const std::string name = tree::userName(identity);
-        const bool isDigest = identity.scheme == "digest";
+    for (const jute::Id* identity : inApacheOrder(identities)) {
+        const std::string name = tree::userName(*identity);
+        const bool isDigest = identity->scheme == "digest";
         if (name.empty()) continue;
         if (isDigest) digestBytes += name.size() + 1;
         if (isDigest && digestBytes > kAuditDigestBytes) continue;

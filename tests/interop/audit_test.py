@@ -22,11 +22,10 @@ def audit_file(server):
 
 
 def entries(server):
-    """Returns the level and the fields of each line, with users sorted and session IDs removed."""
+    """Returns the level and the fields of each line, with session IDs removed."""
     found = []
     for level, fields in re.findall(r"(?m)(INFO|ERROR) \S*Slf4jAuditLogger(?::| -) (.*)$", audit_file(server).read_text()):
         fields = re.sub(r"session=0x[0-9a-f]+", "session=ID", fields)
-        fields = re.sub(r"user=([^\t]*)", lambda user: "user=" + ",".join(sorted(user[1].split(","))), fields)
         found.append(f"{level} {fields}")
     return found
 
@@ -85,6 +84,12 @@ class Audit(unittest.TestCase):
             transaction.delete("/m")
             transaction.commit()
         client.stop()
+        # Apache lists the identities in the order of a hash table, which grows at 12, 24 and 48 entries.
+        client = self.connect(server)
+        for user in ("安", "zoë", "😀", *(f"user{number}" for number in range(50))):
+            client.add_auth("digest", f"{user}:secret")
+            client.set("/a", b"")
+        client.stop()
         server.stop()
 
     def test_the_lines_are_those_of_apache(self):
@@ -98,7 +103,7 @@ class Audit(unittest.TestCase):
             expected = [line.replace(credential, "ann:x") for line in entries(theirs.servers[0])]
             self.maxDiff = None
             self.assertEqual(entries(ours.servers[0]), expected)
-            self.assertEqual(len(expected), 19)
+            self.assertEqual(len(expected), 72)
             self.assertEqual(stat.S_IMODE(audit_file(ours.servers[0]).stat().st_mode), 0o600)
 
     def test_an_ensemble_logs_each_request_once_even_without_a_response(self):
