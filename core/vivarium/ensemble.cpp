@@ -1,3 +1,4 @@
+#include "config/config.h"
 #include "local/ask_and_wait.h"
 #include "local/lab.h"
 #include "vivarium/ensemble_impl.h"
@@ -81,7 +82,11 @@ void Ensemble::Impl::open(const EnsembleOptions& options) {
     wanted.tls = options.tls;
     wanted.sasl = options.sasl;
     auto opened = zk::local::openLab(wanted);
-    if (!opened) throw Error(ErrorCode::BadArguments, opened.error().message());
+    if (!opened) {
+        const auto& code = opened.error().code;
+        const bool invalid = code == zk::config::Errc::BadValue || code == zk::config::Errc::Contradiction;
+        throw Error(invalid ? ErrorCode::BadArguments : ErrorCode::SystemError, opened.error().message());
+    }
     lab = std::move(opened->ensemble);
     watching = lab->subscribe(*this);
 }

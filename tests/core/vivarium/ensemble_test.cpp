@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include <cstdlib>
+
 namespace vivarium {
 namespace {
 
@@ -102,6 +104,26 @@ TEST(Ensemble, WhatCannotBeDoneIsSaid) {
     EXPECT_EQ(errorOf([&] { (void)zookeeper.connectString(2); }).code(), ErrorCode::BadArguments);
     EXPECT_EQ(errorOf([] { const Ensemble none(0); }).code(), ErrorCode::BadArguments);
 }
+
+TEST(Ensemble, InvalidPortsAreBadArguments) {
+    EnsembleOptions options;
+    options.servers = 2;
+    options.clientPort = 65535;
+    EXPECT_EQ(errorOf([&] { const Ensemble beyond(options); }).code(), ErrorCode::BadArguments);
+}
+
+#ifndef _WIN32
+TEST(Ensemble, AnUnusableTemporaryDirectoryIsASystemError) {
+    const char* const variable = std::getenv("TMPDIR");
+    const std::string saved = variable != nullptr ? variable : "";
+    ::setenv("TMPDIR", "/dev/null/none", 1);
+    EnsembleOptions options;
+    options.sasl = true;
+    const Error error = errorOf([&] { const Ensemble secured(options); });
+    variable != nullptr ? ::setenv("TMPDIR", saved.c_str(), 1) : ::unsetenv("TMPDIR");
+    EXPECT_EQ(error.code(), ErrorCode::SystemError) << error.what();
+}
+#endif
 
 TEST(Ensemble, APortThatIsTakenIsNamed) {
     const Ensemble first;
