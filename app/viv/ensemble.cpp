@@ -14,6 +14,7 @@
 #include "host/quit.h"
 #include "lab/layout.h"
 #include "lab/saved_labs.h"
+#include "lab/temporary.h"
 #include "launch/process_server.h"
 #include "local/lab.h"
 #include "net/sockets.h"
@@ -98,6 +99,18 @@ local::MakeMember makerOf(const EnsembleArguments& arguments) {
     return arguments.processes ? launch::inProcesses() : local::MakeMember();
 }
 
+// Gives an in-memory lab the temporary directory through which the other subcommands reach it. If that cannot
+// be created, as on a read-only system, the lab still runs.
+ensemble::LabOptions withControlDirectory(ensemble::LabOptions options) {
+    if (options.data != ensemble::LabOptions::Data::Memory || !options.directory.empty()) return options;
+    const auto made = lab::makeTemporary(*storage::privateDisk());
+    if (made)
+        options.directory = *made;
+    else
+        std::cerr << "Warning: Other commands cannot control this lab. " << made.error().message() << "\n";
+    return options;
+}
+
 // With --json: one line that says where it is, then nothing, for programs that start it and wait for the
 // line.
 int upInForeground(const EnsembleArguments& arguments) {
@@ -106,8 +119,9 @@ int upInForeground(const EnsembleArguments& arguments) {
     const host::EndSignals signals([&quit](int) { quit.request(); });
     EnsembleWatch watch([](const trace::Event& event) { std::cout << eventLine(event) << std::flush; });
     bool failed = false;
+    const ensemble::LabOptions options = withControlDirectory(arguments.lab);
     const auto hosted = local::hostLab(
-        arguments.lab, quit,
+        options, quit,
         [&](ensemble::Ensemble& ensemble, const Sentence& problem) -> ensemble::Subscription {
             const ensemble::EnsembleView view = ensemble.view();
             if (!problem.empty()) std::cerr << problem.english() << "\n";
@@ -117,10 +131,15 @@ int upInForeground(const EnsembleArguments& arguments) {
                 return {};
             }
             std::cerr << shapeProblem(arguments, view) << movedNotice(arguments, view);
+            const std::string control = view.directory.empty() ? options.directory : view.directory;
             if (arguments.json) {
-                std::cout << boost::json::serialize(viewJson(view)) << "\n" << std::flush;
+                auto line = viewJson(view);
+                line["controlDirectory"] = control;
+                std::cout << boost::json::serialize(line) << "\n" << std::flush;
                 return {};
             }
+            if (options.data != ensemble::LabOptions::Data::Kept && !control.empty())
+                std::cout << "To control this lab, run viv ensemble with --dir " << control << "\n";
             std::cout << viewText(view) << settingsNotice(view) << "Connect to " << view.connectString
                       << ". Data directory: "
                       << (view.directory.empty() ? "none (in memory)" : view.directory)
@@ -297,7 +316,8 @@ void addUpOptions(CLI::App& command, EnsembleArguments& arguments) {
         command.add_flag("--detach", arguments.detach, "Run the ensemble in the background");
     CLI::Option* const memory = command.add_flag(
         "--memory", arguments.memory,
-        "Keep all data in memory and write nothing to disk, except for the credentials of a secured lab");
+        "Keep all data in memory. Only a control file and any credentials are written, to a temporary "
+        "directory");
     command
         .add_flag("--temporary", arguments.temporary,
                   "Keep the data in a temporary directory that is deleted when the ensemble stops")

@@ -5,6 +5,7 @@
 
 #include "lab/saved_labs.h"
 #include "lab/secured.h"
+#include "local/lab.h"
 #include "net/sockets.h"
 
 #include <boost/json/serialize.hpp>
@@ -15,16 +16,18 @@ namespace zk::viv {
 
 namespace {
 
-// Returns the addresses and credentials of a lab from its files, without opening it.
+// Returns the addresses and credentials of a lab from its files. An in-memory lab has none, so it is asked.
 Result<ensemble::EnsembleView> readClientView(const std::string& wanted) {
     const auto directory = lab::SavedLabs(net::portIsFree).placeOf(wanted);
     if (!directory) return directory.error();
     const auto disk = storage::systemDisk();
     const auto servers = lab::readLayout(*disk, *directory);
     if (!servers) return servers.error();
-    if (servers->empty())
+    if (servers->empty()) {
+        if (const auto inMemory = local::attachLab(*directory)) return (*inMemory)->view();
         return Error{storage::Errc::Missing,
                      Core::tr("There is no lab in %1. Specify its name or its directory.", *directory)};
+    }
     const auto access = lab::readClientAccess(*disk, *servers);
     if (!access) return access.error();
     ensemble::EnsembleView view;

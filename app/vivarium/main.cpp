@@ -9,6 +9,7 @@
 #include "config/environment.h"
 #include "examine/examination.h"
 #include "host/quit.h"
+#include "lab/layout.h"
 #include "launch/askpass.h"
 #include "launch/tunnel.h"
 #include "local/lab.h"
@@ -69,7 +70,8 @@ void addOptions(QCommandLineParser& parser) {
         {QStringLiteral("tls"), QStringLiteral("With --lab or --ensemble, create a lab that requires TLS.")},
         {QStringLiteral("sasl"),
          QStringLiteral("With --lab or --ensemble, create a lab that requires a SASL login.")},
-        {QStringLiteral("dir"), QStringLiteral("Use the lab stored in DIR instead of a saved lab."),
+        {QStringLiteral("dir"),
+         QStringLiteral("Start the lab in DIR, creating it if DIR is empty or does not exist."),
          QStringLiteral("DIR")},
         {QStringLiteral("screenshot"),
          QStringLiteral(
@@ -140,6 +142,12 @@ QString applyClientEnvironment(viv::Console::Choices& choices) {
         .arg(QString::fromStdString(settings->tlsOrigin));
 }
 
+// Returns true if the directory contains files but no lab, as the data directory of another server does.
+bool holdsOtherFiles(const std::string& directory) {
+    const auto servers = zk::lab::readLayout(*zk::storage::systemDisk(), directory);
+    return servers && servers->empty() && !QDir(QString::fromStdString(directory)).isEmpty();
+}
+
 // A sentence where the command line is wrong; in English, as --help is.
 QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
     choices.connect = parser.value(QStringLiteral("connect"));
@@ -167,11 +175,20 @@ QString read(const QCommandLineParser& parser, viv::Console::Choices& choices) {
         if (choices.lab.directory.empty() && choices.lab.name.empty())
             choices.lab.name = "lab"; // whatever was open last
     }
+    // With --connect or a recording, --dir only chooses the lab that the user may start later.
+    if (!choices.startLab && !choices.lab.directory.empty() && choices.connect.isEmpty() &&
+        parser.positionalArguments().isEmpty()) {
+        if (holdsOtherFiles(choices.lab.directory))
+            return QStringLiteral("--dir: “%1” is not empty and contains no lab; choose another directory, "
+                                  "or add --ensemble 3 to create a lab in it")
+                .arg(parser.value(QStringLiteral("dir")));
+        choices.startLab = true;
+    }
     choices.lab.tls = parser.isSet(QStringLiteral("tls"));
     choices.lab.sasl = parser.isSet(QStringLiteral("sasl"));
     if ((choices.lab.tls || choices.lab.sasl) && (!choices.startLab || !choices.connect.isEmpty()))
         return QStringLiteral(
-            "--tls and --sasl secure a new lab, so they require --lab or --ensemble and cannot be "
+            "--tls and --sasl secure a new lab, so they require --lab, --dir or --ensemble and cannot be "
             "used with --connect; for other servers, set up TLS and SASL in the Connect dialog");
     const viv::Home home = viv::homeOf(viv::programFolder(), parser.isSet(QStringLiteral("portable")),
                                        parser.value(QStringLiteral("settings")));

@@ -14,26 +14,50 @@ namespace {
 
 constexpr std::string_view kTemporaryPrefix = "vivarium-lab-";
 
+bool hasTemporaryFile(storage::Disk& disk, const std::string& file) {
+    const auto there = disk.exists(file);
+    return there && *there;
+}
+
+std::vector<std::string> listTemporaries(storage::Disk& disk) {
+    std::vector<std::string> found;
+    std::error_code error;
+    const fs::path where = fs::temp_directory_path(error);
+    for (auto each = fs::directory_iterator(where, error); !error && each != fs::directory_iterator();
+         each.increment(error))
+        if (each->path().filename().generic_string().starts_with(kTemporaryPrefix) &&
+            isTemporary(disk, each->path().generic_string()))
+            found.push_back(each->path().generic_string());
+    return found;
+}
+
 // Deletes the labs of killed processes: directories with the marker file, a free lock, and an ensemble.json
 // or credentials. Those two are written only after the lock has been taken.
-void removeAbandoned(storage::Disk& disk, const fs::path& where) {
-    std::error_code error;
-    for (auto each = fs::directory_iterator(where, error); !error && each != fs::directory_iterator();
-         each.increment(error)) {
-        const std::string directory = each->path().generic_string();
-        if (!each->path().filename().generic_string().starts_with(kTemporaryPrefix)) continue;
-        const auto isThere = [&](const std::string& file) {
-            const auto there = disk.exists(file);
-            return there && *there;
-        };
-        if (!isThere(directory + "/" + std::string(kTemporaryMark))) continue;
-        if (!isThere(passFile(directory)) && !isThere(credentialsDirectory(directory))) continue;
+void removeAbandoned(storage::Disk& disk) {
+    for (const std::string& directory : listTemporaries(disk)) {
+        if (!hasTemporaryFile(disk, passFile(directory)) &&
+            !hasTemporaryFile(disk, credentialsDirectory(directory)))
+            continue;
         auto lock = disk.lock(directory);
         if (lock) (void)removeLab(directory, std::move(*lock));
     }
 }
 
 } // namespace
+
+bool isTemporary(storage::Disk& disk, const std::string& directory) {
+    return hasTemporaryFile(disk, directory + "/" + std::string(kTemporaryMark));
+}
+
+std::vector<std::string> runningTemporaries(storage::Disk& disk) {
+    std::vector<std::string> running;
+    for (const std::string& directory : listTemporaries(disk)) {
+        if (!readPass(disk, directory)) continue;
+        if (const auto lock = disk.lock(directory); !lock && lock.error().code == storage::Errc::Locked)
+            running.push_back(directory);
+    }
+    return running;
+}
 
 Result<std::string> makeTemporary(storage::Disk& disk) {
     std::error_code error;
@@ -43,7 +67,7 @@ Result<std::string> makeTemporary(storage::Disk& disk) {
             storage::Errc::Io,
             Core::tr("Cannot find a directory for temporary files: %1. Set TMPDIR to a writable directory.",
                      error)};
-    removeAbandoned(disk, where);
+    removeAbandoned(disk);
     std::string made = (where / (std::string(kTemporaryPrefix) + newToken())).generic_string();
     if (const auto done = disk.makeDirectories(made); !done) return done.error();
     if (const auto marked = disk.create(made + "/" + std::string(kTemporaryMark)); !marked)

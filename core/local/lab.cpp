@@ -85,6 +85,17 @@ Result<void> checkFits(storage::Disk& disk, const std::string& directory, const 
     return checkFileBudget(count, 0, ownProcesses);
 }
 
+// Lets other processes attach to the lab through its directory.
+Result<void> openControlPort(Hosted& hosted, std::function<void()> onShutDown) {
+    lab::Pass pass{host::processId(), 0, lab::newToken()};
+    auto control = control::ControlServer::open(*hosted.ensemble, pass.token);
+    if (!control) return control.error();
+    hosted.control = std::move(*control);
+    if (onShutDown) hosted.control->onShutDown(std::move(onShutDown));
+    pass.port = hosted.control->port();
+    return lab::writePass(*hosted.disk, hosted.directory, pass);
+}
+
 Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::DirectoryLock> lock,
                        const ensemble::LabOptions& options, const lab::SavedLabs& others,
                        std::function<void()> onShutDown, const MakeMember& makeMember) {
@@ -105,31 +116,29 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
     if (!access) return access.error();
     hosted->ensemble = std::make_unique<EmbeddedEnsemble>(directory, *servers, std::move(*access),
                                                           std::move(ports), makeMember);
-    lab::Pass pass{host::processId(), 0, lab::newToken()};
-    auto control = control::ControlServer::open(*hosted->ensemble, pass.token);
-    if (!control) return control.error();
-    hosted->control = std::move(*control);
-    if (onShutDown) hosted->control->onShutDown(std::move(onShutDown));
-    pass.port = hosted->control->port();
-    if (auto written = lab::writePass(*hosted->disk, directory, pass); !written) return written.error();
+    if (auto opened = openControlPort(*hosted, std::move(onShutDown)); !opened) return opened.error();
     return OpenedLab{std::shared_ptr<ensemble::Ensemble>(hosted, hosted->ensemble.get()), nullptr};
 }
 
-// The lab has no control port. If it is secured, a temporary directory holds its credentials, which OpenSSL
-// and other programs must be able to read. The lab then has the same path on its disk in memory.
+// The lab has a control port only if the options name a temporary directory. If it is secured, such a
+// directory holds its credentials, which OpenSSL and other programs must be able to read. The lab then has
+// the same path on its disk in memory.
 Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::SavedLabs& others,
+                               std::function<void()> onShutDown,
                                config::ElectionWay election = config::ElectionWay::Prompt) {
     auto hosted = std::make_shared<Hosted>();
     hosted->directory = "/memory";
-    if (options.tls || options.sasl) {
+    const bool secured = options.tls || options.sasl, reachable = !options.directory.empty();
+    if (secured || reachable) {
         hosted->disk = storage::privateDisk();
-        const auto made = lab::makeTemporary(*hosted->disk);
+        const auto made =
+            reachable ? Result<std::string>(options.directory) : lab::makeTemporary(*hosted->disk);
         if (!made) return made.error();
-        hosted->directory = *made;
-        hosted->temporary = true;
         auto lock = hosted->disk->lock(*made);
         if (!lock) return lock.error();
         hosted->lock = std::move(*lock);
+        hosted->directory = *made;
+        hosted->temporary = true;
     }
     const std::string& directory = hosted->directory;
     host::VolatileDisk disk;
@@ -137,7 +146,7 @@ Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::S
     auto ports = std::make_unique<HeldPorts>();
     auto servers = lab::openLayout(disk, directory, others.withPorts(options, directory), ports->finder());
     if (!servers) return servers.error();
-    if (hosted->temporary)
+    if (secured)
         if (auto copied = lab::copyCredentials(disk, directory, *hosted->disk, directory); !copied)
             return copied.error();
     auto access = lab::readClientAccess(disk, *servers);
@@ -149,6 +158,8 @@ Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::S
     };
     hosted->ensemble = std::make_unique<EmbeddedEnsemble>(directory, *servers, std::move(*access),
                                                           std::move(ports), makeMember, disk);
+    if (reachable)
+        if (auto opened = openControlPort(*hosted, std::move(onShutDown)); !opened) return opened.error();
     return OpenedLab{std::shared_ptr<ensemble::Ensemble>(hosted, hosted->ensemble.get()), nullptr};
 }
 
@@ -165,13 +176,15 @@ Result<void> checkAttachable(storage::Disk& disk, const std::string& directory,
 Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOptions& options,
                             std::function<void()> onShutDown = {}, const MakeMember& makeMember = {}) {
     using Data = ensemble::LabOptions::Data;
+    const auto disk = storage::privateDisk();
+    if (options.data == Data::Memory &&
+        (options.directory.empty() || lab::isTemporary(*disk, options.directory)))
+        return hostInMemory(options, others, std::move(onShutDown));
     if (options.data != Data::Kept && !options.directory.empty())
         return Error{config::Errc::Contradiction,
                      Core::tr("A temporary or in-memory lab cannot be stored in a directory. Omit the "
                               "directory %1, or create a lab that keeps its data.",
                               options.directory)};
-    if (options.data == Data::Memory) return hostInMemory(options, others);
-    const auto disk = storage::privateDisk();
     auto directory = options.data == Data::Temporary ? lab::makeTemporary(*disk)
                                                      : others.placeOf(options.directory, options.name);
     if (!directory) return directory.error();
@@ -270,7 +283,7 @@ Result<ensemble::Stage::Opened> openReal(const ensemble::SimulationOptions& like
     options.tickTimeMs = like.tickTimeMs;
     options.clientPort = 0;
     auto opened =
-        hostInMemory(options, lab::SavedLabs(net::portIsFree),
+        hostInMemory(options, lab::SavedLabs(net::portIsFree), {},
                      like.olderElection ? config::ElectionWay::Polled : config::ElectionWay::Patient);
     if (!opened) return opened.error();
     return ensemble::Stage::Opened{std::move(opened->ensemble), false, net::makeDialer()};
@@ -288,11 +301,16 @@ Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& 
             isHosted = !lock && lock.error().code == storage::Errc::Locked;
         }
         if (isHosted) return attachTo(*disk, *directory);
-        return Error{
-            storage::Errc::Missing,
-            Core::tr(
-                "No ensemble is running in %1. Start it, or specify the directory in which it was started.",
-                *directory)};
+        Sentence problem = Core::tr(
+            "No ensemble is running in %1. Start it, or specify the directory in which it was started.",
+            *directory);
+        if (!wanted.empty()) return Error{storage::Errc::Missing, problem};
+        // They are only named, because a command such as "down" must not reach the lab of another program.
+        for (const std::string& other : lab::runningTemporaries(*disk))
+            problem = Core::tr(
+                "%1 %2", problem,
+                Core::tr("To use a running temporary or in-memory lab, add \"--dir %1\".", other));
+        return Error{storage::Errc::Missing, problem};
     });
 }
 

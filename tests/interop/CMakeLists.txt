@@ -4,10 +4,12 @@ if(NOT TARGET viv)
   return()
 endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
-# This suite needs no part of Apache ZooKeeper.
-add_test(NAME interop.files COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/files_test.py)
-set_tests_properties(interop.files PROPERTIES LABELS interop TIMEOUT 300
-  ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1")
+# These suites need no part of Apache ZooKeeper.
+foreach(suite files labs)
+  add_test(NAME interop.${suite} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
+  set_tests_properties(interop.${suite} PROPERTIES LABELS interop TIMEOUT 300
+    ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1")
+endforeach()
 find_program(INTEROP_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
 find_library(ZOOKEEPER_MT zookeeper_mt)
 find_path(ZOOKEEPER_MT_INCLUDE zookeeper/zookeeper.h)
