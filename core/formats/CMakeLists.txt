@@ -1,6 +1,6 @@
 # File and value formats that the console and the command line share.
 set(sources branch_file.cpp branch_json.cpp branch_lines.cpp branch_zkui.cpp branch_zoonavigator.cpp
-    json_merge.cpp packing.cpp space_file.cpp znode_text.cpp)
+    json_merge.cpp json_stream.cpp packing.cpp space_file.cpp znode_text.cpp)
 if(VIV_DECODERS_ONLY)
   list(REMOVE_ITEM sources json_merge.cpp space_file.cpp) # No fuzz target uses them.
 endif()

@@ -7,6 +7,7 @@
 #include <boost/json/value.hpp>
 
 #include <initializer_list>
+#include <memory>
 #include <optional>
 #include <string_view>
 
@@ -20,11 +21,22 @@ struct EntriesRead {
     Sentence problem;       // The first error, with its position.
     Sentence warning;       // What the user should know before importing the entries.
 };
-EntriesRead entriesOfLines(std::string_view text);
-EntriesRead entriesOfJson(std::string_view text);
-EntriesRead entriesOfZkui(std::string_view text);
+
+// Parses one format from UTF-8 text that arrives in pieces. Use each object on one thread at a time.
+class ExportParser {
+  public:
+    virtual ~ExportParser() = default;
+    // Parses the next piece, which may end anywhere. Returns false if an error makes the rest irrelevant.
+    virtual bool add(std::string_view text) = 0;
+    // Ends the input, and returns the result. Call it once.
+    virtual EntriesRead finish() = 0;
+};
+std::unique_ptr<ExportParser> makeLinesParser();
+// The first character of the text other than white space must be an opening brace.
+std::unique_ptr<ExportParser> makeJsonParser();
 // The first character of the text other than white space must be an opening bracket.
-EntriesRead entriesOfZooNavigator(std::string_view text);
+std::unique_ptr<ExportParser> makeZooNavigatorParser();
+EntriesRead entriesOfZkui(std::string_view text);
 
 // Returns true if the text, which may be only the start of a file, has zkui's header or its kind of lines.
 bool isZkuiExport(std::string_view text);
@@ -34,9 +46,6 @@ Sentence importLimitProblem(std::size_t number, std::string_view path);
 // Returns both messages as one. Either may be empty.
 Sentence joinWarnings(const Sentence& first, const Sentence& second);
 
-// Parses JSON with at most `maxNesting` levels of objects and lists, and rejects repeated keys. Returns an
-// error message with the line, or an empty one on success.
-Sentence parseExportJson(std::string_view text, std::size_t maxNesting, boost::json::value& out);
 // Describes the first key that is not among the known ones, or returns an empty message.
 Sentence unknownKey(const boost::json::object& object, std::initializer_list<std::string_view> known);
 

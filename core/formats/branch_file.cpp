@@ -17,6 +17,7 @@
 #include <algorithm>
 #include <new>
 #include <unordered_set>
+#include <utility>
 
 namespace zk::formats {
 namespace {
@@ -63,10 +64,24 @@ char firstSymbolOf(std::string_view text) {
     return begin == std::string_view::npos ? '\0' : text[begin];
 }
 
-EntriesRead entriesOfAnyFormat(std::string_view text) {
-    if (firstSymbolOf(text) == '{') return entriesOfJson(text);
-    if (firstSymbolOf(text) == '[') return entriesOfZooNavigator(text);
-    return isZkuiExport(text) ? entriesOfZkui(text) : entriesOfLines(text);
+// Collects the whole text, and parses it at the end.
+class ZkuiExportParser : public ExportParser {
+  public:
+    bool add(std::string_view text) override {
+        text_ += text;
+        return true;
+    }
+    EntriesRead finish() override { return entriesOfZkui(text_); }
+
+  private:
+    std::string text_;
+};
+
+std::unique_ptr<ExportParser> makeParserFor(std::string_view start) {
+    if (firstSymbolOf(start) == '{') return makeJsonParser();
+    if (firstSymbolOf(start) == '[') return makeZooNavigatorParser();
+    if (isZkuiExport(start)) return std::make_unique<ZkuiExportParser>();
+    return makeLinesParser();
 }
 
 Result<std::string> decompressExport(std::string_view bytes) {
@@ -85,31 +100,64 @@ bool mayStartExport(std::string_view start) {
            isZkuiExport(start);
 }
 
-// Returns the bytes of a gzip file, or the decoded text of any other. It reads the file only once, because it
-// may be a pipe.
-Result<std::string> readExportContents(const std::string& file) {
+BranchFile validatedExport(EntriesRead read) {
+    const bool hasLines = !read.lines.empty();
+    BranchFile file{{}, read.problem};
+    std::unordered_set<std::string_view> paths;
+    for (std::size_t at = 0; at < read.entries.size() && file.problem.empty(); ++at) {
+        const std::string& path = read.entries[at].path;
+        Sentence fault = tree::pathFault(path);
+        if (!fault && !isUtf8(path)) fault = Core::tr("the path is not valid UTF-8. Save the file as UTF-8.");
+        if (!fault && tree::isReserved(path)) fault = Core::tr("this path is reserved for ZooKeeper.");
+        if (!fault && !paths.insert(path).second) fault = Core::tr("this path appears twice.");
+        const auto withPlace = [&](const Sentence& what) {
+            return hasLines ? Core::tr("Line %1, \"%2\": %3", read.lines[at], path, what)
+                            : Core::tr("Znode %1, \"%2\": %3", at + 1, path, what);
+        };
+        if (fault) file.problem = withPlace(fault);
+        if (const Sentence doubt = file.warning ? Sentence() : doubtAbout(path))
+            file.warning = withPlace(doubt);
+    }
+    if (!file.problem && read.entries.empty()) file.problem = Core::tr("The file contains no znodes.");
+    if (!file.problem.empty()) return file;
+    file.warning = joinWarnings(read.warning, file.warning);
+    for (const acts::Image& one : read.entries)
+        if (one.path == "/" || !paths.contains(tree::parentOf(one.path)))
+            file.branch.roots.push_back(one.path);
+    file.branch.znodes = std::move(read.entries);
+    acts::sortParentsFirst(file.branch.znodes);
+    return file;
+}
+
+// Parses a file while it is being read, unless it is compressed. It reads the file only once, because it may
+// be a pipe.
+Result<BranchFile> parseExportFile(const std::string& file) {
     TextDecoder decoder;
-    std::string contents;
-    bool gzip = false, binary = false;
+    std::unique_ptr<ExportParser> parser;
+    std::string compressed, text;
+    bool binary = false;
     const auto done = readPieces(file, kBranchFileLimit, [&](std::string_view bytes) {
-        const bool first = contents.empty();
-        gzip = gzip || (first && isGzipFile(bytes));
-        if (gzip) {
-            contents += bytes;
+        if (!compressed.empty() || (!parser && isGzipFile(bytes))) {
+            compressed += bytes;
             return true;
         }
-        decoder.add(bytes, contents);
-        if (!first) return true;
+        decoder.add(bytes, text);
+        if (parser) return parser->add(std::exchange(text, {}));
+        if (text.empty()) return true;
         // zkui writes zero bytes of values as they are.
-        binary = contents.find('\0') != std::string::npos && !isZkuiExport(contents);
-        return !binary && mayStartExport(contents);
+        binary = text.find('\0') != std::string::npos && !isZkuiExport(text);
+        parser = makeParserFor(text);
+        return !binary && mayStartExport(text);
     });
     if (!done) return done.error();
     if (binary)
         return Error{Errc::Malformed,
                      Core::tr("%1 is not a text file. Check that it is the right file.", file)};
-    if (!gzip) decoder.finish(contents);
-    return contents;
+    if (!compressed.empty()) return readBranchFile(compressed);
+    decoder.finish(text);
+    if (!parser) return readBranchFile(text);
+    parser->add(text);
+    return validatedExport(parser->finish());
 }
 
 } // namespace
@@ -192,42 +240,18 @@ BranchFile readBranchFile(std::string_view text) {
     if (!decompressed)
         return {{},
                 Core::tr("%1 Decompress the file with gunzip, and open the result.", decompressed.error())};
-    EntriesRead read = entriesOfAnyFormat(gzip ? std::string_view(*decompressed) : text);
-    const bool hasLines = !read.lines.empty();
-    BranchFile file{{}, read.problem};
-    std::unordered_set<std::string_view> paths;
-    for (std::size_t at = 0; at < read.entries.size() && file.problem.empty(); ++at) {
-        const std::string& path = read.entries[at].path;
-        Sentence fault = tree::pathFault(path);
-        if (!fault && !isUtf8(path)) fault = Core::tr("the path is not valid UTF-8. Save the file as UTF-8.");
-        if (!fault && tree::isReserved(path)) fault = Core::tr("this path is reserved for ZooKeeper.");
-        if (!fault && !paths.insert(path).second) fault = Core::tr("this path appears twice.");
-        const auto withPlace = [&](const Sentence& what) {
-            return hasLines ? Core::tr("Line %1, \"%2\": %3", read.lines[at], path, what)
-                            : Core::tr("Znode %1, \"%2\": %3", at + 1, path, what);
-        };
-        if (fault) file.problem = withPlace(fault);
-        if (const Sentence doubt = file.warning ? Sentence() : doubtAbout(path))
-            file.warning = withPlace(doubt);
-    }
-    if (!file.problem && read.entries.empty()) file.problem = Core::tr("The file contains no znodes.");
-    if (!file.problem.empty()) return file;
-    file.warning = joinWarnings(read.warning, file.warning);
-    for (const acts::Image& one : read.entries)
-        if (one.path == "/" || !paths.contains(tree::parentOf(one.path)))
-            file.branch.roots.push_back(one.path);
-    file.branch.znodes = std::move(read.entries);
-    acts::sortParentsFirst(file.branch.znodes);
-    return file;
+    const std::string_view plain = gzip ? std::string_view(*decompressed) : text;
+    const auto parser = makeParserFor(plain);
+    parser->add(plain);
+    return validatedExport(parser->finish());
 }
 
 BranchFile openBranchFile(const std::string& file) {
     try {
-        const Result<std::string> text = readExportContents(file);
-        if (!text) return {{}, text.error().sentence()};
-        BranchFile read = readBranchFile(*text);
-        if (read.problem) read.problem = Core::tr("%1 could not be loaded. %2", file, read.problem);
-        return read;
+        Result<BranchFile> read = parseExportFile(file);
+        if (!read) return {{}, read.error().sentence()};
+        if (read->problem) read->problem = Core::tr("%1 could not be loaded. %2", file, read->problem);
+        return std::move(*read);
     } catch (const std::bad_alloc&) {
         return {{}, Core::tr("There is not enough memory to read %1.", file)};
     }

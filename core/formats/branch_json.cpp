@@ -1,11 +1,11 @@
 // Parses the JSON form of an exported subtree.
 #include "base/base64.h"
 #include "base/bytes.h"
-#include "base/characters.h"
 #include "formats/branch_entry.h"
+#include "formats/json_stream.h"
 
+#include <boost/json/parse_options.hpp>
 #include <boost/json/serialize.hpp>
-#include <boost/json/stream_parser.hpp>
 #include <boost/json/value.hpp>
 
 #include <algorithm>
@@ -14,30 +14,6 @@ namespace zk::formats {
 namespace {
 
 namespace json = boost::json;
-
-// Returns the offset of the first key that occurs twice in one object of this valid JSON text, or npos. The
-// parser would keep only the last value.
-std::size_t findRepeatedKey(std::string_view text) {
-    std::vector<std::vector<std::string_view>> objects;
-    std::string_view lastString;
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        if (text[at] == '"') {
-            const std::size_t start = at;
-            for (++at; text[at] != '"'; ++at)
-                if (text[at] == '\\') ++at;
-            lastString = text.substr(start, at - start);
-        } else if (text[at] == '{') {
-            objects.emplace_back();
-        } else if (text[at] == '}') {
-            objects.pop_back();
-        } else if (text[at] == ':' &&
-                   objects.back().size() < 16) { // A larger object has unknown keys anyway.
-            if (std::ranges::find(objects.back(), lastString) != objects.back().end()) return at;
-            objects.back().push_back(lastString);
-        }
-    }
-    return std::string_view::npos;
-}
 
 Sentence readValue(const json::object& object, acts::Image& one) {
     const json::value* const text = object.if_contains("data");
@@ -91,6 +67,46 @@ Sentence readEntry(const json::value& in, acts::Image& one) {
     return acl != nullptr ? readAcl(*acl, one) : Sentence();
 }
 
+class JsonExportParser : public ExportParser {
+  public:
+    bool add(std::string_view text) override { return stream_.add(text); }
+
+    // The version may follow the znodes, and an unsupported one explains any error in them.
+    EntriesRead finish() override {
+        json::value whole;
+        Sentence problem = stream_.finish(whole);
+        if (!problem) problem = topLevelProblem(whole.get_object());
+        if (problem) read_.problem = problem;
+        return std::move(read_);
+    }
+
+  private:
+    static Sentence topLevelProblem(const json::object& object) {
+        const json::value* version = object.if_contains(kJsonVersion);
+        const json::value* znodes = object.if_contains("znodes");
+        if (version == nullptr || !version->is_int64() || znodes == nullptr || !znodes->is_array())
+            return Core::tr("This file is not a subtree exported by Vivarium. It must contain the keys "
+                            "\"%1\" (a number) and \"znodes\" (a list).",
+                            kJsonVersion);
+        if (Sentence why = branchFileVersionProblem(version->get_int64())) return why;
+        const Sentence why = unknownKey(object, {kJsonVersion, "znodes"});
+        return why ? Core::tr("In the top-level object: %1", why) : why;
+    }
+
+    // Converts the elements of "znodes". No element of a top-level list is kept as JSON.
+    bool filter(std::span<const JsonStream::Parent> parents, const json::value& value) {
+        if (parents.size() != 2 || !parents[1].value.is_array()) return true;
+        if (parents[0].key != "znodes" || read_.problem) return false;
+        acts::Image& znode = read_.entries.emplace_back();
+        if (const Sentence why = readEntry(value, znode))
+            read_.problem = Core::tr("Znode %1, \"%2\": %3", read_.entries.size(), znode.path, why);
+        return false;
+    }
+
+    EntriesRead read_;
+    JsonStream stream_{json::parse_options().max_depth, std::bind_front(&JsonExportParser::filter, this)};
+};
+
 } // namespace
 
 Sentence unknownKey(const json::object& object, std::initializer_list<std::string_view> known) {
@@ -105,58 +121,8 @@ Sentence unknownKey(const json::object& object, std::initializer_list<std::strin
     return {};
 }
 
-Sentence parseExportJson(std::string_view text, std::size_t maxNesting, json::value& out) {
-    json::parse_options options;
-    options.max_depth = maxNesting;
-    json::stream_parser parser(json::storage_ptr(), options);
-    boost::system::error_code error;
-    const std::size_t taken = parser.write_some(text.data(), text.size(), error);
-    if (!error) parser.finish(error);
-    if (!error && taken < text.size()) error = json::error::extra_data;
-    const auto lineAt = [&](std::size_t offset) {
-        return 1 + std::ranges::count(text.substr(0, offset), '\n');
-    };
-    if (error == json::error::too_deep)
-        return Core::tr("Line %1: the JSON is nested too deeply. Export a smaller subtree.", lineAt(taken));
-    if (error) {
-        const auto character = lookAlike(text.substr(taken, 3));
-        return Core::tr("Line %1: invalid JSON (%2).", lineAt(taken),
-                        character       ? *character
-                        : !isUtf8(text) ? Core::tr("the file is not valid UTF-8")
-                                        : toSentence(error.message()));
-    }
-    if (const std::size_t repeated = findRepeatedKey(text); repeated != std::string_view::npos)
-        return Core::tr("Line %1: the same key appears twice in one object. Remove one of them.",
-                        lineAt(repeated));
-    out = parser.release();
-    return {};
-}
-
-EntriesRead entriesOfJson(std::string_view text) {
-    EntriesRead read;
-    json::value whole;
-    read.problem = parseExportJson(text, json::parse_options().max_depth, whole);
-    if (read.problem) return read;
-    const json::object& object = whole.get_object(); // The text starts with a brace, so it is an object.
-    const json::value* version = object.if_contains(kJsonVersion);
-    const json::value* znodes = object.if_contains("znodes");
-    if (version == nullptr || !version->is_int64() || znodes == nullptr || !znodes->is_array()) {
-        read.problem = Core::tr("This file is not a subtree exported by Vivarium. It must contain the keys "
-                                "\"%1\" (a number) and \"znodes\" (a list).",
-                                kJsonVersion);
-        return read;
-    }
-    read.problem = branchFileVersionProblem(version->get_int64());
-    if (const Sentence why = unknownKey(object, {kJsonVersion, "znodes"}); why && !read.problem)
-        read.problem = Core::tr("In the top-level object: %1", why);
-    for (const json::value& each : znodes->get_array()) {
-        if (!read.problem.empty()) break;
-        const std::size_t number = read.entries.size() + 1;
-        const Sentence why = readEntry(each, read.entries.emplace_back());
-        if (!why.empty())
-            read.problem = Core::tr("Znode %1, \"%2\": %3", number, read.entries.back().path, why);
-    }
-    return read;
+std::unique_ptr<ExportParser> makeJsonParser() {
+    return std::make_unique<JsonExportParser>();
 }
 
 } // namespace zk::formats

@@ -96,17 +96,33 @@ struct LineReader {
     }
 };
 
+class LinesExportParser : public ExportParser {
+  public:
+    bool add(std::string_view text) override {
+        for (std::size_t end = 0; !reader_.read.problem && (end = text.find('\n')) != std::string_view::npos;
+             text.remove_prefix(end + 1)) {
+            reader_.take(line_.append(text.substr(0, end)));
+            line_.clear();
+        }
+        if (!reader_.read.problem) line_ += text;
+        return !reader_.read.problem;
+    }
+
+    EntriesRead finish() override {
+        if (!line_.empty()) reader_.take(line_);
+        reader_.finish();
+        return std::move(reader_.read);
+    }
+
+  private:
+    LineReader reader_;
+    std::string line_; // The start of a line whose end has not arrived.
+};
+
 } // namespace
 
-EntriesRead entriesOfLines(std::string_view text) {
-    LineReader reader;
-    for (std::size_t at = 0; at < text.size() && reader.read.problem.empty();) {
-        const std::size_t end = std::min(text.find('\n', at), text.size());
-        reader.take(text.substr(at, end - at));
-        at = end + 1;
-    }
-    reader.finish();
-    return std::move(reader.read);
+std::unique_ptr<ExportParser> makeLinesParser() {
+    return std::make_unique<LinesExportParser>();
 }
 
 } // namespace zk::formats

@@ -4,12 +4,14 @@
 #include "base/base64.h"
 #include "base/bytes.h"
 #include "formats/branch_entry.h"
+#include "formats/json_stream.h"
 #include "tree/path.h"
 
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
 
 #include <algorithm>
+#include <deque>
 
 namespace zk::formats {
 namespace {
@@ -67,55 +69,90 @@ Sentence readNavigatorValueAndAcl(const boost::json::value& in, acts::Image& zno
     return {};
 }
 
-// Reads the znode at the top of a tree. `parent` is null for a tree in the top-level list.
-Sentence readNavigatorZnode(const boost::json::value& in, const std::string* parent, acts::Image& znode) {
-    if (Sentence why = requireKeys(in, {"h", "t"})) return why;
-    const boost::json::value& head = in.at("h");
+// Reads the member "h" of a tree.
+Sentence readNavigatorZnode(const boost::json::value& head, acts::Image& znode) {
     const boost::json::value* const path = head.is_object() ? head.get_object().if_contains("path") : nullptr;
     if (path != nullptr && path->is_string()) znode.path = path->get_string();
     if (Sentence why = requireKeys(head, {"path", "data", "acl"})) return why;
     if (Sentence why = tree::pathFault(znode.path)) return why;
-    if (parent != nullptr && (znode.path == "/" || tree::parentOf(znode.path) != *parent))
-        return Core::tr("it is listed as a child of %1, but its path has a different parent.", *parent);
-    if (!in.at("t").is_array()) return Core::tr("\"t\" must be a list of the znode's children.");
     return readNavigatorValueAndAcl(head, znode);
 }
 
-// The JSON parser's limit on nesting bounds the recursion.
-void readNavigatorTrees(const boost::json::array& trees, const std::string* parent, EntriesRead& read) {
-    for (const boost::json::value& each : trees) {
-        const std::size_t number = read.entries.size() + 1;
+class ZooNavigatorParser : public ExportParser {
+  public:
+    bool add(std::string_view text) override { return stream_.add(text); }
+
+    EntriesRead finish() override {
+        boost::json::value emptyList;
+        if (Sentence problem = stream_.finish(emptyList)) read_.problem = std::move(problem);
+        return std::move(read_);
+    }
+
+  private:
+    // Each level of znodes takes an object and a list, the root adds a level, and an ACL takes four more.
+    static constexpr std::size_t kMaxNesting = 2 * (kMaxImportDepth + 1) + 4;
+
+    struct Head {
         acts::Image znode;
-        Sentence why = readNavigatorZnode(each, parent, znode);
-        if (!why) why = importLimitProblem(number, znode.path);
-        if (why) {
-            read.problem = Core::tr("Znode %1, \"%2\": %3", number, shortened(znode.path, 200), why);
+        Sentence problem;
+    };
+
+    // Replaces each "h" with its index in heads_, so that only the shape of a tree is kept as JSON.
+    bool filter(std::span<const JsonStream::Parent> parents, boost::json::value& value) {
+        if (parents.size() == 1) {
+            if (!read_.problem) addTree(value, nullptr);
+            heads_.clear();
+            return false;
+        }
+        if (parents.back().key == "h") {
+            Head& head = heads_.emplace_back();
+            head.problem = readNavigatorZnode(value, head.znode);
+            value = static_cast<std::uint64_t>(heads_.size() - 1);
+        }
+        return true;
+    }
+
+    // Takes the znode at the top of a tree. `parent` is null for a tree in the top-level list.
+    Sentence takeZnode(const boost::json::value& in, const std::string* parent, acts::Image& znode) {
+        if (Sentence why = requireKeys(in, {"h", "t"})) return why;
+        Head& head = heads_[static_cast<std::size_t>(in.at("h").get_uint64())];
+        znode = std::move(head.znode);
+        if (head.problem) return head.problem;
+        if (parent != nullptr && (znode.path == "/" || tree::parentOf(znode.path) != *parent))
+            return Core::tr("it is listed as a child of %1, but its path has a different parent.", *parent);
+        if (!in.at("t").is_array()) return Core::tr("\"t\" must be a list of the znode's children.");
+        return importLimitProblem(read_.entries.size() + 1, znode.path);
+    }
+
+    // The JSON parser's limit on nesting bounds the recursion.
+    void addTree(const boost::json::value& in, const std::string* parent) {
+        acts::Image znode;
+        if (const Sentence why = takeZnode(in, parent, znode)) {
+            read_.problem =
+                Core::tr("Znode %1, \"%2\": %3", read_.entries.size() + 1, shortened(znode.path, 200), why);
             return;
         }
         // An export of the root includes /zookeeper, which the user cannot deselect.
         if (tree::isReserved(znode.path)) {
-            read.warning = Core::tr("/zookeeper and its descendants are skipped, because they are reserved "
-                                    "for ZooKeeper.");
-            continue;
+            read_.warning = Core::tr("/zookeeper and its descendants are skipped, because they are reserved "
+                                     "for ZooKeeper.");
+            return;
         }
         const std::string path = znode.path;
-        read.entries.push_back(std::move(znode));
-        readNavigatorTrees(each.at("t").get_array(), &path, read);
-        if (read.problem) return;
+        read_.entries.push_back(std::move(znode));
+        for (const boost::json::value& child : in.at("t").get_array())
+            if (!read_.problem) addTree(child, &path);
     }
-}
+
+    EntriesRead read_;
+    std::deque<Head> heads_; // The znodes of the top-level tree that is being parsed.
+    JsonStream stream_{kMaxNesting, std::bind_front(&ZooNavigatorParser::filter, this)};
+};
 
 } // namespace
 
-EntriesRead entriesOfZooNavigator(std::string_view text) {
-    // Each level of znodes takes an object and a list, the root adds a level, and an ACL takes four more.
-    constexpr std::size_t kMaxNesting = 2 * (kMaxImportDepth + 1) + 4;
-    EntriesRead read;
-    boost::json::value whole;
-    read.problem = parseExportJson(text, kMaxNesting, whole);
-    // The text starts with a bracket, so it is a list.
-    if (!read.problem) readNavigatorTrees(whole.get_array(), nullptr, read);
-    return read;
+std::unique_ptr<ExportParser> makeZooNavigatorParser() {
+    return std::make_unique<ZooNavigatorParser>();
 }
 
 } // namespace zk::formats
