@@ -1,6 +1,7 @@
-// The protobuf messages that HBase and Hadoop store in ZooKeeper, and the znodes that hold them. The field
-// names and numbers are those of HBase's ZooKeeper.proto, HBase.proto and ClusterId.proto, and of Hadoop's
-// HAZKInfo.proto and yarn_server_resourcemanager_service_protos.proto.
+// The protobuf messages that HBase, Hadoop and BookKeeper store in ZooKeeper, and the znodes that hold them.
+// The field names and numbers are those of HBase's ZooKeeper.proto, HBase.proto and ClusterId.proto, of
+// Hadoop's HAZKInfo.proto and yarn_server_resourcemanager_service_protos.proto, and of BookKeeper's
+// DataFormats.proto.
 #include "codecs/path_pattern.h"
 #include "codecs/proto_schema.h"
 
@@ -36,6 +37,18 @@ message ActiveNodeInfo {
 constexpr const char* kYarnMessages = R"(syntax = "proto2"; package hadoop.yarn;
 message ActiveRMInfoProto { optional string clusterId = 1; optional string rmId = 2; })";
 
+constexpr const char* kBookKeeperMessages = R"(syntax = "proto2"; package bookkeeper;
+message LedgerMetadataFormat {
+  enum State { OPEN = 1; IN_RECOVERY = 2; CLOSED = 3; }
+  enum DigestType { CRC32 = 1; HMAC = 2; CRC32C = 3; DUMMY = 4; }
+  message Segment { repeated string ensembleMember = 1; required int64 firstEntryId = 2; }
+  message Entry { optional string key = 1; optional bytes value = 2; }
+  required int32 quorumSize = 1; required int32 ensembleSize = 2; required int64 length = 3;
+  optional int64 lastEntryId = 4; required State state = 5; repeated Segment segment = 6;
+  optional DigestType digestType = 7; optional bytes password = 8; optional int32 ackQuorumSize = 9;
+  optional int64 ctime = 10; repeated Entry customMetadata = 11; optional int64 cToken = 12;
+})";
+
 struct KnownZnode {
     std::string_view pattern, framing;
     const char* type;
@@ -52,14 +65,17 @@ constexpr KnownZnode kKnownZnodes[] = {
     {"/**/ActiveBreadCrumb", "", "hadoop.hdfs.ActiveNodeInfo"},
     {"/**/ActiveStandbyElectorLock", "", "hadoop.yarn.ActiveRMInfoProto"},
     {"/**/ActiveBreadCrumb", "", "hadoop.yarn.ActiveRMInfoProto"},
+    {"/**", "bookkeeper", "bookkeeper.LedgerMetadataFormat"},
 };
 
 } // namespace
 
 const Schema& builtInSchema() {
     // It is never destroyed, because a background thread may still be decoding when the program exits.
-    static const Schema* const kSchema = new Schema(parseSchema(
-        {{"hbase.proto", kHbaseMessages}, {"hdfs.proto", kHdfsMessages}, {"yarn.proto", kYarnMessages}}));
+    static const Schema* const kSchema = new Schema(parseSchema({{"hbase.proto", kHbaseMessages},
+                                                                 {"hdfs.proto", kHdfsMessages},
+                                                                 {"yarn.proto", kYarnMessages},
+                                                                 {"bookkeeper.proto", kBookKeeperMessages}}));
     return *kSchema;
 }
 

@@ -1,5 +1,5 @@
-// The "checksums" znode of a ClickHouse part: a line of text followed by binary data. The codec shows the
-// line as text and the rest in hex. It is read-only.
+// The znodes of a ClickHouse part, both read-only. Current versions store a header in the part's own znode
+// (ReplicatedMergeTreePartHeader). Older ones have a child "checksums": a line of text and binary data.
 #include "base/bytes.h"
 #include "codecs/rows.h"
 #include "formats/znode_text.h"
@@ -25,7 +25,39 @@ Result<Decoded> decodeChecksums(std::string_view bytes, const Context& context) 
     return Decoded{std::move(text)};
 }
 
+constexpr std::string_view kPartHeaderLine = "part header format version: 1\n";
+
+// After the line come a hash, two varints and three more hashes. Each hash has 16 bytes.
+Result<Decoded> decodePartHeader(std::string_view bytes, const Context&) {
+    constexpr std::size_t hashBytes = 16;
+    const Error incomplete{Errc::Malformed, Core::tr("The header is missing or incomplete.")};
+    if (!bytes.starts_with(kPartHeaderLine) || bytes.size() < kPartHeaderLine.size() + hashBytes)
+        return incomplete;
+    bytes.remove_prefix(kPartHeaderLine.size());
+    std::string text(kPartHeaderLine);
+    const auto takeHash = [&](const std::string& name) {
+        text += name + ": " + toHex(bytes.substr(0, hashBytes)) + "\n";
+        bytes.remove_prefix(hashBytes);
+    };
+    takeHash("columns_hash");
+    const auto compressed = takeVarint(bytes), uncompressed = takeVarint(bytes);
+    if (!compressed || !uncompressed || bytes.size() != 3 * hashBytes) return incomplete;
+    text += "num_compressed_files: " + std::to_string(*compressed) + "\n";
+    text += "num_uncompressed_files: " + std::to_string(*uncompressed) + "\n";
+    takeHash("hash_of_all_files");
+    takeHash("hash_of_uncompressed_files");
+    takeHash("uncompressed_hash_of_compressed_files");
+    return Decoded{std::move(text)};
+}
+
 } // namespace
+
+Codec clickHousePartHeaderCodec() {
+    return {.id = "clickhouse-part-header",
+            .name = Core::tr("ClickHouse part header"),
+            .recognises = [](std::string_view bytes) { return bytes.starts_with(kPartHeaderLine); },
+            .decode = decodePartHeader};
+}
 
 Codec clickHouseChecksumsCodec() {
     return {.id = "clickhouse-checksums",

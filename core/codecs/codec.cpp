@@ -24,6 +24,7 @@ std::span<const Codec> allCodecs() {
         delimitedCodec(),
         // Format
         clickHouseChecksumsCodec(),
+        clickHousePartHeaderCodec(),
         int32Codec(),
         int64Codec(),
         protobufCodec(),

@@ -1,5 +1,6 @@
 // One protobuf message after its size as a varint, as Java's writeDelimitedTo() writes it. Version 3 of
 // BookKeeper's ledger metadata (LedgerMetadataSerDe) is the same after a line of text.
+#include "codecs/bookkeeper.h"
 #include "codecs/rows.h"
 
 namespace zk::codecs {
@@ -53,6 +54,11 @@ std::optional<std::uint64_t> takeVarint(std::string_view& bytes) {
         if (byte < 0x80) return number;
     }
     return {};
+}
+
+bool hasUnnamedLedgerPassword(std::string_view content, const Chain& chain) {
+    if (chain.format != nullptr && chain.format->needsMessageType) return false;
+    return chain.framing == findCodec("bookkeeper") || content.starts_with(kBookKeeperHeader);
 }
 
 Codec delimitedCodec() {

@@ -1,6 +1,7 @@
 // One frame in the LZ4 frame format, as the lz4 command writes it.
 #include "base/assert.h"
 #include "codecs/rows.h"
+#include "formats/compression_level.h"
 
 #include <memory>
 
@@ -40,8 +41,9 @@ Result<Decoded> decodeLz4Frame(std::string_view bytes, const Context& context) {
 
 // Keeps the original's options, because some readers support only some of them. lz4-java, for example,
 // rejects linked blocks.
-Encoded encodeLz4Frame(std::string_view content, std::string_view original, const Context&) {
+std::string compressLz4Frame(std::string_view content, std::string_view original, int level) {
     LZ4F_preferences_t options{};
+    options.compressionLevel = level;
     std::size_t read = original.size();
     if (LZ4F_isError(
             LZ4F_getFrameInfo(makeLz4FrameReader().get(), &options.frameInfo, original.data(), &read)) != 0)
@@ -52,7 +54,16 @@ Encoded encodeLz4Frame(std::string_view content, std::string_view original, cons
         LZ4F_compressFrame(out.data(), out.size(), content.data(), content.size(), &options);
     ZK_ASSERT(LZ4F_isError(size) == 0);
     out.resize(size);
-    return {std::move(out)};
+    return out;
+}
+
+Encoded encodeLz4Frame(std::string_view content, std::string_view original, const Context& context) {
+    const Result<Decoded> old = decodeLz4Frame(original, context);
+    if (!old) return {compressLz4Frame(content, original, 1)};
+    const int level = formats::compressionLevelOf(original, old->content.size(), kLz4Levels, [&](int each) {
+        return compressLz4Frame(old->content, original, each);
+    });
+    return {compressLz4Frame(content, original, level)};
 }
 #endif
 

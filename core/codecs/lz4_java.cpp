@@ -2,11 +2,13 @@
 // little-endian 32-bit numbers: the stored size, the original size and a checksum. The token's high half is
 // the method, and its low half gives the block size. An empty block ends the stream.
 #include "codecs/rows.h"
+#include "formats/compression_level.h"
 
 #include <bit>
 
 #ifdef VIV_LZ4
 #include <lz4.h>
+#include <lz4hc.h>
 #endif
 
 namespace zk::codecs {
@@ -75,10 +77,12 @@ Result<Decoded> decodeLz4Java(std::string_view bytes, const Context& context) {
     return damagedError();
 }
 
-void appendLz4Block(std::string& out, std::string_view block, int sizeBits) {
+void appendLz4Block(std::string& out, std::string_view block, int sizeBits, int level) {
     std::string compressed(std::size_t(LZ4_compressBound(int(block.size()))), '\0');
-    compressed.resize(std::size_t(
-        LZ4_compress_default(block.data(), compressed.data(), int(block.size()), int(compressed.size()))));
+    const int size = int(block.size()), capacity = int(compressed.size());
+    compressed.resize(
+        std::size_t(level == 1 ? LZ4_compress_default(block.data(), compressed.data(), size, capacity)
+                               : LZ4_compress_HC(block.data(), compressed.data(), size, capacity, level)));
     const bool isRaw = compressed.size() >= block.size();
     const std::string_view stored = isRaw ? block : std::string_view(compressed);
     out += kLz4BlockMagic;
@@ -90,13 +94,22 @@ void appendLz4Block(std::string& out, std::string_view block, int sizeBits) {
     out += stored;
 }
 
-Encoded encodeLz4Java(std::string_view content, std::string_view original, const Context&) {
+std::string compressLz4Java(std::string_view content, std::string_view original, int level) {
     const int sizeBits = original.size() > 8 ? original[8] & 0x0f : 6; // lz4-java's default is 64 KiB.
     std::string out;
     for (std::size_t at = 0; at < content.size(); at += lz4BlockSize(sizeBits))
-        appendLz4Block(out, content.substr(at, lz4BlockSize(sizeBits)), sizeBits);
-    appendLz4Block(out, "", sizeBits);
-    return {std::move(out)};
+        appendLz4Block(out, content.substr(at, lz4BlockSize(sizeBits)), sizeBits, level);
+    appendLz4Block(out, "", sizeBits, 1);
+    return out;
+}
+
+Encoded encodeLz4Java(std::string_view content, std::string_view original, const Context& context) {
+    const Result<Decoded> old = decodeLz4Java(original, context);
+    if (!old) return {compressLz4Java(content, original, 1)};
+    const int level = formats::compressionLevelOf(original, old->content.size(), kLz4Levels, [&](int each) {
+        return compressLz4Java(old->content, original, each);
+    });
+    return {compressLz4Java(content, original, level)};
 }
 #endif
 

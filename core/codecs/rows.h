@@ -4,6 +4,7 @@
 #include "codecs/codec.h"
 
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 
 namespace zk::codecs {
@@ -22,6 +23,7 @@ Codec delimitedCodec();
 Codec int32Codec();
 Codec int64Codec();
 Codec clickHouseChecksumsCodec();
+Codec clickHousePartHeaderCodec();
 Codec protobufCodec();
 Codec rawProtobufCodec();
 
@@ -31,6 +33,9 @@ Error damagedError();
 Error limitError(const Context& context);
 // Returns an encoder's error at a byte offset of its text.
 Encoded errorAtOffset(std::string_view text, std::size_t offset, Sentence error);
+
+// The levels of LZ4 in the order for formats::compressionLevelOf(). Those from 3 use the HC compressor.
+inline constexpr std::initializer_list<int> kLz4Levels{1, 3, 6, 9, 10, 12, 2, 4, 5, 7, 8, 11};
 
 // Removes a protobuf varint from the start of `bytes`. Returns nothing if it is incomplete or too long.
 std::optional<std::uint64_t> takeVarint(std::string_view& bytes);

@@ -1,6 +1,7 @@
 // One Zstandard frame (RFC 8878). Frames that need a dictionary cannot be decoded.
 #include "base/assert.h"
 #include "codecs/rows.h"
+#include "formats/compression_level.h"
 
 #include <memory>
 
@@ -34,18 +35,33 @@ Result<Decoded> decodeZstd(std::string_view bytes, const Context& context) {
     }
 }
 
-// A frame does not record its compression level, so the default level is used.
-Encoded encodeZstd(std::string_view content, std::string_view original, const Context&) {
+// Keeps whether the original's frame header has a checksum flag and a content size.
+std::string compressZstd(std::string_view content, std::string_view original, int level) {
     const std::unique_ptr<ZSTD_CCtx, decltype(&ZSTD_freeCCtx)> stream(ZSTD_createCCtx(), ZSTD_freeCCtx);
     ZK_ASSERT(stream != nullptr);
-    const bool hasChecksum = original.size() > kZstdMagic.size() && (original[kZstdMagic.size()] & 4) != 0;
-    ZSTD_CCtx_setParameter(stream.get(), ZSTD_c_checksumFlag, hasChecksum ? 1 : 0);
+    constexpr int checksumBit = 0x04, sizeBits = 0xe0;
+    const int descriptor = original.size() > kZstdMagic.size()
+                               ? static_cast<unsigned char>(original[kZstdMagic.size()])
+                               : sizeBits;
+    ZSTD_CCtx_setParameter(stream.get(), ZSTD_c_checksumFlag, (descriptor & checksumBit) != 0 ? 1 : 0);
+    ZSTD_CCtx_setParameter(stream.get(), ZSTD_c_contentSizeFlag, (descriptor & sizeBits) != 0 ? 1 : 0);
+    ZSTD_CCtx_setParameter(stream.get(), ZSTD_c_compressionLevel, level);
     std::string out(ZSTD_compressBound(content.size()), '\0');
     const std::size_t size =
         ZSTD_compress2(stream.get(), out.data(), out.size(), content.data(), content.size());
     ZK_ASSERT(ZSTD_isError(size) == 0);
     out.resize(size);
-    return {std::move(out)};
+    return out;
+}
+
+Encoded encodeZstd(std::string_view content, std::string_view original, const Context& context) {
+    const Result<Decoded> old = decodeZstd(original, context);
+    if (!old) return {compressZstd(content, original, ZSTD_CLEVEL_DEFAULT)};
+    const int level = formats::compressionLevelOf(
+        original, old->content.size(),
+        {3, 1, 6, 9, 15, 19, 2, 4, 5, 7, 8, 10, 11, 12, 13, 14, 16, 17, 18, 22, -1, -2, -3, -4, -5},
+        [&](int each) { return compressZstd(old->content, original, each); });
+    return {compressZstd(content, original, level)};
 }
 #endif
 

@@ -3,8 +3,10 @@
 #include "base/assert.h"
 #include "base/bytes.h"
 #include "base/checksum.h"
+#include "formats/compression_level.h"
 #include "formats/znode_text.h"
 
+#include <algorithm>
 #include <array>
 
 #include <zlib.h>
@@ -87,17 +89,16 @@ std::string deflated(std::string_view bytes, int window, int level = Z_DEFAULT_C
     return out;
 }
 
-// The header gives only a range of levels. The level that reproduces the stream is the right one.
+// The header gives only a range of levels, and Java does not set it in a gzip header.
 int levelOf(std::string_view like, const Inflated& old, bool gzip, int windowBits) {
-    constexpr std::size_t kLargestTried = 1024 * 1024;
     const int hint = gzip ? (like[8] == 2   ? 9
                              : like[8] == 4 ? 1
                                             : 6)
                           : std::array{1, 5, 6, 9}[static_cast<unsigned char>(like[1]) >> 6];
-    if (old.content.size() > kLargestTried) return hint;
-    for (const int level : {hint, 1, 9, 6, 0, 2, 3, 4, 5, 7, 8})
-        if (like.substr(old.headerBytes).starts_with(deflated(old.content, -windowBits, level))) return level;
-    return hint;
+    like.remove_prefix(old.headerBytes);
+    like.remove_suffix(old.trailer.size() + (gzip ? 8 : 4)); // The checksum, and gzip's size field.
+    return compressionLevelOf(like, old.content.size(), {hint, 1, 9, 6, 0, 2, 3, 4, 5, 7, 8},
+                              [&](int level) { return deflated(old.content, -windowBits, level); });
 }
 
 std::string deflatedLike(std::string_view bytes, int window, std::string_view like) {
@@ -158,12 +159,16 @@ std::string snapped(std::string_view bytes) {
 }
 
 std::string snappedStream(std::string_view bytes, std::string_view like) {
-    constexpr std::size_t kBlock = 32 * 1024;
+    // Larger blocks than snappy-java's default compress better, so their size is kept.
+    const std::string_view first = like.substr(std::min(like.size(), kStreamHeader.size() + 4));
+    std::size_t blockBytes = 0;
+    if (!snappy::GetUncompressedLength(first.data(), first.size(), &blockBytes)) blockBytes = 0;
+    blockBytes = std::max(blockBytes, std::size_t{32} * 1024);
     const bool hasHeader =
         like.size() >= kStreamHeader.size() && like.starts_with(kStreamHeader.substr(0, kStreamMagic));
     std::string out(hasHeader ? like.substr(0, kStreamHeader.size()) : kStreamHeader);
-    for (; !bytes.empty(); bytes.remove_prefix(std::min(kBlock, bytes.size()))) {
-        const std::string block = snapped(bytes.substr(0, kBlock));
+    for (; !bytes.empty(); bytes.remove_prefix(std::min(blockBytes, bytes.size()))) {
+        const std::string block = snapped(bytes.substr(0, blockBytes));
         char length[4];
         storeBigEndian(length, std::int32_t(block.size()));
         out.append(length, sizeof length);

@@ -1,1 +1,6 @@
 zk_test(codecs SOURCES chain_test.cpp proto_schema_test.cpp DEPENDS codecs)
+if(ZSTD_INCLUDE AND ZSTD_LIBRARY AND LZ4_INCLUDE AND LZ4_LIBRARY)
+  target_sources(codecs_test PRIVATE levels_test.cpp)
+  target_include_directories(codecs_test SYSTEM PRIVATE ${ZSTD_INCLUDE} ${LZ4_INCLUDE})
+  target_link_libraries(codecs_test PRIVATE ${ZSTD_LIBRARY} ${LZ4_LIBRARY} ZLIB::ZLIB)
+endif()

@@ -1,6 +1,7 @@
 #include "codecs/chain.h"
 
 #include "base/rng.h"
+#include "codecs/bookkeeper.h"
 #include "codecs/path_pattern.h"
 #include "codecs/proto_schema.h"
 #include "codecs/timestamps.h"
@@ -139,6 +140,30 @@ TEST_F(Codecs, ClickHouseChecksumsShowTheirHeader) {
     EXPECT_EQ(value.text, "checksums format version: 5\n0701fe\n");
     EXPECT_TRUE(value.textReadOnly);
     EXPECT_FALSE(value.contentReadOnly);
+}
+
+TEST_F(Codecs, AClickHousePartHeaderShowsItsFields) {
+    const std::string line = "part header format version: 1\n";
+    const std::string header = line + std::string(16, '\x11') + "\x82\x01\x03" + std::string(48, '\xee');
+    const std::string text = opened(header).text;
+    EXPECT_TRUE(text.starts_with(line + "columns_hash: " + std::string(32, '1') +
+                                 "\nnum_compressed_files: 130\nnum_uncompressed_files: 3\n"))
+        << text;
+    EXPECT_TRUE(text.ends_with("uncompressed_hash_of_compressed_files: " + std::string(32, 'e') + "\n"));
+    for (std::size_t size = 0; size < header.size(); ++size)
+        EXPECT_FALSE(decode(*findCodec("clickhouse-part-header"), header.substr(0, size)));
+}
+
+TEST_F(Codecs, ALedgerPasswordIsNamedOrReportedAsUnnamed) {
+    Detected ledger = detect(kLedger, "/ledgers/00/0000/L0001");
+    const DecodedValue value = decodeValue(kLedger, ledger.chain);
+    EXPECT_NE(value.text.find("password: \"s3cret\"\n"), std::string::npos) << value.text;
+    EXPECT_FALSE(value.textReadOnly);
+    EXPECT_FALSE(hasUnnamedLedgerPassword(ledger.content, ledger.chain));
+    ledger.chain.format = findCodec("protobuf-raw");
+    EXPECT_TRUE(hasUnnamedLedgerPassword(ledger.content, ledger.chain));
+    EXPECT_TRUE(hasUnnamedLedgerPassword(kLedger, {}));
+    EXPECT_FALSE(hasUnnamedLedgerPassword(kMaster, {}));
 }
 
 TEST_F(Codecs, RawProtobufKeepsEveryWireType) {

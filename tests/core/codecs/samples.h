@@ -25,6 +25,9 @@ inline const std::string kMaster = bytesOfHex("0a0f0a0368623110807d18fbd095ffbc3
 inline const std::string kHbaseHeader = bytesOfHex("ff00000014") + "master:1600012345678PBUF";
 inline const std::string kActiveNameNode = bytesOfHex("0a036e733112036e6e311a0368643120d43e28d33e");
 inline const std::string kActiveResourceManager = bytesOfHex("0a047961726e1203726d31");
+// Version 3 of BookKeeper's ledger metadata, with the password "s3cret". It is assembled from the schema.
+inline const std::string kLedger = "BookieMetadataFormatVersion\t3\n" +
+                                   bytesOfHex("14080210031800280138024206") + "s3cret" + bytesOfHex("4802");
 // A message with fields of every wire type.
 inline const std::string kAllWireTypes =
     bytesOfHex("08ffffffffffffffffff01152a0000001907000000000000002206e88a82e782b92a02ff0033080134");
