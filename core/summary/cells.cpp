@@ -10,9 +10,14 @@ Cell textCell(std::string_view text, Tone tone) {
     if (text.empty()) return {};
     // Text is cut before it is masked, to bound the work. A cut URL could lose the @ that marks its password,
     // so much more is masked than is shown.
-    const std::string masked = withoutSecrets(shortened(text, kMaxPreviewBytes));
+    const std::string whole = shortened(text, kMaxPreviewBytes), masked = withoutSecrets(whole);
     if (!formats::isPlainText(masked)) return {Cell::Type::Bytes, static_cast<std::int64_t>(text.size())};
-    return statusCell(Sentence::data(withoutControls(shortened(masked, kMaxCellBytes))), tone);
+    const auto displayed = [](const std::string& each) {
+        return Sentence::data(withoutControls(shortened(each, kMaxCellBytes)));
+    };
+    Cell cell = statusCell(displayed(masked), tone);
+    if (masked != whole && formats::isPlainText(whole)) cell.revealed = displayed(whole);
+    return cell;
 }
 
 Cell numberCell(Cell::Type type, std::optional<std::int64_t> number) {

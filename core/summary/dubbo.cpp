@@ -1,10 +1,15 @@
 // Dubbo's registry: the children of ROOT/INTERFACE/providers and consumers are named with URL-encoded URLs.
-// Sources: Dubbo's ZookeeperRegistry and RegistryDirectory.
+// Dubbo 3 can register applications instead: ROOT/mapping/INTERFACE names them, and their instances are the
+// children of /services/APPLICATION, or of ROOT/APPLICATION if the registry has a group.
+// Sources: Dubbo's ZookeeperRegistry, RegistryDirectory, ZookeeperMetadataReport and CuratorFrameworkUtils.
+#include "acts/natural_order.h"
 #include "base/parse.h"
 #include "summary/secrets.h"
 #include "summary/structures.h"
 
 #include <algorithm>
+#include <iterator>
+#include <set>
 
 namespace zk::summary {
 
@@ -14,6 +19,11 @@ constexpr std::size_t kProbedInterfaces = 3;
 
 bool isDubboUrl(const std::string& name) {
     return name.find("%3A%2F%2F") != std::string::npos;
+}
+
+// The root also has the children config, mapping and metadata. Only the names of interfaces contain a dot.
+bool isInterfaceName(const std::string& name) {
+    return name.find('.') != std::string::npos;
 }
 
 bool isDubboInterface(Reader& reader, const std::string& path) {
@@ -45,6 +55,37 @@ std::string dubboAddress(std::string_view url) {
 bool isDubboEnabled(std::string_view url) {
     const std::string_view disabled = dubboParameter(url, "disabled");
     return disabled.empty() ? dubboParameter(url, "enabled") != "false" : disabled != "true";
+}
+
+// The applications that provide an interface through application-level registration.
+struct DubboApplications {
+    Names names;
+    Cell instances;
+};
+
+DubboApplications dubboApplications(Reader& reader, const std::string& service) {
+    const std::string root(service == "/" ? "/" : tree::parentOf(service));
+    const std::string services = tree::join(root == "/" ? "/" : tree::parentOf(root), "services");
+    const std::string mappingPath = tree::join(root, "mapping/" + urlDecoded(tree::nameOf(service)));
+    const auto mapping =
+        tree::isValidPath(mappingPath) ? reader.value(mappingPath) : Read<std::string>{Access::Missing};
+    std::string list = mapping ? *mapping : "";
+    // A consumer can name the applications itself.
+    for (const std::string& name : reader.limited(reader.children(tree::join(service, "consumers"))))
+        list += "," + urlDecoded(dubboParameter(urlDecoded(name), "provided-by"));
+    std::erase(list, ' ');
+    std::set<std::string> names;
+    for (const std::string_view name : splitAt(list, ','))
+        if (!name.empty() && tree::isValidPath("/" + std::string(name))) names.emplace(name);
+    std::size_t instances = 0;
+    bool complete = mapping.known();
+    for (const std::string& name : names) {
+        auto stat = reader.stat(tree::join(services, name));
+        if (stat.missing()) stat = reader.stat(tree::join(root, name));
+        complete = complete && stat.known();
+        if (stat) instances += static_cast<std::size_t>(stat->numChildren);
+    }
+    return {{names.begin(), names.end()}, countCell(instances, complete)};
 }
 
 Table dubboTable(Reader& reader, const std::string& service, Label label) {
@@ -88,8 +129,19 @@ Summary dubboService(Reader& reader, const std::string& service, bool consumersF
     const auto serves = [](const std::string& name) {
         return isDubboUrl(name) && isDubboEnabled(urlDecoded(name));
     };
-    if (providers.missing() || (providers && std::ranges::none_of(*providers, serves)))
-        summary.warnings.push_back(Core::tr("The service has no enabled provider."));
+    const DubboApplications applications = dubboApplications(reader, service);
+    const Cell names = textCell(commaSeparated(applications.names));
+    if (!applications.names.empty()) {
+        summary.facts.push_back({{"applications", Core::tr("Applications")}, names});
+        summary.facts.push_back({{"instances", Core::tr("Instances")}, applications.instances});
+    }
+    if (applications.instances == countCell(0) &&
+        (providers.missing() || (providers && std::ranges::none_of(*providers, serves))))
+        summary.warnings.push_back(applications.names.empty()
+                                       ? Core::tr("The service has no enabled provider.")
+                                       : Core::tr("The service has no enabled provider, unless its "
+                                                  "applications (%1) register under a custom rootPath.",
+                                                  names.text));
     if (const Cell rules = childCountCell(reader.stat(tree::join(service, "configurators")));
         rules.number > 0)
         summary.warnings.push_back(Core::tr("Override rules: %1. They can disable providers, and the summary "
@@ -98,7 +150,18 @@ Summary dubboService(Reader& reader, const std::string& service, bool consumersF
     return summary;
 }
 
-Summary dubboRegistry(Reader& reader, const std::string& root, const Names& interfaces) {
+Summary dubboRegistry(Reader& reader, const std::string& root, const Names& registered) {
+    // An interface that only applications provide has no znode of its own until it has a consumer.
+    const std::set<std::string> own(registered.begin(), registered.end());
+    Names interfaces = registered;
+    if (const auto mapped = reader.children(tree::join(root, "mapping"))) {
+        std::set<std::string> decoded;
+        for (const std::string& name : registered)
+            decoded.insert(urlDecoded(name));
+        std::ranges::copy_if(*mapped, std::back_inserter(interfaces),
+                             [&](const std::string& name) { return !decoded.contains(name); });
+        std::ranges::sort(interfaces, acts::naturallyBefore);
+    }
     Table table{{"services", Core::tr("Services")},
                 {{"service", Core::tr("Service")},
                  {"providers", Core::tr("Providers")},
@@ -108,11 +171,14 @@ Summary dubboRegistry(Reader& reader, const std::string& root, const Names& inte
         const std::string service = tree::join(root, name);
         Cell providers = childCountCell(reader.stat(tree::join(service, "providers")));
         const Cell consumers = childCountCell(reader.stat(tree::join(service, "consumers")));
+        // By default a provider registers in both ways, so the two counts are not added.
+        if (providers == countCell(0)) providers = dubboApplications(reader, service).instances;
         if (providers == countCell(0) && consumers.number > 0) {
             providers.tone = Tone::Bad;
             ++unserved;
         }
-        table.rows.push_back({service, {textCell(urlDecoded(name)), providers, consumers}});
+        table.rows.push_back({own.contains(name) ? service : tree::join(root, "mapping/" + name),
+                              {textCell(urlDecoded(name)), providers, consumers}});
     }
     Summary summary{{"dubboRegistry", Core::tr("Dubbo registry")},
                     {{table.label, countCell(interfaces.size())}},
@@ -126,12 +192,15 @@ Summary dubboRegistry(Reader& reader, const std::string& root, const Names& inte
 std::optional<Summary> summariseDubbo(Reader& reader, const std::string& path) {
     const std::string service = rootFrom(path, {"providers", "consumers"});
     if (isDubboInterface(reader, service)) return dubboService(reader, service, path.ends_with("/consumers"));
-    // The root also has the children config, mapping and metadata. Only the names of interfaces contain a
-    // dot.
     Names interfaces;
     if (const auto names = reader.children(path))
         for (const std::string& name : *names)
-            if (name.find('.') != std::string::npos) interfaces.push_back(name);
+            if (isInterfaceName(name)) interfaces.push_back(name);
+    if (reader.hasChildren(path, {"mapping", "metadata"})) {
+        const auto mapped = reader.children(tree::join(path, "mapping"));
+        if (mapped && !mapped->empty() && std::ranges::all_of(*mapped, isInterfaceName))
+            return dubboRegistry(reader, path, interfaces);
+    }
     for (std::size_t index = 0; index < std::min(interfaces.size(), kProbedInterfaces); ++index) {
         const std::string child = tree::join(path, interfaces[index]);
         const auto stat = reader.stat(child);

@@ -1,24 +1,21 @@
-// A Kafka cluster that keeps its metadata in ZooKeeper. Source: Kafka's ZkData.scala.
+// A Kafka cluster that keeps its metadata in ZooKeeper. Sources: Kafka 3.9's ZkData.scala, Partition.scala
+// and ControllerContext.scala.
 #include "base/parse.h"
-#include "summary/secrets.h"
 #include "summary/structures.h"
 
 #include <algorithm>
+#include <set>
 
 namespace zk::summary {
 
 namespace {
 
-// Returns the dynamic configuration of a broker, with its secrets masked.
+// Returns the dynamic configuration of a broker.
 Cell kafkaOverrides(Reader& reader, const std::string& path) {
     const auto config = reader.json(path);
     if (!config.known()) return unknownCell();
-    boost::json::object masked;
-    if (const JsonObject* const settings = objectAt(config.item, "config"))
-        for (const auto& setting : *settings)
-            masked[setting.key()] =
-                isSecretName(setting.key()) ? std::string(kMask) : jsonText(setting.value());
-    return masked.empty() ? Cell() : textCell(jsonText(masked));
+    const JsonObject* const settings = objectAt(config.item, "config");
+    return settings == nullptr || settings->empty() ? Cell() : textCell(textAt(config.item, "config"));
 }
 
 Table kafkaBrokers(Reader& reader, const std::string& root) {
@@ -47,18 +44,49 @@ Table kafkaBrokers(Reader& reader, const std::string& root) {
 }
 
 struct PartitionCounts {
-    std::size_t all = 0, offline = 0, underReplicated = 0;
+    std::size_t all = 0, offline = 0, underReplicated = 0, reassigning = 0;
     bool listed = true, checked = true; // False if some assignments or states could not be read.
 };
 
-// A partition is offline if it has no state, its leader is -1, or its leader is not registered.
-PartitionCounts checkKafkaTopic(Reader& reader, const std::string& topic, const Read<Names>& brokers,
+struct KafkaCluster {
+    Read<Names> brokers, deletedTopics;
+    Read<JsonObject> reassignments; // Before Kafka 2.4, only this znode identifies a reassignment.
+    // True if a KRaft controller has taken over. Brokers that have migrated do not register in ZooKeeper.
+    bool isKraft = false;
+
+    bool mayBeLive(const std::string& broker) const {
+        return isKraft || !brokers || std::ranges::count(*brokers, broker) > 0;
+    }
+};
+
+// Returns the partitions of the topic that admin/reassign_partitions lists.
+std::set<std::string> requestedReassignments(const KafkaCluster& cluster, std::string_view topic) {
+    std::set<std::string> partitions;
+    const auto* const list =
+        cluster.reassignments ? cluster.reassignments->if_contains("partitions") : nullptr;
+    if (list != nullptr && list->is_array())
+        for (const auto& each : list->get_array())
+            if (textAt(each.if_object(), "topic") == topic)
+                partitions.insert(textAt(each.if_object(), "partition"));
+    return partitions;
+}
+
+// A partition is offline if it has no live leader. A new one has no state yet, and is offline only if none of
+// its replicas is live. As in Kafka's metrics, the replicas that a reassignment adds need not be in sync, and
+// a topic that is being deleted is not checked.
+PartitionCounts checkKafkaTopic(Reader& reader, const std::string& topic, const KafkaCluster& cluster,
                                 std::vector<Row>& problems) {
     const auto assignment = reader.json(topic);
     const JsonObject* const partitions = objectAt(assignment.item, "partitions");
     if (assignment && partitions == nullptr) reader.reportInvalid(topic);
     if (partitions == nullptr) return {.listed = false, .checked = false};
-    PartitionCounts counts{.all = partitions->size(), .checked = bool(brokers)};
+    PartitionCounts counts{.all = partitions->size(), .checked = bool(cluster.brokers)};
+    if (cluster.deletedTopics && std::ranges::count(*cluster.deletedTopics, tree::nameOf(topic)) > 0)
+        return counts;
+    const JsonObject* const adding = objectAt(assignment.item, "adding_replicas");
+    const JsonObject* const removing = objectAt(assignment.item, "removing_replicas");
+    const std::set<std::string> requested = requestedReassignments(cluster, tree::nameOf(topic));
+    const auto mayBeLive = [&](const std::string& broker) { return cluster.mayBeLive(broker); };
     for (const auto& partition : *partitions) {
         const auto number = parseInteger(partition.key());
         const std::string path = topic + "/partitions/" + std::to_string(number.value_or(0)) + "/state";
@@ -70,9 +98,15 @@ PartitionCounts checkKafkaTopic(Reader& reader, const std::string& topic, const 
             counts.checked = false;
             continue;
         }
-        const bool offline =
-            !leader || *leader < 0 || (brokers && std::ranges::count(*brokers, std::to_string(*leader)) == 0);
-        if (!offline && inSync->size() >= replicas->size()) continue;
+        const std::size_t added = listAt(adding, partition.key()).value_or(Names()).size();
+        const bool movesUnknownReplicas =
+            adding == nullptr && requested.contains(std::string(partition.key()));
+        counts.reassigning +=
+            added > 0 || movesUnknownReplicas || !listAt(removing, partition.key()).value_or(Names()).empty();
+        const bool offline = leader ? *leader < 0 || !mayBeLive(std::to_string(*leader))
+                                    : std::ranges::none_of(*replicas, mayBeLive);
+        if (!offline && (!inSync || movesUnknownReplicas || inSync->size() + added >= replicas->size()))
+            continue;
         ++(offline ? counts.offline : counts.underReplicated);
         problems.push_back(
             {state ? path : topic,
@@ -93,9 +127,11 @@ std::vector<Fact> partitionFacts(const PartitionCounts& counts) {
              countCell(counts.underReplicated, counts.checked, Tone::Warning)}};
 }
 
-void addKafkaTopics(Reader& reader, const std::string& root, Summary& summary) {
+void addKafkaTopics(Reader& reader, const std::string& root, bool isKraft, Summary& summary) {
     const auto names = reader.children(tree::join(root, "brokers/topics"));
-    const auto brokers = reader.children(tree::join(root, "brokers/ids"));
+    const KafkaCluster cluster{reader.children(tree::join(root, "brokers/ids")),
+                               reader.children(tree::join(root, "admin/delete_topics")),
+                               reader.json(tree::join(root, "admin/reassign_partitions")), isKraft};
     Table topics{{"topics", Core::tr("Topics")}, {{"topic", Core::tr("Topic")}}};
     PartitionCounts total;
     total.listed = total.checked = names && names->size() <= kMaxRows;
@@ -103,12 +139,15 @@ void addKafkaTopics(Reader& reader, const std::string& root, Summary& summary) {
     for (const std::string& name : reader.limited(names)) {
         const std::string topic = tree::join(root, "brokers/topics/" + name);
         if (reader.value(topic).missing()) continue;
-        const PartitionCounts counts = checkKafkaTopic(reader, topic, brokers, problems);
+        const PartitionCounts counts = checkKafkaTopic(reader, topic, cluster, problems);
         topics.rows.push_back({topic, {textCell(name)}});
         for (const Fact& fact : partitionFacts(counts))
             topics.rows.back().cells.push_back(fact.value);
-        total = {total.all + counts.all, total.offline + counts.offline,
-                 total.underReplicated + counts.underReplicated, total.listed && counts.listed,
+        total = {total.all + counts.all,
+                 total.offline + counts.offline,
+                 total.underReplicated + counts.underReplicated,
+                 total.reassigning + counts.reassigning,
+                 total.listed && counts.listed,
                  total.checked && counts.checked};
     }
     summary.facts.push_back({topics.label, childCountCell(reader.stat(tree::join(root, "brokers/topics")))});
@@ -116,6 +155,12 @@ void addKafkaTopics(Reader& reader, const std::string& root, Summary& summary) {
         summary.facts.push_back(fact);
         topics.columns.push_back(fact.label);
     }
+    if (total.reassigning > 0)
+        summary.facts.push_back(
+            {{"reassigning", Core::tr("Being reassigned")}, countCell(total.reassigning, total.checked)});
+    if (cluster.deletedTopics && !cluster.deletedTopics->empty())
+        summary.facts.push_back(
+            {{"deleting", Core::tr("Topics being deleted")}, countCell(cluster.deletedTopics->size())});
     const auto shown = reader.limited(problems);
     summary.tables.push_back(std::move(topics));
     summary.tables.push_back({{"problems", Core::tr("Partitions with problems")},
@@ -143,7 +188,15 @@ std::optional<Summary> summariseKafka(Reader& reader, const std::string& path) {
                       controller.missing() ? Cell() : numberCell(Cell::Type::Id, id)},
                      {summary.tables[0].label, childCountCell(reader.stat(tree::join(root, "brokers/ids")))}};
     if (controller.missing()) summary.warnings.push_back(Core::tr("The cluster has no controller."));
-    addKafkaTopics(reader, root, summary);
+    const bool isKraft = controller.known()
+                             ? integerAt(controller.item, "kraftControllerEpoch").value_or(-1) >= 0
+                             : reader.hasChildren(root, {"migration"});
+    if (isKraft) {
+        summary.facts[1].value = countCell(static_cast<std::size_t>(summary.facts[1].value.number), false);
+        summary.facts.push_back({{"kraft", Core::tr("KRaft migration")},
+                                 statusCell(Core::tr("the copy in ZooKeeper may be out of date"))});
+    }
+    addKafkaTopics(reader, root, isKraft, summary);
     return summary;
 }
 

@@ -1,4 +1,4 @@
-// Hides credentials in the text that a summary shows. The functions may be called on any thread.
+// Hides credentials in the text of summaries and values. The functions may be called on any thread.
 #pragma once
 
 #include <string>
@@ -8,10 +8,10 @@ namespace zk::summary {
 
 inline constexpr std::string_view kMask = "***";
 
-// Returns true if the name of a setting suggests a secret, such as "ssl.key.password" or "accessKey".
-bool isSecretName(std::string_view name);
-// Replaces passwords in URLs, and the values of secret settings in the forms name=value and "name":"value".
-// If the secret is in URL-encoded text, the result is decoded. Text without a secret is returned unchanged.
+// Replaces secrets with kMask: passwords in URLs, private keys in PEM format, and the values of settings with
+// a name such as "ssl.key.password" or "accessKey", in JSON, XML, YAML, properties and protobuf text. The
+// lines keep their numbers. If a secret is in URL-encoded text, its line is decoded. Text without a secret is
+// returned unchanged. The result is only for display, and must never be written to a znode.
 std::string withoutSecrets(std::string_view text);
 // Decodes %XX and +, as Java's URLDecoder does. Invalid escapes are kept.
 std::string urlDecoded(std::string_view text);

@@ -69,7 +69,9 @@ void checkSolrShard(SolrCheck& check, const std::string& name, const JsonObject*
         mayHaveLeader = mayHaveLeader || unknown || (active && stored.leader);
         check.certain = check.certain && !unknown;
         check.notActive += serves && !unknown && !active;
-        if (!serves) state = statusCell(Core::tr("shard is %1", textCell(textAt(shard, "state")).text));
+        if (!serves)
+            state = statusCell(Core::tr("shard is %1", textCell(textAt(shard, "state")).text),
+                               textAt(shard, "state") == "recovery_failed" ? Tone::Bad : Tone::Normal);
         check.rows.push_back(
             {check.statePath,
              {textCell(name), textCell(id), state,

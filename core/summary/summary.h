@@ -1,6 +1,6 @@
 // A summary explains a znode and its descendants: who holds a lock, or which replicas lag. It is plain data,
 // which the console and the shell display, and it may be copied to any thread. Its texts are valid UTF-8,
-// have no control characters, and have their secrets masked. Only Row::path is unchanged.
+// have no control characters, and have their secrets masked. Row::path and Cell::revealed are not masked.
 #pragma once
 
 #include "base/sentence.h"
@@ -32,6 +32,7 @@ struct Cell {
     std::int64_t number = 0;
     Sentence text = {};
     Tone tone = Tone::Normal;
+    Sentence revealed = {}; // The text with its secrets. It is empty if nothing is masked.
     bool operator==(const Cell&) const = default;
 };
 

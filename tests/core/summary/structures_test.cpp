@@ -182,4 +182,107 @@ TEST(DubboSummary, ShowsProvidersWithoutTheirSecrets) {
     EXPECT_EQ(tree.at("/cloud").kind.id, "children");
 }
 
+TEST(KafkaSummary, ReplicasThatAreBeingAddedNeedNotBeInSync) {
+    SummaryTree tree;
+    addKafkaCluster(tree);
+    tree.add("/k/brokers/topics/t", R"({"version":3,"partitions":{"0":[3,1,2],"1":[3,2,1]},
+        "adding_replicas":{"0":[3],"1":[3]},"removing_replicas":{"0":[2]}})");
+    EXPECT_EQ(fact(tree.at("/k"), "reassigning"), "2");
+    EXPECT_EQ(column(tree.at("/k"), "partition", 2), "1") << "It has lost one of its original replicas.";
+
+    tree.add("/k/brokers/topics/t", R"({"version":1,"partitions":{"0":[3,1,2]}})");
+    EXPECT_EQ(fact(tree.at("/k"), "underReplicated"), "1");
+    tree.add("/k/admin/reassign_partitions",
+             R"({"partitions":[{"topic":"t","partition":0,"replicas":[3,1]}]})");
+    EXPECT_EQ(fact(tree.at("/k"), "underReplicated"), "0");
+    EXPECT_EQ(fact(tree.at("/k"), "reassigning"), "1");
+}
+
+TEST(KafkaSummary, CreatingAndDeletingTopicsRaisesNoAlarm) {
+    SummaryTree tree;
+    addKafkaCluster(tree);
+    tree.add("/k/admin/delete_topics/t");
+    tree.add("/k/brokers/topics/new", R"({"partitions":{"0":[1,3]}})");
+    EXPECT_EQ(column(tree.at("/k"), "topic", 2), "");
+    EXPECT_EQ(fact(tree.at("/k"), "deleting"), "1");
+    tree.add("/k/brokers/topics/new", R"({"partitions":{"0":[3]}})");
+    EXPECT_EQ(fact(tree.at("/k"), "offline"), "1");
+}
+
+TEST(KafkaSummary, ABrokerThatHasMigratedToKraftIsNotOffline) {
+    SummaryTree tree;
+    addKafkaCluster(tree);
+    tree.add("/k/migration", R"({"version":0,"kraft_controller_id":3000,"kraft_controller_epoch":1})");
+    tree.add("/k/controller", R"({"version":2,"brokerid":3000,"kraftControllerEpoch":1})");
+    const Summary summary = tree.at("/k");
+    EXPECT_EQ(column(summary, "partition", 2), "1|2");
+    EXPECT_EQ(fact(summary, "brokers"), "2+");
+    EXPECT_NE(fact(summary, "kraft").find("out of date"), std::string::npos);
+    // After a rollback, a broker is the controller again.
+    tree.add("/k/controller", R"({"version":2,"brokerid":2,"kraftControllerEpoch":-1})", 2);
+    EXPECT_EQ(fact(tree.at("/k"), "offline"), "2");
+}
+
+TEST(DubboSummary, CountsTheInstancesOfApplicationsAsProviders) {
+    SummaryTree tree;
+    tree.add("/dubbo/metadata");
+    tree.add("/dubbo/mapping/a.Shop", "shop, outlet");
+    tree.add("/dubbo/mapping/a.Stock", "shop");
+    tree.add("/services/shop/h1:50051", "{}", 1);
+    tree.add("/dubbo/outlet/h2:50051", "{}", 2);
+    EXPECT_EQ(column(tree.at("/dubbo"), "providers"), "2|1");
+    tree.add("/dubbo/a.Shop/consumers/consumer%3A%2F%2Fh3%2Fa.Shop%3Fside%3Dconsumer", "", 3);
+    tree.add("/dubbo/a.Pay/consumers/consumer%3A%2F%2Fh3%2Fa.Pay%3Fprovided-by%3Dshop", "", 3);
+    EXPECT_EQ(column(tree.at("/dubbo"), "providers"), "1|2|1");
+    EXPECT_EQ(fact(tree.at("/dubbo/a.Shop"), "applications"), "outlet, shop");
+    for (const char* path : {"/dubbo", "/dubbo/a.Shop", "/dubbo/a.Pay"})
+        EXPECT_TRUE(tree.at(path).warnings.empty() && tree.at(path).gaps.empty()) << path;
+
+    tree.add("/dubbo/mapping/a.Shop", "stopped");
+    EXPECT_TRUE(mentions(tree.at("/dubbo/a.Shop").warnings, "no enabled provider"));
+    EXPECT_TRUE(mentions(tree.at("/dubbo").warnings, "no providers: 1"));
+    tree.deny("/dubbo/mapping/a.Shop");
+    EXPECT_TRUE(tree.at("/dubbo/a.Shop").warnings.empty());
+    EXPECT_TRUE(mentions(tree.at("/dubbo/a.Shop").gaps, "ACL"));
+}
+
+TEST(PatroniSummary, ShowsTheStatesAndRolesOfPatronictl) {
+    SummaryTree tree;
+    const auto member = [&](const std::string& name, const std::string& fields) {
+        tree.add("/pg/members/" + name, R"({"api_url":"http://h","version":"4.0.10",)" + fields + "}", 1);
+    };
+    tree.add("/pg/initialize");
+    member("a", R"("role":"uninitialized","state":"initializing new cluster")");
+    EXPECT_EQ(tree.at("/pg").kind.id, "patroni");
+    EXPECT_TRUE(tree.at("/pg").warnings.empty());
+
+    tree.add("/pg/initialize", "7");
+    tree.add("/pg/leader", "a", 1);
+    tree.add("/pg/config",
+             R"({"synchronous_mode":"quorum","standby_cluster":{"create_replica_methods":[]}})");
+    tree.add("/pg/sync", R"({"leader":"a","quorum":0,"sync_standby":"x, B"})");
+    tree.add("/pg/status", "100");
+    tree.add("/pg/failover", R"({"leader":"a","scheduled_at":"2030-01-01T00:00:00+00:00"})");
+    member("a", R"("role":"primary","state":"running","pending_restart":true)");
+    member("b", R"("role":"replica","state":"running","replication_state":"streaming","xlog_location":90)");
+    member("c", R"("role":"replica","state":"running","replication_state":"in archive recovery")");
+    member("d", R"("role":"replica","state":"running","xlog_location":0)");
+    member("e", R"("role":"uninitialized","state":"creating replica")");
+    member("f", R"("role":"replica","state":"start failed")");
+    const Summary summary = tree.at("/pg");
+    EXPECT_EQ(column(summary, "state"),
+              "running|streaming|in archive recovery|running|creating replica|start failed");
+    EXPECT_EQ(column(summary, "role"), "leader|quorum standby|replica|replica|replica|replica");
+    EXPECT_EQ(column(summary, "lagBytes"), "-|10|?|?|?|?");
+    EXPECT_EQ(fact(summary, "pendingRestart"), "a");
+    EXPECT_EQ(fact(summary, "switchover"), "2030-01-01T00:00:00+00:00");
+    EXPECT_TRUE(mentions(summary.warnings, "not running: f"));
+    EXPECT_TRUE(mentions(summary.warnings, "not streaming: c, d"));
+    EXPECT_TRUE(summary.gaps.empty());
+
+    tree.add("/pg/config", R"({"synchronous_mode":false,"pause":"on"})");
+    EXPECT_EQ(column(tree.at("/pg"), "role"), "leader|replica|replica|replica|replica|replica");
+    EXPECT_TRUE(mentions(tree.at("/pg").warnings, "paused"));
+}
+
 } // namespace zk::summary

@@ -76,4 +76,40 @@ TEST(Secrets, AreMaskedInUrlsSettingsAndJson) {
         EXPECT_EQ(withoutSecrets(text), text);
 }
 
+TEST(Secrets, AreMaskedInTheFormatsOfApplications) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"digestType: HMAC\npassword: \"a\\\"b\"\ncToken: 7\n",
+         "digestType: HMAC\npassword: \"***\"\ncToken: 7\n"},
+        {"db.password=a&b c\r\nuser=ann\r\n", "db.password=***\r\nuser=ann\r\n"},
+        {"password:1234", "password:***"},
+        {R"({"pwd":1234,"url":"jdbc:x://h?password=a","n":1})",
+         R"({"pwd":***,"url":"jdbc:x://h?password=***","n":1})"},
+        {R"({"inner":"{\"apiKey\":\"a\",\"n\":1}"})", R"({"inner":"{\"apiKey\":\"***\",\"n\":1}"})"},
+        {"{\"credentials\": {\n\"solr\": \"a} b\"\n}, \"n\": 1}",
+         "{\"credentials\": ***\n***\n***, \"n\": 1}"},
+        {"\"salt=a,stored_key=b,server_key=c\"", "\"salt=a,stored_key=***"},
+        {"<password>a</password><user>b</user>", "<password>***</password><user>b</user>"},
+        {"<str name=\"secret\"><![CDATA[a<b]]></str>", "<str name=\"secret\">***]]></str>"},
+        {"<name>s3.secret.key</name>\n<value>a</value>", "<name>s3.secret.key</name>\n<value>***</value>"},
+        {"<p name=\"password\" value=\"a\"/>", "<p name=\"password\" value=\"***\"/>"},
+        {"token: |\n  a\n  b\nuser: c\n", "token: ***\n***\n***\nuser: c\n"},
+        {"-----BEGIN RSA PRIVATE KEY-----\na\n-----END RSA PRIVATE KEY-----",
+         "-----BEGIN RSA PRIVATE KEY-----\n***\n-----END RSA PRIVATE KEY-----"},
+        {"ATTACH USER a IDENTIFIED WITH plaintext_password BY 'b';",
+         "ATTACH USER a IDENTIFIED WITH plaintext_password BY '***';"},
+        {"a+b\nx%3Ftoken%3Dc\n", "a+b\nx?token=***\n"},
+    };
+    for (const auto& [text, masked] : cases)
+        EXPECT_EQ(withoutSecrets(text), masked);
+    for (const char* text : {"password: \"\"", "{\"tokenizer\":\"standard\",\"useToken\":true}",
+                             "passwordFile=/a", "url=http://h:80\nmail=a@b", "<secrets>\n<a>b</a></secrets>"})
+        EXPECT_EQ(withoutSecrets(text), text);
+}
+
+TEST(Secrets, ACellKeepsItsTextForRevealing) {
+    EXPECT_EQ(textCell("token=a").text.english(), "token=***");
+    EXPECT_EQ(textCell("token=a").revealed.english(), "token=a");
+    EXPECT_TRUE(textCell("user=a").revealed.empty());
+}
+
 } // namespace zk::summary
