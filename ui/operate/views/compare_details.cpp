@@ -31,10 +31,11 @@ void scrollEditorsTogether(const CodeEditor& left, const CodeEditor& right) {
 }
 
 void showAlignedText(CodeEditor& editor, const AlignedText& aligned, WhichSide side) {
-    editor.clearMarks();
-    editor.setText(aligned.text);
+    std::vector<std::pair<int, CodeEditor::Mark>> marks;
     for (const int row : aligned.changedRows)
-        editor.markLine(row, side == WhichSide::Left ? CodeEditor::Mark::Removed : CodeEditor::Mark::Added);
+        marks.emplace_back(row,
+                           side == WhichSide::Left ? CodeEditor::Mark::Removed : CodeEditor::Mark::Added);
+    editor.showMasked(aligned.text, marks);
 }
 
 } // namespace

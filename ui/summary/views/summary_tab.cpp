@@ -8,9 +8,19 @@
 #include <QPushButton>
 #include <QTabWidget>
 
+#include <algorithm>
+
 namespace viv {
 
-SummaryTab::SummaryTab(NodePage& page) : SummaryView(&page), page_(page) {
+SummaryTab::SummaryTab(NodePage& page)
+    : SummaryView(&page), page_(page), reveal_(new QPushButton(tr("Reveal secrets"), this)) {
+    reveal_->setObjectName(QStringLiteral("revealSummarySecrets"));
+    makeLink(*reveal_);
+    addToTitle(reveal_);
+    connect(reveal_, &QPushButton::clicked, this, [this] {
+        revealed_ = true;
+        showLoaded();
+    });
     auto* edit = new QPushButton(tr("&Edit value"), this);
     edit->setObjectName(QStringLiteral("editValue"));
     makeLink(*edit);
@@ -47,12 +57,27 @@ void SummaryTab::follow(const std::string& path, const zk::jute::Stat& stat) {
     const bool replacesValue = stat.dataLength == 0 && stat.numChildren > 0 && !page_.edit()->modified();
     if (tabs.currentWidget() == this || tabs.currentWidget() == editor)
         tabs.setCurrentWidget(replacesValue ? this : editor);
+    revealed_ = false;
     loader_.open(path);
 }
 
 void SummaryTab::showLoaded() {
-    if (loader_.summary() != nullptr) return showSummary(*loader_.summary());
-    showMessage(loader_.problem().isEmpty() ? tr("Reading the summary\u2026") : loader_.problem());
+    if (loader_.summary() == nullptr) {
+        reveal_->hide();
+        return showMessage(loader_.problem().isEmpty() ? tr("Reading the summary\u2026") : loader_.problem());
+    }
+    zk::summary::Summary summary = *loader_.summary();
+    bool hasSecrets = false;
+    const auto check = [&](zk::summary::Cell& cell) {
+        hasSecrets = hasSecrets || !cell.revealed.empty();
+        if (revealed_ && cell.revealed) cell.text = cell.revealed;
+    };
+    std::ranges::for_each(summary.facts, check, &zk::summary::Fact::value);
+    for (zk::summary::Table& table : summary.tables)
+        for (zk::summary::Row& row : table.rows)
+            std::ranges::for_each(row.cells, check);
+    reveal_->setVisible(hasSecrets && !revealed_);
+    showSummary(summary);
 }
 
 void SummaryTab::editValue() {

@@ -7,6 +7,8 @@
 #include "ui/summary/models/summary_loader.h"
 #include "ui/summary/views/summary_view.h"
 
+class QPushButton;
+
 namespace viv {
 
 class NodePage;
@@ -33,6 +35,8 @@ class SummaryTab : public SummaryView {
 
     NodePage& page_;
     SummaryLoader loader_;
+    QPushButton* reveal_;
+    bool revealed_ = false; // True if the user has revealed the secrets of this znode's summary.
     bool modified_ = false; // True if the value had unsaved edits when it was last checked.
 };
 

@@ -1,11 +1,13 @@
 #include "ui/value/views/code_editor.h"
 
+#include "summary/secrets.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/timestamp_text.h"
 
 #include <QAccessibleWidget>
 #include <QEvent>
 #include <QKeyEvent>
+#include <QPushButton>
 #include <QToolTip>
 #include <QVBoxLayout>
 
@@ -243,6 +245,28 @@ void CodeEditor::setText(std::string_view utf8) {
     text_ = filled_ < utf8.size() ? std::string(utf8) : std::string();
     changed();
     isWhole() ? finish() : fillOn_.start();
+}
+
+void CodeEditor::showMasked(const std::string& text, const std::vector<std::pair<int, Mark>>& marks) {
+    const auto display = [this, marks](const std::string& shown) {
+        if (reveal_ != nullptr) reveal_->hide();
+        clearMarks();
+        setText(shown);
+        for (const auto& [line, mark] : marks)
+            markLine(line, mark);
+    };
+    const std::string masked = zk::summary::withoutSecrets(text);
+    display(masked);
+    if (masked == text) return;
+    if (reveal_ == nullptr) {
+        reveal_ = new QPushButton(tr("Reveal secrets"), this);
+        reveal_->setAutoDefault(false);
+        makeLink(*reveal_);
+        static_cast<QVBoxLayout*>(layout())->insertWidget(0, reveal_, 0, Qt::AlignRight);
+    }
+    disconnect(reveal_, &QPushButton::clicked, this, nullptr);
+    connect(reveal_, &QPushButton::clicked, this, [display, text] { display(text); });
+    reveal_->show();
 }
 
 void CodeEditor::append(std::string_view utf8) {

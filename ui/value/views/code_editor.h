@@ -17,6 +17,7 @@
 #include <vector>
 
 class QsciLexer;
+class QPushButton;
 class QsciScintilla;
 
 namespace viv {
@@ -53,6 +54,9 @@ class CodeEditor : public QWidget {
     enum class Mark { Added, Removed, Conflict };
     void markLine(int line, Mark mark);
     void clearMarks();
+    // Shows a text that is only to be read, with these lines marked. Its secrets are masked until the user
+    // clicks a button, which appears above the text.
+    void showMasked(const std::string& text, const std::vector<std::pair<int, Mark>>& marks);
     QString selectedText() const;
     // Marks all places where these words stand; none for no words. In the beginning of the text that is done
     // at once, in the rest of a large one stretch by stretch, and foundMore() tells.
@@ -87,6 +91,7 @@ class CodeEditor : public QWidget {
     void changed();
 
     QsciScintilla* sci_;
+    QPushButton* reveal_ = nullptr; // Created when showMasked() first needs it.
     QFont letters_;
     QByteArray wanted_;
     bool matchCase_ = false, isStale_ = false; // the text has changed since

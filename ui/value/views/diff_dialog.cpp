@@ -65,10 +65,7 @@ Differences differencesOf(std::string_view before, std::string_view after) {
 }
 
 void showDifferences(CodeEditor& editor, const Differences& found) {
-    editor.clearMarks();
-    editor.setText(found.text);
-    for (const auto& [line, mark] : found.marks)
-        editor.markLine(line, mark);
+    editor.showMasked(found.text, found.marks);
 }
 
 DiffDialog::DiffDialog(const QString& title, const std::string& before, const std::string& after,

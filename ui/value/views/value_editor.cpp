@@ -1,5 +1,7 @@
 #include "ui/value/views/value_editor.h"
 
+#include "codecs/bookkeeper.h"
+#include "summary/secrets.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/views/style.h"
@@ -74,7 +76,8 @@ ValueEditor::ValueEditor(QWidget* parent)
     : QWidget(parent), text_(new CodeEditor(tr("Value as text"), this)), hex_(new HexView(this)),
       image_(new ImageView(this)), java_(new JavaOutlineView(this)), stack_(new QStackedWidget(this)),
       faces_(new QButtonGroup(this)), reading_(new QToolButton(this)), format_(new QToolButton(this)),
-      showWhole_(new QPushButton(tr("Show &all"), this)), note_(new QLabel(this)), bar_(new QWidget(this)),
+      showWhole_(new QPushButton(tr("Show &all"), this)),
+      reveal_(new QPushButton(tr("Reveal secrets"), this)), note_(new QLabel(this)), bar_(new QWidget(this)),
       shownAtOnce_(std::size_t(Settings::ruleOf(Choice::LargeValue).usual.toInt()) * 1024) {
     text_->setObjectName(QStringLiteral("value"));
     java_->setFont(fixedFont());
@@ -87,6 +90,7 @@ ValueEditor::ValueEditor(QWidget* parent)
     note_->setWordWrap(true);
     note_->setObjectName(QStringLiteral("note"));
     showWhole_->setObjectName(QStringLiteral("showWhole"));
+    reveal_->setObjectName(QStringLiteral("revealSecrets"));
     makeBar();
     find_ = new FindBar(*text_, this);
     pause_.setSingleShot(true);
@@ -96,9 +100,11 @@ ValueEditor::ValueEditor(QWidget* parent)
     connect(hex_, &HexView::edited, this, &ValueEditor::edited);
     connect(hex_, &HexView::placeChanged, this, &ValueEditor::refresh);
     connect(showWhole_, &QPushButton::clicked, this, &ValueEditor::showWhole);
+    connect(reveal_, &QPushButton::clicked, this, &ValueEditor::revealSecrets);
     auto* notes = new QHBoxLayout;
     notes->setSpacing(8);
     notes->addWidget(note_, 1);
+    notes->addWidget(reveal_);
     notes->addWidget(showWhole_);
     shrinkBeforePageScrolls(*stack_, 56);
     auto* column = makeScrollingColumn(*this);
@@ -151,7 +157,7 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
     if (edit_ == &edit) return setLock(lock);
     freeze();
     edit_ = &edit;
-    whole_ = edit.modified();
+    whole_ = revealed_ = edit.modified();
     lock_ = edit.modified() ? QString() : lock;
     connect(&edit, &ZnodeEdit::documentChanged, this, &ValueEditor::showDocument);
     connect(&edit, &ZnodeEdit::changed, this, &ValueEditor::arrange);
@@ -182,6 +188,15 @@ void ValueEditor::freeze() {
     hex_->setReadOnly(true);
 }
 
+// Returns the text to display, and records whether it hides anything.
+std::string ValueEditor::masked(std::string_view text) {
+    if (revealed_) return std::string(text);
+    const bool hidesAll = zk::codecs::hasUnnamedLedgerPassword(document().content(), reading().codecs);
+    std::string shown = hidesAll ? std::string(zk::summary::kMask) : zk::summary::withoutSecrets(text);
+    isMasked_ = isMasked_ || shown != text;
+    return shown;
+}
+
 // Puts what was read into the widgets, and what is typed on top of it.
 void ValueEditor::showDocument() {
     said_.clear();
@@ -191,10 +206,14 @@ void ValueEditor::showDocument() {
         const ValueDocument& document = this->document();
         // The text of a format has "name: value" lines, which the YAML colours suit.
         text_->setSyntax(reading().codecs.format != nullptr ? Syntax::Yaml : reading().syntax);
-        text_->setText(unbroken() || (large() && !whole_) ? beginningOf(document.text(), shownAtOnce_)
-                                                          : std::string_view(document.text()));
-        hex_->setBytes(reading().face == Face::Hex ? document.content() : std::string());
-        if (reading().face == Face::Java) java_->setPlainText(javaText(document.content()));
+        isMasked_ = false;
+        text_->setText(masked(unbroken() || (large() && !whole_) ? beginningOf(document.text(), shownAtOnce_)
+                                                                 : std::string_view(document.text())));
+        const bool hasHex =
+            reading().face == Face::Hex && !isMasked_ && masked(document.content()) == document.content();
+        hex_->setBytes(hasHex ? document.content() : std::string());
+        if (reading().face == Face::Java)
+            java_->setPlainText(fromUtf8(masked(javaText(document.content()).toStdString())));
         if (reading().face == Face::Image) image_->show(document.content());
         if (edit_ && edit_->isTyped())
             reading().face == Face::Hex ? hex_->setBytes(*edit_->shown())
@@ -219,6 +238,13 @@ QString ValueEditor::textLock() const {
 }
 
 QString ValueEditor::lockedBecause() const {
+    if (isMasked_) {
+        const QString hidden = reading().face == Face::Hex
+                                   ? tr("The bytes are hidden, because they contain a secret.")
+                                   : tr("Secrets are masked.");
+        const QString other = reading().face == Face::Text ? textLock() : lock_;
+        return oneAfterTheOther({hidden, other.isEmpty() ? tr("Reveal them to edit the value.") : other});
+    }
     switch (reading().face) {
     case Face::Text: return textLock();
     case Face::Hex: return lock_.isEmpty() ? document().bytesLockedBecause() : lock_;
@@ -234,8 +260,9 @@ void ValueEditor::arrange() {
     faces_->button(int(Face::Image))->setVisible(face == Face::Image || document().isImage());
     faces_->button(int(Face::Java))->setVisible(face == Face::Java || document().isJava());
     stack_->setCurrentIndex(int(face));
-    text_->setReadOnly(!edit_ || !textLock().isEmpty());
-    hex_->setReadOnly(!edit_ || underWay() || !lock_.isEmpty() || !document().bytesLockedBecause().isEmpty());
+    text_->setReadOnly(!edit_ || isMasked_ || !textLock().isEmpty());
+    hex_->setReadOnly(!edit_ || isMasked_ || underWay() || !lock_.isEmpty() ||
+                      !document().bytesLockedBecause().isEmpty());
     refresh();
 }
 
@@ -255,7 +282,8 @@ void ValueEditor::forgetFault() {
 }
 
 void ValueEditor::edited() {
-    if (!edit_) return;
+    if (!edit_ || isMasked_) return;
+    revealed_ = true; // The user has seen whatever is typed.
     forgetFault();
     pause_.start();
     edit_->type(reading().face == Face::Hex ? hex_->bytes() : text_->text());
@@ -292,9 +320,17 @@ void ValueEditor::read(const Reading& wanted) {
 }
 
 void ValueEditor::takeText(std::string_view text) {
+    if (isMasked_) revealSecrets();
     whole_ = true;
     arrange();
     text_->replaceText(text);
+}
+
+void ValueEditor::revealSecrets() {
+    if (!edit_) return;
+    revealed_ = true;
+    showDocument();
+    focusValue();
 }
 
 void ValueEditor::showWhole() {

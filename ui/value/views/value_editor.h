@@ -1,5 +1,6 @@
 // ValueEditor: shows the edit of a znode's value as text, in hex, as a picture or as an outline of Java
 // objects, and tells it what is typed. What cannot be given back exactly is not edited, and a note says why.
+// A value with secrets is masked and read-only until the user reveals them, so the mask is never saved.
 #pragma once
 
 #include <QPointer>
@@ -70,6 +71,8 @@ class ValueEditor : public QWidget {
     void check();
     void find(); // in the text
     void showWhole();
+    // Shows the secrets and allows editing, until another znode is displayed.
+    void revealSecrets();
 
   private:
     static constexpr std::size_t kLongestLine =
@@ -81,6 +84,7 @@ class ValueEditor : public QWidget {
     void addCodecMenu(QMenu& menu, zk::codecs::Layer layer);
     void editCodecRules();
     void showDocument();
+    std::string masked(std::string_view text);
     void arrange();
     void refresh();
     void edited();
@@ -96,6 +100,7 @@ class ValueEditor : public QWidget {
     ViewChoices* choices_ = nullptr;
     QString lock_, said_;
     bool whole_ = false;
+    bool revealed_ = false, isMasked_ = false; // isMasked_ is true while the view differs from the value.
     bool saidIsProblem_ = true; // Whether said_ reports an error.
     CodeEditor* text_;
     HexView* hex_;
@@ -104,7 +109,7 @@ class ValueEditor : public QWidget {
     QStackedWidget* stack_;
     QButtonGroup* faces_;
     QToolButton *reading_, *format_;
-    QPushButton* showWhole_;
+    QPushButton *showWhole_, *reveal_;
     QLabel* note_;
     FindBar* find_;
     QTimer pause_; // in the typing, to look for faults

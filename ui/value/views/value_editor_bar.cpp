@@ -197,6 +197,7 @@ void ValueEditor::refresh() {
             name == QLatin1String("check") || (ofReading && reading().syntax == Syntax::Json) ||
             (!ofReading && !document().isLaidOut() && hasLayout(reading().syntax) && !text_->isReadOnly()));
     }
+    reveal_->setVisible(isMasked_);
     showWhole_->setVisible(textFace && large() && !whole_ && !unbroken());
     QString note = said_.isEmpty() ? lockedBecause() : said_;
     if (reading().face == Face::Hex && note.isEmpty()) note = hex_->place();

@@ -7,6 +7,7 @@
 #include <QAbstractItemModelTester>
 #include <QClipboard>
 #include <QLabel>
+#include <QPushButton>
 #include <QTabWidget>
 
 namespace viv::test {
@@ -39,6 +40,19 @@ class Summaries : public LabWindow {
         table().setFocus();
     }
 };
+
+TEST_F(Summaries, SecretsAreMaskedUntilTheyAreRevealed) {
+    make("/job");
+    make("/job/a__lock__", "token=s3cret", zk::jute::CreateMode::EphemeralSequential);
+    make("/other");
+    ASSERT_TRUE(go("/job"));
+    EXPECT_TRUE(showsContenders(QStringLiteral("token=***")));
+    child<QPushButton>("revealSummarySecrets")->click();
+    EXPECT_TRUE(showsContenders(QStringLiteral("token=s3cret")));
+    ASSERT_TRUE(go("/other"));
+    ASSERT_TRUE(go("/job"));
+    EXPECT_TRUE(showsContenders(QStringLiteral("token=***")));
+}
 
 TEST_F(Summaries, ReplaceOnlyTheEmptyValueOfAParent) {
     openLock();

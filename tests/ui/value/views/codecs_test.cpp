@@ -4,6 +4,7 @@
 #include "tests/core/codecs/samples.h"
 #include "ui/value/views/codec_rules_dialog.h"
 #include "ui/value/views/conflict_dialog.h"
+#include "ui/value/views/diff_dialog.h"
 #include "ui/value/views/hex_view.h"
 
 #include <QComboBox>
@@ -75,6 +76,48 @@ TEST_F(ValueCodecs, TimestampsShowDatesOnHover) {
     make("/java", codec_samples::bytesOfHex("aced000574000a") + "1700000000");
     ASSERT_TRUE(go("/java"));
     EXPECT_TRUE(showsDateOnHover(*editor().findChild<QPlainTextEdit*>()));
+}
+
+TEST_F(ValueCodecs, ASecretIsMaskedAndTheMaskIsNeverSaved) {
+    const std::string stored = "user=ann\npassword=s3cret\n";
+    make("/db", stored);
+    make("/other");
+    ASSERT_TRUE(go("/db"));
+    EXPECT_EQ(editor().edit().text(), "user=ann\npassword=***\n");
+    EXPECT_TRUE(editor().edit().isReadOnly());
+    editor().edit().replaceText("user=bob\npassword=***\n");
+    EXPECT_FALSE(editor().modified());
+
+    child<QPushButton>("revealSecrets")->click();
+    EXPECT_FALSE(editor().edit().isReadOnly());
+    editor().edit().replaceText(replaced(editor().edit().text(), "ann", "bob"));
+    saveAndExpect("/db", "user=bob\npassword=s3cret\n");
+    ASSERT_TRUE(go("/other"));
+    EXPECT_TRUE(child<QPushButton>("revealSecrets")->isHidden());
+    ASSERT_TRUE(go("/db"));
+    EXPECT_EQ(editor().edit().text(), "user=bob\npassword=***\n");
+}
+
+TEST_F(ValueCodecs, AComparisonMasksSecretsUntilTheyAreRevealed) {
+    DiffDialog dialog(QStringLiteral("Changes"), "token=old\n", "token=new\n", {});
+    EXPECT_EQ(dialog.lines().text(), "- token=***\n+ token=***\n");
+    dialog.lines().findChild<QPushButton*>()->click();
+    EXPECT_EQ(dialog.lines().text(), "- token=old\n+ token=new\n");
+}
+
+TEST_F(ProtobufValues, ALedgerPasswordIsMaskedInEveryView) {
+    make("/L0001", codec_samples::kLedger);
+    ASSERT_TRUE(go("/L0001"));
+    EXPECT_NE(editor().edit().text().find("password: \"***\""), std::string::npos) << editor().edit().text();
+    editor().showFace(int(Face::Hex));
+    EXPECT_EQ(editor().hex().bytes(), "");
+    Reading numbered{editor().reading().codecs};
+    numbered.codecs.format = zk::codecs::findCodec("protobuf-raw");
+    editor().read(numbered);
+    EXPECT_EQ(editor().edit().text(), "***");
+    child<QPushButton>("revealSecrets")->click();
+    editor().takeText(replaced(editor().edit().text(), "9: 2", "9: 1"));
+    saveAndExpect("/L0001", replaced(codec_samples::kLedger, "H\x02", "H\x01"));
 }
 
 TEST_F(ProtobufValues, AConflictIsMergedByField) {
