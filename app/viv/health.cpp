@@ -27,6 +27,7 @@ constexpr std::size_t kQueuedReports = 16, kReportedEvents = 1000;
 
 struct HealthArguments {
     std::string servers = "127.0.0.1:2181", reportFile;
+    std::string adminScheme, adminTrust;
     double interval = 0, timeout = 4; // In seconds. The default interval depends on `watch`.
     int adminPort = 0;
     std::int64_t packetLimit = health::kDefaultPacketLimit;
@@ -85,6 +86,10 @@ Result<health::MonitorOptions> monitorOptionsOf(const HealthArguments& arguments
     if (arguments.interval > 0) options.interval = duration(arguments.interval);
     options.timeout = duration(arguments.timeout);
     if (arguments.adminPort != 0) options.adminPort = static_cast<std::uint16_t>(arguments.adminPort);
+    const auto transport = health::parseAdminTransport(arguments.adminScheme, arguments.adminTrust);
+    if (!transport)
+        return Error{Errc::Malformed, Core::tr("%1: %2", std::string("--admin-scheme"), transport.error())};
+    options.adminTransport = *transport;
     options.packetLimit = arguments.packetLimit;
     options.survey = !arguments.noSurvey;
     return options;
@@ -203,6 +208,16 @@ void addHealthCommand(CLI::App& program, Action& chosen) {
         .add_option("--admin-port", arguments->adminPort,
                     "Use the AdminServer on this port for four-letter words that the servers do not allow")
         ->check(CLI::Range(1, 65535));
+    command
+        .add_option(
+            "--admin-scheme", arguments->adminScheme,
+            "The AdminServer's scheme, http or https. The default is https if the client port uses TLS")
+        ->needs("--admin-port");
+    command
+        .add_option("--admin-trust", arguments->adminTrust,
+                    "Use HTTPS for the AdminServer and trust the certificate authorities in this file")
+        ->check(CLI::ExistingFile)
+        ->needs("--admin-port");
     command.add_option("--packet-limit", arguments->packetLimit, "The ensemble's jute.maxbuffer, in bytes")
         ->check(CLI::Range(std::int64_t{1}, std::int64_t{INT32_MAX}))
         ->capture_default_str();

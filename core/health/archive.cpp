@@ -90,6 +90,7 @@ struct Archive::Unwritten {
     tables::SampleRows samples;
     std::vector<Event> events;
     std::map<SessionId, SessionInfo> sessions;
+    WallTime since; // The time of the first report, even if that has been discarded.
 
     std::size_t size() const { return samples.size() + events.size() + sessions.size(); }
 };
@@ -119,7 +120,7 @@ Result<void> Archive::open(const std::string& file) {
         }
         application = number("PRAGMA application_id");
         schema = number("PRAGMA user_version");
-        writer_ = number("SELECT random()").value_or(0);
+        if (writer_ == 0) writer_ = number("SELECT random()").value_or(0);
     });
     if (!opened) return opened;
     const auto unsupported = boost::system::errc::make_error_code(boost::system::errc::not_supported);
@@ -133,8 +134,18 @@ Result<void> Archive::open(const std::string& file) {
     return {};
 }
 
+Result<void> Archive::openCopyOf(const Archive& other) {
+    if (auto opened = open({}); !opened) return opened;
+    if (other.database_) database_->copyFrom(*other.database_);
+    *unwritten_ = *other.unwritten_;
+    now_ = other.now_;
+    writer_ = other.writer_;
+    return {};
+}
+
 Result<void> Archive::record(const Report& report) {
     now_ = report.time;
+    if (unwritten_->size() == 0) unwritten_->since = now_;
     for (const Member& member : report.members) {
         if (member.state == State::Unknown && member.polled.ms == 0) continue;
         const HistoryPoint point = historyPointOf(member, report.interval);
@@ -153,7 +164,14 @@ Result<void> Archive::record(const Report& report) {
     if (unwritten_->size() < limits_.unwritten) return {};
     const auto flushed = flush();
     if (!flushed) {
+        const WallTime since = unwritten_->since;
         *unwritten_ = {};
+        unwritten_->since = since;
+        unwritten_->events.push_back(
+            {now_, Event::Kind::Started, Severity::Warning,
+             Core::tr("The history from %1 to %2 is missing, because the history file "
+                      "could not be written",
+                      isoUtcTime(since), isoUtcTime(now_))});
         sessions_.reset(); // The next report then counts as changed in every session.
     }
     return flushed;
@@ -175,6 +193,9 @@ void Archive::recordSessions(const SessionList& list) {
 
 Result<void> Archive::flush() {
     if (unwritten_->size() == 0) return {};
+    if (!database_)
+        return Error{make_error_code(boost::system::errc::io_error),
+                     Core::tr("The history file is not open.")};
     const std::size_t rows = writtenSincePruning_ + unwritten_->size();
     const bool prunes =
         !pruned_ || std::abs(now_.ms - pruned_->ms) >= kPruningIntervalMs || rows >= kPruningRows;

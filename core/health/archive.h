@@ -45,12 +45,16 @@ class Archive {
     ~Archive();
 
     // Opens the file (a UTF-8 path), or creates it and its directory, private to this user. If `file` is
-    // empty, the history is kept in memory. This must succeed before the other functions are used. It may be
+    // empty, the history is kept in memory. This must succeed before the history is read. It may be
     // called again after an error; the unwritten changes then go to the new file.
     Result<void> open(const std::string& file);
+    // Opens a history in memory that starts with the unwritten changes of `other`, and with its stored
+    // history if that can be read. It can replace `other` while the file is not writable.
+    Result<void> openCopyOf(const Archive& other);
 
     // Collects the report's metrics, events and changed sessions in memory. If too many changes are unwritten
-    // and flush() fails, they are discarded and the error is returned.
+    // and flush() fails, they are replaced by an event that states the missing period, and the error is
+    // returned.
     Result<void> record(const Report& report);
     // Writes the collected changes in one transaction, and occasionally deletes expired data. After an error,
     // the changes remain collected.

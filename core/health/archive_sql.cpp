@@ -34,6 +34,13 @@ void SqlDatabase::execute(const std::string& sql) {
     if (!failure_) check(sqlite3_exec(handle_, sql.c_str(), nullptr, nullptr, nullptr));
 }
 
+void SqlDatabase::copyFrom(SqlDatabase& source) {
+    sqlite3_backup* const backup = sqlite3_backup_init(handle_, "main", source.handle_, "main");
+    if (backup == nullptr) return;
+    sqlite3_backup_step(backup, -1);
+    sqlite3_backup_finish(backup); // This rolls an incomplete copy back.
+}
+
 bool SqlDatabase::check(int status) {
     if (failure_) return false;
     if (status == SQLITE_OK || status == SQLITE_ROW || status == SQLITE_DONE) return true;

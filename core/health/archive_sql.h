@@ -30,6 +30,8 @@ class SqlDatabase {
     Result<void> transaction(Access access, const std::function<void()>& body);
     // Runs statements that have no parameters.
     void execute(const std::string& sql);
+    // Replaces the contents with those of `source`. If that cannot be read, nothing changes.
+    void copyFrom(SqlDatabase& source);
 
   private:
     friend class SqlStatement;

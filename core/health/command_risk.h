@@ -1,20 +1,57 @@
-// Classifies the commands that a user can send to a server, so that the console and the shell can ask for
-// confirmation, and so that a read-only connection changes nothing. May be used on any thread.
+// The table of everything that Vivarium sends to a server in order to look at it. The table decides what the
+// monitor sends automatically, what the user must confirm, and what is refused on which versions. The manual
+// page requests.md is generated from it. The functions may be called on any thread.
 #pragma once
 
 #include "health/monitor.h"
+
+#include <span>
 
 namespace zk::health {
 
 enum class CommandRisk {
     None,         // The command only reads, and is cheap.
-    Expensive,    // The command only reads, but can stall a server that has many watches or sessions.
+    Expensive,    // The command only reads, but can stall a large or busy server.
     ChangesState, // The command changes something on the server, or is not known to be harmless.
+    Refused,      // The command is never sent.
 };
 
-// Returns the risk of a command of Apache ZooKeeper, Vivarium or ClickHouse Keeper. A query string is
-// ignored. An unknown command counts as ChangesState, because newer servers add such commands, and because an
-// HTTP server accepts many spellings of one path.
+struct RequestRow {
+    // A `Command` is both a four-letter word and an AdminServer command. A `Session` request is a client's.
+    enum class Route { Command, Word, AdminServer, Session };
+    using Version = std::array<int, 3>;
+    // A range of Apache ZooKeeper's versions. It includes `from` and excludes `before`.
+    struct Versions {
+        std::string_view label; // For the manual. It is empty if the row applies to all other servers.
+        Version from = {}, before = {};
+    };
+
+    Route route;
+    std::vector<std::string_view> names; // For an AdminServer command, any one of its aliases.
+    Versions versions;
+    CommandRisk risk;
+    bool automatic;        // True if the request may be sent without an action by the user.
+    std::string_view cost; // For the manual: the work that Apache ZooKeeper does, and known defects.
+    Sentence refusal = {}; // The reason and the alternative, if the risk is Refused.
+};
+
+// Returns the table. The first row that matches a request and a server applies.
+std::span<const RequestRow> requestTable();
+
+// Returns the risk of a command of Apache ZooKeeper, Vivarium or ClickHouse Keeper, on a server that has no
+// known defect. A query string is ignored. An unknown command counts as ChangesState, because newer servers
+// add such commands, and because an HTTP server accepts many spellings of one path.
 CommandRisk riskOf(const Command& command);
+// Does the same for a client request, which is named like the function of client::Client.
+CommandRisk riskOfRequest(std::string_view name);
+
+// Returns true if the monitor may send the command to this server without an action by the user.
+bool isAutomatic(const Command& command, Product product, std::string_view version);
+
+// Returns true if the command is refused on some versions, so that the version must be read first.
+bool needsVersion(const Command& command);
+// Returns why the command must not be sent to this server, in whole sentences, or an empty message. `version`
+// is Sample::version. It counts as unknown unless it starts with three numbers.
+Sentence refusalOf(const Command& command, Product product, std::string_view version);
 
 } // namespace zk::health

@@ -4,6 +4,7 @@
 // implementation, and must neither block nor destroy the monitor.
 #pragma once
 
+#include "health/admin_transport.h"
 #include "health/report.h"
 #include "health/tracker.h"
 
@@ -21,6 +22,7 @@ struct MonitorOptions {
     Duration timeout = std::chrono::seconds(4); // After this time, a silent member is NotResponding.
     // The port of the members' AdminServers. It is never guessed: without it, no HTTP request is sent.
     std::optional<std::uint16_t> adminPort;
+    AdminTransport adminTransport;
     std::int64_t packetLimit = kDefaultPacketLimit; // The ensemble's jute.maxbuffer, in bytes.
     bool survey = true;                             // If false, the tree is not surveyed (see survey.h).
 };
@@ -31,6 +33,7 @@ struct Command {
     Kind kind = Kind::Word;
     std::string name; // A four-letter word, or an AdminServer command with an optional query string.
     std::optional<std::uint16_t> adminPort = {}; // Overrides MonitorOptions::adminPort.
+    AdminTransport adminTransport = {};          // The fields that are set override those of MonitorOptions.
 };
 
 struct Reply {
@@ -53,7 +56,7 @@ class Monitor {
     // arrives, so a silent member does not delay the others. `done` is called after the last one.
     // Both may call send() again. A command for all members first waits for the discovery of the members, for
     // at most the timeout. An invalid command, or an address that is not a member, gives a reply with a
-    // problem.
+    // problem. So does a command that command_risk.h refuses for the member's version.
     virtual void send(Command command, std::optional<client::Address> member, std::function<void(Reply)> each,
                       std::function<void()> done) = 0;
 };
@@ -66,12 +69,15 @@ struct SnapshotRequest {
     std::string directory;      // The data directory to create. It must not exist.
     // How long the server may be silent. It writes the whole snapshot before it responds.
     Duration timeout = std::chrono::minutes(5);
+    AdminTransport transport = {};
 };
 // Receives the bytes so far, and the total or 0 if that is not known yet. Returning false cancels the
 // download.
 using OnDownloaded = std::function<bool(std::uint64_t bytes, std::uint64_t total)>;
 // Downloads a snapshot into a directory that only this user can read. Unlike the other functions here, it
-// blocks, and calls `progress` on the same thread. If it fails, it removes what it has written.
+// blocks, and calls `progress` on the same thread. If it fails, it removes what it has written. It first
+// reads the server's version. If that is unknown or unsafe, it fails with errc::not_supported and sends
+// nothing else.
 using SnapshotDownloader = std::function<Result<void>(const SnapshotRequest&, const OnDownloaded& progress)>;
 
 // Starts monitors. It must outlive them.

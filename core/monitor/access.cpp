@@ -95,15 +95,23 @@ bool Access::sharesHost(const client::Address& member) const {
     });
 }
 
-Result<std::shared_ptr<const net::TlsContext>> Access::tls() {
-    if (!connection_.tls) return std::shared_ptr<const net::TlsContext>();
-    if (!tls_) {
-        auto opened = net::TlsSource::open(*connection_.tls, net::TlsContext::Side::Client);
+Result<std::shared_ptr<const net::TlsContext>> Access::tls(const health::AdminTransport* admin) {
+    if (admin ? !admin->usesHttps(connection_) : !connection_.tls)
+        return std::shared_ptr<const net::TlsContext>();
+    const std::string trustFile = admin ? admin->trustFile : std::string();
+    std::unique_ptr<net::TlsSource>& source = tls_[trustFile];
+    if (!source) {
+        TlsOptions options = connection_.tls.value_or(TlsOptions());
+        if (!trustFile.empty() && trustFile != options.trustStore.location) {
+            options.trustStore = {};
+            options.trustStore.location = trustFile;
+        }
+        auto opened = net::TlsSource::open(options, net::TlsContext::Side::Client);
         if (!opened) return opened.error();
-        tls_ = std::move(*opened);
+        source = std::move(*opened);
     }
     Sentence trouble, news; // If new files are unusable, the previous context stays in use.
-    return tls_->context(trouble, news);
+    return source->context(trouble, news);
 }
 
 } // namespace zk::monitor

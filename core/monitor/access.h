@@ -2,6 +2,8 @@
 // timeout. Use it on the loop's thread.
 #pragma once
 
+#include "health/admin_transport.h"
+#include "health/sample.h"
 #include "net/proxy.h"
 #include "net/route.h"
 #include "net/tls.h"
@@ -27,11 +29,13 @@ class Access {
 
     // Returns the tunnel, or null if the connection has none or the program does not support tunnels.
     const std::shared_ptr<net::Route>& route() const { return route_; }
-    // Returns the TLS context, or null for a plain connection. Fails if the key or trust store cannot be
-    // read.
-    Result<std::shared_ptr<const net::TlsContext>> tls();
+    // Returns the TLS context for an AdminServer, or for a client port if `admin` is null. The context is
+    // null for a plain connection. Fails if the key or trust store cannot be read.
+    Result<std::shared_ptr<const net::TlsContext>> tls(const health::AdminTransport* admin);
 
     Duration timeout{}; // How long a server may be silent.
+    health::AdminTransport adminTransport;
+    std::vector<health::MemberInfo> identities; // The members, with their IDs if those are known.
     // Returns the proxy settings. It is called for each connection, so that a change takes effect.
     std::function<net::ProxySettings()> proxies = net::systemProxies;
 
@@ -45,7 +49,7 @@ class Access {
     const std::shared_ptr<Secrets> secrets_;
     std::vector<client::Address> members_, forwarded_;
     std::shared_ptr<net::Route> route_;
-    std::unique_ptr<net::TlsSource> tls_;
+    std::map<std::string, std::unique_ptr<net::TlsSource>> tls_; // By AdminTransport::trustFile.
 };
 
 } // namespace zk::monitor

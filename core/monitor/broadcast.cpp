@@ -1,5 +1,6 @@
 #include "monitor/broadcast.h"
 
+#include "health/command_risk.h"
 #include "health/responses.h"
 #include "net/clock.h"
 
@@ -34,12 +35,9 @@ Sentence problemOf(const health::Command& command) {
                command.name.find_first_not_of(kWordLetters) != std::string::npos) {
         return Core::tr("\"%1\" is not a valid four-letter word. Use four lower-case letters, such as srvr.",
                         command.name);
-    } else if (command.name == "stmk") {
-        return Core::tr(
-            "stmk is not supported, because it needs a binary argument. Use the AdminServer command "
-            "set_trace_mask?traceMask=NUMBER instead.");
     }
-    return {};
+    return health::needsVersion(command) ? Sentence()
+                                         : health::refusalOf(command, health::Product::Unknown, {});
 }
 
 Broadcast::Broadcast(const std::shared_ptr<Access>& access, health::Command command,
@@ -48,13 +46,27 @@ Broadcast::Broadcast(const std::shared_ptr<Access>& access, health::Command comm
     : command_(std::move(command)), started_(net::now()), each_(std::move(each)), done_(std::move(done)),
       awaited_(members.size()) {
     for (const health::MemberInfo& member : members) {
-        Channel& channel = *channels_.emplace_back(std::make_unique<Channel>(access, member.address));
-        const auto take = [this, member](Response response) { received(member, std::move(response)); };
-        if (command_.kind == health::Command::Kind::Word)
-            channel.sendWord(command_.name, take);
+        Channel* const channel =
+            channels_.emplace_back(std::make_unique<Channel>(access, member.address, command_.adminTransport))
+                .get();
+        if (health::needsVersion(command_))
+            channel->checkVersion(command_, [this, channel, member](const Sentence& refusal) {
+                refusal ? finish(member, refusal, {}) : send(*channel, member);
+            });
         else
-            channel.sendAdmin(*command_.adminPort, command_.name, take);
+            send(*channel, member);
     }
+}
+
+void Broadcast::send(Channel& channel, const health::MemberInfo& member) {
+    const auto take = [this, member](Response response) {
+        const Sentence problem = refusalIn(response);
+        finish(member, problem, problem ? std::string() : std::move(response.text));
+    };
+    if (command_.kind == health::Command::Kind::Word)
+        channel.sendWord(command_.name, take);
+    else
+        channel.sendAdmin(*command_.adminPort, command_.name, take);
 }
 
 Sentence Broadcast::refusalIn(const Response& response) const {
@@ -73,9 +85,8 @@ Sentence Broadcast::refusalIn(const Response& response) const {
     return error.empty() ? Sentence() : Core::tr("The AdminServer reported an error: %1", error);
 }
 
-void Broadcast::received(const health::MemberInfo& member, Response response) {
-    const Sentence problem = refusalIn(response);
-    each_({member, problem ? std::string() : std::move(response.text), problem, net::now() - started_});
+void Broadcast::finish(const health::MemberInfo& member, const Sentence& problem, std::string text) {
+    each_({member, std::move(text), problem, net::now() - started_});
     if (--awaited_ == 0) std::exchange(done_, nullptr)();
 }
 

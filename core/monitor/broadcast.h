@@ -19,7 +19,8 @@ class Broadcast {
               std::function<void()> done);
 
   private:
-    void received(const health::MemberInfo& member, Response response);
+    void send(Channel& channel, const health::MemberInfo& member);
+    void finish(const health::MemberInfo& member, const Sentence& problem, std::string text);
     Sentence refusalIn(const Response& response) const;
 
     const health::Command command_;

@@ -1,6 +1,9 @@
 #include "monitor/channel.h"
 
+#include "health/command_risk.h"
 #include "health/responses.h"
+
+#include <algorithm>
 
 namespace zk::monitor {
 
@@ -13,6 +16,7 @@ Response failedResponse(Sentence problem) {
 // Replaces an HTTP response with its body.
 Response httpBodyOf(Response response, const std::string& server) {
     if (response.outcome != Response::Outcome::Received) return response;
+    if (response.text.starts_with("\x15\x03")) return failedResponse(Core::tr("%1 requires HTTPS", server));
     constexpr std::string_view kVersion = "HTTP/1.x ";
     const std::size_t end = response.text.find("\r\n\r\n");
     if (!response.text.starts_with("HTTP/1.") || end == std::string::npos || end < kVersion.size() + 3)
@@ -28,20 +32,35 @@ Response httpBodyOf(Response response, const std::string& server) {
 
 } // namespace
 
-Channel::Channel(std::shared_ptr<Access> access, client::Address member)
-    : access_(std::move(access)), member_(std::move(member)) {}
+Sentence adminServerAdvice(const health::AdminTransport& transport, const client::Options& connection) {
+    if (transport.usesHttps(connection))
+        return Core::tr(
+            "Check the AdminServer port and the trusted certificates. The AdminServer must accept "
+            "HTTPS (admin.forceHttps or admin.portUnification), unless you set its scheme to HTTP.");
+    return Core::tr(
+        "Check the AdminServer port, and admin.enableServer and admin.serverAddress in zoo.cfg. If "
+        "admin.forceHttps is set, set the AdminServer's scheme to HTTPS.");
+}
+
+Channel::Channel(std::shared_ptr<Access> access, client::Address member, health::AdminTransport transport)
+    : access_(std::move(access)), member_(std::move(member)), transport_(std::move(transport)) {}
+
+health::AdminTransport Channel::transport() const {
+    health::AdminTransport merged = access_->adminTransport;
+    if (transport_.scheme != health::AdminTransport::Scheme::AsClientPort) merged.scheme = transport_.scheme;
+    if (!transport_.trustFile.empty()) merged.trustFile = transport_.trustFile;
+    return merged;
+}
 
 void Channel::sendWord(std::string_view word, Done done) {
-    exchange(member_, std::string(word), std::move(done));
+    exchange(member_, nullptr, std::string(word), std::move(done));
 }
 
 void Channel::sendAdmin(std::uint16_t port, const std::string& command, Done done) {
     if (ownsAdminServer_ || !access_->sharesHost(member_)) return get(port, command, std::move(done));
     get(port, "conf", [this, port, command, done = std::move(done)](Response response) {
         if (response.outcome != Response::Outcome::Received) return done(std::move(response));
-        health::Sample sample;
-        health::parseAdminResponse(health::Topic::Settings, response.text, sample);
-        ownsAdminServer_ = sample.settings["clientPort"] == std::to_string(member_.port);
+        ownsAdminServer_ = isOwnConfiguration(response.text);
         if (ownsAdminServer_) return get(port, command, done);
         done(failedResponse(
             Core::tr("several members run on %1, and the AdminServer on port %2 does not report "
@@ -50,17 +69,42 @@ void Channel::sendAdmin(std::uint16_t port, const std::string& command, Done don
     });
 }
 
+bool Channel::isOwnConfiguration(std::string_view json) const {
+    health::Sample sample;
+    health::parseAdminResponse(health::Topic::Settings, json, sample);
+    if (sample.settings["clientPort"] == std::to_string(member_.port)) return true;
+    // An AdminServer does not report the TLS port, so the ID identifies the member.
+    const auto member = std::ranges::find(access_->identities, member_, &health::MemberInfo::address);
+    return access_->connection().tls && member != access_->identities.end() && member->id.value_or(0) > 0 &&
+           sample.settings["serverId"] == std::to_string(*member->id);
+}
+
+void Channel::checkVersion(const health::Command& command, std::function<void(Sentence)> done) {
+    sendAdmin(*command.adminPort, "srvr", [this, command, done = std::move(done)](const Response& response) {
+        health::Sample sample;
+        health::parseAdminResponse(health::Topic::Status, response.text, sample);
+        // A development build can be older than the fixes in the release that it is named after.
+        if (response.text.find("-SNAPSHOT") != std::string::npos) sample.version.clear();
+        const Sentence refusal = health::refusalOf(command, sample.product, sample.version);
+        if (!response.problem) return done(refusal);
+        done(Core::tr("The server's version could not be read: %1. %2 %3", response.problem,
+                      adminServerAdvice(transport(), access_->connection()), refusal));
+    });
+}
+
 // With HTTP/1.0, the server sends no chunks and closes the connection after the response.
 void Channel::get(std::uint16_t port, const std::string& command, Done done) {
     const client::Address server{member_.host, port};
     const std::string name = client::toString(server);
+    const health::AdminTransport admin = transport();
     exchange(
-        server, "GET /commands/" + command + " HTTP/1.0\r\nHost: " + name + "\r\n\r\n",
+        server, &admin, "GET /commands/" + command + " HTTP/1.0\r\nHost: " + name + "\r\n\r\n",
         [name, done = std::move(done)](Response response) { done(httpBodyOf(std::move(response), name)); });
 }
 
-void Channel::exchange(const client::Address& server, std::string request, Done done) {
-    exchange_ = std::make_unique<Exchange>(*access_, server, ip_, std::move(request),
+void Channel::exchange(const client::Address& server, const health::AdminTransport* admin,
+                       std::string request, Done done) {
+    exchange_ = std::make_unique<Exchange>(*access_, server, admin, ip_, std::move(request),
                                            [this, done = std::move(done)](Response response) {
                                                exchange_.reset();
                                                if (!response.ip.empty()) ip_ = response.ip;

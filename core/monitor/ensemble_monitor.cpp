@@ -51,6 +51,7 @@ void EnsembleMonitor::configure(health::MonitorOptions options) {
     // The same options may work now, for example after kinit.
     if (session_ && session_->hasFailedAuthentication()) session_.reset();
     access_->timeout = options_.timeout;
+    access_->adminTransport = options_.adminTransport;
     roster_.setAddresses(options_.connection.connect.servers, options_.addedMembers,
                          options_.connection.tls.has_value());
     applyPlan();
@@ -74,6 +75,7 @@ void EnsembleMonitor::updateAccess(std::optional<std::uint16_t> adminPort) {
     std::vector<client::Address> members;
     for (const health::MemberInfo& member : plan_.membership.members)
         members.push_back(member.address);
+    access_->identities = plan_.membership.members;
     // The session moves to the new tunnel, so that the old ssh can end.
     if (access_->setServers(members, plan_.probes, adminPort)) session_.reset();
     updateSession();
@@ -241,12 +243,7 @@ void EnsembleMonitor::addGaps(health::Report& report) const {
     if (failed != targets_.end())
         add(Core::tr("The AdminServer of %1 cannot be used: %2.", failed->first,
                      failed->second.poller->adminProblem()),
-            options_.connection.tls
-                ? Core::tr(
-                      "Check the AdminServer port. Because the connection uses TLS, the AdminServer must "
-                      "accept HTTPS (admin.forceHttps or admin.portUnification).")
-                : Core::tr("Check the AdminServer port, and admin.enableServer and admin.serverAddress in "
-                           "zoo.cfg."));
+            adminServerAdvice(options_.adminTransport, options_.connection));
     if (session_ && session_->problem() && report.quorum.exists)
         add(Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
                      session_->problem()),

@@ -14,13 +14,13 @@ constexpr std::chrono::milliseconds kTunnelReasonDelay{100};
 
 } // namespace
 
-Exchange::Exchange(Access& access, client::Address server, const std::string& ip, std::string request,
-                   Done done, Sink sink)
+Exchange::Exchange(Access& access, client::Address server, const health::AdminTransport* admin,
+                   const std::string& ip, std::string request, Done done, Sink sink)
     : access_(access), server_(std::move(server)), route_(access.route()),
       giveUpAt_(net::now() + kTimeoutsPerExchange * access.timeout), done_(std::move(done)),
       sink_(std::move(sink)), out_(std::move(request)), timer_(access.loop()) {
     timer_.at(net::now() + access.timeout, [this] { timedOut(); });
-    if (auto tls = access.tls(); tls) {
+    if (auto tls = access.tls(admin); tls) {
         tls_ = std::move(*tls);
     } else {
         finish(Response::Outcome::Failed, tls.error().sentence());

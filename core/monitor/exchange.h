@@ -30,11 +30,12 @@ class Exchange : private net::StreamUser {
     using Done = std::function<void(Response)>;
     // If `ip` is not empty, it is used instead of resolving the server's name. `done` is called once, in a
     // later turn of the loop, and may destroy the exchange. `access` must outlive it.
+    // `admin` is null for a client port. It is used only during the call.
     // If `sink` is set, it receives the response in pieces instead of Response::text, and neither the size
     // nor the total time is limited. It must not destroy the exchange.
     using Sink = std::function<void(std::string_view bytes)>;
-    Exchange(Access& access, client::Address server, const std::string& ip, std::string request, Done done,
-             Sink sink = {});
+    Exchange(Access& access, client::Address server, const health::AdminTransport* admin,
+             const std::string& ip, std::string request, Done done, Sink sink = {});
 
   private:
     void dial(const client::Address& at, const net::ProxySettings& proxies, bool direct);

@@ -1,5 +1,6 @@
 #include "monitor/poller.h"
 
+#include "health/command_risk.h"
 #include "net/clock.h"
 
 namespace zk::monitor {
@@ -73,10 +74,9 @@ void Poller::continueAfter(Topic topic) {
 }
 
 bool Poller::isDue(Topic topic) const {
-    if (depth_ == Depth::Identity) return topic == Topic::Settings;
-    // ZooKeeper 3.4 does not know dirs, and would log a warning about an invalid packet.
-    const bool isOld = sample_.product == health::Product::Apache && sample_.version.starts_with("3.4.");
-    return polls_ >= topicDue_[indexOf(topic)] && !(topic == Topic::Directories && isOld);
+    const health::Command command{health::Command::Kind::Word, std::string(health::wordOf(topic))};
+    if (!health::isAutomatic(command, sample_.product, sample_.version)) return false;
+    return depth_ == Depth::Identity ? topic == Topic::Settings : polls_ >= topicDue_[indexOf(topic)];
 }
 
 void Poller::ask(Topic topic) {

@@ -3,7 +3,7 @@
 #include "base/characters.h"
 #include "base/path.h"
 #include "health/responses.h"
-#include "monitor/exchange.h"
+#include "monitor/channel.h"
 #include "net/clock.h"
 #include "storage/compression.h"
 #include "storage/disk.h"
@@ -55,10 +55,6 @@ Sentence snapshotRefusal(const std::string& server, std::string_view status, std
                         "and restart the server.",
                         server);
     const std::string error = health::adminErrorOf(body);
-    if (error.starts_with("Unknown command"))
-        return Core::tr("%1 does not have the snapshot command, which requires ZooKeeper 3.9 or later. Copy "
-                        "the server's data directory instead.",
-                        server);
     if (!error.empty()) return Core::tr("%1 did not send a snapshot: %2", server, error);
     return Core::tr("%1 did not send a snapshot (HTTP %2). Check the AdminServer port and the server's log.",
                     server, std::string(status));
@@ -190,16 +186,30 @@ Result<void> downloadSnapshot(const health::SnapshotRequest& request, const net:
     net::Loop loop;
     client::Options connection = request.connection;
     connection.connect.servers = {request.server}; // The tunnel needs no other port.
-    Access access(loop, std::move(connection), tunnels);
-    access.timeout = request.timeout;
-    access.setServers({}, {}, {});
+    const auto access = std::make_shared<Access>(loop, std::move(connection), tunnels);
+    access->timeout = request.timeout;
+    access->adminTransport = request.transport;
+    access->setServers({}, {}, {});
+    const Error cancelled{make_error_code(boost::system::errc::operation_canceled),
+                          Core::tr("The operation was cancelled.")};
+
+    Channel channel(access, request.server);
+    std::optional<Sentence> refusal;
+    channel.checkVersion({health::Command::Kind::AdminServer, "snapshot", request.server.port},
+                         [&refusal](Sentence reason) { refusal = std::move(reason); });
+    while (!refusal) {
+        loop.turn(net::now() + kDownloadProgressEvery);
+        if (progress && !progress(0, 0)) return cancelled;
+    }
+    if (*refusal) return Error{make_error_code(boost::system::errc::not_supported), *refusal};
 
     SnapshotReceiver receiver(request);
     Result<void> taken;
     std::optional<Response> response;
-    // With HTTP/1.0, the server sends no chunks and closes the connection after the response.
+    // With HTTP/1.0, the server sends no chunks and closes the connection after the response. The request
+    // goes to the IP address whose version was read, because a name can have several servers.
     const Exchange exchange(
-        access, request.server, {},
+        *access, request.server, &request.transport, channel.ip(),
         "GET /commands/snapshot?streaming=true HTTP/1.0\r\nHost: " + client::toString(request.server) +
             "\r\nAuthorization: " + request.authorization + "\r\n\r\n",
         [&response](Response last) { response = std::move(last); },
@@ -208,21 +218,11 @@ Result<void> downloadSnapshot(const health::SnapshotRequest& request, const net:
         });
     while (taken && !response && !receiver.isComplete()) {
         loop.turn(net::now() + kDownloadProgressEvery);
-        if (progress && !progress(receiver.received(), receiver.size()))
-            return Error{make_error_code(boost::system::errc::operation_canceled),
-                         Core::tr("The operation was cancelled.")};
+        if (progress && !progress(receiver.received(), receiver.size())) return cancelled;
     }
     if (!taken) return taken;
     if (!response || !response->problem) return receiver.finish();
-    return downloadError(
-        request.connection.tls
-            ? Core::tr(
-                  "The download failed: %1. Check the AdminServer port. Because the connection uses TLS, "
-                  "the AdminServer must accept HTTPS.",
-                  response->problem)
-            : Core::tr(
-                  "The download failed: %1. Check the AdminServer port, and admin.enableServer in zoo.cfg.",
-                  response->problem));
+    return downloadError(Core::tr("The download failed: %1. Check the server's log.", response->problem));
 }
 
 } // namespace zk::monitor

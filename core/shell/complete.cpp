@@ -17,6 +17,7 @@ std::vector<std::string> wordsFor(const Spec& spec, const std::string& before) {
     if (spec.verb == Verb::AddWatch && before == "-m") return {"PERSISTENT", "PERSISTENT_RECURSIVE"};
     if (spec.verb == Verb::PrintWatches) return {"off", "on"};
     if (spec.verb == Verb::Export && before == "-format") return {"json", "text"};
+    if (spec.verb == Verb::Admin && before == "-scheme") return {"http", "https"};
     std::vector<std::string> words;
     if (spec.verb == Verb::Word && before == spec.name) {
         words.assign(wordShortcuts().begin(), wordShortcuts().end());

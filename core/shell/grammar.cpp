@@ -92,10 +92,10 @@ constexpr Spec kSpecs[] = {
      "Send a four-letter word to all members, or to the member with the given ID or address. Common words, "
      "such as srvr, mntr, cons, conf and ruok, also work without 4lw.",
      "", 1, 2, false},
-    {Verb::Admin, "admin", "[-p port] command [member]",
+    {Verb::Admin, "admin", "[-p port] [-scheme http|https] [-trust file] command [member]",
      "Send an AdminServer command to all members, or to the member with the given ID or address. -p sets "
-     "the AdminServer's port.",
-     "p=int", 1, 2, false},
+     "the AdminServer's port, -scheme its scheme, and -trust the certificate authorities for HTTPS.",
+     "p=int scheme=text trust=text", 1, 2, false},
     {Verb::Cp, "cp", "[-r] [-f] [-n] source target",
      "Copy a znode with its ACL. -r copies the whole subtree, -f overwrites znodes that differ, -n (or "
      "--dry-run) only prints what would change.",

@@ -29,6 +29,9 @@ Sentence parseServerCommand(const Command& command, health::Command& parsed) {
     if (!printable || parsed.name.empty() || parsed.name.starts_with('/'))
         return Core::tr("\"%1\" is not a valid AdminServer command. Use a name such as monitor.",
                         parsed.name);
+    const auto transport = health::parseAdminTransport(command.text("scheme"), command.text("trust"));
+    if (!transport) return transport.error().sentence();
+    parsed.adminTransport = *transport;
     if (!command.has("p")) return {};
     const std::int64_t port = command.number("p", 0);
     if (port < 1 || port > 65535) return Core::tr("-p argument must be a port from 1 to 65535");

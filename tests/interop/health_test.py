@@ -2,9 +2,15 @@
 import json
 import signal
 import subprocess
+import threading
 import unittest
+import urllib.request
 
+from kazoo.client import KazooClient
+
+import certificates
 import peers
+import stores
 
 
 def health(servers, *options):
@@ -97,6 +103,84 @@ class OnApache(unittest.TestCase):
         self.assertEqual(process.returncode, 0)
 
 
+def enable_admin_server(server, *lines):
+    """Returns the port of the server's AdminServer. Call this before the server starts."""
+    port, = peers.free_ports(1)
+    lines = ["admin.enableServer=true", "admin.serverAddress=127.0.0.1", f"admin.serverPort={port}", *lines]
+    server.config.write_text(server.config.read_text().replace("admin.enableServer=false\n", "") + "\n".join(lines) + "\n")
+    return port
+
+
+def viv(*arguments):
+    return subprocess.run([peers.VIV, *map(str, arguments)], capture_output=True, text=True, timeout=120)
+
+
+class AdminServers(unittest.TestCase):
+    def test_a_plain_connection_uses_the_https_admin_server_of_apache(self):
+        with peers.Ensemble(["apache"], java=["-Dzookeeper.admin.enableServer=true"]) as ensemble:
+            server = ensemble[None]
+            authority = certificates.Authority(ensemble.folder / "ca")
+            store = stores.pkcs12(authority.issue("admin"), ensemble.folder / "admin.p12")
+            port = enable_admin_server(server, "admin.forceHttps=true", *(
+                f"ssl.quorum.{kind}.{setting}" for kind in ("keyStore", "trustStore")
+                for setting in (f"location={store}", f"password={stores.PASSWORD}", "type=PKCS12")))
+            server.config.write_text(server.config.read_text().replace(peers.WORDS, ""))
+            ensemble.start()
+
+            def admin(*words):
+                return viv("shell", "-server", server.address, "admin", "-p", port, *words)
+            peers.wait_for("the AdminServer", lambda: admin("-trust", authority.certificate, "ruok").returncode == 0, 60)
+            self.assertIn("requires HTTPS", admin("ruok").stderr)
+            self.assertIn("certificate", admin("-scheme", "https", "ruok").stderr)
+            if peers.APACHE < (3, 9, 4):
+                self.assertIn("copy of the server's data directory", admin("-trust", authority.certificate, "snap").stderr)
+            ran = health(server.address, "--json", "--timeout", "30", "--admin-port", str(port), "--admin-trust", authority.certificate)
+            self.assertIsNotNone(json.loads(ran.stdout)["members"][0]["watches"], ran.stdout)
+
+    def test_snapshots_under_writes_do_not_change_a_vivarium_server(self):
+        """Apache 3.9.0 to 3.9.3 applies some transactions twice, so its digests and child counts go wrong."""
+        extra = "DigestAuthenticationProvider.superDigest=super:lK75jTNcA+U9vtVEw5vB51mj/w4=\nadmin.rateLimiterIntervalInMS=0\n"
+        with peers.Ensemble(["vivarium"] * 3, tick_ms=2000, extra=extra) as ensemble:
+            ports = [enable_admin_server(server) for server in ensemble.servers]
+            ensemble.start()
+            writer = KazooClient(ensemble.connect_string(), timeout=60)
+            writer.start(60)
+            self.addCleanup(writer.stop)
+            writer.create("/queue")
+            stop, created, downloads = threading.Event(), [], []
+
+            def write():
+                while not stop.is_set():
+                    created.extend([each.get(60) for each in [writer.create_async("/queue/n", sequence=True) for _ in range(50)]])
+            thread = threading.Thread(target=write)
+            thread.start()
+            try:
+                for number, port in enumerate(ports * 3):
+                    before = len(created)
+                    peers.wait_for("more writes", lambda before=before: len(created) > before, 60)
+                    request = urllib.request.Request(f"http://127.0.0.1:{port}/commands/snapshot", headers={"Authorization": "digest super:secret"})
+                    with urllib.request.urlopen(request, timeout=60) as response:
+                        folder = ensemble.folder / f"download{number}" / "version-2"
+                        folder.mkdir(parents=True)
+                        (folder / f"snapshot.{response.headers['last_zxid'][2:]}").write_bytes(response.read())
+                        downloads.append((folder.parent, int(response.headers["last_zxid"], 16)))
+            finally:
+                stop.set()
+                thread.join()
+            czxids = [each.get(60).czxid for each in [writer.exists_async(path) for path in created]]
+            writer.stop()
+            for folder, zxid in downloads:
+                self.assertEqual(len(viv("inspect", "ls", folder, "/queue").stdout.split()), sum(each <= zxid for each in czxids))
+            for server in ensemble.servers:
+                reader = KazooClient(server.address, timeout=60)
+                reader.start(60)
+                reader.sync("/queue")
+                names, stat = reader.get_children("/queue", include_data=True)
+                reader.stop()
+                self.assertEqual((len(names), stat.numChildren, stat.cversion), (len(created),) * 3, server)
+                self.assertEqual(peers.mntr(server.client_port)["zk_digest_mismatches_count"], "0", server)
+
+
 class WithoutServers(unittest.TestCase):
     def setUp(self):
         self.address = f"127.0.0.1:{peers.free_ports(1)[0]}"
@@ -110,7 +194,8 @@ class WithoutServers(unittest.TestCase):
 
     def test_invalid_options(self):
         self.assertEqual(health("127.0.0.1:x").returncode, 2)
-        for options in (["--timeout", "nan"], ["--timeout", "30000"], ["--admin-port", "0"], ["--auth", "nonsense"], ["stray"]):
+        for options in (["--timeout", "nan"], ["--timeout", "30000"], ["--admin-port", "0"], ["--admin-scheme", "https"],
+                        ["--admin-port", "1", "--admin-scheme", "ftp"], ["--auth", "nonsense"], ["stray"]):
             self.assertEqual(health(self.address, *options).returncode, 2, options)
 
 

@@ -40,19 +40,33 @@ zk::Result<std::vector<zk::health::SessionInfo>> storedSessions(zk::health::Arch
 
 } // namespace
 
-// The part of the archive that the background thread uses.
+// The part of the archive that the background thread uses. While the file cannot be written, `archive_`
+// collects the changes for it, and a copy in memory serves the queries.
 class HealthArchive::Store {
   public:
-    Store(const QString& file, std::function<void(QString)> onFailure)
-        : file_(file), onFailure_(std::move(onFailure)) {}
+    // Receives the reason why the history is not being saved, and a message for the user. Either may be
+    // empty.
+    using OnStatus = std::function<void(zk::Sentence problem, QString message)>;
 
-    void open() {
-        if (const auto opened = archive_->open(file_.toStdString()); !opened) recover(opened.error());
+    Store(const QString& file, OnStatus onStatus) : file_(file), onStatus_(std::move(onStatus)) {}
+
+    void open() { check(archive_->open(file_.toStdString())); }
+    void record(const zk::health::Report& report) {
+        if (copy_) (void)copy_->record(report);
+        check(archive_->record(report));
     }
-    void record(const zk::health::Report& report) { check(archive_->record(report)); }
-    void flush() { check(archive_->flush()); }
+    void flush() {
+        // The file is opened again, because it may have been replaced or made writable.
+        if (copy_ && check(archive_->open(file_.toStdString())) && check(archive_->flush())) {
+            copy_.reset();
+            onStatus_({}, {});
+        }
+        if (!copy_) check(archive_->flush());
+        (void)readable().flush(); // The checks may have switched to another database.
+    }
     void close() {
         flush();
+        copy_.reset();
         archive_.reset();
     }
 
@@ -60,10 +74,11 @@ class HealthArchive::Store {
     template <class Query>
     auto read(const Query& query) {
         flush();
-        auto result = query(*archive_);
-        if (!result && check(result.error())) {
-            flush();
-            result = query(*archive_);
+        auto result = query(readable());
+        if (!result) {
+            check(result.error());
+            (void)readable().flush();
+            result = query(readable());
         }
         using Value = std::remove_reference_t<decltype(*result)>;
         return result ? std::move(*result) : Value();
@@ -72,43 +87,58 @@ class HealthArchive::Store {
     std::atomic<int> waiting = 0; // The reports in the queue. The GUI thread uses this too.
 
   private:
-    // Returns true if the operation failed and the archive now uses another database. A lock needs no
-    // recovery, because the next flush retries.
+    zk::health::Archive& readable() { return copy_ ? *copy_ : *archive_; }
+
+    // Handles a failure. Returns true if there was none.
     bool check(const zk::Result<void>& result) {
-        if (result || file_.isEmpty() || result.error().code == boost::system::errc::device_or_resource_busy)
-            return false;
-        recover(result.error());
-        return true;
+        if (result || file_.isEmpty()) return result.has_value();
+        const zk::Error& error = result.error();
+        if (error.code == make_error_code(zk::Errc::Malformed) ||
+            error.code == boost::system::errc::not_supported) {
+            abandonFile(error);
+        } else if (!copy_) {
+            copy_ = std::make_unique<zk::health::Archive>();
+            (void)copy_->openCopyOf(*archive_);
+            onStatus_(error.sentence(),
+                      oneAfterTheOther({fromCore(error.sentence()),
+                                        HealthArchive::tr("New history is kept in memory, and will be saved "
+                                                          "as soon as the file can be written again.")}));
+        }
+        return false;
     }
 
-    // Replaces a damaged file, but keeps it. In every other case, continues in memory.
-    void recover(const zk::Error& error) {
+    // Replaces a damaged file, but keeps it. If that fails, or if the file is not ours, continues in memory.
+    void abandonFile(const zk::Error& error) {
         const QString file = std::exchange(file_, {}), kept = file + QStringLiteral(".damaged");
+        const QString cause = fromCore(error.sentence());
         QString outcome = HealthArchive::tr("New history is kept in memory, and will be lost when you close "
                                             "this connection or lab.");
+        copy_.reset();
         (void)archive_->open({}); // This closes the file.
         if (error.code == make_error_code(zk::Errc::Malformed)) {
-            if (!QFile::rename(file, kept)) { // It never replaces an earlier damaged file.
-                outcome = oneAfterTheOther({HealthArchive::tr("Move or delete it."), outcome});
-            } else if (archive_->open(file.toStdString())) {
+            if (QFile::rename(file, kept)) { // It never replaces an earlier damaged file.
                 file_ = file;
                 outcome = HealthArchive::tr("It was renamed to %1, and a new history was started.")
                               .arg(QDir::toNativeSeparators(kept));
-            } else {
-                (void)archive_->open({});
+                onStatus_({}, oneAfterTheOther({cause, outcome}));
+                return open();
             }
+            outcome = oneAfterTheOther({HealthArchive::tr("Move or delete it."), outcome});
         }
-        onFailure_(oneAfterTheOther({fromCore(error.sentence()), outcome}));
+        onStatus_(error.sentence(), oneAfterTheOther({cause, outcome}));
     }
 
-    QString file_; // It is empty while the history is in memory.
-    const std::function<void(QString)> onFailure_;
-    std::unique_ptr<zk::health::Archive> archive_ = std::make_unique<zk::health::Archive>();
+    QString file_; // It is empty if the history is only ever kept in memory.
+    const OnStatus onStatus_;
+    std::unique_ptr<zk::health::Archive> archive_ = std::make_unique<zk::health::Archive>(), copy_;
 };
 
-HealthArchive::HealthArchive(const QString& file, QObject* parent)
-    : QObject(parent), store_(std::make_shared<Store>(
-                           file, guarded(this, [this](const QString& why) { Q_EMIT failed(why); }))) {
+HealthArchive::HealthArchive(const QString& file, QObject* parent) : QObject(parent) {
+    store_ =
+        std::make_shared<Store>(file, guarded(this, [this](const zk::Sentence& why, const QString& message) {
+                                    problem_ = why;
+                                    if (!message.isEmpty()) Q_EMIT failed(message);
+                                }));
     flush_.setSingleShot(true);
     flush_.setInterval(kArchiveFlushDelay);
     connect(&flush_, &QTimer::timeout, this, [this] { afterWrites([store = store_] { store->flush(); }); });

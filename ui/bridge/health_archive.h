@@ -33,6 +33,10 @@ class HealthArchive : public QObject {
     // Blocks until the background thread is idle.
     static void waitForWrites();
 
+    // Returns why the history is not being saved to its file, in whole sentences, or an empty message. After
+    // a lock or a full disk, every write tries the file again.
+    const zk::Sentence& problem() const { return problem_; }
+
     // Stores the report's figures, events and sessions.
     void record(std::shared_ptr<const zk::health::Report> report);
     // Loads the members' history, as zk::health::Archive::history() describes.
@@ -55,7 +59,7 @@ class HealthArchive : public QObject {
                                SessionsFound done);
 
   Q_SIGNALS:
-    // Emitted once if the file cannot be opened or written. The history is then kept in memory. It is also
+    // Emitted when saving to the file stops. The history is then kept in memory. It is also
     // emitted if a damaged file has been renamed and a new one started.
     void failed(const QString& message);
 
@@ -64,6 +68,7 @@ class HealthArchive : public QObject {
 
     std::shared_ptr<Store> store_;
     QTimer flush_;
+    zk::Sentence problem_;
 };
 
 } // namespace viv

@@ -249,6 +249,38 @@ TEST_F(ArchiveFile, ALockDelaysWritesUpToALimit) {
     EXPECT_EQ(history.members[0].points.size(), 1U);
 }
 
+TEST_F(ArchiveFile, ACopyHasTheStoredAndTheUnwrittenHistoryOfALockedFile) {
+    open();
+    recordMinutes(0, 2);
+    record(reportAt(120, 1));
+    SqlDatabase other(file, {});
+    Archive copy;
+    ASSERT_TRUE(
+        other.transaction(SqlDatabase::Access::Write, [&] { ASSERT_TRUE(copy.openCopyOf(*archive)); }));
+    ASSERT_TRUE(copy.flush());
+    EXPECT_EQ(copy.history(second(0), second(120), 360).value().members.at(0).points.size(), 3U);
+}
+
+TEST_F(ArchiveFile, OneEventStatesThePeriodThatWasDiscarded) {
+    open({.unwritten = 10, .lockTimeout = std::chrono::milliseconds(0)});
+    recordMinutes(0, 1);
+    SqlDatabase other(file, {});
+    ASSERT_TRUE(other.transaction(SqlDatabase::Access::Write, [&] {
+        EXPECT_FALSE(archive->open(file));
+        for (const int time : {100, 200, 300})
+            EXPECT_FALSE(archive->record(reportAt(time, 4)));
+    }));
+    ASSERT_TRUE(archive->open(file));
+    record(reportAt(400, 1));
+    EXPECT_EQ(load(0, 400).members.at(0).points.size(), 2U);
+    const auto events = archive->events(second(0), 10).value();
+    ASSERT_EQ(events.size(), 1U);
+    EXPECT_NE(events[0].text.english().find(isoUtcTime(second(100)) + " to " + isoUtcTime(second(300)) +
+                                            " is missing"),
+              std::string::npos)
+        << events[0].text.english();
+}
+
 TEST_F(ArchiveFile, ANewerForeignOrDamagedFileIsNotModified) {
     const auto refuses = [this](const std::string& words) {
         const std::string before = bytes();

@@ -200,8 +200,9 @@ TEST(CommandRisks, OnlyKnownReadsAreHarmless) {
         EXPECT_EQ(word(text), CommandRisk::None) << text;
     for (const char* text : {"dump", "wchc", "wchp"})
         EXPECT_EQ(word(text), CommandRisk::Expensive) << text;
-    for (const char* text : {"srst", "crst", "stmk", "rcvr", "rqld", "ydld", "csnp", "rclc", "clrs", "abcd"})
+    for (const char* text : {"srst", "crst", "rcvr", "rqld", "ydld", "csnp", "rclc", "clrs", "abcd"})
         EXPECT_EQ(word(text), CommandRisk::ChangesState) << text;
+    EXPECT_EQ(word("stmk"), CommandRisk::Refused);
     EXPECT_EQ(http("monitor?x=1"), CommandRisk::None);
     EXPECT_EQ(http("watches_by_path"), CommandRisk::Expensive);
     for (const char* text : {"snapshot?streaming=false", "snap", "restore", "stat_reset", "orst",

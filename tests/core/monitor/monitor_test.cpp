@@ -104,6 +104,14 @@ std::optional<std::string> onlySrvr(const std::string& word) {
     return "Zookeeper version: 3.9.3-c26634f\nConnections: 1\nZxid: 0x7\nMode: standalone\nNode count: 5\n";
 }
 
+// Returns an AdminServer that reports this version, and sends `other` in response to every other command.
+FakeServer::Respond adminServerOf(const std::string& version, std::string other) {
+    return [version, text = std::move(other)](const std::string& request) {
+        if (!request.starts_with("GET /commands/srvr ")) return text;
+        return "HTTP/1.1 200 OK\r\n\r\n{\"version\": \"" + version + "\"}";
+    };
+}
+
 std::optional<std::string> staySilent(const std::string&) {
     return std::nullopt;
 }
@@ -317,20 +325,23 @@ TEST_F(MonitorTest, ExplainsPortsThatAreNotZooKeeper) {
 TEST_F(MonitorTest, UsesTheAdminServerOnlyForItsOwnMember) {
     host::Server server(host::standalone(directory));
     server.config.client.port = host::freePort();
-    server.config.whitelist = {"ruok"};
+    server.config.whitelist = {"srvr"};
     server.config.admin.enabled = true;
     server.config.admin.at.port = host::freePort();
     ASSERT_EQ(server.start(), "");
     const client::Address address{"127.0.0.1", server.port()};
-    start({address});
+    const FakeServer refusing([](const std::string&) { return onlySrvr("ruok"); });
+    start({refusing.address});
     ASSERT_TRUE(reports([&] { return report.rounds > 0; }));
     EXPECT_TRUE(has(1, State::Unknown));
     EXPECT_TRUE(mentions(report.members[0].problem, "4lw.commands.whitelist"));
 
     options.adminPort = server.config.admin.at.port;
     monitor->configure(options);
+    ASSERT_TRUE(reports([&] { return has(1, State::Standalone); }));
+    start({address});
     ASSERT_TRUE(reports([&] { return has(1, State::Standalone) && report.sessions->size() == 1; }));
-    EXPECT_EQ(report.members[0].sources, (health::Sources{false, false, false, true}));
+    EXPECT_EQ(report.members[0].sources, (health::Sources{true, false, false, true}));
     EXPECT_TRUE(report.members[0].value(health::Metric::Watches));
     EXPECT_TRUE(send({Command::Kind::AdminServer, "stmk?traceMask=7"}).at(0).text.find("\"tracemask\" : 7") !=
                 std::string::npos);
@@ -363,6 +374,13 @@ TEST_F(MonitorTest, UsesTlsForEveryConnection) {
     ASSERT_TRUE(reports([&] { return has(1, State::Standalone) && hasGap("AdminServer of"); }));
     for (const auto& [request, times] : plainAdmin.requests())
         EXPECT_EQ(request[0], net::kTlsHandshakeByte) << request;
+
+    options.adminTransport.scheme = health::AdminTransport::Scheme::Http;
+    monitor->configure(options);
+    EXPECT_TRUE(mentions(problemOf({Command::Kind::AdminServer, "ruok"}), "HTTP status 400"));
+    EXPECT_TRUE(reports([&] { return has(1, State::Standalone) && hasGap("HTTP status 400"); }));
+    const health::AdminTransport https{health::AdminTransport::Scheme::Https};
+    EXPECT_TRUE(mentions(problemOf({Command::Kind::AdminServer, "ruok", {}, https}), "TLS"));
 
     options.connection.tls->trustStore.location = directory / "missing.pem";
     monitor->configure(options);
@@ -475,7 +493,7 @@ class SnapshotDownload : public testing::Test {
         return result ? std::string() : result.error().message();
     }
     static FakeServer::Respond respondWith(std::string response) {
-        return [text = std::move(response)](const std::string&) { return text; };
+        return adminServerOf("3.9.4-7246445, built on 2025-08-19 19:54 UTC", std::move(response));
     }
     static std::string snapshotHead(std::size_t size) {
         return "HTTP/1.1 200 OK\r\nLast_Zxid: 0x70000001a\r\nsnapshot_size: " + std::to_string(size) +
@@ -523,7 +541,7 @@ TEST_F(SnapshotDownload, ExplainsEachFailureAndLeavesNoFile) {
         {"HTTP/1.1 429 Too Many Requests\r\n\r\n", "admin.rateLimiterIntervalInMS"},
         {"HTTP/1.1 503 Service Unavailable\r\n\r\n", "admin.snapshot.enabled"},
         {"HTTP/1.1 404 Not Found\r\n\r\n" + std::string(100'000, 'x'), "HTTP 404"},
-        {"HTTP/1.1 200 OK\r\n\r\n{\"error\":\"Unknown command: snapshot\"}", "ZooKeeper 3.9 or later"},
+        {"HTTP/1.1 200 OK\r\n\r\n{\"error\":\"Unknown command: snapshot\"}", "Unknown command"},
         {"imok", "not an HTTP server"},
         {"", "without responding"},
         {snapshotHead(100) + "ZKSN", "after 4 of 100 bytes"},
@@ -543,13 +561,68 @@ TEST_F(SnapshotDownload, ExplainsEachFailureAndLeavesNoFile) {
     EXPECT_TRUE(unused.requests().empty());
 }
 
+TEST_F(SnapshotDownload, IsNeverRequestedFromAnUnsafeOrUnknownVersion) {
+    std::vector<FakeServer::Respond> servers;
+    for (const char* version :
+         {"3.9.0-1674a5e", "3.9.3-c26634f, built on 2024-10-17", "3.10.0-SNAPSHOT-1", "", "x"})
+        servers.push_back(adminServerOf(version, snapshotHead(4) + "ZKSN"));
+    for (const char* response :
+         {"", "HTTP/1.1 404 Not Found\r\n\r\n", "HTTP/1.1 200 OK\r\n\r\n{\"error\": \"no\"}"})
+        servers.emplace_back([response](const std::string&) { return response; });
+    for (const FakeServer::Respond& respond : servers) {
+        const FakeServer server(respond);
+        const std::string error = download(server);
+        EXPECT_NE(error.find("ZOOKEEPER-4872"), std::string::npos) << error;
+        EXPECT_NE(error.find("copy of the server's data directory"), std::string::npos) << error;
+        ASSERT_EQ(server.requests().size(), 1u);
+        EXPECT_EQ(server.requests().begin()->first.find("secret"), std::string::npos);
+    }
+}
+
+TEST_F(MonitorTest, NoSpellingOfSnapshotReachesAnUnsafeVersion) {
+    // The client port reports a safe version, but the AdminServer is what would run the command.
+    const FakeServer server(
+        [](const std::string&) { return "Zookeeper version: 3.9.5-1\nMode: standalone\n"; });
+    const FakeServer unsafe(adminServerOf("3.9.3-c26634f", "HTTP/1.1 200 OK\r\n\r\n{}"));
+    const FakeServer safe(adminServerOf("3.9.4-7246445", "HTTP/1.1 200 OK\r\n\r\n{}"));
+    options.interval = {};
+    options.membership.emplace().members.emplace_back().address = server.address;
+    start({server.address});
+    for (const char* name : {"snapshot", "snap", "snap?streaming=false"}) {
+        EXPECT_TRUE(
+            mentions(problemOf({Command::Kind::AdminServer, name, unsafe.address.port}), "can corrupt"));
+        EXPECT_EQ(send({Command::Kind::AdminServer, name, safe.address.port}).at(0).text, "{}");
+    }
+    for (const char* name :
+         {"Snapshot", "%73napshot", "snapshot/", "snapshot;a", "./snap", "ruok/../snap", "/snap"})
+        EXPECT_TRUE(
+            mentions(problemOf({Command::Kind::AdminServer, name, unsafe.address.port}), "not a valid"));
+    EXPECT_EQ(unsafe.requests().size(), 1u) << "only srvr";
+}
+
+TEST_F(MonitorTest, TlsMembersOnOneHostAreMatchedToAnAdminServerByTheirIds) {
+    const FakeServer admin(
+        [](const std::string&) { return "HTTP/1.1 200 OK\r\n\r\n{\"client_port\": -1, \"server_id\": 2}"; });
+    const FakeServer first(staySilent), second(staySilent);
+    options.interval = {};
+    options.connection.tls.emplace();
+    options.adminPort = admin.address.port;
+    options.adminTransport.scheme = health::AdminTransport::Scheme::Http;
+    options.membership = health::Membership{{{first.address, 1}, {second.address, 2}}, 2};
+    start({});
+    EXPECT_TRUE(mentions(problemOf({Command::Kind::AdminServer, "ruok"}, first.address), "several members"));
+    EXPECT_EQ(problemOf({Command::Kind::AdminServer, "ruok"}, second.address).english(), "");
+}
+
 TEST_F(SnapshotDownload, NeverSendsThePasswordWithoutTheConnectionsTls) {
     std::ofstream(directory / "trust.pem") << net::Authority().certificate();
     request.connection.tls.emplace().trustStore.location = directory / "trust.pem";
-    const FakeServer plain(respondWith("HTTP/1.1 400 Bad Request\r\n\r\n"));
+    const FakeServer plain(respondWith(snapshotHead(4) + "ZKSN"));
     EXPECT_NE(download(plain).find("must accept HTTPS"), std::string::npos);
     for (const auto& [sent, times] : plain.requests())
         EXPECT_EQ(sent.find("secret"), std::string::npos);
+    request.transport.scheme = health::AdminTransport::Scheme::Http;
+    EXPECT_EQ(download(plain), "") << "the user has chosen HTTP";
 }
 
 TEST_F(MonitorTest, OpensANewSessionAfterTheServerLostItsData) {

@@ -87,10 +87,16 @@ TEST_F(ShellServers, ACommandForOneMemberReachesNoOther) {
     EXPECT_TRUE(members.at(0).at("values").at("error").is_null());
     EXPECT_EQ(last.kind, health::Command::Kind::AdminServer);
     EXPECT_EQ(last.adminPort, 9090);
+    using Scheme = health::AdminTransport::Scheme;
+    type("admin -scheme http leader");
+    EXPECT_EQ(last.adminTransport.scheme, Scheme::Http);
+    type("admin -trust ca.pem leader");
+    EXPECT_EQ(last.adminTransport, (health::AdminTransport{Scheme::Https, "ca.pem"}));
 }
 
 TEST_F(ShellServers, InvalidAndForbiddenCommandsAreNotSent) {
-    for (const char* line : {"4lw toolong", "mntr a,b", "admin -p 0 monitor", "admin 'a b'"}) {
+    for (const char* line : {"4lw toolong", "mntr a,b", "admin -p 0 monitor", "admin 'a b'",
+                             "admin -scheme ftp ruok", "admin -scheme http -trust ca.pem ruok"}) {
         EXPECT_EQ(type(line).status, kStatusUsage) << line;
         EXPECT_TRUE(sent.empty()) << line;
     }

@@ -3,12 +3,15 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/file_field.h"
 #include "ui/connections/models/ssh_asker.h"
+#include "ui/operate/views/monitor_settings_dialog.h"
 
 #include <QComboBox>
 #include <QDateTime>
+#include <QDialogButtonBox>
 #include <QDir>
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QSpinBox>
 #include <QStandardPaths>
@@ -34,12 +37,14 @@ DownloadDialog::DownloadDialog(const std::vector<EnsembleHealth*>& connections,
     : DirectoryForm(
           tr("Download a snapshot"),
           tr("The server writes a new snapshot and sends it through its AdminServer, which requires "
-             "ZooKeeper 3.9 or later. A snapshot has the current tree, but no earlier states."),
+             "ZooKeeper 3.9.4 or later. A snapshot has the current tree, but no earlier states."),
           tr("&Download and open"), parent),
       connections_(connections.begin(), connections.end()), downloader_(std::move(downloader)),
       connection_(new QComboBox(this)), host_(new QComboBox(this)), port_(new QSpinBox(this)),
-      method_(new QComboBox(this)), user_(new QLineEdit(this)), password_(new QLineEdit(this)),
-      folder_(new FileField(tr("Directory for the snapshot"), QString(), {}, this)) {
+      scheme_(makeAdminSchemeBox(this)), method_(new QComboBox(this)), user_(new QLineEdit(this)),
+      password_(new QLineEdit(this)),
+      folder_(new FileField(tr("Directory for the snapshot"), QString(), {}, this)),
+      openCopy_(buttons().addButton(tr("Open a copy of the data directory…"), QDialogButtonBox::ActionRole)) {
     for (const EnsembleHealth* each : connections)
         connection_->addItem(each->session().name());
     port_->setObjectName(QStringLiteral("adminPort"));
@@ -59,6 +64,7 @@ DownloadDialog::DownloadDialog(const std::vector<EnsembleHealth*>& connections,
     form().addRow(tr("&Connection"), connection_);
     form().addRow(tr("&Server"), host_);
     form().addRow(tr("AdminServer p&ort"), port_);
+    form().addRow(tr("AdminServer sc&heme"), scheme_);
     form().addRow(tr("&Authentication"), method_);
     form().addRow(tr("&User"), user_);
     form().addRow(tr("&Password"), password_);
@@ -69,6 +75,13 @@ DownloadDialog::DownloadDialog(const std::vector<EnsembleHealth*>& connections,
            "only you can read."));
 
     connect(connection_, &QComboBox::currentIndexChanged, this, &DownloadDialog::showConnection);
+    openCopy_->setObjectName(QStringLiteral("openCopy"));
+    openCopy_->setAutoDefault(false);
+    connect(openCopy_, &QPushButton::clicked, this, [this] {
+        reject();
+        Q_EMIT directoryRequested();
+    });
+    connect(scheme_, &QComboBox::currentIndexChanged, this, &DownloadDialog::showTransport);
     connect(method_, &QComboBox::currentIndexChanged, this, &DownloadDialog::showAuthentication);
     connect(user_, &QLineEdit::textChanged, this, &DownloadDialog::showAuthentication);
     connect(folder_, &FileField::changed, this, &DownloadDialog::showAuthentication);
@@ -102,13 +115,28 @@ void DownloadDialog::showConnection() {
             user_->setText(credentials.section(QLatin1Char(':'), 0, 0));
             password_->setText(credentials.section(QLatin1Char(':'), 1));
         }
-        setNote(*transport_, options.tls ? tr("The request uses HTTPS, with the connection's TLS settings.")
-                             : options.tunnel
-                                 ? tr("The request uses the connection's SSH tunnel.")
-                                 : tr("This connection does not use TLS, so the password and the "
-                                      "snapshot are sent unencrypted."));
+        scheme_->setCurrentIndex(int(health->settings().adminTransport.scheme));
     }
+    showTransport();
     showAuthentication();
+}
+
+// The chosen connection must be open.
+zk::health::AdminTransport DownloadDialog::adminTransport() const {
+    return {zk::health::AdminTransport::Scheme(scheme_->currentIndex()),
+            chosenConnection()->settings().adminTransport.trustFile};
+}
+
+void DownloadDialog::showTransport() {
+    if (chosenConnection() == nullptr) return;
+    const zk::client::Options& options = chosenConnection()->options().connection;
+    setNote(
+        *transport_,
+        adminTransport().usesHttps(options)
+            ? tr("The request uses HTTPS. You can set the trusted certificates in the monitoring settings.")
+        : options.tunnel
+            ? tr("The request uses the connection's SSH tunnel.")
+            : tr("The request uses HTTP, so the password and the snapshot are sent unencrypted."));
 }
 
 void DownloadDialog::showAuthentication() {
@@ -124,6 +152,7 @@ void DownloadDialog::submit() {
     request.connection = chosenConnection()->options().connection;
     if (request.connection.tunnel) setSshUser(*request.connection.tunnel, SshUser::Download);
     request.server = {host_->currentText().toStdString(), std::uint16_t(port_->value())};
+    request.transport = adminTransport();
     request.authorization = method_->currentData().toString().toStdString();
     if (usesPassword())
         request.authorization += " " + user_->text().toStdString() + ":" + password_->text().toStdString();

@@ -11,6 +11,7 @@
 
 class QComboBox;
 class QLineEdit;
+class QPushButton;
 class QSpinBox;
 
 namespace viv {
@@ -28,6 +29,8 @@ class DownloadDialog : public DirectoryForm {
   Q_SIGNALS:
     // Emitted after the dialog has closed, with the new directory that holds the snapshot.
     void downloaded(const zk::inspect::Location& location);
+    // Emitted after the dialog has closed, if the user wants to open a copy of a data directory instead.
+    void directoryRequested();
 
   protected:
     void submit() override;
@@ -36,15 +39,18 @@ class DownloadDialog : public DirectoryForm {
     EnsembleHealth* chosenConnection() const;
     bool usesPassword() const;
     void showConnection();
+    zk::health::AdminTransport adminTransport() const;
+    void showTransport();
     void showAuthentication();
 
     const std::vector<QPointer<EnsembleHealth>> connections_;
     const zk::health::SnapshotDownloader downloader_;
     QComboBox *connection_, *host_;
     QSpinBox* port_;
-    QComboBox* method_;
+    QComboBox *scheme_, *method_;
     QLineEdit *user_, *password_;
     FileField* folder_;
+    QPushButton* openCopy_;
     QLabel* transport_ = nullptr;
 };
 

@@ -12,12 +12,28 @@
 
 namespace viv {
 
+// Adds a gap while the history is not being saved, and an event if that status has changed.
+static std::shared_ptr<const zk::health::Report>
+withArchiveStatus(zk::health::Report report, const zk::Sentence& problem, bool changed) {
+    using zk::health::Severity;
+    const zk::Sentence text = problem ? zk::Core::tr("The history is not being saved. %1", problem)
+                                      : zk::Core::tr("The history is being saved again.");
+    const zk::Sentence remedy =
+        zk::Core::tr("New history is kept in memory. If you close this connection now, it will be lost.");
+    if (problem) report.gaps.insert(report.gaps.begin(), {text, remedy, {}, false});
+    if (changed)
+        report.events.push_back({report.time, zk::health::Event::Kind::Started,
+                                 problem ? Severity::Warning : Severity::Info, text});
+    return std::make_shared<const zk::health::Report>(std::move(report));
+}
+
 // What the tabs of one ensemble have in common.
 struct EnsembleHealth::Shared {
     std::vector<EnsembleHealth*> users; // The first one that has started records its reports.
     MonitorSettings settings;
     QString settingsProblem;
     std::unique_ptr<HealthArchive> archive; // It is opened on first use.
+    bool saving = true; // False if the last recorded report found that the history was not being saved.
 };
 
 EnsembleHealth::EnsembleHealth(zk::health::MonitorService& service, Session& session,
@@ -148,6 +164,7 @@ void EnsembleHealth::configure() {
     }
     options_.addedMembers = settings().addedMembers;
     options_.adminPort = settings().adminPort;
+    options_.adminTransport = settings().adminTransport;
     options_.packetLimit = settings().packetLimit;
     options_.interval = std::chrono::seconds(settings().intervalSeconds);
     options_.survey = settings().survey;
@@ -156,7 +173,11 @@ void EnsembleHealth::configure() {
 
 void EnsembleHealth::take(std::shared_ptr<const zk::health::Report> report) {
     report_ = std::move(report);
-    if (*std::ranges::find_if(shared_->users, &EnsembleHealth::isStarted) == this) archive().record(report_);
+    const bool records = *std::ranges::find_if(shared_->users, &EnsembleHealth::isStarted) == this;
+    const zk::Sentence& problem = archive().problem();
+    const bool changed = records && std::exchange(shared_->saving, problem.empty()) != problem.empty();
+    if (problem || changed) report_ = withArchiveStatus(*report_, problem, changed);
+    if (records) archive().record(report_);
     updateProgress();
     Q_EMIT updated();
 }

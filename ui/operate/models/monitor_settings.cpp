@@ -19,6 +19,11 @@ namespace {
 constexpr int kMonitorSettingsVersion = 1;
 constexpr qint64 kLargestMonitorSettingsFile = 64 * 1024;
 
+// The stored names of the values of AdminTransport::Scheme.
+QStringList adminSchemeNames() {
+    return {QString(), QStringLiteral("http"), QStringLiteral("https")};
+}
+
 struct MonitorSettingsText {
     Q_DECLARE_TR_FUNCTIONS(MonitorSettings)
 };
@@ -41,6 +46,9 @@ MonitorSettings decodeMonitorSettings(const QJsonObject& json) {
     settings.intervalSeconds = std::clamp(json[u"intervalSeconds"].toInt(settings.intervalSeconds), 1,
                                           MonitorSettings::kLongestIntervalSeconds);
     settings.survey = json[u"survey"].toBool(settings.survey);
+    settings.adminTransport = {
+        zk::health::AdminTransport::Scheme(adminSchemeNames().indexOf(json[u"adminScheme"].toString())),
+        json[u"adminTrustFile"].toString().toStdString()};
     return settings;
 }
 
@@ -60,7 +68,8 @@ MonitorSettings readMonitorSettings(const QString& directory, QString& problem) 
                                  ? QJsonDocument::fromJson(file.read(kLargestMonitorSettingsFile)).object()
                                  : QJsonObject();
     const int version = json[u"version"].toInt();
-    if (version == kMonitorSettingsVersion) return decodeMonitorSettings(json);
+    if (version == kMonitorSettingsVersion && adminSchemeNames().contains(json[u"adminScheme"].toString()))
+        return decodeMonitorSettings(json);
     const QString name = QDir::toNativeSeparators(file.fileName());
     problem = version > kMonitorSettingsVersion
                   ? MonitorSettingsText::tr("%1 was written by a newer version of Vivarium, so this version "
@@ -76,11 +85,14 @@ QString writeMonitorSettings(const QString& directory, const MonitorSettings& se
     QString problem;
     readMonitorSettings(directory, problem);
     if (!problem.isEmpty()) return problem;
-    QJsonObject json{{QStringLiteral("version"), kMonitorSettingsVersion},
-                     {QStringLiteral("addedMembers"), addressListText(settings.addedMembers)},
-                     {QStringLiteral("packetLimit"), settings.packetLimit},
-                     {QStringLiteral("intervalSeconds"), settings.intervalSeconds},
-                     {QStringLiteral("survey"), settings.survey}};
+    QJsonObject json{
+        {QStringLiteral("version"), kMonitorSettingsVersion},
+        {QStringLiteral("addedMembers"), addressListText(settings.addedMembers)},
+        {QStringLiteral("adminScheme"), adminSchemeNames().at(int(settings.adminTransport.scheme))},
+        {QStringLiteral("adminTrustFile"), QString::fromStdString(settings.adminTransport.trustFile)},
+        {QStringLiteral("packetLimit"), settings.packetLimit},
+        {QStringLiteral("intervalSeconds"), settings.intervalSeconds},
+        {QStringLiteral("survey"), settings.survey}};
     if (settings.adminPort) json.insert(QStringLiteral("adminPort"), int(*settings.adminPort));
     // If the directory cannot be created, writing the file fails and reports that.
     (void)zk::storage::privateDisk()->makeDirectories(directory.toStdString());

@@ -17,6 +17,7 @@ struct MonitorSettings {
     int packetLimit = int(zk::health::kDefaultPacketLimit); // The servers' jute.maxbuffer, in bytes.
     int intervalSeconds = 5;
     bool survey = true;
+    zk::health::AdminTransport adminTransport = {};
 
     bool operator==(const MonitorSettings&) const = default;
 };

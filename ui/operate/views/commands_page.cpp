@@ -25,6 +25,20 @@
 
 namespace viv {
 
+// Returns the reason if the command is already known to be refused for all of its recipients, so that the
+// user is not asked to confirm it. Otherwise the monitor decides, after it has read each server's version.
+static QString knownRefusal(const zk::health::Command& command,
+                            const std::vector<zk::health::Member>& members,
+                            const std::optional<zk::client::Address>& recipient) {
+    zk::Sentence refusal;
+    for (const zk::health::Member& member : members) {
+        if (recipient && member.address != *recipient) continue;
+        refusal = zk::health::refusalOf(command, member.product, member.version);
+        if (!refusal || (member.version.empty() && zk::health::needsVersion(command))) return {};
+    }
+    return fromCore(refusal);
+}
+
 CommandsPage::CommandsPage(EnsembleHealth& health, QWidget* parent)
     : QWidget(parent), health_(health), kind_(new QComboBox(this)), command_(new QComboBox(this)),
       member_(new QComboBox(this)), send_(new QPushButton(tr("Send"), this)),
@@ -185,6 +199,7 @@ bool CommandsPage::isAllowed(const zk::health::Command& wanted) {
     if (fault.isEmpty() && wanted.kind == zk::health::Command::Kind::AdminServer &&
         !health_.options().adminPort)
         fault = tr("The port of the AdminServer is not set. It is usually 8080.");
+    if (fault.isEmpty()) fault = knownRefusal(wanted, health_.report()->members, target());
     if (fault.isEmpty() && health_.session().readOnly() &&
         zk::health::riskOf(wanted) == zk::health::CommandRisk::ChangesState)
         fault = tr("“%1” was not sent, because it may change the server and this connection is read-only. "

@@ -1,9 +1,11 @@
 #include "ui/operate/views/monitor_settings_dialog.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/file_field.h"
 #include "ui/common/views/style.h"
 
 #include <QCheckBox>
+#include <QComboBox>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QLabel>
@@ -16,9 +18,19 @@
 
 namespace viv {
 
+QComboBox* makeAdminSchemeBox(QWidget* parent) {
+    auto* box = new QComboBox(parent);
+    box->setObjectName(QStringLiteral("adminScheme"));
+    box->addItems({MonitorSettingsDialog::tr("HTTPS if the connection uses TLS, otherwise HTTP"),
+                   QStringLiteral("HTTP"), QStringLiteral("HTTPS")});
+    return box;
+}
+
 MonitorSettingsDialog::MonitorSettingsDialog(EnsembleHealth& health, QWidget* parent)
     : QDialog(parent), health_(health), members_(new QLineEdit(this)), adminPort_(new QSpinBox(this)),
-      packetLimit_(new QSpinBox(this)), interval_(new QSpinBox(this)),
+      packetLimit_(new QSpinBox(this)), interval_(new QSpinBox(this)), adminScheme_(makeAdminSchemeBox(this)),
+      adminTrust_(new FileField(tr("Certificate authorities of the AdminServer"), QString(),
+                                tr("Certificates (*.pem *.crt *.p12 *.jks)"), this)),
       survey_(new QCheckBox(tr("&Check for znodes that are near a limit"), this)),
       problem_(new QLabel(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -31,6 +43,9 @@ MonitorSettingsDialog::MonitorSettingsDialog(EnsembleHealth& health, QWidget* pa
     adminPort_->setRange(0, 0xffff);
     adminPort_->setSpecialValueText(tr("not used"));
     adminPort_->setValue(settings.adminPort.value_or(0));
+    adminScheme_->setCurrentIndex(int(settings.adminTransport.scheme));
+    adminTrust_->setObjectName(QStringLiteral("adminTrust"));
+    adminTrust_->setPath(QString::fromStdString(settings.adminTransport.trustFile));
     packetLimit_->setObjectName(QStringLiteral("packetLimit"));
     packetLimit_->setRange(MonitorSettings::kSmallestPacketLimit, std::numeric_limits<int>::max());
     packetLimit_->setSuffix(tr(" bytes"));
@@ -87,11 +102,25 @@ QFormLayout* MonitorSettingsDialog::makeForm() {
         tr("Client addresses that are neither in the connect string nor in /zookeeper/config."));
     add(tr("&AdminServer port"), adminPort_,
         tr("Usually 8080. It is used for information that the four-letter words do not provide."));
+    add(tr("AdminServer sc&heme"), adminScheme_,
+        tr("HTTPS requires admin.forceHttps or admin.portUnification on the servers."));
+    add(tr("&Trusted certificates"), adminTrust_,
+        tr("For HTTPS. If it is empty, the connection's or the system's authorities are trusted."));
+    const auto enableTrust = [this] {
+        adminTrust_->setEnabled(adminTransport().usesHttps(health_.options().connection));
+    };
+    connect(adminScheme_, &QComboBox::currentIndexChanged, this, enableTrust);
+    enableTrust();
     add(tr("&Packet limit"), packetLimit_,
         tr("The servers' jute.maxbuffer. They do not report it, so enter it here if you have changed it."));
     add(tr("Poll &interval"), interval_, tr("The time between two polls of each server."));
     add({}, survey_, tr("Reads the Stat and the child list of a limited number of znodes, but no values."));
     return form;
+}
+
+zk::health::AdminTransport MonitorSettingsDialog::adminTransport() const {
+    return {zk::health::AdminTransport::Scheme(adminScheme_->currentIndex()),
+            adminTrust_->path().toStdString()};
 }
 
 void MonitorSettingsDialog::refuse(const QString& problem) {
@@ -115,6 +144,7 @@ void MonitorSettingsDialog::accept() {
         settings.addedMembers = parsed->servers;
     }
     if (adminPort_->value() != 0) settings.adminPort = std::uint16_t(adminPort_->value());
+    settings.adminTransport = adminTransport();
     settings.packetLimit = packetLimit_->value();
     settings.intervalSeconds = interval_->value();
     settings.survey = survey_->isChecked();

@@ -6,12 +6,18 @@
 #include "ui/operate/models/ensemble_health.h"
 
 class QCheckBox;
+class QComboBox;
 class QFormLayout;
 class QLabel;
 class QLineEdit;
 class QSpinBox;
 
 namespace viv {
+
+class FileField;
+
+// Returns a new box whose indices are the values of AdminTransport::Scheme.
+QComboBox* makeAdminSchemeBox(QWidget* parent);
 
 class MonitorSettingsDialog : public QDialog {
     Q_OBJECT
@@ -25,11 +31,14 @@ class MonitorSettingsDialog : public QDialog {
 
   private:
     QFormLayout* makeForm();
+    zk::health::AdminTransport adminTransport() const;
     void refuse(const QString& problem);
 
     EnsembleHealth& health_;
     QLineEdit* members_;
     QSpinBox *adminPort_, *packetLimit_, *interval_;
+    QComboBox* adminScheme_;
+    FileField* adminTrust_;
     QCheckBox* survey_;
     QLabel* problem_;
 };

@@ -178,6 +178,13 @@ void Shell::begin(const zk::shell::Command& command) {
             tr("This command changes the ensemble membership of %1. Enter it again to confirm.").arg(name_));
     }
     if (zk::shell::isServerCommand(verb)) return askServers(command, again);
+    if (careful_ && !again &&
+        zk::health::riskOfRequest(command.spec->name) == zk::health::CommandRisk::Expensive) {
+        confirmed_ = line_;
+        return Q_EMIT printed(
+            Kind::Note,
+            tr("This command can stall a busy server of %1. Enter it again to confirm.").arg(name_));
+    }
     setBusy(true);
     if (zk::shell::isSubtreeCommand(verb)) return runOnSubtree(command);
     if (session_->readOnly() || !path) return run(command);
@@ -280,7 +287,7 @@ void Shell::askServers(const zk::shell::Command& command, bool confirmed) {
     if (const auto* refusal = std::get_if<Outcome>(&parsed)) return show(*refusal);
     const auto& request = std::get<zk::shell::ServerRequest>(parsed);
     const CommandRisk risk = zk::health::riskOf(request.command);
-    if (careful_ && !confirmed && risk != CommandRisk::None) {
+    if (careful_ && !confirmed && risk != CommandRisk::None && risk != CommandRisk::Refused) {
         confirmed_ = line_;
         return Q_EMIT printed(
             Kind::Note, (risk == CommandRisk::Expensive

@@ -63,6 +63,7 @@ void MainWindow::askForSnapshot() {
         return;
     }
     auto* dialog = new DownloadDialog(open, monitored_->snapshotDownloader(), this);
+    connect(dialog, &DownloadDialog::directoryRequested, this, &MainWindow::askForDirectory);
     connect(dialog, &DownloadDialog::downloaded, this,
             [this](const zk::inspect::Location& location) { openDirectory(location); });
     dialog->open();

@@ -363,7 +363,9 @@ TEST_F(DirectoryWindow, ASnapshotIsDownloadedAndOpened) {
     EXPECT_EQ(znode->stat().dataLength, 300'000);
     download();
     EXPECT_TRUE(shows("directoryProblem", "admin.rateLimiterIntervalInMS"));
-    shown<DownloadDialog>()->reject();
+    press("openCopy");
+    ASSERT_NE(shown<OpenDirectoryDialog>(), nullptr);
+    shown<OpenDirectoryDialog>()->reject();
     EXPECT_EQ(QDir(folder.filePath(QStringLiteral("downloads")))
                   .entryList(QDir::Dirs | QDir::NoDotAndDotDot)
                   .size(),

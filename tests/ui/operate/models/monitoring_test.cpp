@@ -84,7 +84,12 @@ TEST_F(Monitoring, UsesTheSessionsOptionsAndItsLaterIdentities) {
 
 TEST_F(Monitoring, SettingsAndHistoryAreKeptInAPrivateDirectory) {
     EnsembleHealth& health = open("a");
-    const MonitorSettings chosen{{{"::1", 2182}, {"zk5", 2181}}, 8080, 4'000'000, 30, false};
+    const MonitorSettings chosen{{{"::1", 2182}, {"zk5", 2181}},
+                                 8080,
+                                 4'000'000,
+                                 30,
+                                 false,
+                                 {zk::health::AdminTransport::Scheme::Https, "ca.pem"}};
     health.setSettings(chosen);
     EXPECT_EQ(service.last().options.addedMembers, chosen.addedMembers);
     EXPECT_EQ(service.last().options.adminPort, 8080);

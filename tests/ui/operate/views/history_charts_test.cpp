@@ -1,6 +1,7 @@
 // Tests the history charts, their exports, and the HealthArchive that they read.
 #include "ui/operate/views/history_charts.h"
 
+#include "health/archive_sql.h"
 #include "tests/core/health/history_reports.h"
 #include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fakes.h"
@@ -12,6 +13,7 @@
 
 #include <QAction>
 #include <QApplication>
+#include <QDir>
 #include <QFile>
 #include <QFileDialog>
 #include <QImage>
@@ -125,6 +127,54 @@ TEST_F(HealthArchiveTest, AnUnusablePathFallsBackToMemory) {
     record(archive, invented::reportAt(0));
     EXPECT_EQ(points(archive), 1U);
     EXPECT_EQ(failed.size(), 1);
+}
+
+TEST_F(HealthArchiveTest, RecordingResumesAfterALockAtTheStart) {
+    const QString path = folder.filePath(QStringLiteral("history.sqlite"));
+    std::optional<HealthArchive> archive;
+    zk::health::SqlDatabase other(path.toStdString(), {});
+    ASSERT_TRUE(other.transaction(zk::health::SqlDatabase::Access::Write, [&] {
+        record(archive.emplace(path), invented::reportAt(0));
+        settleArchives();
+    }));
+    EXPECT_NE(archive->problem().english().find("locked"), std::string::npos);
+    record(*archive, invented::reportAt(5));
+    EXPECT_EQ(points(*archive), 2U);
+    EXPECT_TRUE(archive->problem().empty());
+    HealthArchive reader(path);
+    EXPECT_EQ(points(reader), 2U);
+}
+
+TEST_F(HealthArchiveTest, AnUnwritableFileIsShownAndLosesNothing) {
+    FakeDialer dialer;
+    FakeMonitorService service;
+    Session session(dialer, {});
+    EnsembleHealth health(service, session, folder.filePath(QStringLiteral("ensemble")));
+    const QSignalSpy failed(&health, &EnsembleHealth::failed);
+    health.start();
+    service.publish(invented::reportAt(0));
+    EXPECT_EQ(points(health.archive()), 1U);
+    // SQLite then cannot create its journal, as on a full disk.
+    const QString journal = file + QStringLiteral("-journal");
+    ASSERT_TRUE(QDir().mkdir(journal));
+    for (const int time : {5, 10}) {
+        service.publish(invented::reportAt(time));
+        EXPECT_GE(points(health.archive()), std::size_t(time / 5));
+    }
+    EXPECT_EQ(failed.size(), 1);
+    ASSERT_EQ(health.report()->gaps.size(), 1U);
+    EXPECT_TRUE(health.report()->gaps[0].missing.english().starts_with("The history is not being saved."));
+    EXPECT_EQ(health.report()->events.size(), 1U);
+
+    ASSERT_TRUE(QDir().rmdir(journal));
+    EXPECT_EQ(points(health.archive()), 3U);
+    service.publish(invented::reportAt(15));
+    EXPECT_TRUE(health.report()->gaps.empty());
+    ASSERT_EQ(health.report()->events.size(), 1U);
+    EXPECT_EQ(health.report()->events[0].text.english(), "The history is being saved again.");
+    EXPECT_EQ(points(health.archive()), 4U);
+    HealthArchive reader(file);
+    EXPECT_EQ(points(reader), 4U);
 }
 
 class HistoryChartsTest : public testing::Test {

@@ -3,6 +3,7 @@
 #include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fake_window.h"
 
+#include "ui/common/views/file_field.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/quiet_message.h"
 #include "ui/connections/views/connection_tabs.h"
@@ -256,7 +257,12 @@ TEST_F(OperateWindow, AGapLeadsToItsRemedyAndToTheSettings) {
     }
     child<QLineEdit>(dialog, "addedMembers")->setText(QStringLiteral("zk4:2182"));
     child<QSpinBox>(dialog, "adminPort")->setValue(8080);
+    EXPECT_FALSE(child<FileField>(dialog, "adminTrust")->isEnabled());
+    child<QComboBox>(dialog, "adminScheme")->setCurrentText(QStringLiteral("HTTPS"));
+    child<FileField>(dialog, "adminTrust")->setPath(QStringLiteral("ca.pem"));
     press("applyMonitoring");
+    EXPECT_EQ(monitors.last().options.adminTransport,
+              (zk::health::AdminTransport{zk::health::AdminTransport::Scheme::Https, "ca.pem"}));
     EXPECT_EQ(monitors.last().options.adminPort, 8080);
     EXPECT_EQ(monitors.last().options.addedMembers, (std::vector<zk::client::Address>{{"zk4", 2182}}));
 }

@@ -298,6 +298,10 @@ TEST_F(CommandsPageTest, RejectsInvalidCommandsAndAsksForTheAdminServersPort) {
     send("monitor");
     ASSERT_EQ(sent().size(), 1u);
     EXPECT_EQ(sent()[0].command.kind, zk::health::Command::Kind::AdminServer);
+    send("snap?streaming=false"); // The members run Apache ZooKeeper 3.9.3.
+    EXPECT_TRUE(says("pageNotice", "ZOOKEEPER-4872"));
+    EXPECT_EQ(label("questionText"), "");
+    EXPECT_EQ(sent().size(), 1u);
 }
 
 TEST_F(CommandsPageTest, DisplaysTheStartOfALongResponseButFiltersAllOfIt) {

@@ -76,6 +76,7 @@ TEST_F(ShellTest, RiskyServerCommandsAreConfirmedOnProductionAndRefusedWhenLocke
     EXPECT_NE(say("srst", Shell::Kind::Error).find("read-only"), std::string::npos);
     use(false, true);
     EXPECT_NE(say("srst", Shell::Kind::Note).find("may change the servers of lab"), std::string::npos);
+    EXPECT_NE(say("getAllChildrenNumber /zookeeper", Shell::Kind::Note).find("can stall"), std::string::npos);
     EXPECT_NE(say("wchc", Shell::Kind::Note).find("can stall"), std::string::npos);
     EXPECT_TRUE(sent.empty());
 
