@@ -15,7 +15,7 @@ constexpr RequestRow::Version kUnknownVersion{}, kOldestVersion{0, 0, 1}, kCurre
 constexpr bool kSentAutomatically = true, kSentOnRequest = false;
 
 // The costs were read in the source of Apache ZooKeeper 3.5 to 3.9.5.
-std::vector<RequestRow> readingCommandRows() {
+std::vector<RequestRow> polledCommandRows() {
     using enum CommandRisk;
     return {
         {RequestRoute::Command, {"srvr"}, {}, None, kSentAutomatically, "Reads counters."},
@@ -59,6 +59,12 @@ std::vector<RequestRow> readingCommandRows() {
          kSentAutomatically,
          "Reads the size of every data file. Before 3.8.4 and 3.9.2, the two sizes are swapped "
          "(ZOOKEEPER-4730)."},
+    };
+}
+
+std::vector<RequestRow> readingCommandRows() {
+    using enum CommandRisk;
+    return {
         {RequestRoute::Command,
          {"ruok", "isro", "envi", "gtmk", "hash"},
          {},
@@ -116,6 +122,12 @@ std::vector<RequestRow> changingCommandRows() {
          ChangesState,
          kSentOnRequest,
          "Changes what the server logs, or resets the statistics of its observers."},
+    };
+}
+
+std::vector<RequestRow> snapshotCommandRows() {
+    using enum CommandRisk;
+    return {
         {RequestRoute::AdminServer,
          {"snapshot"},
          {"Unknown version", kUnknownVersion, kOldestVersion},
@@ -260,7 +272,8 @@ const RequestRow* rowOfCommand(const Command& command, const RequestRow::Version
 std::span<const RequestRow> requestTable() {
     static const std::vector<RequestRow> table = [] {
         std::vector<RequestRow> all;
-        for (const auto& rows : {readingCommandRows(), changingCommandRows(), sessionRequestRows()})
+        for (const auto& rows : {polledCommandRows(), readingCommandRows(), changingCommandRows(),
+                                 snapshotCommandRows(), sessionRequestRows()})
             all.insert(all.end(), rows.begin(), rows.end());
         return all;
     }();
