@@ -124,6 +124,7 @@ boost::json::object findingJson(const health::Finding& finding) {
     object["title"] = finding.title.english();
     object["evidence"] = finding.evidence.english();
     object["remedy"] = finding.remedy.english();
+    object["clearing"] = finding.clearing;
     object["since"] = finding.since.ms;
     object["member"] = textOrNull(finding.member ? client::toString(*finding.member) : "");
     object["path"] = textOrNull(finding.path);
@@ -138,10 +139,14 @@ std::string healthText(const health::Report& report) {
     std::string text = fmt::format("{:%Y-%m-%d %H:%M:%S}  {}\n\n", shell::localTime(seconds),
                                    report.quorum.summary.english());
     text += memberTable(report.members);
+    std::optional<double> writes; // Every member applies every write, so the rates are not added up.
     for (const health::Member& member : report.members)
-        if (member.state == health::State::Unknown && member.problem)
+        writes = std::max(writes, member.value(health::Metric::Writes));
+    if (writes) text += fmt::format("\nWrites per second: {:.0f}\n", *writes);
+    for (const health::Member& member : report.members)
+        if (member.state == health::State::Unknown && member.reachable && member.problem)
             text += "\nUnknown state:\n" + healthParagraph("", member.problem);
-    if (report.findings.empty() && report.quorum.exists) text += "\nNo problems found.\n";
+    if (report.foundNoProblems()) text += "\nNo problems found.\n";
     for (const health::Finding& finding : report.findings) {
         constexpr const char* kLabels[] = {"INFO", "WARNING", "CRITICAL"};
         text += fmt::format("\n{}: {} [{}]\n", kLabels[static_cast<int>(finding.severity)],

@@ -152,8 +152,9 @@ class HtmlReportWriter {
             std::ranges::any_of(report_.members, [](const Member& member) { return member.polled.ms != 0; });
         if (report_.findings.empty())
             add("<p>",
-                text(polled ? Core::tr("No problems were found.")
-                            : Core::tr("No member has been polled yet.")),
+                text(report_.foundNoProblems() ? Core::tr("No problems were found.")
+                     : polled                  ? Core::tr("Not all members are known to be serving.")
+                                               : Core::tr("No member has been polled yet.")),
                 "</p>\n");
         for (const Finding& finding : report_.findings) {
             add("<article class='", name(finding.severity), "'>\n<h3>", text(finding.title), "</h3>\n");

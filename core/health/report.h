@@ -5,6 +5,7 @@
 #include "health/sample.h"
 #include "health/sessions.h"
 
+#include <algorithm>
 #include <array>
 
 namespace zk::health {
@@ -32,10 +33,12 @@ constexpr std::string_view name(Metric metric) {
 }
 
 struct Member : MemberInfo {
+    // The state as the whole ensemble shows it. For example, a leader with leaderServes=no is Leading.
     State state = State::Unknown;
-    WallTime since;   // When the monitor first saw this state.
-    WallTime polled;  // When the latest poll ended; 0 before the first one.
-    Sentence problem; // The cause, if the state is Unknown, Down or NotResponding.
+    bool reachable = true; // False if the latest poll received no valid response.
+    WallTime since;        // When the monitor first saw this state.
+    WallTime polled;       // When the latest poll ended; 0 before the first one.
+    Sentence problem;      // The cause, if the state is Unknown, Down or NotResponding.
     Product product = Product::Unknown;
     std::string version;
     Sources sources;
@@ -69,6 +72,9 @@ struct Finding {
     std::string path;                      // The znode that it is about, if any, without the chroot.
     std::string client;                    // The IP address of the client that it is about, if any.
     Page page = Page::None;
+    // True if the condition has ended, and the finding remains only so that it does not flap. The title and
+    // the evidence are then worded accordingly.
+    bool clearing = false;
 };
 
 // Something that happened. The archive stores the kinds by number, so add new ones at the end.
@@ -90,8 +96,8 @@ struct Gap {
 
 struct Quorum {
     std::size_t voters = 0;    // The size of the ensemble, as far as it is known.
-    std::size_t serving = 0;   // The voters that are leading or following.
-    bool exists = false;       // True if the ensemble accepts writes.
+    std::size_t serving = 0;   // The voters that are known to be leading or following.
+    bool exists = false;       // True if the ensemble is known to accept writes.
     std::size_t tolerated = 0; // How many more voters may fail.
     Sentence summary;          // Such as "Quorum: 3 of 3 voters, tolerates 1 failure".
 };
@@ -108,6 +114,12 @@ struct Report {
     std::vector<Event> events;     // The events since the previous report, oldest first.
     std::vector<Gap> gaps;
     SessionList sessions; // Never null in a report from a Tracker.
+
+    // Returns true if there is no finding, and all members are known to be in a quorum. An empty list of
+    // findings alone may only mean that the servers cannot be seen.
+    bool foundNoProblems() const {
+        return findings.empty() && quorum.exists && std::ranges::all_of(members, isServing, &Member::state);
+    }
 };
 
 } // namespace zk::health

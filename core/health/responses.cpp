@@ -129,7 +129,9 @@ std::string_view sampledName(std::string_view name) {
 void sampleNumber(std::string_view name, const boost::json::value& value, Sample& sample) {
     if (name.empty() || !value.is_number()) return;
     const auto number = value.to_number<double>();
-    if (number >= 0 && number < std::ldexp(1, 63)) sample.metrics.emplace(name, number);
+    if (number < 0 || number >= std::ldexp(1, 63)) return;
+    const double earlier = sample.metrics.emplace(name, number).first->second;
+    if (name == "packets_received" && number < earlier) sample.mixed = true;
 }
 
 // Java prints numbers as JSON does, and the JSON parser does not depend on the locale.
@@ -146,6 +148,7 @@ bool sampleMode(std::string_view mode, Sample& sample) {
                         : mode == "read-only"  ? State::Looking
                                                : State::Unknown;
     if (sample.state == State::Unknown) sample.state = state;
+    if (state != State::Unknown && state != sample.state) sample.mixed = true;
     return state != State::Unknown;
 }
 
@@ -392,6 +395,18 @@ Parsed parseAdminResponse(Topic topic, std::string_view json, Sample& sample) {
 
 bool isWhitelistRefusal(std::string_view text) {
     return text.size() > 4 && text.substr(4).starts_with(" is not executed because");
+}
+
+std::size_t unlistedConnections(const Sample& sample) {
+    if (!sample.connections) return 0;
+    // With one port, the difference is only the connections that closed between the two responses.
+    for (const std::string_view key : {"clientPort", "secureClientPort"})
+        if (const auto port = sample.settings.find(key);
+            port != sample.settings.end() && port->second == "-1")
+            return 0;
+    const auto counted =
+        static_cast<std::size_t>(std::clamp(sample.metric(kConnectionCount).value_or(0), 0.0, 1e9));
+    return counted - std::min(counted, sample.connections->size());
 }
 
 std::string adminErrorOf(std::string_view json) {

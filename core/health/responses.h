@@ -27,13 +27,17 @@ enum class Parsed {
 
 // Adds the response to a four-letter word to the sample. A state or metric that the sample already has is
 // kept. If the server is not serving, an Unknown state becomes Looking. Connections that only send a
-// four-letter word are not listed as clients, and the one that asked is not counted.
+// four-letter word are not listed as clients, and the one that asked is not counted. A response that
+// contradicts the earlier ones sets Sample::mixed.
 Parsed parseWordResponse(Topic topic, std::string_view text, Sample& sample);
 // Does the same for the JSON body of an AdminServer response.
 Parsed parseAdminResponse(Topic topic, std::string_view json, Sample& sample);
 
 // Returns true if the text says that a four-letter word is not in the whitelist.
 bool isWhitelistRefusal(std::string_view text);
+// Returns the number of connections that the server counts but does not list. Apache's `cons` lists only the
+// clients of the port that it was sent to, although a server can have a plain port and a TLS port.
+std::size_t unlistedConnections(const Sample& sample);
 // Returns the message in the "error" field of a short AdminServer response, or "" if there is none.
 std::string adminErrorOf(std::string_view json);
 

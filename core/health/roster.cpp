@@ -3,6 +3,7 @@
 #include "base/parse.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::health {
 
@@ -83,9 +84,32 @@ std::string canonicalHost(std::string_view host) {
     return name == "localhost" || name == "::1" || name == "0:0:0:0:0:0:0:1" ? "127.0.0.1" : name;
 }
 
+void Roster::Sightings::takeIdentity(const Sample& sample, std::optional<Sid> reportedId) {
+    constexpr int kSharedPolls = 120;
+    if (!isServing(sample.state)) {
+        id.reset();
+        followedEpoch.reset();
+        return;
+    }
+    const bool hasEpoch = sample.zxid && sample.product != Product::Keeper;
+    // A follower becomes the leader only in a new epoch.
+    const bool changedRole =
+        hasEpoch && sample.state == State::Leading && followedEpoch == sample.zxid->epoch();
+    const bool changedId = id && reportedId && id != reportedId;
+    sharedPolls = sample.mixed || changedRole || changedId ? kSharedPolls : std::max(sharedPolls - 1, 0);
+    if (reportedId) id = reportedId;
+    if (hasEpoch && sample.state == State::Following) followedEpoch = sample.zxid->epoch();
+}
+
+bool Roster::Candidate::hasAddressOf(const Candidate& other) const {
+    return key == other.key || (!facts->endpoint.empty() && facts->endpoint == other.facts->endpoint);
+}
+
+// A proxy can lead to different servers at one IP address and port, depending on the name in the TLS
+// handshake.
 bool Roster::Candidate::isSameAs(const Candidate& other) const {
-    return key == other.key || (!facts->endpoint.empty() && facts->endpoint == other.facts->endpoint) ||
-           (!facts->fingerprint.empty() && facts->fingerprint == other.facts->fingerprint);
+    if (facts->fingerprint.empty() || other.facts->fingerprint.empty()) return hasAddressOf(other);
+    return facts->fingerprint == other.facts->fingerprint;
 }
 
 bool Roster::Candidate::represents(const Candidate& configured) const {
@@ -110,19 +134,54 @@ void Roster::setConfiguration(std::vector<ConfiguredServer> servers, const clien
         facts_[rosterKey(source)].sessionId = creator;
 }
 
+std::vector<client::Address> Roster::givenAddresses() const {
+    std::vector<client::Address> addresses = connectString_;
+    addresses.insert(addresses.end(), added_.begin(), added_.end());
+    return addresses;
+}
+
+// A server belongs to the user's ensemble if its zxid is between those that the user's addresses reported
+// before and after it. Returns true if the sample shows that for a further address.
+bool Roster::compareZxids(const std::string& key, const Sample& sample) {
+    constexpr std::chrono::milliseconds kSameRound{200}; // Within one round, a follower may trail the others.
+    if (!sample.zxid) return false;
+    if (std::ranges::count(givenAddresses(), key, rosterKey) == 0) {
+        Sightings& own = sightings_[key];
+        own.zxid = sample.zxid;
+        own.givenZxid = givenZxid_;
+        own.at = sample.at;
+        return false;
+    }
+    givenZxid_ = sample.zxid;
+    bool found = false;
+    for (auto& [otherKey, other] : sightings_) {
+        const bool between = other.givenZxid && other.givenZxid < other.zxid && other.zxid < sample.zxid;
+        if ((between || other.zxid == sample.zxid) && !std::exchange(facts_[otherKey].inStep, true))
+            found = true;
+        if (sample.at - other.at > kSameRound) other.zxid.reset();
+    }
+    return found;
+}
+
 bool Roster::take(const client::Address& address, const Sample& sample, const std::string& ip) {
-    Facts& facts = facts_[rosterKey(address)];
+    const std::string key = rosterKey(address);
+    Facts& facts = facts_[key];
     const Facts before = facts;
     facts.polled = true;
     if (!ip.empty()) facts.endpoint = rosterKey({ip, address.port});
+    // Standalone servers have no meaningful id, and independent ones often have identical settings.
+    const auto id = sample.settings.find("serverId");
+    const bool hasId = id != sample.settings.end() && sample.state != State::Standalone;
+    const auto reportedId = hasId ? parseInteger<Sid>(id->second) : std::nullopt;
+    sightings_[key].takeIdentity(sample, reportedId);
     if (sample.state < State::Looking) return facts != before;
     facts.responded = true;
     facts.standalone = sample.state == State::Standalone;
-    // Standalone servers have no meaningful id, and independent ones often have identical settings.
-    const auto id = sample.settings.find("serverId");
-    const bool hasId = id != sample.settings.end() && !facts.standalone;
-    facts.reportedId = hasId ? parseInteger<Sid>(id->second) : std::nullopt;
-    facts.fingerprint = hasId ? fingerprintOf(sample.settings, id->second) : std::string();
+    facts.hasZxid = facts.hasZxid || sample.zxid;
+    facts.shared = sightings_[key].sharedPolls > 0;
+    facts.reportedId = facts.shared ? std::nullopt : reportedId;
+    facts.fingerprint = facts.reportedId ? fingerprintOf(sample.settings, id->second) : std::string();
+    const bool matched = compareZxids(key, sample);
     if (!fromZnode_ && (servers_.empty() || address == source_)) {
         auto servers = configuredServers(sample.settings);
         if (!servers.empty() && servers != servers_) {
@@ -131,7 +190,7 @@ bool Roster::take(const client::Address& address, const Sample& sample, const st
             return true;
         }
     }
-    return facts != before;
+    return matched || facts != before;
 }
 
 Roster::Candidate Roster::candidate(const client::Address& address) {
@@ -139,6 +198,7 @@ Roster::Candidate Roster::candidate(const client::Address& address) {
     made.info.address = address;
     made.key = rosterKey(address);
     made.facts = &facts_[made.key];
+    made.info.shared = made.facts->shared;
     return made;
 }
 
@@ -168,15 +228,33 @@ std::vector<Roster::Candidate> Roster::configuredCandidates(std::vector<client::
         else
             distinct.push_back(each);
     }
+    dropStrangers(distinct, probes);
     return distinct;
+}
+
+// Turns the configured addresses that may lead to unrelated servers into probes. If the user gave one of the
+// configured addresses, they mean the same on this machine. Otherwise the servers' zxids must show that.
+void Roster::dropStrangers(std::vector<Candidate>& configured, std::vector<client::Address>& probes) {
+    bool direct = false, someInStep = false;
+    for (const Candidate& server : configured) {
+        someInStep = someInStep || server.facts->inStep;
+        for (const client::Address& given : givenAddresses())
+            direct = direct || server.hasAddressOf(candidate(given));
+    }
+    std::erase_if(configured, [&](const Candidate& server) {
+        const Facts& facts = *server.facts;
+        const bool plausible = direct || facts.inStep || (someInStep && (facts.reportedId || !facts.hasZxid));
+        const bool stranger =
+            facts.responded && (!plausible || (facts.reportedId && facts.reportedId != server.info.id));
+        if (stranger) probes.push_back(server.info.address);
+        return stranger;
+    });
 }
 
 std::vector<Roster::Candidate> Roster::givenCandidates(const std::vector<Candidate>& configured,
                                                        std::vector<client::Address>& probes) {
-    std::vector<client::Address> addresses = connectString_;
-    addresses.insert(addresses.end(), added_.begin(), added_.end());
     std::vector<Candidate> distinct;
-    for (const client::Address& address : addresses) {
+    for (const client::Address& address : givenAddresses()) {
         Candidate given = candidate(address);
         given.info.addedByUser = std::ranges::find(added_, address) != added_.end();
         std::optional<Sid> namedId;
@@ -186,7 +264,7 @@ std::vector<Roster::Candidate> Roster::givenCandidates(const std::vector<Candida
         }
         for (const auto& id :
              {given.facts->reportedId, namedId, given.facts->sessionId, given.facts->matchedId})
-            if (!given.info.id) given.info.id = id;
+            if (!given.info.id && !given.info.shared) given.info.id = id;
         const auto twin =
             std::ranges::find_if(distinct, [&](const auto& other) { return given.isSameAs(other); });
         if (twin == distinct.end()) {
@@ -220,6 +298,7 @@ Roster::Plan Roster::plan() {
     if (facts_.size() > kMaxRememberedAddresses)
         std::erase_if(facts_, [](const auto& each) { return !each.second.responded; });
     if (facts_.size() > kMaxRememberedAddresses) facts_.clear();
+    std::erase_if(sightings_, [this](const auto& each) { return !facts_.contains(each.first); });
     // A standalone server can still have the configuration znode of an ensemble that it once belonged to.
     if (facts_[rosterKey(source_)].standalone) servers_.clear();
     Plan made;
@@ -245,7 +324,13 @@ Roster::Plan Roster::plan() {
         else
             made.probes.push_back(server.info.address);
     }
+    const bool hasOwnAddress = std::ranges::any_of(
+        listed, [](const Candidate& each) { return each.facts->responded && !each.info.shared; });
     for (Candidate& member : listed) {
+        if (member.info.shared && hasOwnAddress) {
+            made.probes.push_back(member.info.address);
+            continue;
+        }
         for (const ConfiguredServer& server : servers_) {
             if (member.info.id != server.id) continue;
             member.info.inConfiguration = true;

@@ -1,11 +1,14 @@
 // Roster decides which addresses are the members of an ensemble. It combines the addresses that the user
 // gave, the ensemble's configuration, and what polls have revealed. It performs no I/O. Use it on one thread.
 //
-// It follows two rules, which prevent false alarms:
-// - A server is listed once, however many names it has. Two addresses are the same server if they lead to the
-//   same IP address and port, or if `conf` reports the same id, ports and directory for both.
-// - An address from the configuration is listed only if there is evidence that it works from this machine.
-//   With Docker or NAT it does not, and the server would appear to be down.
+// It follows three rules, which prevent false alarms:
+// - A server is listed once, however many names it has. If `conf` is allowed, two addresses are the same
+// server
+//   if it reports the same id, ports and directory for both. Otherwise they must lead to the same IP address
+//   and port.
+// - An address from the configuration is listed only if there is evidence that it leads from this machine to
+//   this ensemble. Behind NAT or a tunnel, it may lead nowhere or to an unrelated server.
+// - An address that leads to several servers in turn is listed only if no other address responds.
 #pragma once
 
 #include "health/responses.h"
@@ -55,10 +58,24 @@ class Roster {
     // What is known about one address.
     struct Facts {
         bool polled = false, responded = false, standalone = false;
+        bool hasZxid = false;    // True once it has reported a zxid.
+        bool inStep = false;     // True once its zxid has matched that of an address from the user.
+        bool shared = false;     // See MemberInfo::shared.
         std::string endpoint;    // The IP address and port of the last connection.
         std::string fingerprint; // The settings that identify the server.
         std::optional<Sid> reportedId, sessionId, matchedId; // From `conf`, a session, and an equal endpoint.
         bool operator==(const Facts&) const = default;
+    };
+    // The recent polls of one address.
+    struct Sightings {
+        std::optional<Sid> id;                     // These two are forgotten when the server stops serving.
+        std::optional<std::int64_t> followedEpoch; // The latest epoch in which it was a follower.
+        int sharedPolls = 0;                       // The remaining polls for which it counts as shared.
+        // A zxid that awaits the next poll of an address from the user, and that of the previous such poll.
+        std::optional<Zxid> zxid, givenZxid;
+        Instant at;
+
+        void takeIdentity(const Sample& sample, std::optional<Sid> reportedId);
     };
     struct Candidate {
         MemberInfo info;
@@ -66,13 +83,17 @@ class Roster {
         Facts* facts = nullptr;
         bool guessed = false; // True if the configuration does not state the host or the port.
 
+        bool hasAddressOf(const Candidate& other) const;
         bool isSameAs(const Candidate& other) const;
         // Returns true if this is, or has the id of, a server of the configuration.
         bool represents(const Candidate& configured) const;
-        bool isUnidentified() const { return !info.id && !facts->standalone; }
+        bool isUnidentified() const { return !info.id && !facts->standalone && !facts->shared; }
     };
 
+    std::vector<client::Address> givenAddresses() const;
+    bool compareZxids(const std::string& key, const Sample& sample);
     Candidate candidate(const client::Address& address);
+    void dropStrangers(std::vector<Candidate>& configured, std::vector<client::Address>& probes);
     std::vector<Candidate> configuredCandidates(std::vector<client::Address>& probes);
     std::vector<Candidate> givenCandidates(const std::vector<Candidate>& configured,
                                            std::vector<client::Address>& probes);
@@ -84,7 +105,9 @@ class Roster {
     std::vector<ConfiguredServer> servers_;
     client::Address source_; // The server that reported `servers_`.
     bool fromZnode_ = false;
-    std::map<std::string, Facts> facts_; // By canonical address.
+    std::map<std::string, Facts> facts_;         // By canonical address.
+    std::map<std::string, Sightings> sightings_; // By canonical address.
+    std::optional<Zxid> givenZxid_;              // The latest zxid from an address that the user gave.
 };
 
 } // namespace zk::health

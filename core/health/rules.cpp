@@ -10,13 +10,20 @@ using Page = Finding::Page;
 
 const std::vector<Rule> kRules{
     {"no-quorum", Severity::Critical, 0, Page::Commands, checkQuorum, "`srvr`",
-     "No server is leading, following, observing or standalone, or so many voters are LOOKING that no "
-     "majority remains.",
+     "So many voters are LOOKING that no majority remains. If a majority is either LOOKING or unreachable, "
+     "the "
+     "finding is limited to the reachable servers.",
      Core::tr("Start the stopped voters. If a majority is running, check that the servers can resolve each "
               "other's names and reach the quorum and election ports, and that their server lists are "
               "identical.")},
+    {"quorum-unknown", Severity::Critical, 0, Page::Commands, checkVisibility, "`srvr`",
+     "No monitored server is serving, but servers that cannot be reached or are not monitored may form a "
+     "quorum.",
+     Core::tr("Add the client address of every server to the connect string. If none of them responds, check "
+              "from another machine whether the servers are running.")},
     {"two-leaders", Severity::Critical, 2, Page::Commands, checkRivalLeaders, "`srvr`",
-     "Two servers are leading or standalone in two consecutive polls.",
+     "Two servers are leading or standalone in two consecutive polls, and their zxids or settings show that "
+     "they are different servers.",
      Core::tr("Check that all addresses belong to one ensemble, and that the servers' configurations list "
               "the same members. If the ensemble has split, stop the side with the wrong data, back up and "
               "empty its data directories, and let its servers rejoin one at a time.")},
@@ -28,15 +35,21 @@ const std::vector<Rule> kRules{
     {"member-hung", Severity::Warning, 2, Page::None, checkHung, "`srvr`", "A poll of the server times out.",
      Core::tr("Check the machine for a paused process, long garbage collections, swapping or a blocked disk, "
               "and check the network. If the server does not recover, take a thread dump and restart it.")},
-    {"member-down", Severity::Warning, 0, Page::None, checkDown, "`srvr`",
-     "The connection to a server fails, or the leader misses a voter that is not monitored. It is "
-     "information if the server has never responded but the leader counts all voters.",
+    {"member-down", Severity::Warning, 0, Page::None, checkDown, "`srvr`, `mntr` of the leader to confirm",
+     "The connection to a server fails, or the leader misses a voter that is not monitored. A server is "
+     "called "
+     "down only if the leader misses it too. It is information if the server has never responded but the "
+     "leader counts all voters.",
      Core::tr("Read the end of the server's log, fix the cause, and start the server. If it is running, "
               "check its address, the firewall, the TLS settings and maxClientCnxns.")},
     {"member-looking", Severity::Warning, 0, Page::Commands, checkLooking, "`srvr`",
-     "A server is LOOKING in two consecutive polls while another one is serving.",
+     "A server is LOOKING in two consecutive polls while another one is serving. If the leader cannot be "
+     "seen, the finding states that this server may be the leader with `leaderServes=no`.",
      Core::tr("Check that it can reach the leader's quorum and election ports, and that its server list "
               "matches the leader's. If copying a large snapshot times out, raise initLimit.")},
+    {"login-rejected", Severity::Warning, 0, Page::None, checkLogin, "A session",
+     "The servers reject the connection's credentials.",
+     Core::tr("Correct the user name and the password, or renew the Kerberos ticket, and connect again.")},
     {"slow-disk", Severity::Warning, 3, Page::Sessions, checkDisk, "`mntr`",
      "In three consecutive polls with writes, fsync takes at least 100 ms and five times as long as on "
      "another server, or at least 250 ms. It is critical from 500 ms. Before ZooKeeper 3.6: two syncs in 12 "
@@ -49,13 +62,17 @@ const std::vector<Rule> kRules{
      Core::tr("Check the server's disk, CPU and garbage collection, and its network connection to the "
               "leader. Clients that must not read stale data should call sync first.")},
     {"write-flood", Severity::Warning, 6, Page::Sessions, checkWrites, "`srvr`, `cons` for the client",
-     "There are at least 100 writes per second in three consecutive polls, and either one session causes "
-     "most of them or they have added 5,000 znodes. It is information if that session neither grows the tree "
-     "nor raised the rate tenfold, or if the rate rose tenfold and the clients are unknown.",
+     "There are at least 100 writes per second in three consecutive polls. One session sends most of them "
+     "and has "
+     "raised the rate tenfold, or they grow the tree and come from one session, from unknown clients, or "
+     "have added 5,000 znodes. "
+     "It is information if one session sends most of 10 or more writes per second, or if the visible "
+     "sessions do not explain 50 or more.",
      Core::tr("Find the application behind the busiest session, and stop or throttle it. Then delete the "
               "znodes that it no longer needs.")},
     {"no-failure-tolerated", Severity::Warning, 2, Page::None, checkTolerance, "`srvr`, the number of voters",
-     "So many voters have failed that the remaining ones are a bare majority.",
+     "So many voters have failed that the remaining ones are a bare majority. If the leader does not confirm "
+     "the failures, the finding states that they are possible.",
      Core::tr("Bring the missing voters back before you restart or change any other server.")},
     {"repeated-elections", Severity::Warning, 0, Page::None, checkElections, "`srvr`",
      "There were three elections within 120 polls.",

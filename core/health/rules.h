@@ -14,7 +14,7 @@ class Alarm;
 struct Rule {
     std::string_view id;
     Severity severity; // The usual severity. The function may change it.
-    int holdPolls;     // A finding remains for this many polls after its condition has ended.
+    int holdPolls;     // After its condition has ended, a finding is clearing for this many polls.
     Finding::Page page;
     void (*check)(const Situation& situation, Alarm& alarm);
     std::string_view needs;   // The sources of the signal, in Markdown, for the manual.
@@ -32,6 +32,7 @@ class Alarm {
 
     // Applies the rule, and returns an event for each finding that was raised or cleared.
     std::vector<Event> update(const Situation& situation);
+    // Appends the findings. Those that are clearing are worded so that they do not claim a present problem.
     void appendTo(std::vector<Finding>& findings) const;
 
     // The rule's function calls the following ones.
@@ -44,7 +45,8 @@ class Alarm {
     const Finding* active(const std::string& subject) const;
     // Keeps a current finding unchanged, because this poll can neither confirm nor refute it.
     void keep(const std::string& subject);
-    // Removes a finding at once and without an event, because another finding replaces it.
+    // Removes a finding at once and without an event, because another finding replaces it, or because the
+    // monitor has lost sight of its subject. Neither means that the problem is resolved.
     void withdraw(const std::string& subject) { active_.erase(subject); }
 
   private:
@@ -67,6 +69,8 @@ inline std::string subjectOf(const MemberTrend& member) {
 
 // rules_members.cpp
 void checkQuorum(const Situation& situation, Alarm& alarm);
+void checkVisibility(const Situation& situation, Alarm& alarm);
+void checkLogin(const Situation& situation, Alarm& alarm);
 void checkRivalLeaders(const Situation& situation, Alarm& alarm);
 void checkAgreement(const Situation& situation, Alarm& alarm);
 void checkDown(const Situation& situation, Alarm& alarm);

@@ -26,13 +26,20 @@ std::vector<Event> Alarm::update(const Situation& situation) {
                           Core::tr("Resolved: %1", each.second.finding.title)});
         return true;
     });
+    for (auto& [subject, entry] : active_)
+        entry.finding.clearing = !raised_.contains(subject);
     raised_.clear();
     return events;
 }
 
 void Alarm::appendTo(std::vector<Finding>& findings) const {
-    for (const auto& [subject, entry] : active_)
-        findings.push_back(entry.finding);
+    for (const auto& [subject, entry] : active_) {
+        Finding& finding = findings.emplace_back(entry.finding);
+        if (!finding.clearing) continue;
+        finding.title = Core::tr("No longer observed: %1", finding.title);
+        finding.evidence = Core::tr("This finding will disappear unless the condition returns.");
+        finding.metric.reset();
+    }
 }
 
 Finding& Alarm::raise(const std::string& subject, Sentence title, Sentence evidence) {

@@ -80,6 +80,7 @@ std::optional<Growth> largeGrowth(const Trend& trend, double amount) {
 void checkConnections(const Situation& situation, Alarm& alarm) {
     constexpr int kPolls = 12;
     for (const MemberTrend& each : situation.members) {
+        if (!each.serves()) alarm.withdraw(subjectOf(each));
         if (!each.serves()) continue;
         const Approach perHost{static_cast<double>(each.mostConnections), connectionLimitOf(each), {}};
         const bool close = perHost.isWithin(kResourceMargin, alarm.active(subjectOf(each)) != nullptr);
@@ -108,6 +109,7 @@ void checkConnections(const Situation& situation, Alarm& alarm) {
 
 void checkDescriptors(const Situation& situation, Alarm& alarm) {
     for (const MemberTrend& each : situation.members) {
+        if (!each.serves()) alarm.withdraw(subjectOf(each));
         const Approach files{each.metric("open_file_descriptor_count").value_or(0),
                              each.metric("max_file_descriptor_count").value_or(0),
                              {}};
@@ -122,6 +124,7 @@ void checkDescriptors(const Situation& situation, Alarm& alarm) {
 }
 
 void checkTree(const Situation& situation, Alarm& alarm) {
+    if (!situation.reference()) return alarm.withdraw(kEnsemble);
     const double leniency = alarm.active(kEnsemble) ? 0.8 : 1;
     Sentence evidence;
     if (const auto growth = largeGrowth(situation.znodeCount, 10'000 * leniency))
@@ -139,6 +142,7 @@ void checkTree(const Situation& situation, Alarm& alarm) {
 // between purges, so only a very large directory or two days of growth count.
 void checkDirectory(const Situation& situation, Alarm& alarm) {
     for (const MemberTrend& each : situation.members) {
+        if (!each.serves()) alarm.withdraw(subjectOf(each));
         if (!each.serves() || !each.directoryBytes) continue;
         const double bytes = *each.directoryBytes;
         const auto data = each.metric("approximate_data_size");
@@ -209,7 +213,7 @@ void checkChildLists(const Situation& situation, Alarm& alarm) {
 // The counter of a standalone server carries into the epoch without harm, and Keeper's zxids have no epoch.
 void checkZxid(const Situation& situation, Alarm& alarm) {
     const MemberTrend* reference = situation.reference();
-    if (!reference) return alarm.keep(kEnsemble);
+    if (!reference) return alarm.withdraw(kEnsemble);
     const Member& member = reference->member;
     if (!member.zxid || member.state == State::Standalone || member.product == Product::Keeper) return;
     Approach counter{static_cast<double>(member.zxid->counter()), 0xffff'ffffu, {}};

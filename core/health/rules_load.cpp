@@ -35,41 +35,56 @@ std::optional<double> bestOtherSyncTime(const Situation& situation, const Member
     return best;
 }
 
-// Returns the session that causes most of the writes, or null. `cons` counts a session's requests without
-// distinguishing reads, so the session must either send nearly all requests, or be seen writing in every poll
-// and send nearly all requests of the sessions that write.
-const ClientLoad* dominantWriter(const Situation& situation, double writesPerSecond) {
-    constexpr double kShare = 0.8;
-    const ClientLoad *busiest = nullptr, *busiestWriter = nullptr;
-    double all = 0, ofWriters = 0;
+// What the visible sessions reveal about the source of the writes.
+struct WriteSource {
+    const ClientLoad* session = nullptr; // The session that sends most of them, if there is one.
+    std::string host;                    // The address that does, if there is one.
+    bool unexplained = false;            // True if the visible sessions probably do not send most of them.
+    bool outOfSight = false;             // True if they send too few requests of any kind to do so.
+};
+
+// `cons` counts a session's requests without distinguishing reads, and shows only its last operation. A
+// session is therefore named only if it sends enough requests, and either was seen writing in every poll, or
+// was seen writing recently while the ensemble received too few other requests.
+WriteSource findWriteSource(const Situation& situation, double writesPerSecond) {
+    constexpr double kMost = 0.6, kNearlyAll = 0.8;
+    const double enough = kMost * writesPerSecond;
+    const ClientLoad* busiest = nullptr;
+    std::map<std::string_view, double> steadyByHost;
+    double listed = 0, received = 0, ofWriters = 0;
     for (const MemberTrend& member : situation.members) {
+        received += member.member.value(Metric::Requests).value_or(0);
         for (const ClientLoad& each : member.clients) {
-            if (!each.perSecond) continue;
-            all += *each.perSecond;
-            if (!busiest || each.perSecond > busiest->perSecond) busiest = &each;
-            if (each.wroteAt < situation.ago(kRecentPolls)) continue;
+            listed += each.perSecond.value_or(0);
+            if (!each.perSecond || each.wroteAt < situation.ago(kRecentPolls)) continue;
             ofWriters += *each.perSecond;
-            if (!busiestWriter || each.perSecond > busiestWriter->perSecond) busiestWriter = &each;
+            if (each.writingPolls >= 3) steadyByHost[each.host] += *each.perSecond;
+            if (!busiest || each.perSecond > busiest->perSecond) busiest = &each;
         }
     }
-    const auto dominates = [&](const ClientLoad* load, double total) {
-        return load && *load->perSecond >= std::max(kShare * total, writesPerSecond / 2);
-    };
-    if (dominates(busiestWriter, ofWriters) && busiestWriter->writingPolls >= 3) return busiestWriter;
-    // A busy reader must not be blamed for the writes of others.
-    const double others = busiest ? all - *busiest->perSecond : 0;
-    return dominates(busiest, all) && others < writesPerSecond / 2 ? busiest : nullptr;
+    WriteSource source;
+    const bool hidden = situation.hidesClients();
+    if (busiest && busiest->perSecond >= std::max(enough, kNearlyAll * ofWriters)) {
+        const double others = std::max(listed, received) - *busiest->perSecond;
+        if (busiest->writingPolls >= 3 || (!hidden && others <= writesPerSecond - enough))
+            source.session = busiest;
+    }
+    for (const auto& [host, rate] : steadyByHost)
+        if (rate >= std::max(enough, kMost * ofWriters)) source.host = host;
+    if (source.session) source.host = source.session->host;
+    source.outOfSight = listed < writesPerSecond / 2;
+    source.unexplained = source.outOfSight || (hidden && source.host.empty() && ofWriters < enough);
+    return source;
 }
 
-// Returns the address whose sessions have recently been seen writing and send the most requests, or "".
-std::string busiestWritingHost(const Situation& situation) {
-    std::map<std::string_view, double> rates;
-    for (const MemberTrend& member : situation.members)
-        for (const ClientLoad& each : member.clients)
-            if (each.perSecond && each.wroteAt >= situation.ago(kRecentPolls))
-                rates[each.host] += *each.perSecond;
-    const auto top = std::ranges::max_element(rates, {}, [](const auto& each) { return each.second; });
-    return top == rates.end() ? std::string() : std::string(top->first);
+Sentence describeSource(const WriteSource& source) {
+    if (source.session)
+        return Core::tr("Session %1 sends %2 requests per second.", hex(source.session->session),
+                        grouped(*source.session->perSecond));
+    if (!source.host.empty()) return Core::tr("The busiest client is %1.", source.host);
+    if (source.outOfSight) return Core::tr("The writer is not among the visible sessions.");
+    if (source.unexplained) return Core::tr("The writer is probably not among the visible sessions.");
+    return Core::tr("No single session explains them.");
 }
 
 // The writes of the latest polls.
@@ -155,8 +170,14 @@ void checkExpiries(const Situation& situation, Alarm& alarm) {
     const std::int64_t windowMs = std::chrono::duration_cast<std::chrono::milliseconds>(window).count();
     std::set<std::string> hosts;
     const SessionList sessions = situation.sessions.list();
+    // The sessions of a server that cannot be reached may still be connected.
+    const auto isOutOfSight = [&](const SessionInfo& session) {
+        return std::ranges::any_of(situation.members, [&](const MemberTrend& each) {
+            return each.member.address == session.server && each.fails() && !situation.isConfirmedDown(each);
+        });
+    };
     for (const SessionInfo& each : *sessions)
-        if (each.status != SessionInfo::Status::Connected && !each.isMonitor &&
+        if (each.status != SessionInfo::Status::Connected && !each.isMonitor && !isOutOfSight(each) &&
             situation.time.ms - each.lastSeen.ms - windowMs <= each.timeoutMs)
             hosts.insert(each.host);
     Sentence evidence =
@@ -171,35 +192,34 @@ void checkExpiries(const Situation& situation, Alarm& alarm) {
 
 // Heavy load is not a flood. It becomes one if a single session causes it, or if it fills the tree.
 void checkWrites(const Situation& situation, Alarm& alarm) {
-    constexpr double kFewestPerSecond = 100, kSurgeFactor = 10, kManyZnodes = 5000;
+    constexpr double kLoopRate = 10, kUnexplainedRate = 50, kFloodRate = 100; // Writes per second.
+    constexpr double kSurgeFactor = 10, kManyZnodes = 5000;
     const MemberTrend* reference = situation.reference();
+    if (!reference) return alarm.withdraw(kEnsemble);
     const Finding* current = alarm.active(kEnsemble);
-    const auto load =
-        reference ? lastingWriteLoad(*reference, kFewestPerSecond / (current ? 2 : 1)) : std::nullopt;
+    const auto load = lastingWriteLoad(*reference, kLoopRate / (current ? 2 : 1));
     if (!load) return;
     const auto usual = situation.writes.median(reference->lastingPolls());
     const bool surges = usual && load->perSecond >= kSurgeFactor * *usual;
     const bool fills = load->znodesPerSecond >= load->perSecond / 2;
-    const ClientLoad* writer = dominantWriter(situation, load->perSecond);
-    const bool clientsHidden = std::ranges::any_of(situation.members, [](const MemberTrend& each) {
-        return each.serves() && each.pollsWithoutClients > 2;
-    });
+    const WriteSource source = findWriteSource(situation, load->perSecond);
+    const bool writer = source.session != nullptr;
     // A flood that lasts becomes the usual rate, so it keeps the severity that it had.
     const bool wasSerious = current && current->severity == Severity::Warning;
-    const bool serious = writer ? fills || surges || wasSerious : fills && load->addedZnodes >= kManyZnodes;
-    if (!serious && !writer && !(surges && clientsHidden)) return;
+    const bool serious = lastingWriteLoad(*reference, kFloodRate / (wasSerious ? 2 : 1)) &&
+                         (writer ? fills || surges || wasSerious
+                                 : fills && (source.unexplained || load->addedZnodes >= kManyZnodes));
+    const bool unexplained =
+        source.unexplained && lastingWriteLoad(*reference, kUnexplainedRate / (current ? 2 : 1));
+    if (!serious && !writer && !unexplained) return;
 
     Sentence evidence =
         surges ? Core::tr("The ensemble commits %1 writes per second; the usual rate is %2.",
                           grouped(load->perSecond), grouped(*usual))
                : Core::tr("The ensemble commits %1 writes per second.", grouped(load->perSecond));
-    const std::string host = writer ? writer->host : busiestWritingHost(situation);
+    evidence = followedBy(evidence, describeSource(source));
+    const std::string& host = source.host;
     const std::string path = fills ? fastestGrowingParent(situation, *load) : std::string();
-    if (writer)
-        evidence = followedBy(evidence, Core::tr("Session %1 sends %2 requests per second.",
-                                                 hex(writer->session), grouped(*writer->perSecond)));
-    else if (!host.empty())
-        evidence = followedBy(evidence, Core::tr("The busiest client is %1.", host));
     if (fills)
         evidence = followedBy(
             evidence,
@@ -209,7 +229,8 @@ void checkWrites(const Situation& situation, Alarm& alarm) {
     const Sentence title = writer && serious ? Core::tr("Client %1 floods the ensemble with writes", host)
                            : writer          ? Core::tr("Client %1 sends most of the writes", host)
                            : serious         ? Core::tr("A flood of writes is filling the tree")
-                                             : Core::tr("The write rate has risen sharply");
+                           : surges          ? Core::tr("The write rate has risen sharply")
+                                             : Core::tr("The source of most writes is unknown");
     Finding& finding = alarm.raise(kEnsemble, title, evidence);
     finding.client = host;
     finding.path = path;
@@ -242,7 +263,7 @@ void checkWatches(const Situation& situation, Alarm& alarm) {
     if (!steepest || steepest->addedWatches == 0) return;
     finding.member = member->member.address;
     finding.metric = Metric::Watches;
-    finding.client = steepest->busiestHost;
+    finding.client = steepest->watchingHost;
     finding.evidence = followedBy(
         finding.evidence, finding.client.empty()
                               ? Core::tr("They rose fastest on server %1.", shortName(member->member))

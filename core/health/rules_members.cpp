@@ -13,12 +13,11 @@ Sentence describeFailures(const Situation& situation) {
     const auto named = [&](State state) {
         std::vector<std::string> names;
         for (const MemberTrend& each : situation.members)
-            if (each.member.state == state && !situation.isOnlyUnreachable(each))
-                names.push_back(fullName(each.member));
+            if (situation.describe(each).state == state) names.push_back(fullName(each.member));
         return listText(names);
     };
     Sentence text;
-    if (const Sentence names = named(State::Down)) text = Core::tr("Down: %1.", names);
+    if (const Sentence names = named(State::Down)) text = Core::tr("Cannot be reached: %1.", names);
     if (const Sentence names = named(State::NotResponding))
         text = followedBy(text, Core::tr("Not responding: %1.", names));
     if (const Sentence names = named(State::Looking))
@@ -51,25 +50,51 @@ Duration timeBehind(const MemberTrend& leader, const Reading& reading) {
 
 void checkQuorum(const Situation& situation, Alarm& alarm) {
     const Voting& voting = situation.voting;
-    if (!voting.isLost()) return;
-    const Sentence failures = describeFailures(situation);
-    if (std::ranges::all_of(situation.members, &MemberTrend::fails)) {
-        alarm.raise(kEnsemble, Core::tr("No server responds"),
-                    followedBy(Core::tr("The servers have failed, or cannot be reached from this machine."),
-                               failures));
-    } else if (voting.failed + voting.majority() > voting.quorum.voters) {
-        alarm.raise(kEnsemble, Core::tr("The ensemble has no quorum"),
-                    followedBy(Core::tr("It accepts no writes and no new sessions."), failures));
+    if (voting.loss == Voting::Loss::Certain)
+        alarm.raise(
+            kEnsemble, Core::tr("The ensemble has no quorum"),
+            followedBy(Core::tr("It accepts no writes and no new sessions."), describeFailures(situation)));
+    else if (voting.loss == Voting::Loss::AmongReachable)
+        alarm.raise(
+            kEnsemble, Core::tr("No quorum among the reachable servers"),
+            followedBy(Core::tr("The ensemble accepts no writes, unless servers that cannot be reached from "
+                                "this machine still form a quorum."),
+                       describeFailures(situation)));
+    else if (!voting.quorum.exists)
+        alarm.withdraw(kEnsemble);
+}
+
+void checkVisibility(const Situation& situation, Alarm& alarm) {
+    if (situation.voting.loss != Voting::Loss::Unknown) {
+        if (!situation.voting.quorum.exists) alarm.withdraw(kEnsemble);
+    } else if (std::ranges::all_of(situation.members, &MemberTrend::fails)) {
+        alarm.raise(
+            kEnsemble, Core::tr("No monitored server responds"),
+            followedBy(Core::tr("They have failed, or cannot be reached from this machine. The ensemble "
+                                "may still be serving other clients."),
+                       describeFailures(situation)));
     } else {
-        alarm.raise(kEnsemble, Core::tr("No monitored server is part of a quorum"),
-                    followedBy(Core::tr("The state of the other voters is unknown."), failures));
+        alarm.raise(
+            kEnsemble, Core::tr("No monitored server is serving clients"),
+            followedBy(Core::tr("The state of the other voters is unknown. A leader with leaderServes=no "
+                                "responds like a server that is looking for a leader."),
+                       describeFailures(situation)));
     }
+}
+
+void checkLogin(const Situation& situation, Alarm& alarm) {
+    if (situation.loginProblem)
+        alarm.raise(kEnsemble, Core::tr("The login was rejected"),
+                    Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
+                             situation.loginProblem));
 }
 
 void checkRivalLeaders(const Situation& situation, Alarm& alarm) {
     std::vector<std::string> names;
     for (const MemberTrend* each : situation.rivalLeaders())
         names.push_back(fullName(each->member));
+    if (names.empty() && std::ranges::any_of(situation.members, &MemberTrend::fails))
+        alarm.withdraw(kEnsemble);
     if (names.empty()) return;
     alarm.raise(kEnsemble, Core::tr("More than one server acts as the leader"),
                 Core::tr("These servers accept writes independently of each other: %1. Clients see different "
@@ -80,6 +105,7 @@ void checkRivalLeaders(const Situation& situation, Alarm& alarm) {
 void checkAgreement(const Situation& situation, Alarm& alarm) {
     const MemberTrend* leader = situation.leader();
     for (const MemberTrend& each : situation.members) {
+        if (each.member.state == State::NotResponding) alarm.keep(subjectOf(each));
         if (!each.serves()) continue;
         const Reading& reading = each.before(0);
         // Different versions have different built-in znodes.
@@ -120,18 +146,24 @@ void checkDown(const Situation& situation, Alarm& alarm) {
                 each, Core::tr("Server %1 cannot be reached from this machine", fullName(each.member)),
                 followedBy(Core::tr("The leader reports that all voters follow it."),
                            describeProblem(each.member)));
-            finding.severity = Severity::Info;
+            if (each.readings.empty() && each.member.inConfiguration) finding.severity = Severity::Info;
             finding.remedy =
                 Core::tr("To monitor it, allow connections to its client port, or use an SSH tunnel.");
-        } else if (each.member.state == State::Down) {
+        } else if (each.member.state == State::Down && situation.isConfirmedDown(each)) {
             alarm.raise(each, Core::tr("Server %1 is down", fullName(each.member)),
-                        describeProblem(each.member));
+                        followedBy(Core::tr("The leader does not count it as a follower."),
+                                   describeProblem(each.member)));
+        } else if (each.member.state == State::Down) {
+            alarm.raise(
+                each,
+                Core::tr("Server %1 is down or cannot be reached from this machine", fullName(each.member)),
+                describeProblem(each.member));
         } else if (!each.serves()) {
             alarm.withdraw(subjectOf(each));
         }
     }
-    if (voting.allPolled && voting.exact && voting.quorum.exists &&
-        voting.quorum.serving + voting.failed < voting.quorum.voters)
+    if (!voting.exact || !voting.quorum.exists) return alarm.withdraw(kEnsemble);
+    if (voting.allPolled && voting.quorum.serving + voting.failed < voting.quorum.voters)
         alarm.raise(
             kEnsemble, Core::tr("A voter that is not monitored has left the quorum"),
             Core::tr("The leader counts only %1 of %2 voters.", voting.quorum.serving, voting.quorum.voters));
@@ -150,27 +182,41 @@ void checkHung(const Situation& situation, Alarm& alarm) {
 void checkLooking(const Situation& situation, Alarm& alarm) {
     for (const MemberTrend& each : situation.members) {
         if (each.serves()) continue;
-        // During an election, the other members' samples may be older than the loss of the leader.
-        const auto servesMeanwhile = [&](const MemberTrend& other) {
-            return other.serves() && other.polledAt > each.stateSince;
-        };
-        if (situation.voting.quorum.exists && each.member.state == State::Looking &&
-            each.polledAt > each.stateSince && std::ranges::any_of(situation.members, servesMeanwhile))
+        if (!situation.voting.quorum.exists || each.member.state != State::Looking ||
+            each.polledAt <= each.stateSince || !situation.othersServeDespite(each) ||
+            situation.voting.silentLeader == each.member.address)
+            alarm.withdraw(subjectOf(each));
+        else if (situation.mayLeadSilently(each))
+            alarm.raise(
+                each, Core::tr("Server %1 is not serving clients", fullName(each.member)),
+                Core::tr("Either it has not joined the quorum, or it is the leader and has leaderServes=no. "
+                         "Monitoring all voters shows which is the case."));
+        else
             alarm.raise(each, Core::tr("Server %1 is not part of the quorum", fullName(each.member)),
                         Core::tr("It is running, but has not joined the leader that the others follow."));
-        else
-            alarm.withdraw(subjectOf(each));
     }
 }
 
 void checkTolerance(const Situation& situation, Alarm& alarm) {
     const Voting& voting = situation.voting;
-    if (!voting.quorum.exists) return alarm.withdraw(kEnsemble);
-    if (!voting.exact || voting.quorum.voters < 3 || voting.quorum.tolerated > 0) return;
-    alarm.raise(kEnsemble, Core::tr("One more failure will stop the ensemble"),
-                followedBy(Core::tr("Only %1 of %2 voters are serving, which is the minimum for a quorum.",
-                                    voting.quorum.serving, voting.quorum.voters),
-                           describeFailures(situation)));
+    const Quorum& quorum = voting.quorum;
+    if (!quorum.exists) return alarm.withdraw(kEnsemble);
+    if (!voting.sizeKnown || !voting.settled || quorum.voters < 3 || quorum.tolerated > 0) return;
+    if (voting.exact)
+        alarm.raise(
+            kEnsemble, Core::tr("One more failure will stop the ensemble"),
+            followedBy(Core::tr("Only %1 of %2 voters are serving, which is the minimum for a quorum.",
+                                quorum.serving, quorum.voters),
+                       describeFailures(situation)));
+    else if (voting.failed + voting.majority() >= quorum.voters)
+        alarm.raise(
+            kEnsemble, Core::tr("One more failure may stop the ensemble"),
+            followedBy(
+                Core::tr("Only %1 of %2 voters are known to be serving, which is the minimum for a quorum.",
+                         quorum.serving, quorum.voters),
+                describeFailures(situation)));
+    else
+        alarm.withdraw(kEnsemble);
 }
 
 void checkEnsembleSize(const Situation& situation, Alarm& alarm) {
@@ -190,7 +236,7 @@ void checkLag(const Situation& situation, Alarm& alarm) {
     constexpr std::chrono::seconds kDelay{2};
     const MemberTrend* leader = situation.leader();
     for (const MemberTrend& each : situation.members) {
-        if (!each.serves()) alarm.withdraw(subjectOf(each));
+        if (!leader || !each.serves()) alarm.withdraw(subjectOf(each));
         if (!leader || !each.serves()) continue;
         const double lag = situation.lag(each, each.before(0)).value_or(0);
         if (lag < kFewestTransactions) continue;

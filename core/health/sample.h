@@ -18,10 +18,10 @@
 namespace zk::health {
 
 enum class State {
-    Unknown,       // Not polled yet, or the server responds but allows no command that reports its state.
+    Unknown,       // Not polled yet, or the polls do not reveal the state.
     Down,          // The connection was refused or could not be made.
     NotResponding, // The connection or the request timed out.
-    Looking,       // The server runs, but is not part of a quorum. It may be serving in read-only mode.
+    Looking,       // The server runs, but serves no clients, or only read-only ones.
     Leading,
     Following,
     Observing,
@@ -71,6 +71,7 @@ struct Sample {
     std::string version; // The product's own version, such as "3.9.3". Empty if it is unknown.
     std::optional<Zxid> zxid;
     Sources sources;
+    bool mixed = false; // True if the responses cannot all have come from one server.
     // The metrics that responses.cpp lists, under the names that `mntr` uses, without the prefix "zk_". The
     // figures of `srvr` and `dirs` are stored under these names too: avg_latency, packets_received,
     // packets_sent, num_alive_connections, outstanding_requests, znode_count, datadir_size and logdir_size.
@@ -95,6 +96,7 @@ struct MemberInfo {
     bool observer = false;
     bool inConfiguration = false; // True if the server is known to be in the ensemble's configuration.
     bool addedByUser = false;
+    bool shared = false; // True if the address leads to several servers in turn, as a load balancer does.
     bool operator==(const MemberInfo&) const = default;
 };
 

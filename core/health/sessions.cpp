@@ -5,7 +5,8 @@
 
 namespace zk::health {
 
-std::vector<SessionInfo> SessionBook::take(const client::Address& member, const Sample& sample) {
+std::vector<SessionInfo> SessionBook::take(const client::Address& member, const Sample& sample,
+                                           bool clientsHidden) {
     ++samples_;
     note(member, sample);
     if (sample.connections)
@@ -13,7 +14,8 @@ std::vector<SessionInfo> SessionBook::take(const client::Address& member, const 
             if (connection.session != 0) see(member, sample, connection);
 
     const bool mayBeHidden =
-        sample.state == State::NotResponding || (sample.state == State::Unknown && !sample.connections) ||
+        clientsHidden || sample.state == State::NotResponding ||
+        (sample.state == State::Unknown && !sample.connections) ||
         std::ranges::any_of(sources_, [](const Source& each) { return each.serving && !each.listsClients; });
     // Only a sample of the session's own member can end it. Between two such samples the other members have
     // been polled too, so a session that has moved was seen, however long the interval is.

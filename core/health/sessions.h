@@ -40,7 +40,9 @@ class SessionBook {
 
     // Records a member's sample, including a failed one. Returns the sessions that are now known to have
     // ended, whether they were closed or have expired. No session ends while no member is serving.
-    std::vector<SessionInfo> take(const client::Address& member, const Sample& sample);
+    // `clientsHidden` is true if the ensemble may have clients that no sample lists.
+    std::vector<SessionInfo> take(const client::Address& member, const Sample& sample,
+                                  bool clientsHidden = false);
     // Forgets a member that is no longer polled. Its sessions are Ended until another member reports them.
     void remove(const client::Address& member);
     void setMonitorSession(SessionId id);

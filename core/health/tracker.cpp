@@ -17,7 +17,7 @@ class Tracker::Impl {
     Impl(Duration interval, std::int64_t packetLimit) : situation(interval, packetLimit) {
         for (const rules::Rule& rule : rules::table())
             alarms_.emplace_back(rule);
-        situation.voting = situation.countVotes();
+        situation.countVotes();
     }
 
     MemberTrend* find(const client::Address& address) {
@@ -58,10 +58,21 @@ class Tracker::Impl {
         situation.now = std::max(situation.now, sample.at);
         situation.time = sample.time;
         if (situation.votersSettleAt == kNever) situation.votersSettleAt = sample.at + situation.interval / 2;
-        noteEndedSessions(situation.sessions.take(trend.member.address, sample));
+        noteEndedSessions(situation.sessions.take(trend.member.address, sample, situation.hidesClients()));
         const State before = trend.member.state;
+        // The watches of a member that was out of sight are not new.
+        constexpr double kManyWatches = 1000;
+        if (!trend.metric("watch_count") && sample.metric("watch_count") >= kManyWatches)
+            situation.watches.clear();
         trend.take(std::move(sample));
-        if (trend.polls > 1 && before != trend.member.state) noteStateChange(trend.member, before);
+        situation.countVotes();
+        for (MemberTrend& each : situation.members)
+            noteStateChange(each);
+        // Without a recent survey, it is unknown whether the znodes still grow.
+        if (surveyedAt_ < situation.ago(30))
+            for (auto& [path, znode] : situation.znodes)
+                for (rules::Trend* growth : {&znode.valueBytes, &znode.children, &znode.sequence})
+                    growth->clear();
         if (&trend == situation.reference()) {
             noteElection(trend, before);
             extendTrends(trend);
@@ -83,12 +94,12 @@ class Tracker::Impl {
             trend.size = std::move(size);
         }
         situation.znodes = std::move(znodes);
-        surveyed_ = true;
+        surveyedAt_ = now;
         applyRules();
     }
 
     void applyRules() {
-        situation.voting = situation.countVotes();
+        situation.countVotes();
         if (!started_) return; // Findings need the time, which the first sample or report provides.
         for (rules::Alarm& alarm : alarms_)
             for (Event& event : alarm.update(situation))
@@ -105,18 +116,17 @@ class Tracker::Impl {
         Report made;
         made.time = time;
         made.interval = situation.interval;
-        made.surveyed = surveyed_;
+        made.surveyed = surveyedAt_.has_value();
         for (const MemberTrend& each : situation.members) {
             made.rounds = made.members.empty() ? each.polls : std::min(made.rounds, each.polls);
-            Member& member = made.members.emplace_back(each.member);
-            if (each.serves())
-                member.values[static_cast<std::size_t>(Metric::Lag)] = situation.lag(each, each.before(0));
+            made.members.push_back(situation.describe(each));
         }
         made.quorum = situation.voting.quorum;
         for (const rules::Alarm& alarm : alarms_)
             alarm.appendTo(made.findings);
-        std::stable_sort(made.findings.begin(), made.findings.end(),
-                         [](const Finding& a, const Finding& b) { return a.severity > b.severity; });
+        std::stable_sort(made.findings.begin(), made.findings.end(), [](const Finding& a, const Finding& b) {
+            return std::pair(a.severity, !a.clearing) > std::pair(b.severity, !b.clearing);
+        });
         made.events = std::exchange(events_, {});
         made.gaps = situation.gaps();
         made.sessions = situation.sessions.list();
@@ -136,7 +146,10 @@ class Tracker::Impl {
             record({time, Event::Kind::Started, Severity::Info, Core::tr("Monitoring started")});
     }
 
-    void noteStateChange(const Member& member, State before) {
+    void noteStateChange(MemberTrend& trend) {
+        const Member member = situation.describe(trend);
+        const State before = std::exchange(trend.reportedState, member.state);
+        if (trend.polls <= 1 || before == member.state || member.shared) return;
         const auto stateText = [](State state) {
             return state == State::Down            ? Core::tr("down")
                    : state == State::NotResponding ? Core::tr("not responding")
@@ -173,6 +186,7 @@ class Tracker::Impl {
             if (situation.elections.size() == kEventsKept) situation.elections.pop_front();
             situation.elections.push_back(situation.now);
             situation.zxidCounter.clear();
+            situation.voting.silentLeader.reset();
             leader_.reset();
         }
         // A lower epoch is accepted only if it lasts: it may come from a deposed leader that was paused.
@@ -217,7 +231,8 @@ class Tracker::Impl {
 
     std::vector<rules::Alarm> alarms_;
     std::vector<Event> events_;
-    bool started_ = false, surveyed_ = false;
+    bool started_ = false;
+    std::optional<Instant> surveyedAt_;
     std::optional<std::int64_t> epoch_; // The current epoch, and its leader if that is known.
     std::optional<MemberInfo> leader_;
     double endedSessions_ = 0; // The ended sessions that have no event yet, and their addresses.
@@ -250,6 +265,11 @@ void Tracker::take(std::vector<ZnodeSize> znodes, Instant now) {
 
 void Tracker::setMonitorSession(SessionId id) {
     impl_->situation.sessions.setMonitorSession(id);
+}
+
+void Tracker::setLoginProblem(Sentence problem) {
+    impl_->situation.loginProblem = std::move(problem);
+    impl_->applyRules();
 }
 
 Report Tracker::report(Instant now, WallTime time) {

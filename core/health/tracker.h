@@ -29,6 +29,8 @@ class Tracker {
     // Records the result of a survey. Pass an empty list if the tree cannot or must not be surveyed.
     void take(std::vector<ZnodeSize> znodes, Instant now);
     void setMonitorSession(SessionId id);
+    // Records why the servers rejected the monitor's credentials. Pass an empty message if they did not.
+    void setLoginProblem(Sentence problem);
     // Returns the report. The rules are applied whenever data arrives, so the findings do not depend on how
     // often this is called. Each event is returned once.
     Report report(Instant now, WallTime time);

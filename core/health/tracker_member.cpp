@@ -1,5 +1,7 @@
 #include "health/tracker_member.h"
 
+#include "health/responses.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -26,6 +28,12 @@ double transactionsBetween(Zxid from, Zxid to, Product product) {
 
 void MemberTrend::take(Sample sample) {
     takeState(sample);
+    if (member.shared) {
+        // Only the figures that all servers have in common are meaningful.
+        std::erase_if(sample.metrics, [](const auto& each) { return each.first != "znode_count"; });
+        metrics.clear();
+        settings = sample.settings = {};
+    }
     const auto show = [this](Metric figure, std::optional<double> value) {
         member.values[static_cast<std::size_t>(figure)] = value;
     };
@@ -38,8 +46,10 @@ void MemberTrend::take(Sample sample) {
     show(Metric::Znodes, sample.metric("znode_count"));
     show(Metric::Watches, sample.metric("watch_count"));
     if (!serves()) {
-        // A server that was merely paused keeps its counters.
-        if (sample.state != State::NotResponding) interrupted_ = true;
+        // A server that was merely paused keeps its counters. After a long silence, their increase is not
+        // recent.
+        if (sample.state != State::NotResponding || sample.at - stateSince > 12 * interval_)
+            interrupted_ = true;
         clients.clear();
         return;
     }
@@ -75,6 +85,7 @@ void MemberTrend::takeState(const Sample& sample) {
     }
     polledAt = sample.at;
     member.polled = sample.time;
+    member.reachable = !fails();
     member.problem = sample.problem;
     member.sources = sample.sources;
     member.zxid = sample.zxid;
@@ -150,6 +161,7 @@ std::optional<double> MemberTrend::currentLatency(const Sample& sample) const {
 
 void MemberTrend::takeClients(const Sample& sample, Reading& reading) {
     pollsWithoutClients = sample.connections ? 0 : pollsWithoutClients + 1;
+    pollsWithUnlisted = unlistedConnections(sample) > 0 ? pollsWithUnlisted + 1 : 0;
     if (!sample.connections && pollsWithoutClients < kPollsToForget) return;
     const std::vector<ClientLoad> earlier = std::move(clients);
     clients.clear();
@@ -175,7 +187,7 @@ void MemberTrend::takeClients(const Sample& sample, Reading& reading) {
             load.perSecond = (known->perSecond.value_or(rate) + rate) / 2;
             if (rate > highestRate) {
                 highestRate = rate;
-                reading.busiestHost = connection.host;
+                if (rate * seconds >= reading.addedWatches / 2) reading.watchingHost = connection.host;
             }
         }
         load.session = connection.session;

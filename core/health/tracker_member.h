@@ -17,7 +17,8 @@ struct Reading {
     // These describe the time since the previous reading.
     std::optional<double> latencyMs, fsyncMs, writesPerSecond, requestsPerSecond;
     double addedWatches = 0, expiredSessions = 0, rejectedConnections = 0, slowSyncs = 0, mismatches = 0;
-    std::string busiestHost; // The address of the session that sent the most requests, if it is known.
+    std::string
+        watchingHost; // The address of the busiest session, if its requests explain the added watches.
 };
 
 // The recent requests of one session.
@@ -38,7 +39,7 @@ class MemberTrend {
   public:
     static constexpr std::size_t kReadings = 60;
 
-    explicit MemberTrend(Duration interval) : directory(interval, 576) {}
+    explicit MemberTrend(Duration interval) : directory(interval, 576), interval_(interval) {}
     void take(Sample sample);
 
     bool serves() const { return isServing(member.state); }
@@ -52,14 +53,20 @@ class MemberTrend {
     // Returns the number of rates that show a condition to be lasting: 3, or 2 if monitoring has just begun.
     std::size_t lastingPolls() const { return readings.size() <= 3 ? 2 : 3; }
 
-    Member member; // As it is reported, except for the lag.
+    // Returns true if the server persistently counts connections that it does not list.
+    bool hasUnlistedClients() const { return pollsWithUnlisted >= lastingPolls(); }
+
+    Member member; // What the polls of this address show. Situation::describe() completes it.
+    State reportedState = State::Unknown; // The state after that completion, as the latest event has it.
+    bool isAlias =
+        false; // True if the address is shared, or seems to lead to the same server as another one.
     std::size_t polls = 0;
     Instant polledAt, stateSince;
     std::deque<Reading> readings; // The oldest is first. It is not empty if serves() is true.
     // The latest metrics and settings. A single poll that lacks one does not remove it.
     decltype(Sample::metrics) metrics;
     decltype(Sample::settings) settings;
-    std::size_t pollsWithoutMetrics = 0, pollsWithoutClients = 0;
+    std::size_t pollsWithoutMetrics = 0, pollsWithoutClients = 0, pollsWithUnlisted = 0;
     std::vector<ClientLoad> clients; // Sorted by session.
     // The address with the most connections, and their number.
     std::string mostConnectedHost;
@@ -75,6 +82,7 @@ class MemberTrend {
     void takeClients(const Sample& sample, Reading& reading);
     void takeMetrics(Sample& sample);
 
+    Duration interval_;
     bool interrupted_ = true; // True if the server may have restarted since the latest reading.
     Instant clientsAt_;
 };

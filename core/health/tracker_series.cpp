@@ -1,16 +1,32 @@
 #include "health/tracker_series.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::health::rules {
 
+// A rise sets a new recent high, at a quarter of the mean speed or more. Jitter and a trickle do not count.
+bool Series::isRise(Instant at, double value) const {
+    if (points_.empty() || at <= points_.front().at) return true;
+    double high = points_.back().highest;
+    for (std::size_t index = points_.size() * 3 / 4; index < points_.size(); ++index)
+        high = std::max(high, points_[index].highest);
+    const double meanSpeed = (value - points_.front().value) / inSeconds(at - points_.front().at);
+    return value > high && value - high >= meanSpeed * inSeconds(at - addedAt_) / 4;
+}
+
 void Series::add(Instant at, double value) {
-    if (!points_.empty() && at - points_.back().at < period_) {
-        points_.back().value = std::min(points_.back().value, value);
-        return;
+    if (points_.empty()) roseAt_ = at;
+    const Duration pause = isRise(at, value) ? at - std::exchange(roseAt_, at) : Duration::zero();
+    addedAt_ = at;
+    if (points_.empty() || at - points_.back().at >= period_) {
+        if (points_.size() == kPoints) points_.erase(points_.begin());
+        points_.push_back({at, value, value});
     }
-    if (points_.size() == kPoints) points_.erase(points_.begin());
-    points_.push_back({at, value});
+    Point& point = points_.back();
+    point.value = std::min(point.value, value);
+    point.highest = std::max(point.highest, value);
+    point.longestPause = std::max(point.longestPause, pause);
 }
 
 std::optional<double> Series::median(std::size_t ignored) const {
@@ -26,10 +42,14 @@ std::optional<double> Series::median(std::size_t ignored) const {
 std::optional<Growth> Series::growth(std::size_t minPoints) const {
     if (points_.size() < minPoints) return std::nullopt;
     std::array<std::optional<double>, 4> floors;
+    Duration longestPause{};
     for (std::size_t index = 0; index < points_.size(); ++index) {
-        std::optional<double>& lowest = floors[index * floors.size() / points_.size()];
-        lowest = std::min(lowest.value_or(points_[index].value), points_[index].value);
+        const std::size_t quarter = index * floors.size() / points_.size();
+        floors[quarter] = std::min(floors[quarter].value_or(points_[index].value), points_[index].value);
+        // The first quarter may include the idle time before the growth began.
+        if (quarter > 0) longestPause = std::max(longestPause, points_[index].longestPause);
     }
+    if (addedAt_ - roseAt_ > longestPause * 3 / 2) return std::nullopt;
     const double total = *floors.back() - *floors.front();
     const double seconds = inSeconds(points_.back().at - points_.front().at);
     if (total <= 0 || seconds <= 0) return std::nullopt;

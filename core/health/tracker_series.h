@@ -38,15 +38,20 @@ class Series {
     // Returns the median of all points except the latest `ignored`, or nothing if there are none.
     std::optional<double> median(std::size_t ignored) const;
     // Returns the growth if there are at least `minPoints` points (4 or more), and the lowest value of each
-    // quarter of them is clearly above that of the previous quarter. A step or a sawtooth is not growth.
+    // quarter of them is clearly above that of the previous quarter. A step or a sawtooth is not growth,
+    // and neither is a rise that has now paused for clearly longer than it ever did.
     std::optional<Growth> growth(std::size_t minPoints) const;
 
   private:
     struct Point {
         Instant at;
-        double value = 0;
+        double value = 0, highest = 0;
+        Duration longestPause{}; // The longest time without a rise that ended in this period.
     };
+    bool isRise(Instant at, double value) const;
+
     Duration period_;
+    Instant addedAt_, roseAt_;
     std::vector<Point> points_;
 };
 

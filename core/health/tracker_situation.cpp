@@ -1,7 +1,5 @@
 #include "health/tracker_situation.h"
 
-#include "health/rules_wording.h"
-
 #include <algorithm>
 #include <cmath>
 #include <tuple>
@@ -11,7 +9,8 @@ namespace zk::health::rules {
 namespace {
 
 bool acceptsWritesItself(const MemberTrend& trend) {
-    return trend.member.state == State::Leading || trend.member.state == State::Standalone;
+    return !trend.isAlias &&
+           (trend.member.state == State::Leading || trend.member.state == State::Standalone);
 }
 
 std::int64_t epochOf(const Member& member) {
@@ -36,9 +35,86 @@ std::optional<std::size_t> ensembleSize(const Situation& situation) {
     return reported > 0 ? std::optional(reported) : std::nullopt;
 }
 
+// Returns true if both addresses act as the leader, and nothing shows that they are different servers. The
+// zxids of one server form one rising sequence, whichever address reports them.
+bool seemToBeOneLeader(const MemberTrend& one, const MemberTrend& other, Duration interval) {
+    if (!acceptsWritesItself(one) || one.member.state != other.member.state || !one.member.zxid ||
+        one.member.product == Product::Keeper || epochOf(one.member) != epochOf(other.member))
+        return false;
+    for (const char* const key : {"serverId", "clientPort", "dataDir"})
+        if (one.settings.contains(key) && other.settings.contains(key) &&
+            one.settings.at(key) != other.settings.at(key))
+            return false;
+    const auto goesBack = [interval](const MemberTrend& earlier, const MemberTrend& later) {
+        const Reading& latest = later.before(0);
+        return std::ranges::any_of(earlier.readings, [&](const Reading& each) {
+            return each.at >= earlier.stateSince && each.at + interval / 2 < latest.at &&
+                   each.zxid > latest.zxid;
+        });
+    };
+    return !goesBack(one, other) && !goesBack(other, one);
+}
+
+// Returns true if the leader's count of its followers would reflect the failure of this unreachable member.
+bool leaderWouldKnow(const Situation& situation, const MemberTrend& member) {
+    // A leader keeps counting a frozen follower until syncLimit has passed, which is usually 10 s.
+    constexpr std::chrono::seconds kLongerThanSyncLimit{60};
+    const MemberTrend* leader = situation.leader();
+    if (!leader) return false;
+    if (member.member.state == State::NotResponding)
+        return member.readings.empty() && situation.now - member.stateSince > kLongerThanSyncLimit;
+    return member.readings.empty() || leader->polledAt > member.stateSince + situation.interval / 2;
+}
+
+// The monitored voters, by what their polls show.
+struct VoterTally {
+    std::size_t listed = 0, serving = 0, looking = 0, unknown = 0;
+    std::size_t unreachable = 0; // Without those that the leader shows to be following.
+    std::size_t unnoticed = 0;   // The unreachable ones that the leader may count although they have failed.
+    std::vector<const MemberTrend*> possibleLeaders; // See Situation::mayLeadSilently().
+};
+
+VoterTally tallyVoters(const Situation& situation) {
+    VoterTally tally;
+    for (const MemberTrend& each : situation.members) {
+        if (each.member.observer || (each.isAlias && each.serves())) continue;
+        ++tally.listed;
+        if (each.serves()) ++tally.serving;
+        if (each.member.state == State::Looking) ++tally.looking;
+        if (each.member.state == State::Unknown) ++tally.unknown;
+        if (situation.mayLeadSilently(each)) tally.possibleLeaders.push_back(&each);
+        if (!each.fails() || situation.isOnlyUnreachable(each)) continue;
+        ++tally.unreachable;
+        if (!leaderWouldKnow(situation, each)) ++tally.unnoticed;
+    }
+    return tally;
+}
+
+// A member is the leader if all other voters are followers. It remains so if some of them then become
+// unreachable.
+std::optional<client::Address> findSilentLeader(const Situation& situation, const VoterTally& tally) {
+    if (tally.possibleLeaders.size() != 1) return std::nullopt;
+    const client::Address& address = tally.possibleLeaders.front()->member.address;
+    const std::size_t voters = ensembleSize(situation).value_or(std::max<std::size_t>(tally.listed, 3));
+    const bool leads = tally.serving + 1 == voters || situation.voting.silentLeader == address;
+    return leads ? std::optional(address) : std::nullopt;
+}
+
+// A connect string with three or more servers is assumed to be complete if the configuration is unknown.
+Voting::Loss lossWithoutQuorum(const Voting& voting, const VoterTally& tally) {
+    const bool majorityFailed = voting.failed + voting.majority() > voting.quorum.voters;
+    if (!voting.allPolled || voting.failed == 0 || (tally.unknown > 0 && !majorityFailed))
+        return Voting::Loss::None;
+    const bool amongReachable =
+        majorityFailed && tally.looking > 0 && (voting.sizeKnown || tally.listed >= 3);
+    return amongReachable ? Voting::Loss::AmongReachable : Voting::Loss::Unknown;
+}
+
 Sentence quorumSummary(const Voting& voting) {
     const Quorum& quorum = voting.quorum;
-    if (!quorum.exists) return voting.isLost() ? Core::tr("No quorum") : Core::tr("Quorum: unknown");
+    if (voting.loss == Voting::Loss::Certain) return Core::tr("No quorum");
+    if (voting.loss == Voting::Loss::AmongReachable) return Core::tr("No quorum among the reachable servers");
+    if (!quorum.exists) return Core::tr("Quorum: unknown");
     if (voting.standalone) return Core::tr("Standalone server");
     if (!voting.sizeKnown) return Core::tr("Quorum: yes, the number of voters is unknown");
     if (!voting.exact) return Core::tr("Quorum: at least %1 of %2 voters", quorum.serving, quorum.voters);
@@ -87,7 +163,7 @@ const MemberTrend* Situation::leader() const {
 // may have committed between the two polls.
 std::optional<double> Situation::lag(const MemberTrend& member, const Reading& reading) const {
     const MemberTrend* ahead = leader();
-    if (!ahead || ahead == &member || !reading.zxid) return std::nullopt;
+    if (!ahead || ahead == &member || member.isAlias || !reading.zxid) return std::nullopt;
     constexpr Duration kJitter = std::chrono::milliseconds(20);
     const Duration sameRound = std::min<Duration>(interval / 2, std::chrono::milliseconds(250));
     for (std::size_t age = 0; age < ahead->readings.size(); ++age) {
@@ -104,110 +180,103 @@ std::optional<double> Situation::lag(const MemberTrend& member, const Reading& r
 }
 
 bool Situation::isOnlyUnreachable(const MemberTrend& member) const {
-    // A leader keeps counting a frozen follower until syncLimit has passed, which is usually 10 s.
-    constexpr std::chrono::seconds kLongerThanSyncLimit{60};
-    if (!member.fails() || !member.readings.empty() || !member.member.inConfiguration ||
-        member.member.observer)
-        return false;
     const auto size = ensembleSize(*this);
-    return size && votersWithLeader(leader()) >= size &&
-           (member.member.state == State::Down || now - member.stateSince > kLongerThanSyncLimit);
+    return member.fails() && !member.member.observer && size && votersWithLeader(leader()) >= size &&
+           leaderWouldKnow(*this, member);
 }
 
-Voting Situation::countVotes() const {
+bool Situation::isConfirmedDown(const MemberTrend& member) const {
+    const auto counted = votersWithLeader(leader());
+    return member.fails() && !member.member.observer && !member.isAlias && counted &&
+           *counted <= voting.seen && *counted < voting.quorum.voters;
+}
+
+bool Situation::othersServeDespite(const MemberTrend& member) const {
+    return std::ranges::any_of(members, [&](const MemberTrend& other) {
+        return other.serves() &&
+               (member.readings.empty() || other.polledAt > member.stateSince + interval / 2);
+    });
+}
+
+// A server in read-only mode reports a zxid, and Keeper has no such setting.
+bool Situation::mayLeadSilently(const MemberTrend& member) const {
+    const Member& polled = member.member;
+    return polled.state == State::Looking && !polled.zxid && !polled.observer && !member.isAlias &&
+           polled.product != Product::Keeper && std::ranges::none_of(members, acceptsWritesItself) &&
+           othersServeDespite(member);
+}
+
+bool Situation::hidesClients() const {
+    if (voting.exact ? voting.seen < voting.quorum.serving : voting.sizeKnown || voting.failed > 0)
+        return true;
+    return std::ranges::any_of(members, [](const MemberTrend& each) {
+        if (!each.serves()) return each.member.observer && each.fails();
+        return each.member.shared || each.pollsWithoutClients > 0 || each.hasUnlistedClients();
+    });
+}
+
+Member Situation::describe(const MemberTrend& member) const {
+    Member described = member.member;
+    if (member.serves()) {
+        described.values[static_cast<std::size_t>(Metric::Lag)] = lag(member, member.before(0));
+    } else if (voting.silentLeader == described.address) {
+        described.state = State::Leading;
+    } else if (mayLeadSilently(member)) {
+        described.state = State::Unknown;
+        described.problem =
+            Core::tr("%1 serves no clients; it is either LOOKING, or the leader with leaderServes=no",
+                     client::toString(described.address));
+    } else if (isOnlyUnreachable(member)) {
+        described.state = State::Unknown;
+    }
+    return described;
+}
+
+void Situation::countVotes() {
+    for (auto each = members.begin(); each != members.end(); ++each)
+        each->isAlias =
+            each->member.shared || std::any_of(members.begin(), each, [&](const MemberTrend& earlier) {
+                return seemToBeOneLeader(earlier, *each, interval);
+            });
+    const VoterTally tally = tallyVoters(*this);
     Voting result;
     Quorum& quorum = result.quorum;
-    result.allPolled = !members.empty();
-    std::size_t listed = 0, seen = 0, looking = 0;
-    for (const MemberTrend& each : members) {
-        if (each.polls == 0) result.allPolled = false;
-        if (each.serves()) quorum.exists = true;
-        if (each.member.observer) continue;
-        ++listed;
-        if (each.member.state == State::Looking) ++looking;
-        if (each.serves())
-            ++seen;
-        else if (each.member.state == State::Unknown)
-            ++result.unknown;
-        else if (!isOnlyUnreachable(each))
-            ++result.failed;
-    }
+    result.allPolled = !members.empty() && std::ranges::count(members, 0u, &MemberTrend::polls) == 0;
+    result.settled =
+        std::ranges::all_of(members, [this](const auto& each) { return each.polledAt >= votersSettleAt; });
+    result.silentLeader = findSilentLeader(*this, tally);
+    quorum.exists = reference() != nullptr;
     result.standalone = quorum.exists && reference()->member.state == State::Standalone;
     const auto size = result.standalone ? std::optional<std::size_t>(1) : ensembleSize(*this);
     const auto counted = votersWithLeader(leader());
     result.sizeKnown = size.has_value();
-    quorum.voters = size.value_or(std::max(listed, counted.value_or(0)));
+    quorum.voters = size.value_or(std::max(tally.listed, counted.value_or(0)));
+    result.seen = tally.serving + (result.silentLeader ? 1 : 0);
+
+    // Unless a leader is visible, one of the voters that serve no clients may be the leader.
+    const bool leaderUnseen = tally.looking > 0 && std::ranges::none_of(members, acceptsWritesItself);
+    const std::size_t absent = tally.looking - (leaderUnseen ? 1 : 0);
     // A leader may keep its role for a while after its followers have reported that they left it.
-    if (result.sizeKnown && seen < result.majority() && looking + result.majority() > quorum.voters)
-        quorum.exists = false;
-    const std::size_t possible = quorum.voters - std::min(quorum.voters, result.failed);
-    quorum.serving = std::min(quorum.voters, std::max(seen, std::min(counted.value_or(0), possible)));
-    const bool settled =
-        std::ranges::all_of(members, [this](const auto& each) { return each.polledAt >= votersSettleAt; });
-    result.exact = result.sizeKnown && settled && (counted || seen >= possible);
+    const bool lost =
+        result.sizeKnown && result.seen < result.majority() && absent + result.majority() > quorum.voters;
+    if (lost) quorum.exists = false;
+    result.failed = tally.unreachable + (quorum.exists ? absent : tally.looking);
+    if (!quorum.exists) result.loss = lost ? Voting::Loss::Certain : lossWithoutQuorum(result, tally);
+
+    const auto minus = [](std::size_t a, std::size_t b) { return a - std::min(a, b); };
+    const std::size_t confirmed = std::max(std::min(counted.value_or(0), minus(quorum.voters, result.failed)),
+                                           minus(counted.value_or(0), tally.looking + tally.unnoticed));
+    quorum.serving = std::min(quorum.voters, std::max(result.seen, confirmed));
+    result.exact = result.sizeKnown && result.settled &&
+                   quorum.serving >= std::min(counted.value_or(quorum.voters), minus(quorum.voters, absent));
     if (quorum.exists && quorum.serving < result.majority()) {
         // A serving member proves that a majority exists, whatever can be reached from here.
         quorum.serving = std::min(result.majority(), quorum.voters);
         result.exact = false;
     }
-    quorum.tolerated = quorum.serving - std::min(quorum.serving, result.majority());
+    quorum.tolerated = minus(quorum.serving, result.majority());
     quorum.summary = quorumSummary(result);
-    return result;
-}
-
-std::vector<Gap> Situation::gaps() const {
-    const bool keeper =
-        std::ranges::any_of(members, [](const auto& each) { return each.member.product == Product::Keeper; });
-    std::vector<Gap> all;
-    const auto add = [&](bool affectsSessions, auto lacks, auto describe) {
-        std::vector<std::string> names;
-        for (const MemberTrend& each : members)
-            if (lacks(each)) names.push_back(shortName(each.member));
-        if (names.empty()) return;
-        Gap& gap = all.emplace_back();
-        gap.affectsSessions = affectsSessions;
-        gap.missing = describe(names.size() == 1 ? Core::tr("server %1", names.front())
-                                                 : Core::tr("servers %1", listText(names)));
-        gap.remedy = keeper ? Core::tr("Add these commands to four_letter_word_white_list in the "
-                                       "keeper_server section, and restart the servers one at a time.")
-                            : Core::tr("Add these commands to 4lw.commands.whitelist in zoo.cfg and restart "
-                                       "the servers one at a time, or specify the AdminServer port.");
-        gap.setting = keeper ? "<four_letter_word_white_list>srvr,mntr,cons,conf,dirs"
-                               "</four_letter_word_white_list>"
-                             : "4lw.commands.whitelist=srvr,mntr,cons,conf,dirs";
-    };
-    // One poll may lack a response because of a timeout or an election.
-    const auto always = [](const MemberTrend& each, std::size_t pollsWithout) {
-        return each.serves() && pollsWithout >= std::min<std::size_t>(each.readings.size(), 3);
-    };
-    add(
-        false,
-        [](const auto& each) { return each.serves() && each.readings.size() > 1 && !each.member.zxid; },
-        [](const Sentence& who) {
-            return Core::tr("The zxid and lag are missing for %1, because srvr is not allowed.", who);
-        });
-    add(
-        false, [&](const auto& each) { return always(each, each.pollsWithoutMetrics); },
-        [](const Sentence& who) {
-            return Core::tr("Disk, watch and expiry metrics are missing for %1, because mntr is not allowed.",
-                            who);
-        });
-    add(
-        true, [&](const auto& each) { return always(each, each.pollsWithoutClients); },
-        [](const Sentence& who) {
-            return Core::tr("Sessions are missing for %1, because cons is not allowed.", who);
-        });
-    add(
-        false,
-        [](const auto& each) {
-            return each.serves() && each.readings.size() > 2 &&
-                   (each.settings.empty() || !each.directoryBytes);
-        },
-        [](const Sentence& who) {
-            return Core::tr(
-                "Limits or directory sizes are missing for %1, because conf or dirs is not allowed.", who);
-        });
-    return all;
+    voting = std::move(result);
 }
 
 } // namespace zk::health::rules

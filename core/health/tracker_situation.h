@@ -9,20 +9,28 @@ namespace zk::health::rules {
 
 // The quorum, and how certain its numbers are.
 struct Voting {
+    // What is known if no quorum can be seen.
+    enum class Loss {
+        None,           // There is a quorum, or nothing suggests otherwise.
+        Unknown,        // The monitored servers have failed, but the others may form a quorum.
+        AmongReachable, // A quorum would need servers that cannot be reached.
+        Certain,        // So many voters report that they are not serving that no majority remains.
+    };
+
     Quorum quorum;
+    Loss loss = Loss::None;
     bool allPolled = false;  // True once every member has been polled.
     bool sizeKnown = false;  // False if `voters` is only the number of known members.
+    bool settled = false;    // False if some samples are older than the latest change of the voters.
     bool exact = false;      // False if more voters than `serving` may be serving.
     bool standalone = false; // True if the only voter is a standalone server.
-    std::size_t failed = 0;  // The polled voters that are not serving.
-    std::size_t unknown = 0; // The polled voters whose state is unknown.
+    std::size_t seen = 0;    // The voters whose own polls show that they are in the quorum.
+    std::size_t failed =
+        0; // The polled voters that are not serving, or that cannot be reached and may not be.
+    std::optional<client::Address>
+        silentLeader; // The leader, if it does not serve clients (leaderServes=no).
 
     std::size_t majority() const { return quorum.voters / 2 + 1; }
-    // Returns true if there is no quorum, and members in an unknown state do not leave that in doubt.
-    bool isLost() const {
-        return !quorum.exists && allPolled && failed > 0 &&
-               (unknown == 0 || failed + majority() > quorum.voters);
-    }
 };
 
 // A surveyed znode and its growth.
@@ -50,10 +58,21 @@ struct Situation {
     const MemberTrend* leader() const;
     // Returns the number of transactions by which a member was at least behind the leader at this reading.
     std::optional<double> lag(const MemberTrend& member, const Reading& reading) const;
-    // Returns true if the member has never responded, although the leader reports that all voters follow it.
+    // Returns true if the member cannot be reached, although the leader reports that all voters follow it.
     bool isOnlyUnreachable(const MemberTrend& member) const;
-    // Returns the quorum as the members' latest samples show it.
-    Voting countVotes() const;
+    // Returns true if the voter cannot be reached, and the leader confirms that it has left the quorum.
+    bool isConfirmedDown(const MemberTrend& member) const;
+    // Returns true if another member has been seen serving since this one entered its state. During an
+    // election, the other members' samples may be older than the loss of the leader.
+    bool othersServeDespite(const MemberTrend& member) const;
+    // Returns true if the member may be a leader with leaderServes=no, which responds like a LOOKING server.
+    bool mayLeadSilently(const MemberTrend& member) const;
+    // Returns true if there may be clients that no member lists.
+    bool hidesClients() const;
+    // Returns the member as it is reported, which includes what the other members reveal about it.
+    Member describe(const MemberTrend& member) const;
+    // Updates `voting` and MemberTrend::isAlias from the members' latest samples.
+    void countVotes();
     // Returns the information that the servers do not provide.
     std::vector<Gap> gaps() const;
 
@@ -66,6 +85,7 @@ struct Situation {
     // After the number of voters has changed, samples from before this time may count the former voters.
     Instant votersSettleAt;
     Voting voting;
+    Sentence loginProblem;         // Why the servers rejected the monitor's credentials, if they did.
     std::deque<Instant> elections; // The latest ones, oldest first.
     Series writes, watches;        // Transactions per second, and the watches on all members.
     Trend znodeCount, dataBytes, zxidCounter;

@@ -112,6 +112,7 @@ void EnsembleMonitor::updateSession() {
     events.unavailable = [this] {
         configurationKnown();
         if (!surveyed_) takeSurvey({});
+        if (isLoginRejected()) reportBy(net::now());
     };
     events.surveyed = [this](std::vector<health::ZnodeSize> znodes) {
         if (options_.survey) takeSurvey(std::move(znodes));
@@ -153,6 +154,7 @@ void EnsembleMonitor::polled(const client::Address& address, bool full, health::
     Target& source = targets_.at(name);
     source.polled = true;
     const bool changed = full && std::exchange(source.state, sample.state) != sample.state;
+    const bool confirmsProbe = !isPolling() && !source.isMember && sample.zxid;
     // The plan is updated first, so that the tracker never sees one server under two names.
     if (!options_.membership && roster_.take(address, sample, ip)) applyPlan();
     if (const auto found = targets_.find(name); found != targets_.end() && found->second.isMember) {
@@ -161,6 +163,13 @@ void EnsembleMonitor::polled(const client::Address& address, bool full, health::
         else if (isPolling())
             poll(found->second); // It became a member during the probe.
     }
+    // The roster compares the zxid of a probe with the next ones of the members, so it needs another poll.
+    if (confirmsProbe)
+        for (auto& [other, target] : targets_)
+            if (target.isMember) {
+                target.polled = false;
+                poll(target);
+            }
     if (plan_.configured > 0) configurationKnown();
     endDiscoveryIfComplete();
     if (roundOpen_ ? !awaitsMember() : changed) reportBy(net::now());
@@ -169,6 +178,12 @@ void EnsembleMonitor::polled(const client::Address& address, bool full, health::
 bool EnsembleMonitor::awaitsMember() const {
     return std::ranges::any_of(
         targets_, [](const auto& each) { return each.second.isMember && each.second.poller->busy(); });
+}
+
+// A server that requires a login also refuses a session without credentials, which is only a gap.
+bool EnsembleMonitor::isLoginRejected() const {
+    return session_ && session_->hasFailedAuthentication() &&
+           (options_.connection.sasl || !options_.connection.identities.empty());
 }
 
 void EnsembleMonitor::includeInSurvey(const std::vector<std::string>& paths) {
@@ -221,20 +236,21 @@ void EnsembleMonitor::publish() {
     reportAt_ = kNever;
     roundOpen_ = false;
     if (session_ && session_->id() != 0) tracker_->setMonitorSession(session_->id());
+    tracker_->setLoginProblem(isLoginRejected() ? session_->problem() : Sentence());
     health::Report report = tracker_->report(net::now(), net::wallNow());
     if (isPolling() && discovered_) addGaps(report);
     onReport_(std::make_shared<const health::Report>(std::move(report)));
 }
 
 void EnsembleMonitor::addGaps(health::Report& report) const {
-    const auto add = [&report](Sentence missing, Sentence remedy) {
-        report.gaps.push_back({std::move(missing), std::move(remedy), {}, false});
+    const auto add = [&report](Sentence missing, Sentence remedy, bool affectsSessions = false) {
+        report.gaps.push_back({std::move(missing), std::move(remedy), {}, affectsSessions});
     };
     if (plan_.configured > plan_.membership.members.size())
         add(Core::tr("Only %1 of the %2 servers in the ensemble's configuration can be monitored. The client "
-                     "addresses of the others are unknown or unreachable from this machine.",
+                     "addresses of the others are unknown, or do not lead to them from this machine.",
                      plan_.membership.members.size(), plan_.configured),
-            Core::tr("Add the client address of every server to the connect string."));
+            Core::tr("Add the client address of every server to the connect string."), true);
     const auto failed = std::ranges::find_if(targets_, [](const auto& each) {
         return each.second.isMember && !each.second.poller->adminProblem().empty();
     });
@@ -247,7 +263,7 @@ void EnsembleMonitor::addGaps(health::Report& report) const {
                       "accept HTTPS (admin.forceHttps or admin.portUnification).")
                 : Core::tr("Check the AdminServer port, and admin.enableServer and admin.serverAddress in "
                            "zoo.cfg."));
-    if (session_ && session_->problem() && report.quorum.exists)
+    if (session_ && session_->problem() && report.quorum.exists && !isLoginRejected())
         add(Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
                      session_->problem()),
             Core::tr("Check the connect string and the credentials."));

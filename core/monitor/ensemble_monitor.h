@@ -42,6 +42,7 @@ class EnsembleMonitor {
     void poll(Target& target);
     void polled(const client::Address& address, bool full, health::Sample sample, const std::string& ip);
     bool awaitsMember() const;
+    bool isLoginRejected() const;
     void survey();
     void takeSurvey(std::vector<health::ZnodeSize> znodes);
     void configurationKnown();

@@ -31,7 +31,7 @@ void Poller::poll(Depth depth, Done done) {
     depth_ = depth;
     done_ = std::move(done);
     sample_ = {};
-    closed_ = false;
+    closed_ = notServing_ = false;
     ++polls_;
     channel_.forgetIp();
     channel_.sendWord(health::wordOf(Topic::Status),
@@ -56,6 +56,12 @@ void Poller::statusReceived(const Response& response) {
                                    client::toString(member_));
         return askAdmin(Topic::Status);
     }
+    if (parsed == Parsed::NotServing && adminPort_) {
+        // A leader with leaderServes=no responds like a LOOKING server, except on its AdminServer.
+        notServing_ = true;
+        sample_.state = State::Unknown;
+        return askAdmin(Topic::Status);
+    }
     if (parsed == Parsed::Invalid) {
         sample_.state = State::Down;
         sample_.problem = unexpectedResponse(member_, response.text);
@@ -64,6 +70,7 @@ void Poller::statusReceived(const Response& response) {
 }
 
 void Poller::continueAfter(Topic topic) {
+    if (notServing_ && sample_.state == State::Unknown) sample_.state = State::Looking;
     // If srvr did not reveal the state, mntr may.
     if (topic == Topic::Status && sample_.state == State::Unknown) return ask(Topic::Metrics);
     if (!health::isServing(sample_.state)) return finish();
@@ -82,7 +89,7 @@ bool Poller::isDue(Topic topic) const {
 void Poller::ask(Topic topic) {
     if (topic == Topic::Settings || topic == Topic::Directories)
         topicDue_[indexOf(topic)] = polls_ + kRareTopicPeriod;
-    if (polls_ < wordDue_[indexOf(topic)]) return askAdmin(topic);
+    if (notServing_ || polls_ < wordDue_[indexOf(topic)]) return askAdmin(topic);
     channel_.sendWord(health::wordOf(topic),
                       [this, topic](const Response& response) { wordReceived(topic, response); });
 }
@@ -95,7 +102,9 @@ void Poller::wordReceived(Topic topic, const Response& response) {
     bool refused = false;
     if (response.outcome == Response::Outcome::Received) {
         const Parsed parsed = health::parseWordResponse(topic, response.text, sample_);
-        if (parsed == Parsed::Accepted) return continueAfter(topic);
+        // The AdminServer lists the clients of both the plain port and the TLS port.
+        const bool incomplete = topic == Topic::Clients && health::unlistedConnections(sample_) > 0;
+        if (parsed == Parsed::Accepted) return incomplete ? askAdmin(topic) : continueAfter(topic);
         if (parsed == Parsed::NotServing) return finish();
         refused = parsed == Parsed::Refused;
     } else if (response.outcome == Response::Outcome::Closed) {

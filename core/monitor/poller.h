@@ -51,6 +51,7 @@ class Poller {
     health::Sample sample_;
     health::Sample remembered_; // The version, settings and directory sizes from earlier polls.
     bool closed_ = false;       // True if the server closed the connection in response to srvr.
+    bool notServing_ = false;   // True if the server responded to srvr that it serves no clients.
     std::uint64_t polls_ = 0;
     // The numbers of the polls from which a topic is due, its word is tried, and the AdminServer is tried.
     std::array<std::uint64_t, health::kTopics> topicDue_{}, wordDue_{};

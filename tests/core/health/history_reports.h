@@ -27,6 +27,7 @@ inline Report reportAt(std::int64_t seconds, int members = 3, std::int64_t inter
     Report report;
     report.time = second(seconds);
     report.interval = std::chrono::seconds(intervalSeconds);
+    report.quorum.exists = true;
     for (int id = 1; id <= members; ++id) {
         Member& member = report.members.emplace_back();
         member.address = {"zk" + std::to_string(id), 2181};

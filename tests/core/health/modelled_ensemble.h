@@ -73,7 +73,7 @@ class ModelledEnsemble {
             zxid = Zxid(zxid.value + writesPerSecond * kInterval.count());
             znodes += znodesPerSecond * kInterval.count();
             for (std::size_t index = 0; index < servers.size(); ++index)
-                tracker.take(address(index), sampleOf(servers[index]));
+                tracker.take(address(index), sampleOf(servers[index], index));
             if (rounds_++ % 6 == 0) tracker.take(surveyed, now);
             report = tracker.report(now, wallTime());
             events.insert(events.end(), report.events.begin(), report.events.end());
@@ -98,6 +98,7 @@ class ModelledEnsemble {
     std::vector<Server> servers = std::vector<Server>(3);
     Product product = Product::Apache;
     bool srvrOnly = false;
+    std::string securePort = "-1";
     int unseenFollowers = 0; // The leader counts them, although they cannot be polled.
     Zxid zxid{7, 1000};
     std::int64_t writesPerSecond = 0;
@@ -111,7 +112,7 @@ class ModelledEnsemble {
     std::vector<Event> events;
 
   private:
-    Sample sampleOf(Server& server) {
+    Sample sampleOf(Server& server, std::size_t index) {
         Sample sample;
         sample.at = now + server.delay;
         sample.time = wallTime();
@@ -130,7 +131,9 @@ class ModelledEnsemble {
                 each.received += rates_[static_cast<std::size_t>(each.session - 1)] * kInterval.count();
             sample.metrics = server.metrics;
             sample.connections = server.connections;
-            sample.settings["maxClientCnxns"] = "60";
+            sample.settings = {{"serverId", std::to_string(index + 1)},
+                               {"maxClientCnxns", "60"},
+                               {"secureClientPort", securePort}};
             if (server.state == State::Leading)
                 sample.metrics["synced_followers"] = static_cast<double>(
                     std::ranges::count(servers, State::Following, &Server::state) + unseenFollowers);

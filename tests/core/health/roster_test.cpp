@@ -44,6 +44,7 @@ class RosterTest : public testing::Test {
                 Sample sample;
                 sample.state = server.state;
                 sample.settings = server.settings;
+                if (isServing(server.state)) sample.zxid = server.zxid;
                 changed |= roster.take(address, sample, server.ip);
             }
         }
@@ -58,6 +59,7 @@ class RosterTest : public testing::Test {
         std::string ip;
         ServerSettings settings;
         State state = State::Down;
+        Zxid zxid{1, 100};
     };
     std::map<std::string, Server> network;
     Roster roster;
@@ -132,6 +134,51 @@ TEST_F(RosterTest, ALoadBalancerIsReplacedByTheServers) {
         responds("zk" + number + ":2181", "10.0.0." + number);
     connect("zk", kWithoutClientPorts, 3);
     EXPECT_EQ(members(), (Listed{"1=zk1:2181", "2=zk2:2181", "3=zk3:2181"}));
+}
+
+TEST_F(RosterTest, ConfiguredAddressesThatLeadToAnotherEnsembleAreNotListed) {
+    // The other ensemble may be a copy with the same configuration.
+    for (const std::string_view conf : {"", "serverId=1\ndataDir=/data\n"}) {
+        roster = {};
+        responds("tunnel:12181", "127.0.0.1", conf);
+        responds("zk1:2181", "10.0.0.1", conf);
+        network["zk1:2181"].zxid = Zxid(1, 99);
+        connect("tunnel:12181", kWithClientPorts, 1);
+        EXPECT_EQ(members(), (Listed{"1=tunnel:12181"}));
+    }
+}
+
+TEST_F(RosterTest, AConfiguredAddressWithAnotherIdIsNotListed) {
+    responds("zk1:2181", "10.0.0.1", "serverId=1\n");
+    responds("zk2:2181", "10.0.0.2", "serverId=2\n");
+    responds("zk3:2181", "10.0.0.3", "serverId=0\n");
+    connect("zk1", kWithClientPorts);
+    EXPECT_EQ(members(), (Listed{"1=zk1:2181", "2=zk2:2181"}));
+}
+
+TEST_F(RosterTest, AnAddressThatChangesItsServerIsShared) {
+    for (const bool withConf : {false, true}) {
+        roster = {};
+        network.clear();
+        responds("lb:2181", "10.96.0.1", withConf ? "serverId=1\n" : "");
+        connect("lb", "");
+        members();
+        EXPECT_FALSE(plan.membership.members.at(0).shared);
+        responds("lb:2181", "10.96.0.1", withConf ? "serverId=2\n" : "",
+                 withConf ? State::Following : State::Leading);
+        EXPECT_EQ(members(), (Listed{"?=lb:2181"}));
+        EXPECT_TRUE(plan.membership.members.at(0).shared);
+        responds("zk1:2181", "10.0.0.1");
+        connect("lb,zk1", "");
+        EXPECT_EQ(members(), (Listed{"?=zk1:2181"}));
+    }
+}
+
+TEST_F(RosterTest, ServersBehindOneProxyAddressStayApart) {
+    responds("a:443", "10.0.0.1", "serverId=1\n");
+    responds("b:443", "10.0.0.1", "serverId=2\n");
+    connect("a:443,b:443", "");
+    EXPECT_EQ(members(), (Listed{"1=a:443", "2=b:443"}));
 }
 
 TEST_F(RosterTest, AliasesCountOnce) {

@@ -36,14 +36,21 @@ const ModelledIncident kModelledIncidents[] = {
     {"no-quorum", Severity::Critical, 1,
      [](Model& m) { m.servers[0].state = m.servers[1].state = State::Down, m.servers[2].state = State::Looking; },
      restoreServers,
-     "The ensemble has no quorum. It accepts no writes and no new sessions. Down: 1 (zk1:2181), 2 (zk2:2181). "
+     "No quorum among the reachable servers. The ensemble accepts no writes, unless servers that cannot be reached "
+     "from this machine still form a quorum. Cannot be reached: 1 (zk1:2181), 2 (zk2:2181). "
      "Looking for a leader: 3 (zk3:2181)."},
-    {"no-quorum", Severity::Critical, 1,
+    {"quorum-unknown", Severity::Critical, 1,
      [](Model& m) { m.monitor({0}, 3), m.servers[0].state = State::Looking; }, restoreServers,
-     "No monitored server is part of a quorum."},
-    {"no-quorum", Severity::Critical, 1,
+     "No monitored server is serving clients."},
+    {"quorum-unknown", Severity::Critical, 1,
      [](Model& m) { m.monitor({0}, 3), m.servers[0].state = State::NotResponding; }, restoreServers,
-     "No server responds."},
+     "No monitored server responds."},
+    {"quorum-unknown", Severity::Critical, 1, [](Model& m) { for (auto& each : m.servers) each.state = State::Down; },
+     restoreServers, "They have failed, or cannot be reached from this machine."},
+    {"no-quorum", Severity::Critical, 1, [](Model& m) { for (auto& each : m.servers) each.state = State::Looking; },
+     restoreServers, "The ensemble has no quorum. It accepts no writes and no new sessions."},
+    {"login-rejected", Severity::Warning, 1, [](Model& m) { m.tracker.setLoginProblem(Sentence::data("wrong password")); },
+     [](Model& m) { m.tracker.setLoginProblem({}); }, "sizes of znodes: wrong password"},
     {"no-quorum", Severity::Critical, 1, [](Model& m) { m.servers[0].state = m.servers[1].state = State::Looking; },
      restoreServers, "The ensemble has no quorum."},
     {"two-leaders", Severity::Critical, 2, [](Model& m) { m.servers[0].state = State::Leading; }, restoreServers,
@@ -56,14 +63,22 @@ const ModelledIncident kModelledIncidents[] = {
     {"member-hung", Severity::Warning, 1, [](Model& m) { m.servers[1].state = State::NotResponding; },
      restoreServers, "Server 2 (zk2:2181) is not responding."},
     {"member-down", Severity::Warning, 1, [](Model& m) { m.servers[1].state = State::Down; }, restoreServers,
-     "Server 2 (zk2:2181) is down. The last poll failed: connection refused."},
+     "Server 2 (zk2:2181) is down. The leader does not count it as a follower. The last poll failed: connection refused."},
+    {"member-down", Severity::Warning, 2, [](Model& m) { m.servers[1].state = State::Down, m.unseenFollowers = 1; },
+     restoreServers, "Server 2 (zk2:2181) cannot be reached from this machine. The leader reports that all voters follow it."},
+    {"member-down", Severity::Warning, 1, [](Model& m) { m.servers[2].state = State::Down; }, restoreServers,
+     "Server 3 (zk3:2181) is down or cannot be reached from this machine."},
+    {"member-looking", Severity::Warning, 2, [](Model& m) { m.monitor({0, 1}, 3), m.servers[0].state = State::Looking; },
+     restoreServers, "Either it has not joined the quorum, or it is the leader and has leaderServes=no."},
+    {"no-failure-tolerated", Severity::Warning, 1, [](Model& m) { m.servers[1].state = State::Down; }, restoreServers,
+     "One more failure will stop the ensemble. Only 2 of 3 voters are serving"},
     {"member-down", Severity::Warning, 1, [](Model& m) { m.monitor({1, 2}, 3), m.servers[0].state = State::Down; },
      restoreServers, "The leader counts only 2 of 3 voters."},
     {"member-looking", Severity::Warning, 2, [](Model& m) { m.servers[0].state = State::Looking; }, restoreServers,
      "Server 1 (zk1:2181) is not part of the quorum."},
     {"no-failure-tolerated", Severity::Warning, 1,
      [](Model& m) { m.srvrOnly = true, m.servers[1].state = State::NotResponding; }, restoreServers,
-     "Only 2 of 3 voters are serving, which is the minimum for a quorum. Not responding: 2 (zk2:2181)."},
+     "may stop the ensemble. Only 2 of 3 voters are known to be serving, which is the minimum for a quorum. Not responding: 2 (zk2:2181)."},
     {"small-ensemble", Severity::Info, 1, [](Model& m) { m.monitor({2}, {}), m.servers[2].state = State::Standalone; },
      [](Model& m) { restoreServers(m), m.monitor({0, 1, 2}, 3); }, "A standalone server tolerates no failure."},
     {"slow-disk", Severity::Critical, 4,
@@ -100,8 +115,15 @@ const ModelledIncident kModelledIncidents[] = {
      "The tree grows by 900 znodes per second."},
     {"write-flood", Severity::Info, 3, [](Model& m) { m.srvrOnly = true, m.writesPerSecond = 900; }, restoreServers,
      "The write rate has risen sharply."},
+    {"write-flood", Severity::Info, 3, [](Model& m) { m.writesPerSecond = 70, m.connect(0, "10.0.0.9", "SETD", 70); },
+     restoreServers, "Client 10.0.0.9 sends most of the writes."},
+    {"write-flood", Severity::Info, 3,
+     [](Model& m) { m.monitor({1, 2}, 3), m.writesPerSecond = 200, m.connect(1, "10.0.0.1", "GETD", 200); }, restoreServers,
+     "The writer is probably not among the visible sessions."},
+    {"write-flood", Severity::Info, 3, [](Model& m) { m.writesPerSecond = 200, m.connect(1, "10.0.0.1", "SETD", 1); },
+     restoreServers, "The writer is not among the visible sessions."},
     {"watch-flood", Severity::Warning, 2,
-     [](Model& m) { m.connect(1, "10.0.0.9", "EXIS", 900), m.poll(), m.servers[1].metrics["watch_count"] = 50'000; },
+     [](Model& m) { m.connect(1, "10.0.0.9", "EXIS", 10'000), m.poll(), m.servers[1].metrics["watch_count"] = 50'000; },
      restoreServers,
      "The servers hold 50,200 watches; the usual number is 300. They rose fastest on server 2, whose busiest client then was 10.0.0.9."},
     {"connection-limit", Severity::Warning, 1, [](Model& m) { m.connect(0, "10.0.0.9", "PING", 0, 50); },
@@ -179,6 +201,7 @@ const HarmlessCondition kHarmlessConditions[] = {
      }},
     {"a high zxid of Keeper", [](Model& m) { m.product = Product::Keeper, m.zxid = Zxid(7, 4'290'000'000); }},
     {"voters that are not monitored", [](Model& m) { m.srvrOnly = true, m.monitor({0}, 3); }},
+    {"a leader with leaderServes=no", [](Model& m) { m.servers[2].state = State::Looking; }},
     {"an observer", [](Model& m) { m.servers.emplace_back().state = State::Observing, m.monitor({0, 1, 2, 3}, 3); }},
 };
 // clang-format on
@@ -252,6 +275,114 @@ TEST(Rules, OneSteadyWriterIsInformationButASurgeStaysAWarning) {
         EXPECT_EQ(model.finding("write-flood")->severity,
                   quietPolls > 0 ? Severity::Warning : Severity::Info);
     }
+}
+
+TEST(Rules, AReaderIsNotBlamedForTheWritesOfShortSessions) {
+    Model model;
+    model.writesPerSecond = 300;
+    model.connect(0, "10.0.0.1", "SETD", 300);
+    model.eachRound = [&] { model.servers[0].metrics["packets_received"] += 3000; };
+    model.poll();
+    model.servers[0].connections[0].lastOperation = "GETD";
+    model.poll(8);
+    EXPECT_EQ(model.eventTexts(Event::Kind::FindingRaised), std::vector<std::string>());
+}
+
+TEST(Rules, AFloodOfCreationsShowsInThreePollsWithOnlySrvr) {
+    Model model;
+    model.srvrOnly = true;
+    model.writesPerSecond = 290;
+    model.znodesPerSecond = 290;
+    model.poll(3);
+    ASSERT_TRUE(model.finding("write-flood"));
+    EXPECT_EQ(model.finding("write-flood")->severity, Severity::Warning);
+}
+
+TEST(Rules, AClearingFindingDoesNotContradictTheMembers) {
+    Model model;
+    model.servers[0].state = State::NotResponding;
+    model.poll(2);
+    EXPECT_FALSE(model.finding("member-hung")->clearing);
+    model.servers[0].state = State::Following;
+    ASSERT_EQ(model.poll().findings.size(), 2u);
+    for (const Finding& finding : model.report.findings) {
+        EXPECT_TRUE(finding.clearing && finding.title.english().starts_with("No longer observed: "));
+        EXPECT_EQ(finding.evidence, "This finding will disappear unless the condition returns.");
+    }
+}
+
+TEST(Rules, ForecastsEndWhenTheGrowthDoes) {
+    const auto current = [](const Model& model) {
+        return std::ranges::count(model.report.findings, false, &Finding::clearing);
+    };
+    for (const int growingPolls : {400, 2000}) {
+        Model model;
+        model.zxid = Zxid(7, 3'800'000'000);
+        model.surveyed = {{"/q", 0, 20'000, 400'000, 0}};
+        model.poll(50);
+        model.writesPerSecond = 1000;
+        model.znodesPerSecond = 100;
+        model.connect(0, "10.0.0.1", "CREA", 500, 2);
+        model.eachRound = [&] { model.surveyed[0].children += 1, model.surveyed[0].listBytes += 20; };
+        model.poll(growingPolls);
+        for (const char* const id : {"large-child-list", "zxid-overflow", "tree-growing"})
+            EXPECT_TRUE(model.finding(id)) << id << " after " << growingPolls;
+        // A trickle of writes continues, and the number of znodes jitters.
+        model.writesPerSecond = 1;
+        model.znodesPerSecond = 3;
+        model.eachRound = [&] { model.znodesPerSecond = -model.znodesPerSecond; };
+        model.poll(18);
+        EXPECT_EQ(current(model), 0) << growingPolls;
+        EXPECT_TRUE(model.poll(6).findings.empty()) << growingPolls;
+    }
+}
+
+TEST(Rules, GrowthInBurstsKeepsItsForecast) {
+    Model model;
+    model.surveyed = {{"/q", 0, 20'000, 400'000, 0}};
+    int round = 0;
+    model.eachRound = [&] {
+        if (++round % 60 == 0) model.surveyed[0].children += 60, model.surveyed[0].listBytes += 1200;
+    };
+    model.poll(720);
+    model.events.clear();
+    model.poll(720);
+    EXPECT_TRUE(model.finding("large-child-list"));
+    EXPECT_EQ(model.eventTexts(Event::Kind::FindingCleared), std::vector<std::string>());
+}
+
+TEST(Rules, LosingSightOfAMemberNeitherResolvesNorCausesAProblem) {
+    Model model;
+    model.servers[0].metrics["open_file_descriptor_count"] = 1000;
+    model.servers[0].metrics["watch_count"] = 50'000;
+    model.connect(0, "10.0.0.1", "PING", 1);
+    model.poll(3);
+    model.servers[0].state = State::Down;
+    model.unseenFollowers = 1;
+    model.poll(60);
+    EXPECT_EQ(model.report.members[0].state, State::Unknown);
+    EXPECT_EQ(model.report.quorum.tolerated, 1u);
+    EXPECT_EQ(model.report.sessions->front().status, SessionInfo::Status::Unknown);
+    for (const std::string& text : model.eventTexts(Event::Kind::FindingCleared))
+        EXPECT_EQ(text.find("descriptors"), std::string::npos);
+    model.servers[0].state = State::Following;
+    model.unseenFollowers = 0;
+    model.poll(5);
+    EXPECT_FALSE(model.finding("watch-flood"));
+}
+
+TEST(Rules, TwoAddressesAreTwoLeadersOnlyIfTheirZxidsDiffer) {
+    Model model;
+    model.srvrOnly = true;
+    model.servers[0].state = State::Leading;
+    model.writesPerSecond = 5;
+    model.poll(5);
+    EXPECT_FALSE(model.finding("two-leaders"));
+    EXPECT_EQ(model.report.quorum.summary, "Quorum: at least 2 of 3 voters");
+    model.writesPerSecond = 0;
+    model.servers[0].behind = 1;
+    model.poll(2);
+    EXPECT_TRUE(model.finding("two-leaders"));
 }
 
 TEST(Rules, FindingsDoNotFlap) {

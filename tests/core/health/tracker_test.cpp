@@ -106,7 +106,37 @@ TEST(Tracker, TheQuorumSummaryClaimsOnlyWhatIsKnown) {
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: unknown");
     EXPECT_TRUE(model.report.findings.empty());
     model.servers[1].state = State::Looking;
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: unknown");
+    model.monitor({0, 1, 2}, 3);
+    model.servers[0].state = model.servers[2].state = State::Down;
+    EXPECT_EQ(model.poll().quorum.summary, "No quorum among the reachable servers");
+    model.servers[0].state = model.servers[2].state = State::Looking;
     EXPECT_EQ(model.poll().quorum.summary, "No quorum");
+}
+
+TEST(Tracker, ALeaderThatServesNoClientsIsRecognisedByItsFollowers) {
+    ModelledEnsemble model;
+    model.servers[2].state = State::Looking;
+    EXPECT_EQ(model.poll().members[2].state, State::Leading);
+    EXPECT_EQ(model.report.quorum.summary, "Quorum: 3 of 3 voters, tolerates 1 failure");
+    EXPECT_TRUE(model.poll(3).foundNoProblems());
+    model.servers[0].state = State::Down;
+    EXPECT_EQ(model.poll(2).members[2].state, State::Leading);
+    model.servers[0].state = State::Looking;
+    EXPECT_EQ(model.poll(2).members[2].state, State::Unknown) << "either of the two may be the leader";
+    EXPECT_TRUE(model.report.quorum.exists);
+}
+
+TEST(Tracker, ClientsOnTheOtherPortAreAGap) {
+    ModelledEnsemble model;
+    model.securePort = "2281";
+    model.connect(0, "10.0.0.1", "PING", 1, 10);
+    model.connect(1, "10.0.0.1", "PING", 1, 10);
+    model.connect(2, "10.0.0.1", "PING", 1, 9);
+    ASSERT_EQ(model.poll(3).gaps.size(), 1u);
+    EXPECT_TRUE(
+        model.report.gaps[0].missing.english().starts_with("Some sessions are missing for server 3,"));
+    EXPECT_TRUE(model.report.gaps[0].affectsSessions);
 }
 
 TEST(Tracker, AnElectionIsRecordedOnceWithItsLeaderAndEpoch) {

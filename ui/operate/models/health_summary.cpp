@@ -18,7 +18,7 @@ struct HealthSummaryText {
 };
 
 bool memberResponds(const zk::health::Member& member) {
-    return member.polled.ms != 0 && member.state != zk::health::State::Down &&
+    return member.polled.ms != 0 && member.reachable && member.state != zk::health::State::Down &&
            member.state != zk::health::State::NotResponding;
 }
 

@@ -180,7 +180,7 @@ void FindingCards::showStatus(const zk::health::Report& report) {
                            tr("Problems appear here with their causes and remedies."));
     else
         status_->setStatus(summary.level, tr("The state of some servers is unknown"),
-                           tr("They respond, but do not allow any command that reports their state."));
+                           tr("The tooltip of each server shows the cause."));
 }
 
 void FindingCards::fold() {

@@ -1,0 +1,106 @@
+// Lists the information that the monitor cannot obtain, and how to provide it.
+#include "health/rules_wording.h"
+#include "health/tracker_situation.h"
+
+#include <algorithm>
+
+namespace zk::health::rules {
+
+namespace {
+
+// Returns "server 1" or "servers 1, 2" for the members that meet the condition, or an empty message.
+template <class Condition>
+Sentence serversThat(const Situation& situation, Condition condition) {
+    std::vector<std::string> names;
+    for (const MemberTrend& each : situation.members)
+        if (condition(each)) names.push_back(shortName(each.member));
+    if (names.empty()) return {};
+    return names.size() == 1 ? Core::tr("server %1", names.front()) : Core::tr("servers %1", listText(names));
+}
+
+void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
+    const bool keeper = std::ranges::any_of(
+        situation.members, [](const auto& each) { return each.member.product == Product::Keeper; });
+    const auto add = [&](Sentence missing, bool affectsSessions = false) {
+        gaps.push_back({std::move(missing),
+                        keeper
+                            ? Core::tr("Add these commands to four_letter_word_white_list in the "
+                                       "keeper_server section, and restart the servers one at a time.")
+                            : Core::tr("Add these commands to 4lw.commands.whitelist in zoo.cfg and restart "
+                                       "the servers one at a time, or specify the AdminServer port."),
+                        keeper ? "<four_letter_word_white_list>srvr,mntr,cons,conf,dirs"
+                                 "</four_letter_word_white_list>"
+                               : "4lw.commands.whitelist=srvr,mntr,cons,conf,dirs",
+                        affectsSessions});
+    };
+    const auto servingThat = [&](auto lacks) {
+        return serversThat(situation, [&](const MemberTrend& each) {
+            return each.serves() && !each.member.shared && lacks(each);
+        });
+    };
+    // One poll may lack a response because of a timeout or an election.
+    const auto always = [](const MemberTrend& each, std::size_t pollsWithout) {
+        return pollsWithout >= std::min<std::size_t>(each.readings.size(), 3);
+    };
+    if (const auto who =
+            servingThat([](const auto& each) { return each.readings.size() > 1 && !each.member.zxid; }))
+        add(Core::tr("The zxid and lag are missing for %1, because srvr is not allowed.", who));
+    if (const auto who =
+            servingThat([&](const auto& each) { return always(each, each.pollsWithoutMetrics); }))
+        add(Core::tr("Disk, watch and expiry metrics are missing for %1, because mntr is not allowed.", who));
+    if (const auto who =
+            servingThat([&](const auto& each) { return always(each, each.pollsWithoutClients); }))
+        add(Core::tr("Sessions are missing for %1, because cons is not allowed.", who), true);
+    if (const auto who = servingThat([](const auto& each) {
+            return each.readings.size() > 2 && (each.settings.empty() || !each.directoryBytes);
+        }))
+        add(Core::tr("Limits or directory sizes are missing for %1, because conf or dirs is not allowed.",
+                     who));
+}
+
+} // namespace
+
+std::vector<Gap> Situation::gaps() const {
+    std::vector<Gap> all;
+    addRefusedCommands(*this, all);
+    if (const auto who =
+            serversThat(*this, [](const auto& each) { return each.serves() && each.hasUnlistedClients(); }))
+        all.push_back(
+            {Core::tr("Some sessions are missing for %1, because cons lists only the clients of one port, "
+                      "plain or TLS.",
+                      who),
+             Core::tr("Specify the AdminServer port. The AdminServer lists the clients of both ports."),
+             {},
+             true});
+    for (const MemberTrend& each : members) {
+        const std::string name = fullName(each.member);
+        if (voting.silentLeader == each.member.address)
+            all.push_back(
+                {Core::tr("Server %1 is assumed to be the leader with leaderServes=no, because it serves no "
+                          "clients and the other voters follow a leader. Its metrics and the followers' "
+                          "lag are missing.",
+                          name),
+                 Core::tr("Specify the AdminServer port."),
+                 {},
+                 false});
+        else if (each.member.shared)
+            all.push_back(
+                {Core::tr("%1 leads to several servers in turn, so their metrics are missing and their "
+                          "sessions are incomplete.",
+                          client::toString(each.member.address)),
+                 Core::tr("Add the client address of every server to the connect string."),
+                 {},
+                 true});
+        else if (each.isAlias && each.readings.size() > 1)
+            all.push_back(
+                {Core::tr("%1 is probably a second address of the leader, because both report the same "
+                          "zxids. It is not counted as a voter.",
+                          client::toString(each.member.address)),
+                 Core::tr("List each server once, under an address of its own."),
+                 {},
+                 false});
+    }
+    return all;
+}
+
+} // namespace zk::health::rules
