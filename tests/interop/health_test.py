@@ -1,10 +1,17 @@
 """Tests the options, the output and the exit statuses of `viv health` on Apache servers. incidents_test.py tests the findings."""
 import json
+import pathlib
 import signal
+import socket
+import ssl
+import struct
 import subprocess
+import tempfile
 import unittest
 
 import peers
+import proxy
+from certificates import Authority
 
 
 def health(servers, *options):
@@ -55,6 +62,11 @@ class OnApache(unittest.TestCase):
         report = self.report(0, "--admin-port", str(self.admin_port))
         self.assertEqual([member["watches"] is not None for member in report["members"]], [True, False, False], report)
 
+    def test_the_members_are_confirmed_by_their_zxids_behind_a_proxy(self):
+        ran = health(f"127.0.0.1:{proxy.Proxy(self.ensemble[1].client_port).port}", "--json", "--timeout", "30")
+        self.assertEqual(ran.returncode, 0, ran.stdout + ran.stderr)
+        self.assertEqual([member["id"] for member in json.loads(ran.stdout)["members"]], [1, 2, 3])
+
     def test_text_and_html(self):
         file = self.ensemble.folder / "report.html"
         ran = health(self.first, "--timeout", "30", "--report", str(file))
@@ -95,6 +107,54 @@ class OnApache(unittest.TestCase):
                 process.send_signal(signal.SIGINT)
                 process.communicate(timeout=60)
         self.assertEqual(process.returncode, 0)
+
+
+class BeyondTheFourLetterWords(unittest.TestCase):
+    """Apache reveals some things only through its AdminServer."""
+
+    def report(self, servers, *options):
+        ran = health(servers, "--json", "--timeout", "30", *options)
+        self.assertEqual(ran.returncode, 0, ran.stdout + ran.stderr)
+        report = json.loads(ran.stdout)
+        return report["members"], " ".join(gap["message"] for gap in report["missing"])
+
+    def enable_admin_server(self, server, host="127.0.0.1"):
+        port, = peers.free_ports(1)
+        with server.config.open("a") as config:
+            config.write(f"clientPortAddress={host}\nadmin.enableServer=true\nadmin.serverAddress={host}\nadmin.serverPort={port}\n")
+        return "--admin-port", str(port)
+
+    def test_a_leader_that_serves_no_clients(self):
+        with peers.Ensemble(["apache"] * 3, java=["-Dzookeeper.leaderServes=no"]) as ensemble:
+            # Such a leader's AdminServer reports no client port, so the leader must not share its host.
+            admin = self.enable_admin_server(ensemble[3], "127.0.0.3")
+            address = f"127.0.0.3:{ensemble[3].client_port}"
+            ensemble[3].start()  # Of the first two servers, the one with the higher ID leads.
+            for follower in ensemble.servers[:2]:
+                follower.start()
+                peers.wait_for(f"{follower} to follow", lambda: follower.mode() == "follower")
+            for options in ((), admin):
+                members, missing = self.report(f"{ensemble[1].address},{ensemble[2].address},{address}", *options)
+                leader, = (member for member in members if member["state"] == "LEADING")
+                self.assertEqual(leader["address"], address)
+                self.assertEqual((leader["zxid"] is None, "leaderServes=no" in missing), (not options, not options), missing)
+
+    def test_a_client_on_the_other_port(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        authority, (port,) = Authority(pathlib.Path(folder.name) / "authority"), peers.free_ports(1)
+        extra = (f"secureClientPort={port}\nsecureClientPortAddress=127.0.0.1\nssl.clientAuth=none\n"
+                 f"ssl.keyStore.location={authority.issue('server')}\nssl.trustStore.location={authority.certificate}\n")
+        with peers.Ensemble(["apache"], extra=extra,
+                            java=["-Dzookeeper.serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory"]) as ensemble:
+            admin = self.enable_admin_server(ensemble.servers[0])
+            ensemble.start()
+            plain = peers.wait_for("the TLS port", lambda: socket.create_connection(("127.0.0.1", port), timeout=30))
+            with ssl.create_default_context(cafile=authority.certificate).wrap_socket(plain, server_hostname="localhost") as client:
+                client.sendall(struct.pack(">iiqiqi", 45, 0, 0, 60000, 0, 16) + bytes(17))
+                self.assertTrue(client.recv(100))
+                self.assertIn("Some sessions are missing", self.report(ensemble.connect_string())[1])
+                self.assertEqual(self.report(ensemble.connect_string(), *admin)[1], "")
 
 
 class WithoutServers(unittest.TestCase):

@@ -193,6 +193,13 @@ class Standalone(Incidents):
         client.requests([*(delete(f"/locks/{name.decode()}") for name in names), delete("/locks"), create("/locks")])
         watch.clears("sequence-overflow")
 
+    @covers("login-rejected")
+    def test_credentials_that_the_server_rejects(self):
+        done = subprocess.run([peers.VIV, "health", "-server", self.server.address, "--interval", "0.1", "--timeout", "20",
+                               "--auth", "unknown:secret"], capture_output=True, text=True, timeout=120)
+        self.assertEqual(done.returncode, 4, done.stdout + done.stderr)
+        self.assertIn("WARNING: The login was rejected [login-rejected]", done.stdout)
+
     @covers("large-value")
     def test_a_value_near_the_packet_limit(self):
         client = self.connect(self.server)
@@ -347,18 +354,21 @@ class Replicated(Incidents):
             (slow.folder / "slow").unlink()
             watch.clears("slow-disk")
 
-    @covers("member-down", "no-failure-tolerated", "no-quorum")
+    @covers("member-down", "no-failure-tolerated", "no-quorum", "quorum-unknown")
     def test_the_followers_crash_one_after_the_other(self):
         watch = self.watch()
         self.addCleanup(lambda: [server.start() for server in self.followers if not server.process])
+        partial = self.watch(self.followers[0])
         self.followers[0].kill()
-        watch.appears("member-down", member=self.followers[0].address, severity="warning")
+        partial.appears("quorum-unknown", "No monitored server responds")
+        watch.appears("member-down", "is down. The leader", member=self.followers[0].address, severity="warning")
         watch.appears("no-failure-tolerated")
         self.followers[1].kill()
         watch.appears("no-quorum", severity="critical")
         for server in self.followers:
             server.start()
         watch.clears("member-down", "no-failure-tolerated", "no-quorum")
+        partial.clears("quorum-unknown")
 
 
 class Proxied(Incidents):

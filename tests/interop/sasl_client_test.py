@@ -164,7 +164,7 @@ class SaslClient(unittest.TestCase):
             self.assertIn(done.returncode, (0, 4), done.stderr)
             return json.dumps(json.loads(done.stdout))
         self.assertNotIn("has no session", report(self.digest))
-        self.assertIn("rejected the SASL login of user alice", report(self.wrong))
+        self.assertRegex(report(self.wrong), '"login-rejected", "severity": "warning".*rejected the SASL login of user alice')
 
     def test_the_benchmarks_log_in(self):
         small = ("--sessions", "2", "--keys", "5", "--rounds", "1", "--seconds", "0.05", "--warm-up", "0")
