@@ -51,9 +51,10 @@ WriteSource findWriteSource(const Situation& situation, double writesPerSecond) 
     const double enough = kMost * writesPerSecond;
     const ClientLoad* busiest = nullptr;
     std::map<std::string_view, double> steadyByHost;
-    double listed = 0, received = 0, ofWriters = 0;
+    double listed = 0, received = 0, queued = 0, ofWriters = 0;
     for (const MemberTrend& member : situation.members) {
         received += member.member.value(Metric::Requests).value_or(0);
+        if (!member.clients.empty()) queued += member.member.value(Metric::Outstanding).value_or(0);
         for (const ClientLoad& each : member.clients) {
             listed += each.perSecond.value_or(0);
             if (!each.perSecond || each.wroteAt < situation.ago(kRecentPolls)) continue;
@@ -72,7 +73,10 @@ WriteSource findWriteSource(const Situation& situation, double writesPerSecond) 
     for (const auto& [host, rate] : steadyByHost)
         if (rate >= std::max(enough, kMost * ofWriters)) source.host = host;
     if (source.session) source.host = source.session->host;
-    source.outOfSight = listed < writesPerSecond / 2;
+    // Requests that arrive in a burst are counted long before they are committed. If all clients are listed,
+    // the writes must therefore show as requests of connections that closed between two polls.
+    source.outOfSight =
+        listed + queued < writesPerSecond / 2 && (hidden || received - listed >= writesPerSecond / 2);
     source.unexplained = source.outOfSight || (hidden && source.host.empty() && ofWriters < enough);
     return source;
 }

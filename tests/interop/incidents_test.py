@@ -322,7 +322,7 @@ class Replicated(Incidents):
         print(f"heavy load: {sum(client.xid for client in clients)} requests, {len(watch.reports)} reports, lag < {longest_lag:.1f} s")
         if longest_lag >= 1.9:
             findings.pop("member-lagging", None)
-        self.assertEqual(findings, {})
+        self.assertEqual([each["message"] for each in findings.values()], [])
 
     @covers("member-hung", "write-flood")
     def test_a_frozen_follower_and_a_flooded_queue(self):

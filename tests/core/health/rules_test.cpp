@@ -120,7 +120,11 @@ const ModelledIncident kModelledIncidents[] = {
     {"write-flood", Severity::Info, 3,
      [](Model& m) { m.monitor({1, 2}, 3), m.writesPerSecond = 200, m.connect(1, "10.0.0.1", "GETD", 200); }, restoreServers,
      "The writer is probably not among the visible sessions."},
-    {"write-flood", Severity::Info, 3, [](Model& m) { m.writesPerSecond = 200, m.connect(1, "10.0.0.1", "SETD", 1); },
+    {"write-flood", Severity::Info, 3,
+     [](Model& m) {
+         m.writesPerSecond = 200, m.connect(1, "10.0.0.1", "SETD", 1);
+         m.eachRound = [&m] { m.servers[1].metrics["packets_received"] += 1000; };
+     },
      restoreServers, "The writer is not among the visible sessions."},
     {"watch-flood", Severity::Warning, 2,
      [](Model& m) { m.connect(1, "10.0.0.9", "EXIS", 10'000), m.poll(), m.servers[1].metrics["watch_count"] = 50'000; },
@@ -178,6 +182,7 @@ const HarmlessCondition kHarmlessConditions[] = {
     {"a busy reader beside several writers", [](Model& m) {
          m.writesPerSecond = 1000, m.connect(0, "10.0.0.1", "GETD", 50'000), m.connect(1, "10.0.0.2", "SETD", 250, 4);
      }},
+    {"writes that were received in an earlier burst", [](Model& m) { m.writesPerSecond = 200, m.connect(0, "10.0.0.1", "SETD", 0); }},
     {"one election", [](Model& m) { m.elect(0); }},
     {"followers that still report the previous epoch", [](Model& m) { m.elect(2), m.servers[0].behind = (1LL << 32) - 1000; }},
     {"a few commits that are held back", [](Model& m) { m.servers[0].behind = 2; }},
