@@ -65,11 +65,11 @@ Branch branchOf(std::vector<std::string> roots, BranchRead read, const Subtree::
     return branch;
 }
 
-Images placedAt(const Branch& branch, const std::vector<std::string>& targets) {
+Images placedAt(Branch branch, const std::vector<std::string>& targets) {
     std::unordered_map<std::string, std::string> places;
     for (std::size_t at = 0; at < branch.roots.size(); ++at)
         places[branch.roots[at]] = targets[at];
-    Images images = branch.znodes;
+    Images images = std::move(branch.znodes);
     for (Image& image : images) {
         const auto place = among(places, image.path);
         image.path = underOther(image.path, place->first, place->second);

@@ -26,7 +26,7 @@ Subtree::Act reading(std::shared_ptr<BranchRead> read);
 Branch branchOf(std::vector<std::string> roots, BranchRead read, const Subtree::Report& report);
 
 // Returns the znodes with each root moved to its target. `targets` has the order of the roots.
-Images placedAt(const Branch& branch, const std::vector<std::string>& targets);
+Images placedAt(Branch branch, const std::vector<std::string>& targets);
 // Returns the path of each root as a child of `parent`. If a copy would have the path of its source, "-copy"
 // is appended to its name, followed by a number if that name exists too.
 std::vector<std::string> targetsBelow(const std::string& parent, const std::vector<std::string>& roots,

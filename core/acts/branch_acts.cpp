@@ -1,6 +1,7 @@
 #include "acts/branch_acts.h"
 
-#include "acts/overwrite.h"
+#include "acts/sequence_counter.h"
+#include "acts/temporary_acl.h"
 #include "acts/znode_kind.h"
 
 #include <algorithm>
@@ -75,37 +76,46 @@ bool isPartlyReplaced(const Image& now, const Stat& left, const Image& wanted) {
     return stat.czxid == left.czxid &&
            (stat.version == left.version ||
             (stat.version == left.version + 1 && now.bytes == wanted.bytes)) &&
-           (stat.aversion == left.aversion || (stat.aversion == left.aversion + 1 && now.acl == wanted.acl));
+           (stat.aversion == left.aversion ||
+            (stat.aversion == left.aversion + 1 && looksLikeAcl(now.acl, wanted.acl)));
 }
 
-// `retried` is true if an earlier attempt lost its response. If `wanted` has no ACL, as in a zkui file, the
-// znode keeps its own.
-void replace(Client& client, const Image& wanted, const Stat& left, bool retried,
+// If `wanted` has no ACL, the znode keeps its own.
+void replace(Client& client, const Image& wanted, const Stat& left, const Subtree::Found& one,
              const std::shared_ptr<Kept>& kept, const Callback<void>& done) {
+    const auto needsTemporaryAcl = [](const Subtree::Found& found, const Image& from, const Image& to) {
+        return found.grantee && from.bytes != to.bytes && !looksLikeAcl(from.acl, to.acl);
+    };
+    if (const Image* pending = kept->pending(wanted.path);
+        pending && needsTemporaryAcl(one, *pending, wanted))
+        return replaceWithTemporaryAcl(client, wanted, {wanted.path, pending->bytes, pending->acl, left}, one,
+                                       kept, done);
     client.sync(wanted.path, [](const auto&) {}); // The server that responds may lag behind the leader.
-    readImage(client, wanted.path, [&client, wanted, left, retried, kept, done](Result<Image> now) {
+    readImage(client, wanted.path, [=, &client](Result<Image> now) {
         if (!now) return done(now.error());
-        if (retried ? !isPartlyReplaced(*now, left, wanted) : !isUnchanged(now->stat, left)) {
+        if (one.losses > 0 ? !isPartlyReplaced(*now, left, wanted) : !isUnchanged(now->stat, left)) {
             kept->dropDoubtful(wanted.path);
             return done(changedSince());
         }
-        if (hidesAcl(*now))
+        Image complete = wanted;
+        if (!changesAcl(now->acl, wanted.acl)) complete.acl = now->acl;
+        if (complete.acl != now->acl && hidesAcl(*now))
             return done(
                 refusal(ErrorCode::NoAuth,
                         Core::tr("the server hides part of its ACL from this connection, so the change could "
                                  "not be undone later. Authenticate as a user with the admin permission.")));
-        Image complete = wanted;
-        if (complete.acl.empty()) complete.acl = now->acl;
+        if (needsTemporaryAcl(one, *now, complete))
+            return replaceWithTemporaryAcl(client, complete, std::move(*now), one, kept, done);
         std::make_shared<Replacing>(client, std::move(complete), std::move(*now), kept, done)->begin();
     });
 }
 
 // If `wanted` has no ACL, the znode gets the open one.
-void make(Client& client, const Image& wanted, bool retried, const std::shared_ptr<Kept>& kept,
+void make(Client& client, const Image& wanted, const Subtree::Found& one, const std::shared_ptr<Kept>& kept,
           const Callback<void>& done) {
     if (wanted.acl.empty())
-        return make(client, {wanted.path, wanted.bytes, jute::openAcl(), wanted.stat}, retried, kept, done);
-    createKept(client, wanted, retried, kept, [done](const Result<void>& made) {
+        return make(client, {wanted.path, wanted.bytes, jute::openAcl(), wanted.stat}, one, kept, done);
+    createKept(client, wanted, one, kept, [done](const Result<void>& made) {
         if (!made && is(made.error(), ErrorCode::NodeExists))
             return done(refusal(ErrorCode::NodeExists,
                                 Core::tr("another client created it in the meantime, so it was skipped.")));
@@ -130,52 +140,83 @@ void takeAway(Client& client, const std::string& path, const Stat& left, const s
     });
 }
 
+// Detects a copy onto itself. The zxids and times alone also match for znodes of one multi, and in a cloned
+// ensemble. The ACL is not compared, because one side may see it masked.
+bool isItself(const Image& wanted, const Image& there) {
+    const Stat &read = wanted.stat, &now = there.stat;
+    return read.czxid.value != 0 && read.czxid == now.czxid && read.ctime == now.ctime &&
+           read.mzxid == now.mzxid && read.mtime == now.mtime && read.aversion == now.aversion &&
+           wanted.bytes == there.bytes;
+}
+
+Obstacle differenceOf(const Image& wanted, const Image& there, bool keepsAcl) {
+    const bool otherAcl = !looksLikeAcl(there.acl, wanted.acl);
+    if (wanted.bytes != there.bytes)
+        return otherAcl && !keepsAcl ? Obstacle::OtherValueAndAcl : Obstacle::OtherValue;
+    if (otherAcl) return keepsAcl ? Obstacle::KeptAcl : Obstacle::OtherAcl;
+    return !wanted.acl.empty() && hidesAcl(there) ? Obstacle::HiddenAcl : Obstacle::Same;
+}
+
+Obstacle obstacleSinceWrite(const Image& was, const std::optional<Stat>& now) {
+    if (was.deleted) return now ? Obstacle::ThereAgain : Obstacle::None;
+    if (!now) return Obstacle::Gone;
+    return isUnchanged(*now, was.stat) ? Obstacle::None : Obstacle::Changed;
+}
+
 } // namespace
 
-Subtree::Known asPlanned(std::shared_ptr<const Images> images, std::size_t ancestors) {
-    const Image* const first = images->data();
-    return {std::move(images), {}, [first, ancestors](const Image& wanted, const Image& there) {
-                if (static_cast<std::size_t>(&wanted - first) < ancestors) return Obstacle::Same;
-                // Detects a copy onto itself. The zxids and times alone also match for znodes of one multi,
-                // and in a cloned ensemble. The ACL is not compared, because one side may see it masked.
-                const Stat &read = wanted.stat, &now = there.stat;
-                if (read.czxid.value != 0 && read.czxid == now.czxid && read.ctime == now.ctime &&
-                    read.mzxid == now.mzxid && read.mtime == now.mtime && read.aversion == now.aversion &&
-                    wanted.bytes == there.bytes)
-                    return Obstacle::Itself;
-                const bool value = wanted.bytes != there.bytes;
-                const bool acl = !wanted.acl.empty() && wanted.acl != there.acl;
-                return value && acl ? Obstacle::OtherValueAndAcl
-                       : value      ? Obstacle::OtherValue
-                       : acl        ? Obstacle::OtherAcl
-                                    : Obstacle::Same;
-            }};
+Subtree::Known asPlanned(std::shared_ptr<const Images> images, const PlanOptions& options) {
+    const auto isUnreviewed = [reviewed = options.reviewed](const Image& wanted, const Revision& now) {
+        return reviewed && reviewed->contains(wanted.path) && reviewed->at(wanted.path) != now;
+    };
+    const auto missing = [isUnreviewed](const Image& wanted, const std::optional<Stat>&) {
+        return isUnreviewed(wanted, {}) ? Obstacle::Changed : Obstacle::None;
+    };
+    const auto compare = [first = images->data(), options, isUnreviewed](const Image& wanted,
+                                                                         const Image& there) {
+        if (static_cast<std::size_t>(&wanted - first) < options.ancestors) return Obstacle::Same;
+        // Reviewed znodes are known to differ from their targets, even if those have the same zxids.
+        if (!options.reviewed && isItself(wanted, there)) return Obstacle::Itself;
+        const Obstacle obstacle = differenceOf(wanted, there, options.keepsAcls);
+        const bool changed = Subtree::differs(obstacle) && isUnreviewed(wanted, revisionOf(there.stat));
+        return changed ? Obstacle::Changed : obstacle;
+    };
+    return {std::move(images), missing, compare, [](const Image&) { return Subtree::Edit::Create; }};
 }
 
 Subtree::Act writing(std::shared_ptr<const Images> images, std::shared_ptr<BranchWriting> how,
                      std::shared_ptr<Kept> kept) {
     return {Deed::Write, false,
             [=](Client& client, const Subtree::Found& one, std::size_t at, const Callback<void>& done) {
-                const auto written = [how, done, at](const Result<void>& result) {
-                    if (result) how->whole.push_back(at);
+                if (one.pass == Subtree::Counter) return advanceCounter(client, one.path, done);
+                if (one.obstacle == Obstacle::Same) return how->whole.push_back(at), done({});
+                const auto written = [how, done, at, last = one.completes()](const Result<void>& result) {
+                    if (result && last) {
+                        how->whole.push_back(at);
+                        ++how->written;
+                    }
                     done(result);
                 };
-                if (one.obstacle == Obstacle::Same) return written({});
-                if (one.obstacle == Obstacle::None)
-                    return make(client, (*images)[at], one.losses > 0, kept, written);
-                if (!how->overwrites || !Subtree::differs(one.obstacle)) return done({});
+                const Image& wanted = (*images)[at];
+                if (one.obstacle == Obstacle::None) return make(client, wanted, one, kept, written);
+                if (!how->overwrites || !Subtree::differs(one.obstacle)) return ++how->skipped, done({});
                 Stat met;
                 met.czxid = one.czxid, met.version = one.version, met.aversion = one.aversion;
-                replace(client, (*images)[at], met, one.losses > 0, kept, written);
+                const bool keepsAcl = one.obstacle == Obstacle::OtherValue;
+                replace(client, keepsAcl ? Image{wanted.path, wanted.bytes, {}, {}} : wanted, met, one, kept,
+                        written);
             }};
 }
 
 Subtree::Known asWritten(std::shared_ptr<const Images> images) {
-    return {std::move(images), [](const Image& was, const std::optional<Stat>& now) {
-                if (was.deleted) return now ? Obstacle::ThereAgain : Obstacle::None;
-                if (!now) return Obstacle::Gone;
-                return isUnchanged(*now, was.stat) ? Obstacle::None : Obstacle::Changed;
+    return {std::move(images), obstacleSinceWrite, {}, [](const Image& was) {
+                if (was.deleted) return Subtree::Edit::Create;
+                return was.isAbsent() ? Subtree::Edit::Delete : Subtree::Edit::Overwrite;
             }};
+}
+
+Subtree::Known asRead(std::shared_ptr<const Images> images) {
+    return {std::move(images), obstacleSinceWrite, {}, [](const Image&) { return Subtree::Edit::Delete; }};
 }
 
 Subtree::Act unwriting(std::shared_ptr<const Images> images, std::shared_ptr<Kept> kept) {
@@ -184,9 +225,10 @@ Subtree::Act unwriting(std::shared_ptr<const Images> images, std::shared_ptr<Kep
     return {Deed::Write, deletes,
             [=](Client& client, const Subtree::Found& one, std::size_t at, const Callback<void>& done) {
                 const Image& was = (*images)[at];
-                if (was.deleted) return make(client, was, one.losses > 0, kept, done);
+                if (one.pass == Subtree::Counter) return advanceCounter(client, one.path, done);
+                if (was.deleted) return make(client, was, one, kept, done);
                 if (was.isAbsent()) return takeAway(client, was.path, was.stat, kept, done);
-                replace(client, was, was.stat, one.losses > 0, kept, done);
+                replace(client, was, was.stat, one, kept, done);
             }};
 }
 

@@ -1,6 +1,8 @@
 #include "acts/bulk_acts.h"
 
 #include "acts/overwrite.h"
+#include "acts/sequence_counter.h"
+#include "acts/temporary_acl.h"
 #include "acts/znode_kind.h"
 #include "client/create.h"
 
@@ -81,20 +83,32 @@ bool isOfAnother(const Image& image, std::int64_t session) {
 } // namespace
 
 void Kept::add(Image image, bool inDoubt) {
-    const bool known = inDoubt ? !doubtful_.insert(image.path).second : doubtful_.erase(image.path) > 0;
-    if (!known) return images.push_back(std::move(image));
-    std::find_if(images.rbegin(), images.rend(), [&](const Image& each) {
-        return each.path == image.path;
-    })->stat = image.stat;
+    const auto known = doubtful_.find(image.path);
+    if (known == doubtful_.end()) {
+        if (inDoubt) doubtful_.emplace(image.path, images.size());
+        return images.push_back(std::move(image));
+    }
+    images[known->second].stat = image.stat;
+    if (!inDoubt) doubtful_.erase(known);
 }
 
 void Kept::dropDoubtful(const std::string& path) {
-    if (doubtful_.erase(path) > 0)
-        std::erase_if(images, [&](const Image& each) { return each.path == path; });
+    const auto dropped = doubtful_.extract(path);
+    if (!dropped) return;
+    images.erase(images.begin() + static_cast<std::ptrdiff_t>(dropped.mapped()));
+    for (auto& [other, index] : doubtful_)
+        if (index > dropped.mapped()) --index;
 }
 
-void createKept(Client& client, const Image& wanted, bool mayExist, const std::shared_ptr<Kept>& kept,
+const Image* Kept::pending(const std::string& path) const {
+    const auto known = doubtful_.find(path);
+    return known == doubtful_.end() ? nullptr : &images[known->second];
+}
+
+void createKept(Client& client, const Image& wanted, const Found& one, const std::shared_ptr<Kept>& kept,
                 const Callback<void>& done) {
+    if (one.grantee) return createWithTemporaryAcl(client, wanted, one, kept, done);
+    const bool mayExist = one.losses > 0;
     kept->announce({wanted.path, {}, {}, {}});
     const auto recognise = [&client, path = wanted.path, bytes = mayExist ? wanted.bytes : Buffer(), kept,
                             done](const Error& exists) {
@@ -173,23 +187,24 @@ Subtree::Act puttingBack(std::shared_ptr<const Images> images, std::int64_t sess
                          std::shared_ptr<Kept> kept) {
     return {Deed::Create, false,
             [=](Client& client, const Found& one, std::size_t at, const Callback<void>& done) {
+                if (one.pass == Subtree::Counter) return advanceCounter(client, one.path, done);
                 const Image& image = (*images)[at];
                 if (isOfAnother(image, session))
                     return done(refusal(ErrorCode::SystemError,
                                         Core::tr("it was an ephemeral znode of another session, and only "
                                                  "that session can recreate it.")));
-                createKept(client, image, one.losses > 0, kept, [done](const Result<void>& made) {
+                createKept(client, image, one, kept, [done](const Result<void>& made) {
                     made ? done({}) : done(whyNotBack(made.error()));
                 });
             }};
 }
 
 Subtree::Known asDeleted(std::shared_ptr<const Images> images, std::int64_t session) {
-    return {std::move(images), [session](const Image& was, const std::optional<Stat>& now) {
-                return isOfAnother(was, session) ? Obstacle::OfAnotherSession
-                       : now                     ? Obstacle::ThereAgain
-                                                 : Obstacle::None;
-            }};
+    const auto judge = [session](const Image& was, const std::optional<Stat>& now) {
+        if (isOfAnother(was, session)) return Obstacle::OfAnotherSession;
+        return now ? Obstacle::ThereAgain : Obstacle::None;
+    };
+    return {std::move(images), judge, {}, [](const Image&) { return Subtree::Edit::Create; }};
 }
 
 Subtree::Act returningAcls(std::shared_ptr<const Images> images, std::shared_ptr<Kept> kept) {

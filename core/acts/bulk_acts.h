@@ -10,7 +10,7 @@
 #include "acts/subtree.h"
 
 #include <limits>
-#include <set>
+#include <map>
 
 namespace zk::acts {
 
@@ -36,15 +36,17 @@ struct Kept {
     void add(Image image, bool inDoubt = false);
     // Removes a znode's image if it is in doubt. Call this when the change turns out not to have happened.
     void dropDoubtful(const std::string& path);
+    // Returns a znode's image if it is in doubt or the znode still has a temporary ACL, and otherwise null.
+    const Image* pending(const std::string& path) const;
 
   private:
-    std::set<std::string> doubtful_;
+    std::map<std::string, std::size_t> doubtful_; // The indices of the pending images.
 };
 
-// Creates the znode and adds it to `kept` as one that was absent. If `mayExist` is true, an earlier attempt
-// lost its response, and an unmodified znode with the same value counts as success.
-void createKept(client::Client& client, const Image& wanted, bool mayExist, const std::shared_ptr<Kept>& kept,
-                const client::Callback<void>& done);
+// Runs the current pass of a znode's creation, and adds the znode to `kept` as one that was absent. If an
+// earlier attempt lost its response, an unmodified znode with the same value counts as success.
+void createKept(client::Client& client, const Image& wanted, const Subtree::Found& one,
+                const std::shared_ptr<Kept>& kept, const client::Callback<void>& done);
 
 // A znode as it is now. An error where it is not the one that was counted, in that
 // version, or where it could not be put back as it was.

@@ -30,12 +30,6 @@ bool hasMaskedDigest(const std::vector<jute::Acl>& acl) {
     return hidesAcl({{}, {}, acl, {}});
 }
 
-std::vector<jute::Acl> withDigestsMasked(std::vector<jute::Acl> acl) {
-    for (jute::Acl& entry : acl)
-        if (entry.id.scheme == "digest") entry.id.id = entry.id.id.substr(0, entry.id.id.find(':')) + ":x";
-    return acl;
-}
-
 // A path of the current batch, with what each side has reported about it.
 struct ComparedPath {
     std::string path;          // Relative to the roots.
@@ -59,10 +53,7 @@ std::optional<Difference> differenceOfContents(const ComparedPath& each) {
     // A zkui file has no ACLs, so only its values are compared.
     const bool hasAcls = !left.empty() && !right.empty();
     const bool masked = hasAcls && (hasMaskedDigest(left) || hasMaskedDigest(right));
-    const auto comparable = [masked](const std::vector<jute::Acl>& acl) {
-        return normalisedAcl(masked ? withDigestsMasked(acl) : acl);
-    };
-    if (hasAcls && left != right && comparable(left) != comparable(right))
+    if (hasAcls && !looksLikeAcl(left, right))
         return Difference{each.path, each.sameValue ? Acl : ValueAndAcl};
     if (masked)
         return Difference{each.path, each.sameValue ? Unreadable : Value,
@@ -82,7 +73,7 @@ std::optional<Difference> differenceAt(const ComparedPath& each) {
         if (const ZnodeReply& znode = each.znode[side];
             znode.status == ReplyStatus::Present &&
             each.znode[otherSide(side)].status == ReplyStatus::Missing)
-            return Difference{each.path, onlyOn(side), {}, znode.stat.czxid, znode.stat.version};
+            return Difference{each.path, onlyOn(side)};
     return std::nullopt; // The znode is missing on both sides, or an export file only implies it.
 }
 
@@ -223,7 +214,10 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
             ++counts_.compared;
             std::optional<Difference> difference = differenceAt(each);
             const bool differs = difference.has_value();
-            if (differs) record(std::move(*difference), true);
+            if (differs) {
+                difference->compared = {revisionOf(left.stat), revisionOf(right.stat)};
+                record(std::move(*difference), true);
+            }
             // If one side denies reading, it is unknown which children exist there.
             if (left.status == ReplyStatus::Denied || right.status == ReplyStatus::Denied) continue;
             const PerSide<std::size_t> children{static_cast<std::size_t>(left.stat.numChildren),

@@ -10,6 +10,7 @@
 #pragma once
 
 #include "acts/compare_reader.h"
+#include "acts/overwrite.h"
 
 namespace zk::acts {
 
@@ -41,9 +42,7 @@ struct Difference {
     Kind kind = Kind::Value;
     // Explains what could not be compared. It is set for Unreadable, and for a Value whose ACL is hidden.
     Sentence problem = {};
-    // For OnlyLeft and OnlyRight, these identify the state of the znode that was found.
-    Zxid czxid = {};
-    std::int32_t version = -1;
+    PerSide<Revision> compared = {}; // The states that were found to differ.
 };
 
 // Returns the kind of a znode that exists only on this side.

@@ -34,12 +34,21 @@ CopySelection selectForCopy(const CompareScope& scope, const std::vector<Differe
             continue;
         }
         selection.paths.push_back(from);
+        selection.atSource[from] = each.compared[source];
+        selection.atTarget[to] = each.compared[target];
         if (!selected[index]) ++selection.parents;
         if (!isNew) selection.overwrites = true;
         nextCopied = each.path;
     }
     std::ranges::reverse(selection.paths);
     return selection;
+}
+
+std::vector<std::string> changedSinceComparison(const CopySelection& selection, const Images& read) {
+    std::vector<std::string> paths;
+    for (const Image& znode : read)
+        if (selection.atSource.at(znode.path) != revisionOf(znode.stat)) paths.push_back(znode.path);
+    return paths;
 }
 
 DeletionSelection selectForDeletion(const CompareScope& scope, const std::vector<Difference>& differences,
@@ -60,8 +69,8 @@ DeletionSelection selectForDeletion(const CompareScope& scope, const std::vector
             ++selection.refused;
             continue;
         }
-        znode.stat.czxid = each.czxid;
-        znode.stat.version = each.version;
+        znode.stat.czxid = each.compared[side].czxid;
+        znode.stat.version = each.compared[side].version;
         selection.znodes.push_back(std::move(znode));
     }
     std::ranges::reverse(selection.znodes);

@@ -4,6 +4,7 @@
 // In each of them, `selected` has one flag for each entry of `differences`, which is in tree order.
 #pragma once
 
+#include "acts/branch_acts.h"
 #include "acts/compare.h"
 
 namespace zk::acts {
@@ -18,11 +19,16 @@ struct CopySelection {
     std::size_t parents = 0;        // How many of them were added because they are missing at the target.
     std::size_t refused = 0;        // Selected znodes that would be written to /zookeeper or into the source.
     bool overwrites = false;        // True if any of the znodes existed at the target.
+    // The states that the comparison found, keyed by the absolute paths at the source and at the target.
+    Revisions atSource, atTarget;
 };
 // Returns the znodes to copy to `target`. Their missing ancestors are included, so that these get the value
 // and the ACL that they have at the source.
 CopySelection selectForCopy(const CompareScope& scope, const std::vector<Difference>& differences,
                             const std::vector<bool>& selected, WhichSide target);
+
+// Returns the paths of the znodes that were read from a server in another state than the comparison found.
+std::vector<std::string> changedSinceComparison(const CopySelection& selection, const Images& read);
 
 struct DeletionSelection {
     Images znodes;           // In tree order. Each has only its absolute path, its czxid and its version.

@@ -2,9 +2,11 @@
 
 #include "acts/overwrite.h"
 #include "acts/znode_kind.h"
+#include "tree/acl.h"
 #include "tree/path.h"
 
 #include <algorithm>
+#include <set>
 
 namespace zk::acts {
 
@@ -32,6 +34,21 @@ bool hidesAcl(const Image& image) {
     return std::any_of(image.acl.begin(), image.acl.end(), [](const jute::Acl& entry) {
         return entry.id.scheme == "digest" && entry.id.id.ends_with(":x");
     });
+}
+
+bool looksLikeAcl(const std::vector<jute::Acl>& acl, const std::vector<jute::Acl>& wanted) {
+    if (wanted.empty() || acl == wanted) return true;
+    const bool hidden = hidesAcl({{}, {}, acl, {}}) || hidesAcl({{}, {}, wanted, {}});
+    const auto entriesOf = [hidden](const std::vector<jute::Acl>& full) {
+        const std::vector<jute::Acl> shown = hidden ? tree::masked(full) : full;
+        return std::set<jute::Acl>(shown.begin(), shown.end());
+    };
+    return entriesOf(acl) == entriesOf(wanted);
+}
+
+bool changesAcl(const std::vector<jute::Acl>& acl, const std::vector<jute::Acl>& wanted) {
+    return !looksLikeAcl(acl, wanted) ||
+           (!wanted.empty() && hidesAcl({{}, {}, acl, {}}) && !hidesAcl({{}, {}, wanted, {}}));
 }
 
 client::CreateOp creationOf(const Image& image) {

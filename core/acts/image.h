@@ -30,6 +30,12 @@ void sortParentsFirst(Images& images);
 void readImage(client::Client& client, const std::string& path, client::Callback<Image> done);
 // Servers show no hash of a digest to who may not administer the znode.
 bool hidesAcl(const Image& image);
+// Returns true if the ACLs have the same entries in any order, ignoring digests if either has hidden ones. An
+// empty `wanted`, as from a zkui file, matches every ACL.
+bool looksLikeAcl(const std::vector<jute::Acl>& acl, const std::vector<jute::Acl>& wanted);
+// Returns true if writing `wanted` must set the ACL: it differs, or may differ in a digest that only it
+// shows.
+bool changesAcl(const std::vector<jute::Acl>& acl, const std::vector<jute::Acl>& wanted);
 // What makes it again.
 client::CreateOp creationOf(const Image& image);
 

@@ -11,6 +11,16 @@ namespace zk::acts {
 // it does not exist.
 void checkSame(client::Client& client, const std::string& path, Zxid czxid, client::Callback<void> done);
 
+// Identifies one state of a znode's value and ACL. A missing znode has the default.
+struct Revision {
+    Zxid czxid = {};
+    std::int32_t version = 0, aversion = 0;
+    bool operator==(const Revision&) const = default;
+};
+inline Revision revisionOf(const jute::Stat& stat) {
+    return {stat.czxid, stat.version, stat.aversion};
+}
+
 // Returns true if both stats belong to the same znode and the same version of its value.
 inline bool isSameValue(const jute::Stat& one, const jute::Stat& other) {
     return one.czxid == other.czxid && one.version == other.version;

@@ -1,5 +1,6 @@
 #include "acts/subtree.h"
 
+#include "acts/forecast.h"
 #include "acts/natural_order.h"
 #include "acts/znode_kind.h"
 #include "base/assert.h"
@@ -83,8 +84,21 @@ void Subtree::look(Client& client) {
         known_.compare ? compareAt(client, next_++) : lookAt(client, next_++);
         return true;
     });
-    if (idle && report_.stage == Stage::Counting)
-        report_.stage = next_ == found_.size() ? Stage::Counted : Stage::Cancelled;
+    if (!idle || report_.stage != Stage::Counting) return;
+    if (next_ == found_.size()) return endCount(client);
+    report_.stage = Stage::Cancelled;
+}
+
+void Subtree::endCount(Client& client) {
+    const auto end = [self = shared_from_this()](Result<Notes> notes) {
+        if (!notes && self->isOver()) return void(self->report_.stage = Stage::Cancelled);
+        if (!notes) return self->fail(Deed::ReadAcl, self->found_.front().path, notes.error());
+        for (const Found& one : self->found_)
+            self->took(one);
+        self->report_.survey.notes = std::move(*notes);
+        self->report_.stage = Stage::Counted;
+    };
+    known_.edit ? forecast(client, known_, found_, stopped_, end) : end(Notes());
 }
 
 bool Subtree::countsAgain(std::size_t at, const Error& error) {
@@ -105,7 +119,8 @@ void Subtree::lookAt(Client& client, std::size_t at) {
             one.obstacle = self->known_.judge(image, *stat);
         else if (!is(stat.error(), ErrorCode::NoAuth))
             self->fail(Deed::Read, one.path, stat.error());
-        self->took(one);
+        else if (self->known_.edit)
+            one.obstacle = Obstacle::Unreadable;
         self->look(client);
     });
 }
@@ -127,7 +142,8 @@ void Subtree::compareAt(Client& client, std::size_t at) {
             one.obstacle = Obstacle::Unreadable;
         else if (!is(there.error(), ErrorCode::NoNode))
             self->fail(Deed::Read, one.path, there.error());
-        self->took(one);
+        else if (self->known_.judge)
+            one.obstacle = self->known_.judge((*self->known_.images)[at], std::nullopt);
         self->look(client);
     });
 }
@@ -142,8 +158,11 @@ void Subtree::took(const Found& one) {
     survey.obstacles += one.obstacle != Obstacle::None;
     survey.differing += differs(one.obstacle);
     if (survey.first.size() < kFirst) survey.first.push_back(one);
-    if (one.obstacle == Obstacle::None && survey.firstUnobstructed.size() < kFirst)
-        survey.firstUnobstructed.push_back(one);
+    survey.changed += one.obstacle == Obstacle::Changed;
+    survey.otherAcls += one.obstacle == Obstacle::OtherAcl || one.obstacle == Obstacle::OtherValueAndAcl;
+    if (one.risk != Risk::None) ++(differs(one.obstacle) ? survey.differingAtRisk : survey.atRisk);
+    std::vector<Found>& group = one.risk == Risk::None ? survey.firstUnobstructed : survey.firstAtRisk;
+    if (one.obstacle == Obstacle::None && group.size() < kFirst) group.push_back(one);
     if (differs(one.obstacle) && survey.firstDiffering.size() < kFirst) survey.firstDiffering.push_back(one);
 }
 
@@ -176,29 +195,42 @@ void Subtree::work(Client& client) {
         // connection.
         if (inFlight_ > 0 && (retrying_ || !retries_.empty())) return false;
         retrying_ = !retries_.empty();
-        if (!retrying_ && next_ == found_.size()) return false;
+        if (!retrying_ && !findNext()) return false;
         attempt(client, retrying_ ? retries_.extract(retries_.begin()).key() : next_++);
         return true;
     });
     if (!idle) return;
-    if (next_ == found_.size() && retries_.empty()) {
+    if (retries_.empty() && !findNext()) {
         report_.stage = Stage::Finished;
     } else if (isOver()) {
         for (const auto& [turn, error] : std::exchange(retries_, {}))
-            worked(found_[placeOf(turn)], error);
+            if (const Found& one = found_[placeOf(turn)]; !one.failed) worked(one, error);
+        for (const Found& one : found_)
+            report_.unfinished += one.grantee && one.obstacle == Obstacle::None &&
+                                  (one.resumes || (one.passes & Main) == 0) && (one.passes & Late) != 0;
         report_.stage = Stage::Cancelled;
+    }
+}
+
+bool Subtree::findNext() {
+    for (;; pass_ = static_cast<Pass>(pass_ * 2), next_ = 0) {
+        while (next_ < found_.size() && (found_[placeOf(next_)].passes & pass_) == 0)
+            ++next_;
+        if (next_ < found_.size()) return true;
+        if (inFlight_ > 0 || pass_ == Late) return false;
     }
 }
 
 void Subtree::attempt(Client& client, std::size_t turn) {
     const std::size_t at = placeOf(turn);
     ++inFlight_;
+    found_[at].pass = pass_;
     act_.run(client, found_[at], at,
              [self = shared_from_this(), turn, at, &client](const Result<void>& result) {
                  self->window_.answered();
                  --self->inFlight_;
                  if (result || !self->queueRetry(turn, result.error()))
-                     self->worked(self->found_[at], result);
+                     self->passed(self->found_[at], result);
                  self->work(client);
              });
 }
@@ -213,6 +245,14 @@ bool Subtree::queueRetry(std::size_t turn, const Error& error) {
     if (!overtook && (!lost || found_[placeOf(turn)].losses++ >= kRetries)) return false;
     retries_.emplace(turn, error);
     return true;
+}
+
+void Subtree::passed(Found& one, const Result<void>& result) {
+    one.losses = 0;
+    one.passes &= static_cast<std::uint8_t>(~pass_);
+    if (!result && pass_ != Counter) one.passes &= Counter; // Its siblings need the counter in any case.
+    if (!one.failed && (!result || one.passes == 0)) worked(one, result);
+    one.failed = one.failed || !result;
 }
 
 void Subtree::worked(const Found& one, const Result<void>& result) {

@@ -32,6 +32,28 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         OtherAcl,
         OtherValueAndAcl,
         Unreadable,
+        HiddenAcl, // The value is the same, and the ACLs differ at most in digests that the server hides.
+        KeptAcl,   // Only the ACL differs, and the operation keeps existing ACLs.
+    };
+    // Why a znode is expected to fail. See forecast.h.
+    enum class Risk : std::uint8_t {
+        None,
+        NoParent,
+        ParentEphemeral,
+        ParentDenies,
+        ParentUnreadable,
+        Denied,
+        ChildRemains,
+    };
+    // What an operation does to a znode that has no obstacle.
+    enum class Edit : std::uint8_t { None, Create, Overwrite, Delete };
+    // perform() runs these passes in this order. A pass starts when all requests of the previous one have
+    // ended.
+    enum Pass : std::uint8_t {
+        Early = 1,   // Restores the ACL of a parent, if the edits of its children depend on it.
+        Main = 2,    // The only pass for most znodes.
+        Counter = 4, // Advances the sequence counter of the znode's parent.
+        Late = 8,    // Sets the ACL of a parent whose children have been edited.
     };
     // Returns true if the existing znode differs, so that the user may choose to overwrite it.
     static constexpr bool differs(Obstacle obstacle) {
@@ -51,6 +73,21 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         // How often the connection was lost while this znode was being worked on. If it is above 0, an
         // earlier attempt may have succeeded.
         std::uint8_t losses = 0;
+        Risk risk = Risk::None;
+        std::uint8_t passes = Main; // The passes that have not ended for this znode.
+        Pass pass = Main;           // The pass in which the operation is being called.
+        bool failed = false;        // True if an earlier pass has failed.
+        bool resumes = false;       // True if an interrupted operation has created it with a temporary ACL.
+        std::shared_ptr<const jute::Id> grantee = {}; // If set, it needs a temporary ACL for this identity.
+
+        // Returns true if the current pass is the last one that writes the znode itself.
+        bool completes() const { return pass != Counter && (passes & ~Counter) == pass; }
+    };
+    // What a preview must mention in addition to the znodes.
+    struct Notes {
+        std::vector<Sentence> remarks;
+        Sentence warning;         // A problem that the operation will leave behind.
+        std::size_t counters = 0; // The number of sequence counters to advance.
     };
     // The result of count(): totals, and the details of the first znodes.
     struct Survey {
@@ -62,6 +99,12 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::vector<Found> first; // The first kFirst znodes at most. Each parent precedes its children.
         std::vector<Found> firstDiffering;
         std::vector<Found> firstUnobstructed; // The first ones without an obstacle.
+        // The znodes that are expected to fail: those without an obstacle, and those that differ.
+        std::size_t atRisk = 0, differingAtRisk = 0;
+        std::vector<Found> firstAtRisk; // The first ones without an obstacle.
+        std::size_t otherAcls = 0;      // The existing znodes whose ACL overwriting would change.
+        std::size_t changed = 0;        // The znodes with Obstacle::Changed.
+        Notes notes;
     };
     // The progress of the operation. A copy may be passed to other threads.
     struct Report {
@@ -70,6 +113,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::size_t done = 0;           // Znodes that succeeded or needed no change.
         std::size_t failed = 0;         // Znodes whose own request failed.
         std::size_t kept = 0;           // Znodes that were skipped because a descendant failed.
+        std::size_t unfinished = 0;     // In Stage::Cancelled, the znodes that keep a temporary ACL.
         bool waiting = false;           // True while the client is reconnecting.
         std::vector<Failure> failures;  // The first kFailuresKept failures at most.
         std::optional<Failure> problem; // Why count() failed. Set in Stage::Failed.
@@ -86,8 +130,10 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::shared_ptr<const Images> images;
         std::function<Obstacle(const Image& was, const std::optional<jute::Stat>& now)> judge;
         // Set this if comparing stats is not enough. count() then reads existing znodes in full, and records
-        // their versions.
+        // their versions. `judge` is then optional, and is called only for missing znodes.
         std::function<Obstacle(const Image& wanted, const Image& there)> compare = {};
+        // If this is set, count() ends with a forecast (forecast.h), which can add passes to the znodes.
+        std::function<Edit(const Image& image)> edit = {};
     };
     // Called for each znode that has been listed.
     using Seen = std::function<void(const std::string& path, const jute::Stat& stat)>;
@@ -117,9 +163,12 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     void look(client::Client& client);
     void lookAt(client::Client& client, std::size_t at);
     void compareAt(client::Client& client, std::size_t at);
+    void endCount(client::Client& client);
     void took(const Found& one);
     void fail(Deed deed, const std::string& path, const Error& error);
     void work(client::Client& client);
+    // Moves to the next znode to attempt. Returns false if there is none, or if the pass must end first.
+    bool findNext();
     void attempt(client::Client& client, std::size_t turn);
     // Returns true if the znode has been queued for another attempt.
     bool queueRetry(std::size_t turn, const Error& error);
@@ -128,6 +177,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     std::size_t placeOf(std::size_t turn) const {
         return act_.childrenFirst ? found_.size() - 1 - turn : turn;
     }
+    void passed(Found& one, const Result<void>& result);
     void worked(const Found& one, const Result<void>& result);
     bool isOver() const { return sessionOver_ || isStopped(stopped_); }
 
@@ -139,6 +189,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     bool sessionOver_ = false;
     // The index of the next znode to request, while counting images or performing the operation.
     std::size_t next_ = 0;
+    Pass pass_ = Early;
     // The znodes to retry, keyed by their position in the processing order, with their last error.
     std::map<std::size_t, Error> retries_;
     std::size_t inFlight_ = 0;

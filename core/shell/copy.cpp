@@ -1,6 +1,6 @@
 // cp and import: write znodes with the plan of acts/branch_acts.h, and report the result for each of them.
 #include "acts/branch_acts.h"
-#include "acts/overwrite.h"
+#include "acts/forecast.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "tree/path.h"
@@ -44,6 +44,10 @@ std::pair<std::string_view, std::string_view> skipReason(Obstacle obstacle) {
     case Obstacle::OtherAcl: return {"acl", "it exists with a different ACL"};
     case Obstacle::OtherValueAndAcl: return {"valueAndAcl", "it exists with a different value and ACL"};
     case Obstacle::Itself: return {"source", "it is the source"};
+    case Obstacle::HiddenAcl:
+        return {
+            "unreadable",
+            "it has the same value, but its ACL cannot be compared, because the server hides its digests"};
     default: return {"unreadable", "it exists but cannot be read"};
     }
 }
@@ -92,6 +96,8 @@ class CopyReport {
                 fmt::format("Created: {}, overwritten: {}, unchanged: {}, skipped: {}, failed: {}",
                             counts_[Kind::Created], counts_[Kind::Overwritten], counts_[Kind::Unchanged],
                             counts_[Kind::Skipped], counts_[Kind::Failed]);
+        if (dryRun_ && counts_[Kind::Failed] > 0)
+            result.out += fmt::format(", expected to fail: {}", counts_[Kind::Failed]);
         if (unknown > 0) result.out += fmt::format(", unknown: {}", unknown);
         if (remaining > 0) result.out += fmt::format(", remaining: {}", remaining);
         result.out += ".\n";
@@ -110,7 +116,8 @@ class CopyReport {
             text_ += fmt::format("{} {}: {}\n", dryRun_ ? "Would skip" : "Skipped", path,
                                  skipReason(result.obstacle).second);
         else if (result.kind == Kind::Failed)
-            text_ += fmt::format("Failed to write {}: {}\n", path, result.error.message());
+            text_ += fmt::format("{} to write {}: {}\n", dryRun_ ? "Would fail" : "Failed", path,
+                                 result.error.message());
         else if (result.kind == Kind::Unknown)
             text_ += fmt::format("No response for {}: it may or may not have been written\n", path);
     }
@@ -132,7 +139,7 @@ class CopyReport {
     bool differs_ = false; // True if a znode was skipped that -f would overwrite.
 };
 
-Outcome copyOutcome(const Task& task, const CopyJob& job) {
+Outcome copyOutcome(const Task& task, const CopyJob& job, const acts::Subtree::Report& run) {
     using Kind = ZnodeResult::Kind;
     CopyReport report(task.json, task.command.has("n"));
     for (std::size_t at = 0; at < job.results.size(); ++at) {
@@ -141,7 +148,15 @@ Outcome copyOutcome(const Task& task, const CopyJob& job) {
             at < job.ancestors && (kind == Kind::Unchanged || kind == Kind::Skipped);
         if (!existingAncestor) report.add((*job.images)[at].path, job.results[at]);
     }
-    return report.outcome(*job.plan, acts::isStopped(task.stopped));
+    Outcome outcome = report.outcome(*job.plan, acts::isStopped(task.stopped));
+    const acts::Subtree::Notes& notes = run.survey.notes;
+    std::vector<Sentence> lines = task.command.has("n") ? notes.remarks : std::vector<Sentence>();
+    if (notes.warning) lines.push_back(notes.warning);
+    if (run.unfinished > 0 && !task.command.has("n"))
+        lines.push_back(acts::unfinishedWarning(run.unfinished));
+    for (const Sentence& line : lines)
+        outcome.err += line.english() + "\n";
+    return outcome;
 }
 
 // Returns acts::writing(), extended to record each znode's result. A dry run only records.
@@ -152,10 +167,13 @@ acts::Subtree::Act recordedWriting(const std::shared_ptr<CopyJob>& job, bool dry
     acts::Subtree::Act act = acts::writing(job->images, options, std::make_shared<acts::Kept>());
     act.run = [job, dryRun, write = act.run](client::Client& client, const acts::Subtree::Found& found,
                                              std::size_t at, const client::Callback<void>& next) {
-        const auto record = [job, at, obstacle = found.obstacle, next](const Result<void>& result) {
+        const Kind planned = plannedResult(found.obstacle, job->plan->overwrites);
+        const auto record = [job, at, planned, obstacle = found.obstacle, last = found.passes == found.pass,
+                             next](const Result<void>& result) {
             ZnodeResult& entry = job->results[at];
+            if (entry.kind == Kind::Failed) return next(result); // An earlier pass has failed.
             if (result)
-                entry = {plannedResult(obstacle, job->plan->overwrites), obstacle};
+                entry = {last ? planned : Kind::Remaining, obstacle};
             else if (acts::isInDoubt(result.error()) ||
                      result.error().code == boost::system::errc::operation_canceled)
                 entry.kind = Kind::Unknown;
@@ -163,19 +181,24 @@ acts::Subtree::Act recordedWriting(const std::shared_ptr<CopyJob>& job, bool dry
                 entry = {Kind::Failed, obstacle, result.error()};
             next(result);
         };
-        dryRun ? record({}) : write(client, found, at, record);
+        if (!dryRun) return write(client, found, at, record);
+        const bool fails = found.risk != acts::Subtree::Risk::None && planned != Kind::Skipped;
+        fails ? record(acts::expectedError(found.risk)) : record({});
     };
     return act;
 }
 
 void runCopyJob(const Task& task, const std::shared_ptr<CopyJob>& job) {
     const SubtreeRun run(task);
-    run->count(task.client, acts::asPlanned(job->images, job->ancestors));
+    run->count(task.client, acts::asPlanned(job->images, {job->ancestors}));
     run.whenSettled([task, job, run] {
         if (!run.reached(acts::Subtree::Stage::Counted, task)) return;
         run->perform(task.client, recordedWriting(job, task.command.has("n")));
-        run.whenSettled(
-            [task, job] { offload(task, [task, job] { return copyOutcome(task, *job); }, task.finish); });
+        run.whenSettled([task, job, run] {
+            offload(
+                task, [task, job, report = run->report()] { return copyOutcome(task, *job, report); },
+                task.finish);
+        });
     });
 }
 
@@ -184,12 +207,14 @@ void writePlan(const Task& task, WritePlan given) {
         if (tree::isReserved(target))
             return task.fail("Refused",
                              Core::tr("%1 is reserved for ZooKeeper. Choose another path.", target));
-    const auto plan = std::make_shared<const WritePlan>(std::move(given));
+    const auto plan = std::make_shared<WritePlan>(std::move(given));
     if (task.environment.console && !task.command.has("n")) return task.finish({kStatusOk, {}, {}, plan});
     offload(
         task,
         [plan] {
-            acts::Images images = acts::placedAt(plan->source, plan->targets);
+            // The report needs only the numbers of the source, so its znodes are moved instead of copied.
+            acts::Images images =
+                acts::placedAt({plan->source.roots, std::move(plan->source.znodes), 0, {}, 0}, plan->targets);
             const auto job = std::make_shared<CopyJob>();
             job->plan = plan;
             job->ancestors =

@@ -1,7 +1,8 @@
 #include "undo/recovery.h"
 
-#include "acts/subtree.h"
+#include "acts/temporary_acl.h"
 
+#include <algorithm>
 #include <unordered_map>
 
 namespace zk::undo {
@@ -31,12 +32,17 @@ struct Comparison {
 
     // `planned` is null for a change of the ACL alone.
     static bool wasWritten(const Image& was, const Image& now, const Image* planned) {
-        if (was.isAbsent()) return planned != nullptr && now.stat.version == 0 && now.bytes == planned->bytes;
+        // A value that was withheld is written after the creation, together with the final ACL.
+        if (was.isAbsent())
+            return planned != nullptr &&
+                   (acts::isUnfinished(*planned, now.acl, now.stat) ||
+                    (now.stat.version <= std::min(now.stat.aversion, 1) && now.bytes == planned->bytes));
         if (now.stat.czxid != was.stat.czxid) return false;
         const int values = now.stat.version - was.stat.version, acls = now.stat.aversion - was.stat.aversion;
         if (planned == nullptr) return acls == 1;
         return values + acls > 0 && (values == 0 || (values == 1 && now.bytes == planned->bytes)) &&
-               (acls == 0 || (acls == 1 && now.acl == planned->acl));
+               (acls == 0 || (acls <= 2 && acts::looksLikeAcl(now.acl, planned->acl)) ||
+                (acls == 1 && now.acl.back().perms == acts::kTemporaryPerms));
     }
 };
 

@@ -1,4 +1,6 @@
 """viv shell beside Apache's own shell: the same lines to both, on one ensemble, and what they print is compared."""
+import base64
+import hashlib
 import json
 import re
 import subprocess
@@ -140,6 +142,8 @@ class OnApache(unittest.TestCase):
                                  [(second.address, second.mode())])
             with self.subTest("subtrees"):
                 self.check_subtree_commands()
+            with self.subTest("restrictive ACLs and sequence counters"):
+                self.check_restrictive_acls_and_counters()
 
     def check_subtree_commands(self):
         out = self.shell(text="create /app top\ncreate /app/a hello world:anyone:cdra\ncreate -e /app/lock\n"
@@ -154,6 +158,19 @@ class OnApache(unittest.TestCase):
         self.shell("import", "app.txt", "/copy", status=1)
         self.assertIn("Overwrote /copy\n", self.shell("import", "-f", "app.txt", "/copy"))
         self.shell("diff", "/copy", "app.txt")
+
+    def check_restrictive_acls_and_counters(self):
+        export = ("vivarium-branch 1\n/shop\n  acl world:anyone:r\n/shop/queue\n  acl world:anyone:cr\n"
+                  "/shop/queue/job-0000001200\n/shop/vault\n  acl digest:ann:%s:cdrwa\n  | secret\n/shop/vault/key\n"
+                  % base64.b64encode(hashlib.sha1(b"ann:pw").digest()).decode())
+        self.assertIn("Created: 5,", self.shell("import", "-", text=export))
+        self.assertIn("job-0000001201", self.shell(text="create -s /shop/queue/job-\n"))
+        out = self.shell(text="addauth digest ann:pw\ncp -r /shop /second\ndiff /shop /second\nget /second/vault\n")
+        self.assertIn("Differences: 0.", out)
+        self.assertIn("secret", out)
+        self.assertEqual(self.shell("getAcl", "/second"), "'world,'anyone\n: r\n")
+        self.assertIn("Would fail to write /shop/new: its parent's ACL denies this\n",
+                      self.shell("cp", "-n", "/shop/queue", "/shop/new", status=1))
 
 
 if __name__ == "__main__":

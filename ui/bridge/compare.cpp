@@ -26,10 +26,6 @@ Branch prepareForPlan(Branch branch) {
     // A znode may have been replaced by an ephemeral one since the comparison.
     branch.ephemerals +=
         std::erase_if(branch.znodes, [](const Image& znode) { return isEphemeral(znode.stat); });
-    // A plan skips a target with the source's zxids as a copy onto itself, but a cloned ensemble has the same
-    // zxids too. These znodes are known to differ from their targets.
-    for (Image& znode : branch.znodes)
-        znode.stat.czxid = {};
     return branch;
 }
 

@@ -18,6 +18,7 @@ class Subtree : public QObject {
   public:
     using Stage = zk::acts::Subtree::Stage;
     using Obstacle = zk::acts::Subtree::Obstacle;
+    using Risk = zk::acts::Subtree::Risk;
     using Found = zk::acts::Subtree::Found;
     using Survey = zk::acts::Subtree::Survey;
     using Report = zk::acts::Subtree::Report;

@@ -1,6 +1,7 @@
 // What the journal keeps, and how it is shown. How a change is undone stands in journal_undo.cpp.
 #include "ui/changes/models/journal.h"
 
+#include "tree/acl.h"
 #include "ui/bridge/text.h"
 #include "ui/value/models/text_encoding.h"
 #include "ui/znode/models/acl_model.h"
@@ -174,6 +175,14 @@ QString pathsText(const std::vector<std::string>& paths) {
                : Journal::tr("%1 and %2 more").arg(listed(first), countText(paths.size() - kListed));
 }
 
+QString briefAclText(const std::vector<zk::jute::Acl>& acl) {
+    if (acl.empty()) return {};
+    zk::jute::Acl first = acl.front();
+    first.id.id = zk::tree::userName(first.id);
+    if (acl.size() == 1) return aclText({first});
+    return Journal::tr("%1 and %2 more").arg(aclText({first}), countText(acl.size() - 1));
+}
+
 QString Journal::changeText(const Entry& entry) const {
     const QString path = rootsText(entry.roots);
     switch (entry.kind) {
@@ -221,7 +230,7 @@ QString Journal::beforeText(const Entry& entry) const {
     if (entry.count > 1)
         return tr("%Ln znodes, %1", nullptr, int(entry.before->size())).arg(sizeText(qint64(entry.bytes)));
     const Image& image = entry.before->front();
-    if (entry.kind == Kind::Acl) return aclText(image.acl);
+    if (entry.kind == Kind::Acl) return briefAclText(image.acl);
     if (!image.bytes) return tr("null");
     const QString size = sizeText(qint64(image.bytes->size()));
     if (image.bytes->empty() || image.bytes->size() > kShown || !isPlainText(*image.bytes)) return size;
@@ -236,8 +245,11 @@ int Journal::columnCount(const QModelIndex& parent) const {
 }
 
 QVariant Journal::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || role != Qt::DisplayRole) return {};
+    if (!index.isValid()) return {};
     const Entry& entry = entries_[std::size_t(index.row())];
+    if (role == Qt::ToolTipRole && index.column() == Before && entry.kind == Kind::Acl)
+        if (const Image* image = imageOf(index.row())) return aclText(image->acl);
+    if (role != Qt::DisplayRole) return {};
     switch (index.column()) {
     case When: {
         const QDateTime at = QDateTime::fromMSecsSinceEpoch(entry.atMs);

@@ -189,6 +189,9 @@ class Journal : public QAbstractTableModel {
 QString rootsText(const std::vector<std::string>& roots);
 // Returns the first few paths, and the number of the others. The list must not be empty.
 QString pathsText(const std::vector<std::string>& paths);
+// Returns the first entry of an ACL without its digest, and the number of the other entries. If a table
+// shortens this text, it cannot join one entry's identity to another's permissions.
+QString briefAclText(const std::vector<zk::jute::Acl>& acl);
 // Returns a sentence that reports an interrupted operation. `where` names its connection and its roots.
 QString interruptionText(const Operation& operation, const QString& where);
 

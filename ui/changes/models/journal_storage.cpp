@@ -2,6 +2,8 @@
 // from a log that an earlier run left behind. All disk access happens on the HistoryFolder's thread.
 #include "ui/changes/models/journal.h"
 
+#include "acts/protection.h"
+#include "acts/sequence_counter.h"
 #include "ui/bridge/text.h"
 #include "undo/recovery.h"
 
@@ -137,7 +139,11 @@ void Journal::addInterruption(zk::undo::Change done) {
             endsMove ? done.count == found.plan->size()
                      : std::size_t(std::ranges::count_if(*done.before, isRoot)) == operation.roots.size();
     } else if (operation.kind == Operation::Kind::Import || operation.kind == Operation::Kind::Copy) {
-        found.complete = done.before && done.count == found.plan->size();
+        // The log does not show whether the final ACLs have been set and the counters advanced.
+        const auto isSequential = [](const Image& image) { return sequenceOf(image.path) >= 0; };
+        found.complete = done.before && done.count == found.plan->size() &&
+                         protectionOf(*found.plan).restricted == 0 &&
+                         std::ranges::none_of(*found.plan, isSequential);
     }
     // The name depends only on the operation, so the change is added once, however often it is examined.
     done.atMs = operation.atMs;

@@ -14,7 +14,7 @@ static std::shared_ptr<const Images> withoutValues(Images images) {
 SourceDeletion::SourceDeletion(Session& session, Operation operation, Images copied)
     : QObject(&session), session_(session), operation_(std::move(operation)),
       copied_(withoutValues(std::move(copied))),
-      subtree_(new Subtree(session, operation_.roots, asWritten(copied_), this)),
+      subtree_(new Subtree(session, operation_.roots, asRead(copied_), this)),
       log_(Journal::of(session).beginOperation(operation_, copied_, kept_.get())) {
     connect(subtree_, &Subtree::progressed, this, &SourceDeletion::advance);
 }

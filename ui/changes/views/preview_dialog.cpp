@@ -1,5 +1,6 @@
 #include "ui/changes/views/preview_dialog.h"
 
+#include "acts/forecast.h"
 #include "acts/source_changes.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/icons.h"
@@ -49,7 +50,13 @@ QString specialOf(const Subtree::Found& one) {
     case Subtree::Obstacle::Unreadable:
         words += PreviewDialog::tr("skipped: exists but cannot be read");
         break;
+    case Subtree::Obstacle::HiddenAcl:
+        words += PreviewDialog::tr("skipped: the ACL cannot be compared");
+        break;
+    case Subtree::Obstacle::KeptAcl: words += PreviewDialog::tr("skipped: only the ACL differs"); break;
     }
+    if (one.risk != Subtree::Risk::None)
+        words += PreviewDialog::tr("will fail: %1").arg(fromCore(expectedError(one.risk).sentence()));
     return listed(words);
 }
 
@@ -74,7 +81,7 @@ PreviewDialog::PreviewDialog(Session& session, std::vector<std::string> roots, S
       cancel_(new QPushButton(this)), retry_(new QPushButton(tr("&Retry"), this)) {
     setWindowTitle(act_.title);
     setAttribute(Qt::WA_DeleteOnClose);
-    resize(act_.showsAcls ? 800 : 640, 440);
+    resize(act_.showsAcls ? 920 : 640, 440);
     if (!act_.source.isEmpty()) what_->setText(tr("%1 \u2192 %2").arg(act_.source, what_->text()));
     what_->setObjectName(QStringLiteral("heading"));
     what_->setFont(scaled(fixedFont(), 1.1));
@@ -129,7 +136,7 @@ void PreviewDialog::count(std::vector<std::string> paths) {
     list_->setAccessibleName(tr("Affected znodes"));
     list_->header()->resizeSection(Path, act_.showsAcls ? 270 : 310);
     list_->header()->resizeSection(Size, 80);
-    if (act_.showsAcls) list_->header()->resizeSection(Special, 200);
+    if (act_.showsAcls) list_->header()->resizeSection(Special, 280);
     copy_->setText(tr("&Copy as a script"));
     cancel_->setText(tr("Cancel"));
     retry_->hide();
@@ -143,13 +150,19 @@ void PreviewDialog::retry() {
     subtree_->deleteLater();
     begun_ = ended_ = false;
     kept_.reset();
-    if (act_.writing) act_.writing->whole.clear();
+    if (act_.writing) *act_.writing = {act_.writing->overwrites, {}};
+    setWindowTitle(act_.title);
     count(subtree_->roots());
     for (QWidget* each : std::initializer_list<QWidget*>{list_, copy_, progress_})
         each->show();
     name_->clear();
     name_->setVisible(!typed_.isEmpty());
     refresh();
+}
+
+void PreviewDialog::replan(Subtree::Known known) {
+    known_ = std::move(known);
+    retry();
 }
 
 void PreviewDialog::showStatus(const QString& sentence, bool busy) {
@@ -257,7 +270,7 @@ void PreviewDialog::showSurvey() {
     const Subtree::Survey survey = subtree_->survey();
     const std::size_t count = touched(survey);
     perform_->setText(act_.buttonText(int(count)));
-    if (act_.writing && count == 0 && !act_.dangerous) perform_->setEnabled(false); // all of it stands there
+    if (act_.writing && count + survey.notes.counters == 0 && !act_.dangerous) perform_->setEnabled(false);
     if (act_.careful && several()) // a name would say nothing of the others
         askFor({countText(count), QString::number(count)}, tr("Type the number of znodes, %1, to confirm"));
     QStringList sentences;
@@ -285,6 +298,7 @@ void PreviewDialog::showSurvey() {
                         nullptr, int(survey.obstacles));
     else if (survey.obstacles > 0)
         sentences += tr("%Ln znodes cannot be fully restored.", nullptr, int(survey.obstacles));
+    sentences += forecastText(survey);
     if (act_.remark) sentences += act_.remark(survey);
     if (act_.memory) sentences += offerToKeep(survey);
     sentences += status_;
@@ -293,16 +307,44 @@ void PreviewDialog::showSurvey() {
     if (rows_->rowCount() == 0) showRows(rows);
 }
 
+QString PreviewDialog::forecastText(const Subtree::Survey& survey) const {
+    const bool overwrites = act_.writing && act_.writing->overwrites;
+    QStringList sentences;
+    if (const std::size_t failing = survey.atRisk + (overwrites ? survey.differingAtRisk : 0); failing > 0)
+        sentences +=
+            tr("%Ln znodes are expected to fail, for the reasons in the list.", nullptr, int(failing));
+    if (overwrites && survey.otherAcls > 0)
+        sentences +=
+            tr("Overwriting replaces the ACL of %Ln existing znodes, which changes who can access them.",
+               nullptr, int(survey.otherAcls));
+    if (act_.writing && survey.changed > 0)
+        sentences +=
+            tr("%Ln znodes have changed at the destination since the comparison, and are not written. "
+               "Compare again to review them.",
+               nullptr, int(survey.changed));
+    sentences += fromCore(survey.notes.warning);
+    for (const zk::Sentence& remark : survey.notes.remarks)
+        sentences += fromCore(remark);
+    sentences.removeAll(QString());
+    return oneAfterTheOther(sentences);
+}
+
 // Of these it will change something; the others stay as they are.
 std::size_t PreviewDialog::touched(const Subtree::Survey& survey) const {
     const bool overwrites = act_.writing && act_.writing->overwrites;
     return survey.znodes - survey.obstacles + (overwrites ? survey.differing : 0);
 }
 
-// A plan for writing lists the znodes that differ, then the new ones, and then those that need no change.
+// Every plan first lists the znodes that are expected to fail. A plan for writing then lists those that
+// differ, the new ones, and those that need no change.
 std::vector<Subtree::Found> PreviewDialog::rowsOf(const Subtree::Survey& survey) const {
-    if (!act_.writing) return survey.first;
-    std::vector<Subtree::Found> rows = survey.firstDiffering;
+    std::vector<Subtree::Found> rows = survey.firstAtRisk;
+    if (!act_.writing) {
+        std::ranges::copy_if(survey.first, std::back_inserter(rows),
+                             [](const Subtree::Found& one) { return one.risk == Subtree::Risk::None; });
+        return rows;
+    }
+    rows.insert(rows.end(), survey.firstDiffering.begin(), survey.firstDiffering.end());
     rows.insert(rows.end(), survey.firstUnobstructed.begin(), survey.firstUnobstructed.end());
     for (const Subtree::Found& one : survey.first)
         if (rows.size() < Subtree::kFirst && one.obstacle != Subtree::Obstacle::None &&
@@ -316,7 +358,8 @@ void PreviewDialog::showRows(const std::vector<Subtree::Found>& rows) {
     for (const Subtree::Found& one : rows) {
         const bool unobstructed = one.obstacle == Subtree::Obstacle::None;
         if (unobstructed || Subtree::differs(one.obstacle)) changedRows[one.path] = rows_->rowCount();
-        auto* special = new QStandardItem(act_.writing && unobstructed ? tr("new") : specialOf(one));
+        const bool isNew = act_.writing && unobstructed && one.risk == Subtree::Risk::None;
+        auto* special = new QStandardItem(isNew ? tr("new") : specialOf(one));
         special->setData(Subtree::differs(one.obstacle), Qt::UserRole);
         rows_->appendRow(
             {new QStandardItem(fromUtf8(one.path)), new QStandardItem(sizeText(one.bytes)), special});
@@ -324,12 +367,13 @@ void PreviewDialog::showRows(const std::vector<Subtree::Found>& rows) {
     if (act_.showsAcls)
         for (const Image& image : *known_.images)
             if (const auto row = changedRows.find(image.path); row != changedRows.end()) {
-                QString acl = aclText(image.acl);
-                if (act_.writing && image.acl.empty()) // The znode is from a zkui file.
-                    acl = rows[std::size_t(row->second)].obstacle == Subtree::Obstacle::None
-                              ? aclText(zk::jute::openAcl())
-                              : tr("keeps its ACL");
-                rows_->setItem(row->second, AppliedAcl, new QStandardItem(acl));
+                const Subtree::Obstacle obstacle = rows[std::size_t(row->second)].obstacle;
+                // A znode from a zkui file has no ACL.
+                const auto acl = act_.writing && image.acl.empty() ? zk::jute::openAcl() : image.acl;
+                const bool keeps = obstacle == Subtree::Obstacle::OtherValue;
+                auto* item = new QStandardItem(keeps ? tr("keeps its ACL") : briefAclText(acl));
+                if (!keeps) item->setToolTip(fromUtf8(aclLines(acl)).trimmed());
+                rows_->setItem(row->second, AppliedAcl, item);
             }
     list_->setCurrentIndex(rows_->index(0, 0));
 }
@@ -340,7 +384,8 @@ QString PreviewDialog::offerToOverwrite(const Subtree::Survey& survey) {
     overwrite_->setVisible(survey.differing > 0);
     compare_->setVisible(survey.differing > 0 && act_.compare != nullptr);
     const std::size_t same = survey.obstacles - survey.differing;
-    return same == 0 ? QString() : tr("%Ln znodes already exist and are skipped.", nullptr, int(same));
+    return same == 0 ? QString()
+                     : tr("%Ln znodes are skipped, for the reasons in the list.", nullptr, int(same));
 }
 
 // Offers to keep what was there, or says why it cannot be.
@@ -376,7 +421,22 @@ void PreviewDialog::showProgress() {
     cancel_->setText(tr("Stop"));
 }
 
+QString PreviewDialog::totalsText() const {
+    const QString failed = countText(subtree_->failed());
+    if (const BranchWriting* totals = act_.writing.get())
+        return tr("Written: %1. Already up to date: %2. Skipped: %3. Failed: %4.")
+            .arg(countText(totals->written), countText(totals->whole.size() - totals->written),
+                 countText(totals->skipped), failed);
+    QStringList sentences{
+        tr("%1 of %2 done.").arg(countText(subtree_->done()), countText(subtree_->found()))};
+    if (subtree_->failed() > 0) sentences += tr("Failed: %1.").arg(failed);
+    if (subtree_->kept() > 0)
+        sentences += tr("Skipped because a descendant failed: %1.").arg(countText(subtree_->kept()));
+    return oneAfterTheOther(sentences);
+}
+
 void PreviewDialog::showReport() {
+    setWindowTitle(tr("Result for %1").arg(act_.heading));
     progress_->hide();
     name_->hide();
     keep_->hide();
@@ -396,11 +456,9 @@ void PreviewDialog::showReport() {
     QStringList sentences;
     if (subtree_->stage() == Subtree::Stage::Cancelled)
         sentences += tr("The operation was stopped. The remaining znodes were not changed.");
-    sentences += tr("%1 of %2 done.").arg(countText(subtree_->done()), countText(subtree_->found()));
-    if (subtree_->failed() > 0) sentences += tr("Failed: %1.").arg(countText(subtree_->failed()));
-    if (subtree_->kept() > 0)
-        sentences += tr("%Ln znodes were skipped, because the operation failed on their descendants.",
-                        nullptr, int(subtree_->kept()));
+    sentences += totalsText();
+    if (const std::size_t unfinished = subtree_->report().unfinished; unfinished > 0)
+        sentences += fromCore(unfinishedWarning(unfinished));
     detail_->setText(oneAfterTheOther(sentences));
     rows_->clear();
     rows_->setHorizontalHeaderLabels({tr("Path"), tr("Reason")});

@@ -78,6 +78,8 @@ class PreviewDialog : public QDialog {
     void showStatus(const QString& sentence, bool busy);
     // Adds a control below the list. It is enabled only while the plan is shown.
     void addOption(QWidget* option);
+    // Replaces the plan with one for the same images. The operation must not have begun.
+    void replan(Subtree::Known known);
 
   private:
     QHBoxLayout* makeButtons();
@@ -96,11 +98,13 @@ class PreviewDialog : public QDialog {
     std::size_t touched(const Subtree::Survey& survey) const;
     void showProgress();
     void showReport();
+    QString totalsText() const;
+    QString forecastText(const Subtree::Survey& survey) const;
     void copy();
 
     const BulkAct act_;
     const QPointer<Session> session_;
-    const Subtree::Known known_; // Without images, the znodes are counted from their roots.
+    Subtree::Known known_; // Without images, the znodes are counted from their roots.
     Subtree* subtree_ = nullptr;
     Journal::Log log_;
     std::shared_ptr<Kept> kept_;

@@ -61,8 +61,8 @@ BulkAct actFor(Session& session, int id, const Journal::Bulk& change, bool caref
     };
     if (!ofAcls)
         act.remark = [](const Subtree::Survey&) {
-            return UndoDialog::tr("The znodes will be recreated, so their versions, timestamps and sequence "
-                                  "counters are reset. Container and TTL znodes become persistent, because "
+            return UndoDialog::tr("The znodes will be recreated, so their versions and timestamps "
+                                  "are reset. Container and TTL znodes become persistent, because "
                                   "servers do not report these types to clients.");
         };
     act.script = [before, ofAcls](const std::vector<std::string>&) {
@@ -71,7 +71,9 @@ BulkAct actFor(Session& session, int id, const Journal::Bulk& change, bool caref
     act.act = [before, ofAcls, ours](const std::shared_ptr<Kept>& kept) {
         return ofAcls ? returningAcls(before, kept) : puttingBack(before, ours, kept);
     };
-    act.over = [journal = QPointer(&Journal::of(session)), id](const Subtree&, const auto& kept) {
+    act.over = [journal = QPointer(&Journal::of(session)), id, ofAcls](const Subtree&, const auto& kept) {
+        // A znode that still has a temporary ACL remains to be restored.
+        if (!ofAcls) std::erase_if(kept->images, [&](const Image& each) { return kept->pending(each.path); });
         if (journal && !kept->images.empty()) journal->undid(id, std::move(kept->images));
     };
     return act;

@@ -1,5 +1,6 @@
 #include "ui/changes/views/write_dialog.h"
 
+#include "acts/forecast.h"
 #include "acts/protection.h"
 #include "acts/source_changes.h"
 #include "ui/bridge/shell_script.h"
@@ -17,7 +18,7 @@ namespace viv {
 struct WriteDialog::Work {
     Images read;                          // The znodes at their source paths.
     std::shared_ptr<const Images> wanted; // The znodes at the destination, with their ancestors.
-    std::size_t ancestors = 0;
+    PlanOptions options;
     std::shared_ptr<BranchWriting> writing = std::make_shared<BranchWriting>();
     QWidget* dialog = nullptr;
 
@@ -25,7 +26,7 @@ struct WriteDialog::Work {
 
     explicit Work(const Plan& plan) : read(plan.branch.znodes), reread(plan.reread) {
         Images placed = placedAt(plan.branch, plan.targets);
-        ancestors = addAncestors(placed, plan.targets, plan.exists);
+        options = {addAncestors(placed, plan.targets, plan.exists), plan.reviewed != nullptr, plan.reviewed};
         wanted = std::make_shared<const Images>(std::move(placed));
         writing->overwrites = plan.overwrites;
     }
@@ -63,7 +64,7 @@ QString notesFor(const WriteDialog::Plan& plan) {
     notes += plan.warning;
     notes += leftOutText(plan.branch);
     const Protection protection = protectionOf(plan.branch.znodes);
-    if (protection.restricted > 0)
+    if (protection.restricted > 0 && !plan.reviewed)
         notes += WriteDialog::tr("The ACLs are copied from the source, and %Ln znodes have a restricted ACL.",
                                  nullptr, int(protection.restricted));
     if (protection.unreadable > 0)
@@ -125,7 +126,13 @@ BulkAct WriteDialog::actFor(Session& session, const Plan& plan, const std::share
     act.careful = plan.careful;
     act.dangerous = plan.why == Why::Move;
     act.buttonText = [why = plan.why](int count) { return buttonFor(why, count); };
-    act.remark = [text = notesFor(plan)](const Subtree::Survey&) { return text; };
+    act.remark = [text = notesFor(plan), work, isProtected = protectionOf(plan.branch.znodes).unreadable > 0](
+                     const Subtree::Survey& survey) {
+        if (!isProtected || !work->options.keepsAcls || survey.differing == 0) return text;
+        return oneAfterTheOther(
+            {text, tr("Some values are protected at the source. In an existing znode, only the "
+                      "destination's ACL protects them.")});
+    };
     act.script = [work](const std::vector<std::string>&) { return scriptThatCreates(*work->wanted); };
     act.writing = work->writing;
     act.compare = [work = std::weak_ptr(work), &session](const std::string& path) {
@@ -145,15 +152,47 @@ WriteDialog::WriteDialog(Session& session, const Plan& plan, QWidget* parent)
     : WriteDialog(session, plan, std::make_shared<Work>(plan), parent) {}
 
 WriteDialog::WriteDialog(Session& session, const Plan& plan, std::shared_ptr<Work> work, QWidget* parent)
-    : PreviewDialog(session, plan.targets, asPlanned(work->wanted, work->ancestors),
+    : PreviewDialog(session, plan.targets, asPlanned(work->wanted, work->options),
                     actFor(session, plan, work), parent),
       work_(std::move(work)) {
     work_->dialog = this;
+    if (plan.reviewed && plan.overwrites) offerToReplaceAcls();
+    if (plan.movesFrom) forecastSourceDeletion(plan);
     if (plan.changed.empty()) return;
     // Without this option, a source that another client keeps modifying could never be copied.
     skipCheck_ = new QCheckBox(tr("Continue even if the &source changes again"), this);
     skipCheck_->setObjectName(QStringLiteral("skipCheck"));
     addOption(skipCheck_);
+}
+
+void WriteDialog::offerToReplaceAcls() {
+    auto* option = new QCheckBox(tr("Also replace the &ACLs of existing znodes"), this);
+    option->setObjectName(QStringLiteral("replaceAcls"));
+    addOption(option);
+    connect(option, &QCheckBox::toggled, this, [this](bool replaces) {
+        work_->options.keepsAcls = !replaces;
+        replan(asPlanned(work_->wanted, work_->options));
+    });
+}
+
+void WriteDialog::forecastSourceDeletion(const Plan& plan) {
+    auto znodes = std::make_shared<Images>();
+    for (const Image& znode : plan.branch.znodes)
+        znodes->push_back({znode.path, {}, znode.acl, znode.stat});
+    auto* source = new Subtree(*plan.movesFrom, plan.branch.roots, asRead(std::move(znodes)), this);
+    showStatus(tr("Checking whether the source can be deleted\u2026"), true);
+    connect(plan.movesFrom, &QObject::destroyed, source, [this] { showStatus({}, false); });
+    connect(source, &Subtree::progressed, this, [this, source] {
+        if (!source->resting()) return;
+        const Subtree::Survey& survey = source->survey();
+        if (survey.atRisk == 0) return showStatus(source->problem(), false);
+        const Subtree::Found& last = survey.firstAtRisk.back();
+        showStatus(tr("%Ln copied znodes are expected to remain at the source. For example, %1 cannot be "
+                      "deleted: %2.",
+                      nullptr, int(survey.atRisk))
+                       .arg(fromUtf8(last.path), fromCore(expectedError(last.risk).sentence())),
+                   false);
+    });
 }
 
 void WriteDialog::confirm() {
@@ -178,7 +217,8 @@ Images WriteDialog::whole() const {
     std::vector<std::size_t> places = work_->writing->whole;
     std::sort(places.begin(), places.end());
     for (const std::size_t at : places)
-        if (at >= work_->ancestors) images.push_back(work_->read[at - work_->ancestors]);
+        if (const std::size_t ancestors = work_->options.ancestors; at >= ancestors)
+            images.push_back(work_->read[at - ancestors]);
     return images;
 }
 

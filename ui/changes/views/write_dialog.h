@@ -30,6 +30,10 @@ class WriteDialog : public PreviewDialog {
         std::vector<std::string> changed =
             {};                  // If this plan replaces an outdated one, the paths that changed.
         bool overwrites = false; // If true, the option to overwrite existing znodes is selected initially.
+        // For a copy from a comparison, the states of the destination that the user has reviewed. Znodes in
+        // another state are skipped, and existing znodes keep their ACLs unless the user selects an option.
+        std::shared_ptr<const Revisions> reviewed = {};
+        QPointer<Session> movesFrom = {}; // For a move, the session on which the source will be deleted.
     };
     WriteDialog(Session& session, const Plan& plan, QWidget* parent = nullptr);
 
@@ -46,6 +50,8 @@ class WriteDialog : public PreviewDialog {
   private:
     struct Work;
     WriteDialog(Session& session, const Plan& plan, std::shared_ptr<Work> work, QWidget* parent);
+    void offerToReplaceAcls();
+    void forecastSourceDeletion(const Plan& plan);
     static BulkAct actFor(Session& session, const Plan& plan, const std::shared_ptr<Work>& work);
 
     std::shared_ptr<Work> work_;

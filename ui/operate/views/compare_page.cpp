@@ -23,6 +23,8 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace viv {
 namespace {
 
@@ -308,14 +310,30 @@ void ComparePage::copyTo(WhichSide target) {
     reading_ = new QObject(this);
     showStatus();
     showActions();
-    reader(reading_, [this, mine = reading_.data(), target, selection, reader](const Branch& branch,
-                                                                               const QString& problem) {
+    reader(reading_, [this, mine = reading_.data(), target, selection](const Branch& branch,
+                                                                       const QString& problem) {
         if (reading_ != mine) return;
         stopReading();
-        if (problem.isEmpty() && !branch.znodes.empty())
-            return previewCopy(target, branch, selection, reader);
+        if (comparison_->session(otherSide(target)) != nullptr)
+            if (const auto changed = changedSinceComparison(selection, branch.znodes); !changed.empty())
+                return reviewAgain(otherSide(target), changed);
+        if (problem.isEmpty() && !branch.znodes.empty()) return previewCopy(target, branch, selection);
         showMessage(oneAfterTheOther({tr("Nothing was copied."), problem, leftOutText(branch)}));
     });
+}
+
+// Compares again, and clears the check boxes of the changed znodes.
+void ComparePage::reviewAgain(WhichSide source, const std::vector<std::string>& changed) {
+    std::vector<Difference> checked = model_->checked();
+    std::erase_if(checked, [&](const Difference& each) {
+        return std::ranges::binary_search(changed, comparison_->scope().pathOn(source, each.path),
+                                          zk::tree::inTreeOrder);
+    });
+    start(*request_, std::move(checked));
+    showMessage(
+        tr("Nothing was copied, because the source has changed since the comparison: %1. Review the new "
+           "differences, and select them again.")
+            .arg(pathsText(changed)));
 }
 
 void ComparePage::stopReading() {
@@ -325,8 +343,7 @@ void ComparePage::stopReading() {
     showActions();
 }
 
-void ComparePage::previewCopy(WhichSide target, const Branch& branch, const CopySelection& selection,
-                              const ComparisonJob::Reader& reader) {
+void ComparePage::previewCopy(WhichSide target, const Branch& branch, const CopySelection& selection) {
     NodeTree* tree = writableTree(target);
     if (tree == nullptr) return showMessage(tr("Nothing was copied, because the connection is read-only."));
     const WhichSide source = otherSide(target);
@@ -337,7 +354,7 @@ void ComparePage::previewCopy(WhichSide target, const Branch& branch, const Copy
     plan.source = comparison_->describe(source, "");
     plan.overwrites = selection.overwrites;
     plan.careful = selection.overwrites && tree->isCareful();
-    if (!fromFile) plan.reread = reader;
+    plan.reviewed = std::make_shared<const Revisions>(selection.atTarget);
     QStringList notes{pastWarning_.value_or(QString())};
     if (selection.parents > 0)
         notes += tr("%Ln parent znodes are copied too, because they are missing at the destination.", nullptr,

@@ -61,8 +61,8 @@ class ComparePage : public QWidget {
 
     NodeTree* writableTree(WhichSide side) const;
     void copyTo(WhichSide target);
-    void previewCopy(WhichSide target, const Branch& branch, const CopySelection& selection,
-                     const ComparisonJob::Reader& reader);
+    void previewCopy(WhichSide target, const Branch& branch, const CopySelection& selection);
+    void reviewAgain(WhichSide source, const std::vector<std::string>& changed);
     void stopReading();
     void deleteOn(WhichSide side);
 

@@ -121,8 +121,8 @@ void confirmSourceDeletion(NodeTree& tree, const Journal::Interruption& found,
                             "the copy still exists.");
     };
     act.script = [plan = found.plan](const std::vector<std::string>&) { return exactDeletionScript(*plan); };
-    auto* dialog = new PreviewDialog(*tree.session(), found.operation.roots, asWritten(found.plan),
-                                     std::move(act), &tree);
+    auto* dialog =
+        new PreviewDialog(*tree.session(), found.operation.roots, asRead(found.plan), std::move(act), &tree);
     QObject::connect(dialog, &QDialog::accepted, &tree, [&tree, found, worked] {
         if (tree.session() == nullptr) return;
         deleteSource(tree, tree, found.operation, *found.plan);
@@ -139,6 +139,7 @@ WriteDialog::Plan planTransfer(NodeTree& source, const Branch& branch,
     for (const std::string& root : branch.roots)
         plan.targets.push_back(targets.at(root));
     plan.careful = moves && source.isCareful();
+    if (moves) plan.movesFrom = source.session();
     plan.source = source.session()->describe(rootsText(branch.roots));
     plan.reread = [session = QPointer<Session>(source.session()),
                    roots = branch.roots](QObject* receiver, const WriteDialog::Plan::Read& done) {

@@ -2,6 +2,7 @@
 // seen by a second client.
 #include "tests/ui/support/lab_window.h"
 
+#include "acts/sequence_counter.h"
 #include "tree/acl.h"
 #include "ui/bridge/shell_script.h"
 #include "ui/changes/views/changes_panel.h"
@@ -218,25 +219,29 @@ TEST_F(JournalWindow, WhatExistsAgainStaysAndTheRestComesBackLater) {
     EXPECT_EQ(journal().index(row, Journal::State).data().toString(), QStringLiteral("partly undone"));
 }
 
-TEST_F(JournalWindow, WhatItsParentDoesNotTakeComesBackOnceItDoes) {
+TEST_F(JournalWindow, RestoresChildrenBelowAnAclThatDeniesCreating) {
     for (const char* path : {"/app", "/app/a", "/app/a/x"})
         create(path, "mine", zk::jute::openAcl());
     giveAcl("/app/a", {{kPermAll & ~zk::jute::kPermCreate, {"world", "anyone"}}});
     const Branch before = branch("/app");
     deleteInTree("/app");
-    console->window().undoChange();
-    auto* preview = dialog<UndoDialog>();
-    ASSERT_TRUE(pressIn(preview, "undo"));
-    ASSERT_TRUE(reports(preview, "2 of 3 done."));
-    preview->reject();
-    giveAcl("/app/a", zk::jute::openAcl());
-    journal().undo(journal().rowCount() - 1); // the rest of it
-    preview = dialog<UndoDialog>();
-    ASSERT_TRUE(says(preview, "Znodes: 1."));
-    ASSERT_TRUE(pressIn(preview, "undo"));
-    ASSERT_TRUE(wait([this] { return exists("/app/a/x"); }));
-    giveAcl("/app/a", before.at("/app/a").second);
+    undoInPreview();
     EXPECT_EQ(branch("/app"), before);
+}
+
+TEST_F(JournalWindow, RestoringOneSequentialZnodeAdvancesTheCounter) {
+    create("/app", "", zk::jute::openAcl());
+    create("/app/job-0000000004", "", zk::jute::openAcl());
+    ASSERT_TRUE(go("/app/job-0000000004"));
+    const auto stat = ask<std::optional<zk::jute::Stat>>(
+        [](auto& client, auto done) { client.exists("/app/job-0000000004", nullptr, done); });
+    ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/app/job-0000000004", -1, done); }));
+    journal().deleted({"/app/job-0000000004"}, 1, {{"/app/job-0000000004", "", zk::jute::openAcl(), **stat}});
+    journal().undo(0);
+    EXPECT_TRUE(wait([this] {
+        return counterOf(**ask<std::optional<zk::jute::Stat>>(
+                   [](auto& client, auto done) { client.exists("/app", nullptr, done); })) == 5;
+    }));
 }
 
 TEST_F(JournalWindow, EphemeralsOfOthersAreAnnouncedAndReported) {

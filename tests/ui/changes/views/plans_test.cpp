@@ -101,6 +101,35 @@ TEST_F(Plans, ListChangesFirstWithTheirAcls) {
     EXPECT_TRUE(shows("detail", "you may be unable to read the znodes"));
 }
 
+TEST_F(Plans, PredictFailuresAndReportMatchingTotals) {
+    dialer.inZooKeeper([](FakeZooKeeper& keeper) {
+        keeper.find("/app/b")->acl = {{zk::jute::kPermRead, {"digest", "ann:x"}}};
+    });
+    make("/app/lock", "", zk::jute::CreateMode::Ephemeral);
+    planImport(
+        "/app\n  | other\n/app/b\n  acl digest:ann:hash:r\n  | value of /app/b\n/app/lock\n  |\n/app/lock/x\n"
+        "/app/z\n  acl digest:admin:hash:cdrwa\n  acl digest:billing:hash:rw\n");
+    EXPECT_TRUE(shows("detail", "1 znode is expected to fail"));
+    EXPECT_EQ(cell(0, 2), QStringLiteral("will fail: its parent is ephemeral"));
+    EXPECT_EQ(cell(2, 3), QStringLiteral("digest:admin cdrwa and 1 more"));
+    EXPECT_EQ(cell(3, 2), QStringLiteral("skipped: the ACL cannot be compared"));
+    EXPECT_EQ(visible<QPushButton>("write")->text(), QStringLiteral("Imp&ort 2 znodes"));
+    dialer.inZooKeeper([](FakeZooKeeper& keeper) { keeper.remove("/app/lock", -1); }); // Its session ends.
+    click("write");
+    EXPECT_TRUE(shows("detail", "Written: 1. Already up to date: 1. Skipped: 2. Failed: 1."));
+    EXPECT_EQ(visible<QLabel>("detail")->window()->windowTitle(), QStringLiteral("Result for /app"));
+}
+
+TEST_F(Plans, PredictWhatAMoveCannotDelete) {
+    dialer.inZooKeeper([](FakeZooKeeper& keeper) {
+        keeper.find("/app/a")->acl = {{zk::jute::kPermRead, {"world", "anyone"}}};
+    });
+    planMove();
+    EXPECT_TRUE(
+        shows("detail", "3 copied znodes are expected to remain at the source. For example, /app/a/x"));
+    EXPECT_TRUE(shows("detail", "temporary ACL entry"));
+}
+
 TEST_F(Plans, ShowTheWarningOfAnImport) {
     planImport("/in \n  | value\n");
     EXPECT_TRUE(shows("detail", "the path ends with a space"));

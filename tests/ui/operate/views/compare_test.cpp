@@ -101,6 +101,58 @@ TEST_F(CompareWindow, CopiesTheSelectionToAnotherConnectionAndUndoesIt) {
     EXPECT_TRUE(compare->isVisible());
 }
 
+TEST_F(CompareWindow, CopiesOnlyWhatWasReviewed) {
+    open();
+    start();
+    ASSERT_TRUE(lists("/config /new /new/leaf /old /old/one /old/two"));
+    toggle("/config");
+    toggle("/new");
+    setByOther("/a/config", "unreviewed");
+    press("copyToRight");
+    ASSERT_TRUE(reports("changed since the comparison: /a/config.", "comparisonMessage"));
+    ASSERT_TRUE(lists("/config /new /new/leaf /old /old/one /old/two"));
+    EXPECT_EQ(part<QPushButton>("copyToRight").text(), QStringLiteral("Copy to r&ight (2)…"));
+
+    toggle("/config");
+    setByOther("/b/config", "hotfix");
+    press("copyToRight");
+    auto* dialog = shown<PreviewDialog>();
+    ASSERT_NE(dialog, nullptr);
+    ASSERT_TRUE(
+        wait([&] { return child<QLabel>("detail", dialog)->text().contains(u"at the destination since"); }));
+    setByOther("/a/new/leaf", "unreviewed");
+    confirm("write");
+    ASSERT_TRUE(lists("/config /new/leaf /old /old/one /old/two"));
+    EXPECT_EQ(bytesOf("/b/config"), "hotfix");
+    EXPECT_EQ(bytesOf("/b/new/leaf"), "leaf");
+}
+
+TEST_F(CompareWindow, KeepsTheAclOfTheDestinationUnlessTheUserReplacesIt) {
+    make("/b/new", "production");
+    open();
+    start("/b/new", "/a/new");
+    ASSERT_TRUE(wait([this] { return compare->findChild<DifferenceModel*>()->differences().size() == 2; }));
+    toggle("");
+    press("copyToRight");
+    confirm("write");
+    ASSERT_TRUE(wait([this] {
+        const auto& differences = compare->findChild<DifferenceModel*>()->differences();
+        return !differences.empty() && differences[0].kind == Difference::Kind::Acl;
+    }));
+    EXPECT_EQ(bytesOf("/a/new"), "production");
+    EXPECT_TRUE(aclOf("/a/new").acl == restricted);
+
+    toggle("");
+    press("copyToRight");
+    auto* dialog = shown<PreviewDialog>();
+    ASSERT_NE(dialog, nullptr);
+    child<QCheckBox>("replaceAcls", dialog)->click();
+    ASSERT_TRUE(
+        wait([&] { return child<QLabel>("detail", dialog)->text().contains(u"replaces the ACL of 1"); }));
+    confirm("write");
+    EXPECT_TRUE(wait([this] { return aclOf("/a/new").acl == zk::jute::openAcl(); }));
+}
+
 TEST_F(CompareWindow, DeletesNothingThatWasNotListed) {
     open();
     start();

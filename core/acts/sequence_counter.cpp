@@ -1,0 +1,74 @@
+#include "acts/sequence_counter.h"
+
+#include "acts/overwrite.h"
+#include "tree/path.h"
+
+#include <algorithm>
+#include <charconv>
+#include <limits>
+
+namespace zk::acts {
+namespace {
+
+std::vector<client::Op> counterSteps(std::string_view parent, std::int64_t steps) {
+    constexpr std::size_t kMultiBytes = 100'000, kBytesPerStep = 100; // Far below the default jute.maxbuffer.
+    const std::string child = tree::join(parent, "vivarium-counter");
+    const auto most = static_cast<std::int64_t>(1 + kMultiBytes / (2 * child.size() + kBytesPerStep));
+    std::vector<client::Op> ops;
+    for (std::int64_t step = 0; step < std::min(steps, most); ++step) {
+        ops.emplace_back(client::CreateOp{child, std::string(), jute::openAcl()});
+        ops.emplace_back(client::DeleteOp{child});
+    }
+    return ops;
+}
+
+// `previous` is the counter before the last multi. `cause` is reported if that multi has not advanced it.
+void advanceFrom(client::Client& client, const std::string& parent, std::int64_t target,
+                 std::int64_t previous, const Error& cause, const client::Callback<void>& done) {
+    // Unlike exists, getAcl returns the stat to a client that has only the admin permission.
+    client.getAcl(parent, [=, &client](const Result<client::AclAndStat>& read) {
+        if (!read) return done(read.error());
+        const std::int64_t counter = counterOf(read->stat), steps = target - counter;
+        if (steps <= 0 || steps > kMaxCounterSteps) return done({});
+        if (counter == previous) return done(cause);
+        client.multi(counterSteps(parent, steps), [=, &client](const auto& outcomes) {
+            if (!outcomes) return done(outcomes.error());
+            const auto failed = std::ranges::find_if(
+                *outcomes, [](const client::OpOutcome& each) { return each.err != jute::ErrorCode::Ok; });
+            const auto code = failed == outcomes->end() ? jute::ErrorCode::Unimplemented : failed->err;
+            advanceFrom(client, parent, target, counter, {client::toErrorCode(code), {}}, done);
+        });
+    });
+}
+
+} // namespace
+
+std::int64_t sequenceOf(std::string_view path) {
+    constexpr std::size_t kDigits = 10;
+    if (path.size() < kDigits) return -1;
+    const std::string_view digits = path.substr(path.size() - kDigits);
+    std::uint32_t number = 0;
+    const auto [end, fault] = std::from_chars(digits.data(), digits.data() + kDigits, number);
+    const bool valid = fault == std::errc() && end == digits.data() + kDigits &&
+                       number < static_cast<std::uint32_t>(std::numeric_limits<std::int32_t>::max());
+    return valid ? std::int64_t{number} : -1;
+}
+
+std::int64_t counterOf(const jute::Stat& stat) {
+    // The cversion that clients see counts creations and deletions.
+    return (static_cast<std::uint32_t>(stat.cversion) + static_cast<std::uint32_t>(stat.numChildren)) / 2;
+}
+
+void advanceCounter(client::Client& client, const std::string& path, const client::Callback<void>& done) {
+    if (sequenceOf(path) < 0) return done({});
+    advanceFrom(client, std::string(tree::parentOf(path)), sequenceOf(path) + 1, -1, {},
+                [done](const Result<void>& advanced) {
+                    if (advanced || isInDoubt(advanced.error())) return done(advanced);
+                    done(Error{advanced.error().code,
+                               Core::tr("the sequence counter of its parent could not be advanced, so "
+                                        "sequential creates there may fail with NodeExists. Cause: %1",
+                                        advanced.error())});
+                });
+}
+
+} // namespace zk::acts
