@@ -110,12 +110,13 @@ void createKept(Client& client, const Image& wanted, const Found& one, const std
     if (one.grantee) return createWithTemporaryAcl(client, wanted, one, kept, done);
     const bool mayExist = one.losses > 0;
     kept->announce({wanted.path, {}, {}, {}});
-    const auto recognise = [&client, path = wanted.path, bytes = mayExist ? wanted.bytes : Buffer(), kept,
+    const auto recognise = [&client, path = wanted.path, sent = mayExist ? wanted : Image(), kept,
                             done](const Error& exists) {
         client.sync(path, [](const auto&) {}); // The server that responds may lag behind the leader.
-        client.getData(path, nullptr, [=](const Result<client::Data>& now) {
+        readImage(client, path, [=](const Result<Image>& now) {
             if (!now) return done(isInDoubt(now.error()) ? now.error() : exists);
-            if (now->bytes != bytes || now->stat.version != 0) return done(exists);
+            if (now->bytes != sent.bytes || now->stat.version != 0 || !looksLikeAcl(now->acl, sent.acl))
+                return done(exists);
             kept->add({path, {}, {}, now->stat});
             done({});
         });

@@ -44,7 +44,7 @@ struct Kept {
 };
 
 // Runs the current pass of a znode's creation, and adds the znode to `kept` as one that was absent. If an
-// earlier attempt lost its response, an unmodified znode with the same value counts as success.
+// earlier attempt lost its response, an unmodified znode with the same value and ACL counts as success.
 void createKept(client::Client& client, const Image& wanted, const Subtree::Found& one,
                 const std::shared_ptr<Kept>& kept, const client::Callback<void>& done);
 

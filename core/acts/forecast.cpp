@@ -142,7 +142,7 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
                 for (const jute::ClientInfo& info : *told)
                     self->access_.identities.push_back({info.authScheme, info.user});
             else
-                self->notes_.remarks.push_back(
+                self->notes_.details.push_back(
                     Core::tr("The server does not report this connection's identities, so the preview cannot "
                              "predict every failure that an ACL may cause."));
             self->predict();
@@ -262,18 +262,18 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
     }
 
     void addNotes(std::int64_t steps, std::int64_t permanent, std::int64_t temporary) {
-        std::vector<Sentence>& remarks = notes_.remarks;
+        std::vector<Sentence>& details = notes_.details;
         if (temporary > 0)
-            remarks.push_back(Core::tr("Parents that get a temporary ACL entry (%1, without read permission) "
+            details.push_back(Core::tr("Parents that get a temporary ACL entry (%1, without read permission) "
                                        "until their children exist: %2.",
                                        grantee_->scheme + (grantee_->id.empty() ? "" : ":") + grantee_->id,
                                        temporary));
         if (permanent > 0)
-            remarks.push_back(Core::tr("New znodes that this connection will not be able to delete again, "
+            details.push_back(Core::tr("New znodes that this connection will not be able to delete again, "
                                        "because of their parent's ACL: %1.",
                                        permanent));
         if (steps > 0)
-            remarks.push_back(Core::tr("Sequence counters to advance: %1. Temporary children to create and "
+            details.push_back(Core::tr("Sequence counters to advance: %1. Temporary children to create and "
                                        "delete for that: %2.",
                                        notes_.counters, steps));
     }

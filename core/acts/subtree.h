@@ -85,7 +85,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     };
     // What a preview must mention in addition to the znodes.
     struct Notes {
-        std::vector<Sentence> remarks;
+        std::vector<Sentence> details;
         Sentence warning;         // A problem that the operation will leave behind.
         std::size_t counters = 0; // The number of sequence counters to advance.
     };

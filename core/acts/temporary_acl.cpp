@@ -10,7 +10,6 @@ namespace zk::acts {
 
 using client::Callback;
 using client::Client;
-using client::is;
 using jute::Acl;
 using jute::ErrorCode;
 using jute::Stat;
@@ -43,7 +42,7 @@ struct FinalAcl : std::enable_shared_from_this<FinalAcl> {
     }
     void check(const Result<client::AclAndStat>& now, bool writesValue, bool retried) {
         Stat& stat = before.stat;
-        if (!now && !is(now.error(), ErrorCode::NoAuth)) return done(now.error());
+        if (!now && !client::is(now.error(), ErrorCode::NoAuth)) return done(now.error());
         if (now && now->stat.czxid != stat.czxid) return end(changedSince());
         // The temporary ACL allows getAcl, so NoAuth shows that it has been replaced.
         if (retried && (!now || now->stat.aversion == stat.aversion + 1)) {
@@ -119,11 +118,12 @@ void createWithTemporaryAcl(Client& client, const Image& wanted, const Subtree::
     client::CreateOp op = creationOf(wanted);
     op.acl.push_back({kTemporaryPerms, *one.grantee});
     if (withholds) op.data.reset();
-    client::create(
-        client, std::move(op), [=, mayExist = one.losses > 0](const Result<client::Created>& made) {
-            if (made) return created(made->stat);
-            mayExist&& is(made.error(), ErrorCode::NodeExists) ? recognise(made.error()) : done(made.error());
-        });
+    client::create(client, std::move(op),
+                   [=, mayExist = one.losses > 0](const Result<client::Created>& made) {
+                       if (made) return created(made->stat);
+                       mayExist&& client::is(made.error(), ErrorCode::NodeExists) ? recognise(made.error())
+                                                                                  : done(made.error());
+                   });
 }
 
 void replaceWithTemporaryAcl(Client& client, const Image& wanted, Image before, const Subtree::Found& one,

@@ -150,7 +150,7 @@ Outcome copyOutcome(const Task& task, const CopyJob& job, const acts::Subtree::R
     }
     Outcome outcome = report.outcome(*job.plan, acts::isStopped(task.stopped));
     const acts::Subtree::Notes& notes = run.survey.notes;
-    std::vector<Sentence> lines = task.command.has("n") ? notes.remarks : std::vector<Sentence>();
+    std::vector<Sentence> lines = task.command.has("n") ? notes.details : std::vector<Sentence>();
     if (notes.warning) lines.push_back(notes.warning);
     if (run.unfinished > 0 && !task.command.has("n"))
         lines.push_back(acts::unfinishedWarning(run.unfinished));
@@ -171,7 +171,6 @@ acts::Subtree::Act recordedWriting(const std::shared_ptr<CopyJob>& job, bool dry
         const auto record = [job, at, planned, obstacle = found.obstacle, last = found.passes == found.pass,
                              next](const Result<void>& result) {
             ZnodeResult& entry = job->results[at];
-            if (entry.kind == Kind::Failed) return next(result); // An earlier pass has failed.
             if (result)
                 entry = {last ? planned : Kind::Remaining, obstacle};
             else if (acts::isInDoubt(result.error()) ||
@@ -181,6 +180,7 @@ acts::Subtree::Act recordedWriting(const std::shared_ptr<CopyJob>& job, bool dry
                 entry = {Kind::Failed, obstacle, result.error()};
             next(result);
         };
+        if (found.failed) return dryRun ? next({}) : write(client, found, at, next); // Keeps the first error.
         if (!dryRun) return write(client, found, at, record);
         const bool fails = found.risk != acts::Subtree::Risk::None && planned != Kind::Skipped;
         fails ? record(acts::expectedError(found.risk)) : record({});

@@ -323,8 +323,8 @@ QString PreviewDialog::forecastText(const Subtree::Survey& survey) const {
                "Compare again to review them.",
                nullptr, int(survey.changed));
     sentences += fromCore(survey.notes.warning);
-    for (const zk::Sentence& remark : survey.notes.remarks)
-        sentences += fromCore(remark);
+    for (const zk::Sentence& detail : survey.notes.details)
+        sentences += fromCore(detail);
     sentences.removeAll(QString());
     return oneAfterTheOther(sentences);
 }
