@@ -195,11 +195,12 @@ class Trial {
     void settle(const Subtree& subtree, Subtree::Stage stage) {
         Zxid checked;
         EXPECT_TRUE(room_.until([&] {
-            if (const Zxid now = user_->status().lastZxid; std::exchange(checked, now) != now)
+            if (const Zxid now = user_->status().lastZxid; std::exchange(checked, now) != now) {
                 for (const auto& [path, znode] : snapshot())
                     EXPECT_FALSE(znode.bytes.value_or("").starts_with("secret") &&
                                  tree::permits(znode.acl, jute::kPermRead, {}))
                         << path;
+            }
             return subtree.report().stage != stage;
         }));
     }
