@@ -95,6 +95,7 @@ int ShellLoop::runWords(const std::vector<std::string>& words) {
 
 int ShellLoop::runLines(LineReader& reader) {
     int status = shell::kStatusOk;
+    readsLines_ = true;
     if (reader.isTerminal()) printer_.reads(&reader);
     if (session_ && reader.isTerminal()) session_->awaitServer(std::min(patience_, kPromptPatience));
     while (!quit_) {
@@ -125,7 +126,13 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
         return tell(shell::notConnected(
             Core::tr("Not connected: the session is closed. Use \"connect\" to open a new session."),
             json_ || command.has("json")));
-    return tell(session_->run(command));
+    shell::Outcome outcome = session_->run(command);
+    const client::Status status = session_->status();
+    const bool isLost = status.state == client::SessionState::Expired ||
+                        (status.state == client::SessionState::Connecting && status.session != 0);
+    if (outcome.status != shell::kStatusOk && isLost && readsLines_ && !json_ && !command.has("json"))
+        outcome.err += "Use \"connect\" to open a new session.\n";
+    return tell(outcome);
 }
 
 shell::Outcome ShellLoop::askServers(const shell::Command& command) {

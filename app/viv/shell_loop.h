@@ -77,6 +77,7 @@ class ShellLoop {
     std::unique_ptr<health::MonitorService> monitors_;
     std::unique_ptr<health::Monitor> monitor_; // It is kept between commands, to remember the members.
     bool quit_ = false;
+    bool readsLines_ = false; // False if the program runs a single command.
 };
 
 } // namespace zk::viv

@@ -89,8 +89,7 @@ std::optional<Error> SessionMachine::refusalOf(OpCode op) const {
     case SessionState::Connecting:
     case SessionState::Connected: break;
     case SessionState::AuthFailed: return refusal(ErrorCode::AuthFailed, lastError_);
-    case SessionState::Expired:
-        return refusal(ErrorCode::SessionExpired, Core::tr("the session has expired"));
+    case SessionState::Expired: return refusal(ErrorCode::SessionExpired, lastError_);
     case SessionState::Closed: return refusal(ErrorCode::SessionExpired, Core::tr("the session is closed"));
     }
     if (closing_) return refusal(ErrorCode::SessionExpired, Core::tr("the session is being closed"));

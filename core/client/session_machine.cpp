@@ -80,12 +80,13 @@ void SessionMachine::connected(Instant now) {
     if (phase_ != Phase::Dialing) return;
     phase_ = Phase::Handshake;
     jute::ConnectRequest request;
-    request.lastZxidSeen = lastZxid_;
+    probing_ = shouldProbe();
+    request.lastZxidSeen = probing_ ? Zxid() : lastZxid_;
     request.timeoutMs = static_cast<std::int32_t>(options_.sessionTimeout.count());
     // A session of a server without a quorum is known to nobody else.
     request.sessionId = everWritable_ ? session_ : 0;
     request.password = everWritable_ ? password_ : std::string(jute::kPasswordSize, '\0');
-    request.readOnly = options_.acceptReadOnly;
+    request.readOnly = options_.acceptReadOnly && !probing_;
     appendFrame(ready_.send, encode(request));
     deadline_ = now + dialTime();
     silentAt_ = now + kSilenceNoted;
@@ -160,6 +161,8 @@ bool SessionMachine::welcome(std::string_view bytes) {
         return drop(Core::tr("%1 refused the session, probably because its ensemble has no leader",
                              toString(server_)));
     const bool replaced = everWritable_ && response->sessionId != session_;
+    if (probing_) return probeAnswered(response->timeoutMs > 0 && !replaced);
+    refusals_.clear();
     if (response->timeoutMs <= 0 || replaced) {
         if (everWritable_ && !everRunning_) { // It expired before its first login, so start a new one.
             everWritable_ = false;
@@ -316,6 +319,8 @@ void SessionMachine::disconnected(Instant now, const Sentence& why) {
     // ClickHouse Keeper closes the connection if it does not know a request.
     if (phase_ == Phase::Login && thirdParty_ && loginXid_ != 0 && !closing_)
         return (void)continueLogin(login_->unsupported());
+    if (phase_ == Phase::Handshake && everWritable_ && lastZxid_ != Zxid() && !closing_)
+        return (void)resumeRefused(why);
     connectFailed(now, Core::tr("%1: %2", toString(server_), why));
 }
 
@@ -346,6 +351,7 @@ bool SessionMachine::drop(const Sentence& why) {
         disconnectedAt_ = now_;
     else
         ++failedAttempts_;
+    if (phase_ == Phase::Running) probeAt_ = now_ + negotiated_;
     loginStalled_ = phase_ == Phase::Login;
     if (options_.expiresByItself && everRunning_ && (phase_ == Phase::Running || phase_ == Phase::Login))
         expiresAt_ = lastHeard_ + negotiated_ * 4 / 3;

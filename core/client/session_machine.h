@@ -2,7 +2,7 @@
 // connecting, pinging, matching replies with requests, giving up; session_calls.cpp holds the calls of
 // Client, session_reads.cpp those of them that came later: reads beyond one znode, and watches that stay;
 // session_older.cpp what is done about servers that are too old for a call. session_login.cpp has the
-// SASL phase.
+// SASL phase, and session_resume.cpp handles servers that refuse to resume the session.
 //
 // Always true: pending_ is in the order of the calls, so callbacks come in that order. The first awaited_ of
 // its entries have been given to the driver or are refusals; the rest wait for a connection. A request that
@@ -15,6 +15,7 @@
 #include "client/watch_set.h"
 
 #include <deque>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -82,6 +83,12 @@ class SessionMachine final : public SessionClient {
 
   private:
     enum class Phase { Idle, Dialing, Handshake, Login, Running, Over };
+    // What is known about a server that closes the connection instead of resuming the session.
+    enum class Refusal {
+        Unexplained,
+        SessionUnknown, // The server has answered a probe, and does not know the session.
+        DataLost,       // After that, it has refused an ordinary handshake again.
+    };
     // The body of the answer, valid during the call, or why there is none.
     using Answer = std::function<void(const Result<std::string_view>&)>;
     using Listener = std::function<void(const Status&)>;
@@ -163,6 +170,11 @@ class SessionMachine final : public SessionClient {
     // Reports that the login takes long, or gives up the connection if its deadline has passed.
     void loginIsSlow();
 
+    // Refused handshakes (session_resume.cpp). The last two results have the same meaning as above.
+    bool shouldProbe() const;
+    [[nodiscard]] bool probeAnswered(bool sessionExists);
+    [[nodiscard]] bool resumeRefused(const Sentence& why);
+
     void dialNext();
     void hangUp();
     void sendFixed(std::int32_t xid, jute::OpCode op, std::string_view body);
@@ -201,6 +213,10 @@ class SessionMachine final : public SessionClient {
     bool loginStalled_ = false;
     bool everRunning_ = false; // Until it is true, the user has not seen the session, and it can be replaced.
     AuthProblem authProblem_ = AuthProblem::None;
+
+    std::map<std::string, Refusal> refusals_; // By server, since the session was last resumed.
+    Instant probeAt_ = kNever;                // No probe is sent before this time.
+    bool probing_ = false;                    // True if the latest handshake is a probe.
 
     Instant now_{}, deadline_{}, connectedAt_{}, lastHeard_{}, lastSent_{};
     Instant disconnectedAt_{}, dialAt_{};

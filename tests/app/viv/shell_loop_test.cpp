@@ -99,6 +99,33 @@ TEST(ShellLoop, CloseAndConnect) {
     EXPECT_EQ(room.dialer.open, 1);
 }
 
+TEST(ShellLoop, ASessionThatNoServerResumesShowsTheCauseAndTheWayOut) {
+    struct RefusedDialer : FakeDialer {
+        std::shared_ptr<Connection> dial(client::Options options,
+                                         std::function<void(const client::Status&)> onStatus) override {
+            auto connection = FakeDialer::dial(std::move(options), onStatus);
+            client::Status status;
+            status.session = 0x77;
+            status.lastError = Sentence::data("one:2181 did not resume the session");
+            if (!reachable) onStatus(status);
+            return connection;
+        }
+    } dialer;
+    dialer.reachable = false;
+    std::ostringstream out, err;
+    Printer printer(out, err);
+    client::Options options;
+    options.connect = *client::parseConnectString("one:2181");
+    ShellLoop loop(dialer, options, false, printer, 20ms);
+    Typed refused({"ls /"}, false);
+    EXPECT_EQ(loop.runLines(refused), shell::kStatusNoConnection);
+    EXPECT_TRUE(err.str().ends_with("did not resume the session\nUse \"connect\" to open a new session.\n"))
+        << err.str();
+    dialer.reachable = true;
+    Typed reader({"connect", "ls /"}, false);
+    EXPECT_EQ(loop.runLines(reader), shell::kStatusOk);
+}
+
 TEST(ShellLoop, IdentitiesStayWithTheirServers) {
     std::ostringstream out, err;
     Printer printer(out, err);
