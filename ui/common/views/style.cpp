@@ -1,6 +1,7 @@
 #include "ui/common/views/style.h"
 
 #include "ui/common/views/form_labels.h"
+#include "ui/common/views/number_fields.h"
 #include "ui/common/views/plain_text.h"
 
 #include <QAbstractItemView>
@@ -113,6 +114,7 @@ QLabel[fault="true"] { color: %looking; font-weight: 600; }
 #badge { background: %crashed; color: %onAccent; border-radius: 4px; padding: 2px 8px; font-weight: 600; }
 #ensembles { background: %raised; outline: 0; }
 #members QHeaderView::section { background: %ground; padding: 4px 6px; }
+viv--AclTable QHeaderView::section { padding: 4px 6px; }
 #labHint { background: %selection; border-top: 1px solid %line; }
 )";
 
@@ -153,6 +155,7 @@ void setFlag(QWidget& widget, const char* name) {
 void applyTheme(QApplication& application, const Theme& theme, bool motion) {
     keepLabelsPlain(application);
     alignFormLabels(application);
+    guardNumberFields(application);
     application.setStyle(new Fusion(motion));
     application.setPalette(paletteOf(theme));
     QString sheet = QString::fromLatin1(kSheet).replace(

@@ -3,17 +3,16 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
-#include "ui/common/views/table.h"
 #include "ui/history/models/history_moments.h"
 #include "ui/history/models/open_directory.h"
 #include "ui/history/views/versions_page.h"
 #include "ui/value/models/znode_edits.h"
 #include "ui/value/views/value_editor.h"
 #include "ui/znode/models/acl_model.h"
+#include "ui/znode/views/acl_table.h"
 #include "ui/znode/views/stat_page.h"
 
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QTabBar>
@@ -105,11 +104,8 @@ void PastZnodePane::makePages() {
     stat_->findChild<QPushButton*>(QStringLiteral("showSession"))
         ->setToolTip(tr("Show the transactions of the session that owns this znode."));
     acl_ = new AclModel(this);
-    auto* entries = new Table(tr("ACL"), {AclModel::Id, AclModel::Letters}, pages_);
+    auto* entries = new AclTable(*acl_, pages_);
     entries->setObjectName(QStringLiteral("pastAcl"));
-    entries->setModel(acl_);
-    entries->header()->resizeSection(AclModel::Id, 220);
-    entries->header()->setSectionResizeMode(AclModel::Letters, QHeaderView::ResizeToContents);
     versions_ = new VersionsPage(pages_);
     connect(versions_, &VersionsPage::treeRequested, this, &PastZnodePane::treeRequested);
     message_ = new QLabel(pages_);

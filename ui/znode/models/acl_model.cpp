@@ -26,6 +26,7 @@ constexpr Permission kPermissions[] = {
 } // namespace
 
 void AclModel::setAcl(std::vector<zk::jute::Acl> acl) {
+    if (acl == acl_) return; // A reset would close the editor of a cell.
     beginResetModel();
     acl_ = std::move(acl);
     endResetModel();
@@ -36,12 +37,6 @@ void AclModel::add(const zk::jute::Acl& entry) {
     beginInsertRows({}, row, row);
     acl_.push_back(entry);
     endInsertRows();
-}
-
-void AclModel::replace(int row, const zk::jute::Acl& entry) {
-    if (row < 0 || row >= int(acl_.size())) return;
-    acl_[std::size_t(row)] = entry;
-    Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1));
 }
 
 void AclModel::remove(int row) {
@@ -133,6 +128,9 @@ QString aclFault(const zk::jute::Acl& entry) {
             "“hbase/host@EXAMPLE.COM”.");
     if (entry.id.scheme == "world" && id != "anyone")
         return AclModel::tr("For the world scheme, the id must be “anyone”.");
+    if (entry.id.scheme == "auth" && !id.empty())
+        return AclModel::tr("For the auth scheme, leave the id empty. The server ignores it, and inserts the "
+                            "identities of this connection.");
     const auto colons = std::count(id.begin(), id.end(), ':');
     if (entry.id.scheme == "digest" && (colons != 1 || id.front() == ':' || id.back() == ':'))
         return AclModel::tr("For the digest scheme, the id must have the form “user:hash”. Click “Generate "
@@ -143,6 +141,20 @@ QString aclFault(const zk::jute::Acl& entry) {
     if (entry.id.scheme == "ip" && id.empty())
         return AclModel::tr(
             "For the ip scheme, the id must be an address or a network, such as “10.0.0.0/8”.");
+    return {};
+}
+
+QString aclFault(const std::vector<zk::jute::Acl>& acl, const std::vector<zk::jute::Acl>& stored) {
+    if (acl.empty()) return AclModel::tr("An ACL needs at least one entry.");
+    for (const zk::jute::Acl& entry : acl) {
+        if (entry.id.scheme == "digest" && entry.id.id.ends_with(":x"))
+            return AclModel::tr("The server has hidden the password hash in “%1”, so writing this entry "
+                                "would lock that user out. Discard your changes, and authenticate as a user "
+                                "with the admin permission.")
+                .arg(fromUtf8(entry.id.id));
+        if (std::ranges::find(stored, entry.id, &zk::jute::Acl::id) != stored.end()) continue;
+        if (QString fault = aclFault(entry); !fault.isEmpty()) return fault;
+    }
     return {};
 }
 
@@ -191,24 +203,46 @@ int AclModel::columnCount(const QModelIndex& parent) const {
 }
 
 QVariant AclModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || role != Qt::DisplayRole) return {};
+    if (!index.isValid()) return {};
     const zk::jute::Acl& entry = acl_[std::size_t(index.row())];
-    switch (index.column()) {
-    case Scheme: return fromUtf8(entry.id.scheme);
-    case Id: return fromUtf8(entry.id.id);
-    case Letters: return permissionLetters(entry.perms);
-    default: return permissionWords(entry.perms);
+    if (index.column() < Create) {
+        if (role != Qt::DisplayRole && role != Qt::EditRole && role != Qt::ToolTipRole) return {};
+        return fromUtf8(index.column() == Scheme ? entry.id.scheme : entry.id.id);
     }
+    const Permission& permission = kPermissions[index.column() - Create];
+    const bool granted = (entry.perms & permission.bit) != 0;
+    if (role == Qt::CheckStateRole) return int(granted ? Qt::Checked : Qt::Unchecked);
+    if (role == Qt::AccessibleTextRole || (role == Qt::DisplayRole && granted)) return tr(permission.word);
+    return {};
+}
+
+Qt::ItemFlags AclModel::flags(const QModelIndex& index) const {
+    const Qt::ItemFlags usual = QAbstractTableModel::flags(index);
+    if (!editable_ || !index.isValid()) return usual;
+    return usual | (index.column() < Create ? Qt::ItemIsEditable : Qt::ItemIsUserCheckable);
+}
+
+bool AclModel::setData(const QModelIndex& index, const QVariant& value, int role) {
+    if (!index.isValid() || role != (index.column() < Create ? Qt::EditRole : Qt::CheckStateRole))
+        return false;
+    zk::jute::Acl& entry = acl_[std::size_t(index.row())];
+    if (index.column() < Create) {
+        std::string& text = index.column() == Scheme ? entry.id.scheme : entry.id.id;
+        // Opening a cell must not change an id that has surrounding spaces or is not valid UTF-8.
+        if (value.toString() != fromUtf8(text)) text = value.toString().trimmed().toStdString();
+    } else {
+        const std::int32_t bit = kPermissions[index.column() - Create].bit;
+        entry.perms = value.toInt() == Qt::Checked ? entry.perms | bit : entry.perms & ~bit;
+    }
+    Q_EMIT dataChanged(index, index);
+    return true;
 }
 
 QVariant AclModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (section) {
-    case Scheme: return tr("Scheme");
-    case Id: return tr("Id");
-    case Letters: return tr("Permissions");
-    default: return tr("Description");
-    }
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole || section >= ColumnCount) return {};
+    if (section < Create) return section == Scheme ? tr("Scheme") : tr("Id");
+    const QString word = tr(kPermissions[section - Create].word);
+    return QString(word.left(1).toUpper() + word.mid(1));
 }
 
 } // namespace viv

@@ -1,5 +1,5 @@
-// AclModel: who may do what with a znode: scheme, id, and the five permissions as letters and in words.
-// Entries can be added, replaced and taken out; what stands here is written by nobody but who asks for it.
+// AclModel holds the entries of an ACL: a scheme, an id, and a checkable column for each permission. Editing
+// the model writes nothing to the server.
 #pragma once
 
 #include <QAbstractTableModel>
@@ -15,23 +15,27 @@ class AclModel : public QAbstractTableModel {
     Q_OBJECT
 
   public:
-    enum Column { Scheme, Id, Letters, Words, ColumnCount };
+    enum Column { Scheme, Id, Create, Delete, Read, Write, Admin, ColumnCount };
 
     using QAbstractTableModel::QAbstractTableModel;
 
     void setAcl(std::vector<zk::jute::Acl> acl);
     const std::vector<zk::jute::Acl>& acl() const { return acl_; }
     void add(const zk::jute::Acl& entry);
-    void replace(int row, const zk::jute::Acl& entry);
     void remove(int row);
+    // Sets whether a view may start editing a cell. It is off by default.
+    void setEditable(bool editable) { editable_ = editable; }
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
+    Qt::ItemFlags flags(const QModelIndex& index) const override;
+    bool setData(const QModelIndex& index, const QVariant& value, int role) override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   private:
     std::vector<zk::jute::Acl> acl_;
+    bool editable_ = false;
 };
 
 // "cdrwa", as ZooKeeper's shell prints them.
@@ -58,6 +62,9 @@ struct AclScheme {
 std::vector<AclScheme> aclSchemes();
 // Why an entry cannot be right; empty where it can. The server has the last word.
 QString aclFault(const zk::jute::Acl& entry);
+// Returns why `acl` cannot be written as it is shown, or an empty string. The ids in `stored`, which is the
+// ACL on the server, are valid unless the server has hidden their password hashes.
+QString aclFault(const std::vector<zk::jute::Acl>& acl, const std::vector<zk::jute::Acl>& stored);
 
 // Who a connection is to the server: what it says itself, and the digests that were given to it.
 std::vector<zk::jute::Id> identitiesOf(const std::vector<zk::jute::ClientInfo>& told,

@@ -7,19 +7,16 @@
 #include "ui/changes/models/seen.h"
 #include "ui/changes/views/acl_below_dialog.h"
 #include "ui/common/views/style.h"
-#include "ui/common/views/table.h"
 #include "ui/connections/models/login_text.h"
 #include "ui/value/models/znode_edits.h"
+#include "ui/znode/views/acl_table.h"
 #include "ui/znode/views/page_layout.h"
 #include "ui/znode/views/write_confirmation.h"
 
-#include <QCheckBox>
-#include <QComboBox>
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -27,7 +24,7 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
-#include <algorithm>
+#include <utility>
 
 namespace viv {
 
@@ -38,108 +35,65 @@ static bool isSameAcl(const zk::jute::Stat& one, const zk::jute::Stat& other) {
     return one.czxid == other.czxid && one.aversion == other.aversion;
 }
 
+static QPushButton* addAclButton(QLayout& layout, const QString& text, const char* name) {
+    auto* button = new QPushButton(text);
+    button->setObjectName(QString::fromLatin1(name));
+    button->setAutoDefault(false);
+    layout.addWidget(button);
+    return button;
+}
+
 AclPage::AclPage(QWidget* parent)
-    : QWidget(parent), model_(new AclModel(this)),
-      table_(new Table(tr("ACL"), {AclModel::Id, AclModel::Letters}, this)), mine_(new QLabel(this)),
-      problem_(new QLabel(this)), lockOut_(new QLabel(this)) {
-    table_->setModel(model_);
-    table_->header()->setSectionResizeMode(AclModel::Scheme, QHeaderView::ResizeToContents);
-    table_->header()->resizeSection(AclModel::Id, 160);
-    table_->header()->setSectionResizeMode(AclModel::Letters, QHeaderView::ResizeToContents);
+    : QWidget(parent), model_(new AclModel(this)), table_(new AclTable(*model_, this)),
+      mine_(new QLabel(this)), problem_(new QLabel(this)), lockOut_(new QLabel(this)),
+      readBack_(new QLabel(tr("Applied. The table shows the ACL as read back from the server."), this)) {
     shrinkBeforePageScrolls(*table_, 88);
+    for (QLabel* label : {mine_, problem_, lockOut_, readBack_})
+        label->setWordWrap(true);
     makeQuiet(*mine_);
-    mine_->setWordWrap(true);
     mine_->setObjectName(QStringLiteral("mayDo"));
-    problem_->setWordWrap(true);
+    problem_->setObjectName(QStringLiteral("aclProblem"));
     problem_->setProperty("problem", true);
-    problem_->hide();
     lockOut_->setObjectName(QStringLiteral("aclLockOut"));
     lockOut_->setText(tr("This ACL does not grant this connection the admin permission. After you apply it, "
                          "you cannot change or undo it from here."));
-    lockOut_->setWordWrap(true);
     lockOut_->setProperty("problem", true);
+    readBack_->setObjectName(QStringLiteral("aclReadBack"));
+    readBack_->hide();
     auto* column = makeScrollingColumn(*this);
     column->setContentsMargins(12, 8, 12, 12);
     column->setSpacing(8);
     column->addWidget(mine_);
     column->addWidget(table_, 1);
-    column->addWidget(makeForm());
+    column->addLayout(makeEntryButtons());
     column->addWidget(problem_);
     column->addWidget(lockOut_);
+    column->addWidget(readBack_);
     column->addWidget(makeButtons());
-    connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            [this](const QModelIndex& now) {
-                if (now.isValid()) setEntry(model_->acl()[std::size_t(now.row())]);
-                enable();
-            });
-    setEntry({zk::jute::kPermAll, {"world", "anyone"}});
+    connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this, &AclPage::enable);
+    connect(model_, &AclModel::dataChanged, this, &AclPage::enable);
+    connect(model_, &AclModel::rowsInserted, this, &AclPage::enable);
+    connect(model_, &AclModel::rowsRemoved, this, &AclPage::enable);
+    connect(model_, &AclModel::modelReset, this, &AclPage::enable);
     enable();
 }
 
-QLayout* AclPage::makeIdRow(QWidget* place) {
-    scheme_ = new QComboBox(place);
-    scheme_->setEditable(true);
-    scheme_->setAccessibleName(tr("Scheme"));
-    scheme_->setObjectName(QStringLiteral("aclScheme"));
-    id_ = new QLineEdit(place);
-    id_->setFont(fixedFont());
-    id_->setAccessibleName(tr("Id"));
-    id_->setObjectName(QStringLiteral("aclId"));
-    connect(scheme_, &QComboBox::currentTextChanged, this, [this](const QString& name) {
-        const std::vector<AclScheme> schemes = aclSchemes();
-        const auto known = std::ranges::find(schemes, name.trimmed(), &AclScheme::name);
-        scheme_->setToolTip(known != schemes.end() ? known->description : QString());
-        id_->setPlaceholderText(known != schemes.end() ? known->idHint : QString());
-    });
-    for (const AclScheme& scheme : aclSchemes()) {
-        scheme_->addItem(scheme.name);
-        scheme_->setItemData(scheme_->count() - 1, scheme.description, Qt::ToolTipRole);
-    }
-    me_ = new QPushButton(tr("&Me"), place);
-    me_->setObjectName(QStringLiteral("aclMe"));
-    me_->setAutoDefault(false);
-    me_->setToolTip(tr("Use the identity of this connection"));
+QLayout* AclPage::makeEntryButtons() {
+    auto* row = new PageRow;
+    add_ = addAclButton(*row, tr("A&dd entry"), "aclAdd");
+    me_ = addAclButton(*row, tr("Add &me"), "aclMe");
+    generate_ = addAclButton(*row, tr("&Generate digest…"), "aclDigest");
+    remove_ = addAclButton(*row, tr("R&emove entry"), "aclRemove");
+    me_->setAccessibleDescription(tr("Use the identity of this connection"));
+    connect(add_, &QPushButton::clicked, this,
+            [this] { addEntry({zk::jute::kPermRead, {"digest", ""}}, AclModel::Scheme); });
     connect(me_, &QPushButton::clicked, this, [this] {
-        if (const auto own = ownIdentity(identities())) setEntry({entry().perms, *own});
+        if (const auto own = ownIdentity(identities()))
+            addEntry({zk::jute::kPermAll, *own}, AclModel::Create);
     });
-    auto* row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(scheme_);
-    row->addWidget(id_, 1);
-    row->addWidget(me_);
-    return row;
-}
-
-QWidget* AclPage::makeForm() {
-    auto* place = new QWidget(this);
-    QLayout* row = makeIdRow(place);
-    auto* boxes = new PageRow;
-    boxes->setSpacing(12);
-    for (const std::int32_t bit : {zk::jute::kPermCreate, zk::jute::kPermDelete, zk::jute::kPermRead,
-                                   zk::jute::kPermWrite, zk::jute::kPermAdmin}) {
-        auto* box = new QCheckBox(permissionWords(bit), place);
-        box->setObjectName(QStringLiteral("perm") + permissionLetters(bit));
-        permissions_.emplace_back(box, bit);
-        boxes->addWidget(box);
-    }
-    auto* buttons = new PageRow;
-    const auto button = [&](const QString& text, const char* name, auto slot) {
-        auto* made = new QPushButton(text, place);
-        made->setObjectName(QString::fromLatin1(name));
-        made->setAutoDefault(false);
-        connect(made, &QPushButton::clicked, this, slot);
-        buttons->addWidget(made);
-        return made;
-    };
-    add_ =
-        button(tr("A&dd"), "aclAdd", [this] { take(aclFault(entry()), [this] { model_->add(entry()); }); });
-    replace_ = button(tr("R&eplace"), "aclReplace", [this] {
-        take(aclFault(entry()), [this] { model_->replace(table_->currentIndex().row(), entry()); });
-    });
-    remove_ = button(tr("Remove"), "aclRemove",
-                     [this] { take({}, [this] { model_->remove(table_->currentIndex().row()); }); });
-    generate_ = button(tr("&Generate digest…"), "aclDigest", [this] { generateDigest(); });
-    presets_ = new QToolButton(place);
+    connect(generate_, &QPushButton::clicked, this, &AclPage::generateDigest);
+    connect(remove_, &QPushButton::clicked, this, [this] { model_->remove(table_->currentIndex().row()); });
+    presets_ = new QToolButton;
     presets_->setText(tr("Presets") + QStringLiteral(" \u25be"));
     presets_->setAccessibleName(tr("Use a common ACL"));
     presets_->setToolTip(tr("Use a common ACL (Alt+P)"));
@@ -147,66 +101,37 @@ QWidget* AclPage::makeForm() {
     presets_->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(presets_);
     for (const AclPreset& preset : aclPresets())
-        menu->addAction(preset.name, this,
-                        [this, acl = preset.acl] { take({}, [&] { model_->setAcl(acl); }); });
+        menu->addAction(preset.name, this, [this, acl = preset.acl] { model_->setAcl(acl); });
     presets_->setMenu(menu);
-    buttons->addWidget(presets_);
-    auto* column = new QVBoxLayout(place);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
-    column->addLayout(row);
-    column->addLayout(boxes);
-    column->addLayout(buttons);
-    return place;
+    row->addWidget(presets_);
+    return row;
 }
 
 QWidget* AclPage::makeButtons() {
     auto* place = new QWidget(this);
-    const auto button = [place](QLayout& layout, const QString& text, const char* name) {
-        auto* made = new QPushButton(text, place);
-        made->setObjectName(QString::fromLatin1(name));
-        made->setAutoDefault(false);
-        layout.addWidget(made);
-        return made;
-    };
     auto* row = new PageRow(PageRow::Last::AtRightEdge, place);
-    below_ = button(*row, tr("Apply to su&btree…"), "aclBelow");
+    below_ = addAclButton(*row, tr("Apply to su&btree…"), "aclBelow");
     auto* right = new QWidget(place);
     auto* pair = new QHBoxLayout(right);
     pair->setContentsMargins(0, 0, 0, 0);
     pair->setSpacing(8);
     row->addWidget(right);
-    discard_ = button(*pair, tr("D&iscard"), "aclDiscard");
-    apply_ = button(*pair, tr("&Apply"), "aclApply");
+    discard_ = addAclButton(*pair, tr("D&iscard"), "aclDiscard");
+    apply_ = addAclButton(*pair, tr("&Apply"), "aclApply");
     makePrimary(*apply_);
     connect(below_, &QPushButton::clicked, this, &AclPage::applyBelow);
     connect(discard_, &QPushButton::clicked, this, [this] {
         table_->setFocus(); // The button is about to be disabled.
-        take({}, [this] { model_->setAcl(read_.acl); });
+        model_->setAcl(read_.acl);
     });
     connect(apply_, &QPushButton::clicked, this, &AclPage::apply);
     return place;
 }
 
-void AclPage::take(const QString& refusal, const std::function<void()>& change) {
-    problem_->setText(refusal);
-    problem_->setVisible(!refusal.isEmpty());
-    if (refusal.isEmpty()) change();
-    enable();
-}
-
-Acl AclPage::entry() const {
-    Acl entry{0, {scheme_->currentText().trimmed().toStdString(), id_->text().trimmed().toStdString()}};
-    for (const auto& [box, bit] : permissions_)
-        if (box->isChecked()) entry.perms |= bit;
-    return entry;
-}
-
-void AclPage::setEntry(const Acl& entry) {
-    scheme_->setCurrentText(fromUtf8(entry.id.scheme));
-    id_->setText(fromUtf8(entry.id.id));
-    for (const auto& [box, bit] : permissions_)
-        box->setChecked(entry.perms & bit);
+void AclPage::addEntry(const Acl& entry, AclModel::Column focus) {
+    model_->add(entry);
+    table_->setFocus();
+    table_->editCell(model_->index(model_->rowCount() - 1, focus));
 }
 
 void AclPage::setSession(Session* session) {
@@ -241,14 +166,15 @@ void AclPage::show(const std::string& path, const zk::Result<zk::client::AclAndS
     // What somebody has begun to change stays in sight, and on what it stood on, while it is read again.
     const zk::client::AclAndStat now = read ? *read : zk::client::AclAndStat();
     const bool begun = modified() && model_->acl() != now.acl;
-    const bool outdated = begun && !(read && isSameAcl(now.stat, read_.stat));
+    const bool isExpected = read && isSameAcl(now.stat, read_.stat);
+    const bool outdated = begun && !isExpected;
     if (!begun) model_->setAcl(now.acl);
     if (!outdated) read_ = now;
-    problem_->setText(!read ? failureSentence(Deed::ReadAcl, path, read.error())
-                      : outdated
-                          ? tr("Another client has changed this ACL. Click “Apply” to compare both versions.")
-                          : QString());
-    problem_->setVisible(!problem_->text().isEmpty());
+    readProblem_ = !read ? failureSentence(Deed::ReadAcl, path, read.error())
+                   : outdated
+                       ? tr("Another client has changed this ACL. Click “Apply” to compare both versions.")
+                       : QString();
+    readBack_->setVisible(std::exchange(written_, false) && isExpected);
     if (read && !outdated) Seen::of(*session_).saw(Seen::Part::Acl, path, now.stat);
     enable();
 }
@@ -262,24 +188,31 @@ void AclPage::freeze() {
         ZnodeEdits::of(*session_).aclDrafts()[path_] = {model_->acl(), read_};
     read_.acl = model_->acl();
     path_.clear();
+    written_ = false;
+    table_->reset(); // This closes the editor of a cell.
+    model_->setEditable(false);
     apply_->setEnabled(false);
     below_->setEnabled(false);
 }
 
 void AclPage::enable() {
     const bool locked = !session_ || session_->readOnly();
-    const bool chosen = table_->currentIndex().isValid();
-    const QString why = locked ? tr("Read-only connection.") : QString();
-    for (QWidget* each :
-         std::initializer_list<QWidget*>{add_, replace_, remove_, presets_, apply_, below_, discard_}) {
-        each->setEnabled(!locked);
-        if (each != presets_) each->setToolTip(why);
-    }
-    replace_->setEnabled(!locked && chosen);
-    remove_->setEnabled(!locked && chosen);
-    apply_->setEnabled(!locked && modified() && !model_->acl().empty() && !path_.empty());
-    discard_->setEnabled(!locked && modified());
-    below_->setEnabled(!locked && !model_->acl().empty() && !path_.empty());
+    const bool editable = !locked && !path_.empty();
+    model_->setEditable(editable);
+    presets_->setEnabled(editable);
+    for (QPushButton* each : {add_, me_, generate_})
+        each->setEnabled(editable);
+    for (QPushButton* each : {add_, me_, generate_, remove_, apply_, below_})
+        each->setToolTip(locked ? tr("Read-only connection.") : QString());
+    const QString fault = aclFault(model_->acl(), read_.acl);
+    remove_->setEnabled(editable && table_->currentIndex().isValid());
+    apply_->setEnabled(editable && fault.isEmpty() && modified());
+    below_->setEnabled(editable && fault.isEmpty());
+    if (editable) below_->setToolTip(fault);
+    discard_->setEnabled(modified());
+    problem_->setText(modified() && !fault.isEmpty() ? fault : readProblem_);
+    problem_->setVisible(!problem_->text().isEmpty());
+    if (modified()) readBack_->hide();
     Q_EMIT unsavedChanged();
     showPermissions();
 }
@@ -299,7 +232,7 @@ std::vector<zk::jute::Id> AclPage::identities() const {
 void AclPage::showPermissions() {
     const std::vector<zk::jute::Id> all = identities();
     me_->setVisible(ownIdentity(all).has_value());
-    lockOut_->setVisible(!path_.empty() && modified() && locksOut(model_->acl(), all));
+    lockOut_->setVisible(apply_->isEnabled() && locksOut(model_->acl(), all));
     if (!session_ || path_.empty()) return mine_->clear();
     QStringList who;
     for (const zk::jute::Id& identity : all)
@@ -309,12 +242,21 @@ void AclPage::showPermissions() {
                             permissionWords(permissionsOf(read_.acl, all))));
 }
 
+bool AclPage::confirmLockOut(std::function<void()> confirmed) {
+    if (!locksOut(model_->acl(), identities())) return false;
+    QDialog* dialog = openConfirmation(*this, lockOut_->text(), tr("Give up access"), std::move(confirmed));
+    addWriteTarget(*dialog, *session_, path_);
+    return true;
+}
+
 void AclPage::apply() {
     if (!apply_->isEnabled()) return;
+    const auto confirmed = [this, path = path_] {
+        if (session_ && path == path_ && modified()) write();
+    };
+    if (confirmLockOut(confirmed)) return;
     confirmZnodeWrite(*this, *session_, path_, tr("Change the ACL of this znode?"), tr("Apply ACL"),
-                      [this, path = path_] {
-                          if (session_ && path == path_ && modified()) write();
-                      });
+                      confirmed);
 }
 
 void AclPage::write() {
@@ -333,6 +275,7 @@ void AclPage::write() {
                  Journal::of(*session_).changedAcl(path, before, *result);
                  // Until it is read again: the server words some of it otherwise.
                  if (path == path_) read_ = {acl, *result};
+                 written_ = path == path_;
                  auto& drafts = ZnodeEdits::of(*session_).aclDrafts();
                  if (const auto draft = drafts.find(path); draft != drafts.end()) {
                      draft->second.read = {acl, *result};
@@ -363,7 +306,7 @@ void AclPage::onConflict() {
 void AclPage::onChoice(ConflictDialog::Choice choice, const std::string& merged,
                        const zk::client::AclAndStat& theirs) {
     read_ = theirs;
-    problem_->hide();
+    readProblem_.clear();
     if (choice == ConflictDialog::Choice::Discard) model_->setAcl(theirs.acl);
     if (choice == ConflictDialog::Choice::TakeMerged) model_->setAcl(aclOfLines(merged));
     enable();
@@ -372,12 +315,16 @@ void AclPage::onChoice(ConflictDialog::Choice choice, const std::string& merged,
 
 void AclPage::applyBelow() {
     if (!below_->isEnabled()) return;
-    auto* dialog = new AclBelowDialog(*session_, path_, model_->acl(), this);
-    connect(dialog, &QDialog::finished, this, [this, path = path_, dialog] {
-        if (dialog->performed() > 0) model_->setAcl(read_.acl); // it is applied, and read again now
-        Q_EMIT changed(path);
-    });
-    dialog->open();
+    const auto preview = [this, path = path_] {
+        if (!session_ || path != path_) return;
+        auto* dialog = new AclBelowDialog(*session_, path, model_->acl(), this);
+        connect(dialog, &QDialog::finished, this, [this, path, dialog] {
+            if (dialog->performed() > 0) model_->setAcl(read_.acl); // it is applied, and read again now
+            Q_EMIT changed(path);
+        });
+        dialog->open();
+    };
+    if (!confirmLockOut(preview)) preview();
 }
 
 void AclPage::generateDigest() {
@@ -414,8 +361,12 @@ void AclPage::generateDigest() {
     connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     connect(dialog, &QDialog::accepted, this, [this, made] {
-        scheme_->setCurrentText(QStringLiteral("digest"));
-        id_->setText(made->text());
+        // If the current entry is a digest without an id, the generated id completes it.
+        const QModelIndex id = table_->currentIndex().siblingAtColumn(AclModel::Id);
+        if (id.isValid() && model_->acl()[std::size_t(id.row())].id == zk::jute::Id{"digest", ""})
+            model_->setData(id, made->text(), Qt::EditRole);
+        else
+            addEntry({zk::jute::kPermAll, {"digest", made->text().toStdString()}}, AclModel::Create);
     });
     judge();
     auto* column = makeDialogColumn(*dialog);

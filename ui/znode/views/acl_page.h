@@ -1,7 +1,6 @@
-// AclPage: a znode's ACL: who may do what, what this connection may do by it, and changing it: entry by
-// entry, by presets, for the znode alone or for all below it too. What is written stands on the ACL that was
-// read; where somebody else was quicker, both are shown and brought together. What was changed and not
-// applied stays as a draft of the session when another znode is opened.
+// AclPage edits a znode's ACL in a table, and applies it to the znode or to its subtree. A write is based on
+// the ACL that was read; if another client has changed it, the page shows both versions. Changes that are not
+// applied stay as a draft of the session when another znode is opened.
 #pragma once
 
 #include <QPointer>
@@ -11,16 +10,13 @@
 #include "ui/value/views/conflict_dialog.h"
 #include "ui/znode/models/acl_model.h"
 
-class QCheckBox;
-class QComboBox;
 class QLabel;
-class QLineEdit;
 class QPushButton;
 class QToolButton;
 
 namespace viv {
 
-class Table;
+class AclTable;
 
 class AclPage : public QWidget {
     Q_OBJECT
@@ -41,9 +37,6 @@ class AclPage : public QWidget {
     bool modified() const { return model_->acl() != read_.acl; }
     // ACLs that were changed and not applied.
     int unsaved() const;
-    // What the form holds.
-    zk::jute::Acl entry() const;
-    void setEntry(const zk::jute::Acl& entry);
 
   public Q_SLOTS:
     void apply();
@@ -56,14 +49,15 @@ class AclPage : public QWidget {
     void unsavedChanged();
 
   private:
-    QWidget* makeForm();
-    QLayout* makeIdRow(QWidget* place);
+    QLayout* makeEntryButtons();
     QWidget* makeButtons();
     std::vector<zk::jute::Id> identities() const;
     void showPermissions();
     void askWho();
     void enable();
-    void take(const QString& refusal, const std::function<void()>& change);
+    void addEntry(const zk::jute::Acl& entry, AclModel::Column focus);
+    // Asks for confirmation and returns true if the table's ACL would lock this connection out.
+    bool confirmLockOut(std::function<void()> confirmed);
     void write();
     void onConflict();
     void onChoice(ConflictDialog::Choice choice, const std::string& merged,
@@ -74,13 +68,12 @@ class AclPage : public QWidget {
     zk::client::AclAndStat read_;
     std::vector<zk::jute::ClientInfo> told_;
     AclModel* model_;
-    Table* table_;
-    QLabel *mine_, *problem_, *lockOut_;
-    QComboBox* scheme_;
-    QLineEdit* id_;
-    std::vector<std::pair<QCheckBox*, std::int32_t>> permissions_;
+    AclTable* table_;
+    QString readProblem_;  // Why the ACL could not be read, or that another client has changed it.
+    bool written_ = false; // True from a write until its result has been read back.
+    QLabel *mine_, *problem_, *lockOut_, *readBack_;
     QToolButton* presets_;
-    QPushButton *add_, *replace_, *remove_, *generate_, *apply_, *below_, *discard_, *me_;
+    QPushButton *add_, *remove_, *generate_, *apply_, *below_, *discard_, *me_;
 };
 
 } // namespace viv

@@ -148,13 +148,15 @@ TEST(Stat, KnowsTheKindsOfOwners) {
     EXPECT_TRUE(isTtl(stat) && !isEphemeral(stat) && !isContainer(stat));
 }
 
-TEST(AclTable, SaysPermissionsInLettersAndWords) {
+TEST(AclTable, HasACheckBoxForEachPermission) {
     AclModel model;
     const QAbstractItemModelTester tester(&model, Mode::Fatal);
     model.setAcl({{31, {"world", "anyone"}}, {1, {"digest", "u:x"}}, {0, {"ip", "10.0.0.0/8"}}});
-    EXPECT_EQ(model.index(0, AclModel::Letters).data().toString().toStdString(), "cdrwa");
-    EXPECT_EQ(model.index(1, AclModel::Words).data().toString().toStdString(), "read");
-    EXPECT_EQ(model.index(2, AclModel::Words).data().toString().toStdString(), "none");
+    for (int column = AclModel::Create; column <= AclModel::Admin; ++column) {
+        EXPECT_TRUE(model.index(0, column).data(Qt::CheckStateRole).toBool());
+        EXPECT_EQ(model.index(1, column).data(Qt::CheckStateRole).toBool(), column == AclModel::Read);
+        EXPECT_FALSE(model.index(2, column).data(Qt::CheckStateRole).toBool());
+    }
     EXPECT_EQ(model.index(2, AclModel::Scheme).data().toString().toStdString(), "ip");
 }
 

@@ -93,8 +93,7 @@ TEST_F(Unsaved, AnAclStaysWhileAnotherZnodeIsOpened) {
     const std::vector<Acl> mine{{zk::jute::kPermAll, {"world", "anyone"}},
                                 {zk::jute::kPermRead, {"ip", "10.0.0.1"}}};
     ASSERT_TRUE(openAcl("/a"));
-    acl().setEntry(mine.back());
-    press("aclAdd");
+    acl().model().add(mine.back());
     ASSERT_TRUE(openAcl("/b"));
     EXPECT_EQ(acl().model().acl(), zk::jute::openAcl());
     EXPECT_EQ(page().unsaved(), 1);

@@ -39,10 +39,7 @@ class Writes : public LabWindow {
         return found;
     }
     AclPage& acl() { return page().aclPage(); }
-    void add(const Acl& entry) {
-        acl().setEntry(entry);
-        press("aclAdd");
-    }
+    void add(const Acl& entry) { acl().model().add(entry); }
     bool openAcl(const std::string& path) {
         return go(path) && wait([&] { return acl().path() == path && !acl().readAcl().empty(); });
     }

@@ -1,5 +1,6 @@
 // ACLs, quotas, creations and a session's ephemerals, on a real server, seen by a second client.
 #include "tests/ui/support/lab_window.h"
+#include "tests/ui/support/shown_child.h"
 
 #include "tree/acl.h"
 #include "ui/changes/models/journal.h"
@@ -19,6 +20,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QRadioButton>
+#include <QSignalSpy>
 #include <QSpinBox>
 #include <QToolButton>
 #include <algorithm>
@@ -32,7 +34,17 @@ using zk::jute::CreateMode;
 class Access : public LabWindow {
   protected:
     AclPage& acl() { return page().aclPage(); }
-    bool open(const std::string& path) { return go(path) && acl().path() == path; }
+    bool open(const std::string& path) {
+        page().tabs().setCurrentWidget(&acl());
+        return go(path) && acl().path() == path;
+    }
+    QTreeView& table() { return *acl().findChild<QTreeView*>(); }
+    void click(int row, int column) {
+        QTest::mouseClick(table().viewport(), Qt::LeftButton, {},
+                          table().visualRect(acl().model().index(row, column)).center());
+    }
+    QLineEdit* idEditor() { return shownChild<QLineEdit>(acl(), "aclId"); }
+    bool isShown(const char* label) { return shownChild<QLabel>(acl(), label) != nullptr; }
     void preset(int index) {
         for (QToolButton* button : acl().findChildren<QToolButton*>())
             if (button->menu() != nullptr) button->menu()->actions().at(index)->trigger();
@@ -85,12 +97,8 @@ TEST_F(Access, AnAclIsChangedEntryByEntryAndUndone) {
     child<QLineEdit>("digestPassword")->setText(QStringLiteral("wonder"));
     child<QDialog>("digest")->accept();
     const std::string id = zk::tree::digestId("alice:wonder");
-    EXPECT_EQ(acl().entry().id.id, id);
-    press("aclAdd");
-    acl().setEntry({zk::jute::kPermRead | zk::jute::kPermAdmin, {"world", "anyone"}});
-    acl().findChild<QTreeView*>()->setCurrentIndex(acl().model().index(0, 0));
-    acl().setEntry({zk::jute::kPermRead | zk::jute::kPermAdmin, {"world", "anyone"}});
-    press("aclReplace");
+    for (const int column : {AclModel::Create, AclModel::Delete, AclModel::Write})
+        click(0, column);
     EXPECT_EQ(at("/secret"), zk::jute::openAcl());
     press("aclApply");
     const std::vector<Acl> wanted{{zk::jute::kPermRead | zk::jute::kPermAdmin, {"world", "anyone"}},
@@ -113,8 +121,7 @@ TEST_F(Access, AnAclThatSomebodyElseChangedIsShownAndBroughtTogether) {
     };
     setByOther({mine, everyone});
     ASSERT_TRUE(open("/shared"));
-    acl().setEntry({zk::jute::kPermRead, {"ip", "10.0.0.2"}});
-    press("aclAdd");
+    acl().model().add({zk::jute::kPermRead, {"ip", "10.0.0.2"}});
     setByOther({theirs, mine, everyone});
     press("aclApply");
     press("merge");
@@ -129,8 +136,7 @@ TEST_F(Access, NothingIsAppliedWhileAnotherZnodeIsRead) {
     make("/left");
     make("/next");
     ASSERT_TRUE(open("/left"));
-    acl().setEntry({zk::jute::kPermRead, {"ip", "10.0.0.1"}});
-    press("aclAdd");
+    acl().model().add({zk::jute::kPermRead, {"ip", "10.0.0.1"}});
     page().open("/next"); // whose ACL does not stand there yet
     acl().apply();
     acl().applyBelow();
@@ -147,11 +153,129 @@ TEST_F(Access, WrongEntriesAreNamedAtOnce) {
     make("/a");
     ASSERT_TRUE(open("/a"));
     for (const Acl& wrong : {Acl{31, {"world", "me"}}, Acl{31, {"digest", "alice"}}, Acl{31, {"ip", "here"}},
-                             Acl{31, {"", ""}}}) {
-        acl().setEntry(wrong);
-        press("aclAdd");
-        EXPECT_EQ(acl().model().rowCount(), 1) << wrong.id.scheme;
+                             Acl{31, {"", ""}}, Acl{31, {"auth", "alice"}}, Acl{31, {"digest", "alice:x"}}}) {
+        acl().model().add(wrong);
+        EXPECT_TRUE(isShown("aclProblem")) << wrong.id.scheme;
+        for (const char* name : {"aclApply", "aclBelow"})
+            EXPECT_FALSE(child<QPushButton>(name)->isEnabled()) << wrong.id.scheme;
+        press("aclDiscard");
+        EXPECT_FALSE(isShown("aclProblem"));
     }
+}
+
+TEST_F(Access, ClearedBoxesAreAppliedWithoutAnotherStep) {
+    make("/a");
+    ASSERT_TRUE(open("/a"));
+    click(0, AclModel::Create);
+    QTest::keyClick(&table(), Qt::Key_Right);
+    QTest::keyClick(&table(), Qt::Key_Space);
+    EXPECT_EQ(page().unsaved(), 1);
+    press("aclApply");
+    ASSERT_TRUE(wait([this] { return isShown("aclReadBack"); })) << notice().toStdString();
+    EXPECT_EQ(aclText(at("/a")).toStdString(), "world:anyone rwa");
+    click(0, AclModel::Write);
+    EXPECT_FALSE(isShown("aclReadBack")) << "the table no longer shows the server's ACL";
+}
+
+TEST_F(Access, TextInAnOpenEditorIsApplied) {
+    make("/a");
+    ASSERT_TRUE(open("/a"));
+    press("aclAdd");
+    auto* scheme = shownChild<QComboBox>(acl(), "aclScheme");
+    ASSERT_NE(scheme, nullptr);
+    QTest::keyClicks(scheme, QStringLiteral("ip"));
+    QTest::keyClick(scheme, Qt::Key_Tab);
+    ASSERT_NE(idEditor(), nullptr);
+    QTest::keyClicks(idEditor(), QStringLiteral("10.0.0.7"));
+    press("aclApply"); // Like the button's shortcut, this does not move the focus.
+    ASSERT_TRUE(wait([this] { return isShown("aclReadBack"); })) << notice().toStdString();
+    EXPECT_EQ(aclText(at("/a")).toStdString(), "world:anyone cdrwa, ip:10.0.0.7 r");
+}
+
+TEST_F(Access, EscapeRestoresACellAndAnOpenEditorStaysWithItsZnode) {
+    const std::vector<Acl> both{zk::jute::openAcl().front(), {zk::jute::kPermRead, {"ip", "10.0.0.1"}}};
+    make("/a", "", CreateMode::Persistent, both);
+    make("/b", "", CreateMode::Persistent, both);
+    ASSERT_TRUE(open("/a"));
+    for (const bool cancels : {true, false}) {
+        click(1, AclModel::Id);
+        ASSERT_NE(idEditor(), nullptr);
+        QTest::keyClicks(idEditor(), QStringLiteral("10.0.0.2"));
+        if (cancels) QTest::keyClick(idEditor(), Qt::Key_Escape);
+        EXPECT_EQ(acl().modified(), !cancels);
+    }
+    page().open("/b");
+    ASSERT_TRUE(wait([this] { return acl().path() == "/b"; }));
+    EXPECT_EQ(idEditor(), nullptr);
+    EXPECT_EQ(acl().model().acl(), both);
+    page().open("/a");
+    ASSERT_TRUE(wait([this] { return acl().path() == "/a"; }));
+    EXPECT_EQ(acl().model().acl().back().id.id, "10.0.0.2");
+    press("aclDiscard");
+}
+
+TEST_F(Access, TheTableShowsWhatTheServerStored) {
+    make("/a");
+    bool authenticated = false;
+    console->session()->authenticate({"digest", "alice:wonder"}, console.get(),
+                                     [&](const auto& result) { authenticated = bool(result); });
+    ASSERT_TRUE(wait([&] { return authenticated; }));
+    ASSERT_TRUE(open("/a"));
+    acl().model().add({zk::jute::kPermAll, {"auth", ""}}); // The server replaces this entry.
+    press("aclApply");
+    ASSERT_TRUE(wait([this] { return isShown("aclReadBack"); })) << notice().toStdString();
+    const std::vector<Acl> stored{zk::jute::openAcl().front(),
+                                  {zk::jute::kPermAll, {"digest", zk::tree::digestId("alice:wonder")}}};
+    EXPECT_EQ(acl().model().acl(), stored);
+}
+
+TEST_F(Access, ALockOutNeedsConfirmation) {
+    make("/a");
+    ASSERT_TRUE(open("/a"));
+    click(0, AclModel::Admin);
+    EXPECT_TRUE(isShown("aclLockOut"));
+    for (const char* button : {"aclBelow", "aclApply"}) {
+        press(button);
+        auto* question = shownChild<QDialog>(acl(), "confirmation");
+        ASSERT_NE(question, nullptr) << button;
+        question->reject();
+    }
+    EXPECT_EQ(page().findChild<AclBelowDialog*>(), nullptr);
+    EXPECT_EQ(at("/a"), zk::jute::openAcl());
+    press("aclApply");
+    press("confirmAction");
+    EXPECT_TRUE(wait([this] { return aclText(at("/a")) == u"world:anyone cdrw"; }));
+}
+
+TEST_F(Access, AQuotaIsNotSetWithAnotherNumberThanTheTypedOne) {
+    make("/a");
+    ASSERT_TRUE(go("/a"));
+    page().tabs().setCurrentWidget(&page().quotaPage());
+    auto* apply = child<QPushButton>("quotaApply");
+    ASSERT_TRUE(wait([&] { return apply->isEnabled(); }));
+    console->window().activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&console->window()));
+    const QSignalSpy clicks(apply, &QPushButton::clicked);
+    auto* limit = child<QSpinBox>("softCount");
+    limit->setValue(10);
+    const auto clickApply = [&] {
+        QTest::mouseClick(console->window().windowHandle(), Qt::LeftButton, {},
+                          apply->mapTo(&console->window(), apply->rect().center()));
+    };
+    limit->setFocus();
+    limit->selectAll();
+    QTest::keyClick(limit, Qt::Key_Delete); // The field would silently return to 10.
+    QTest::keyClick(limit, Qt::Key_Return);
+    EXPECT_FALSE(limit->hasAcceptableInput());
+    QTest::keyClick(limit, Qt::Key_S, Qt::AltModifier);
+    EXPECT_FALSE(apply->isDown());
+    clickApply();
+    EXPECT_EQ(clicks.count(), 0);
+    EXPECT_TRUE(limit->hasFocus());
+    QTest::keyClicks(limit, QStringLiteral("7"));
+    clickApply();
+    ASSERT_TRUE(wait([this] { return page().quotaPage().quota().set; })) << notice().toStdString();
+    EXPECT_EQ(page().quotaPage().quota().limits.count, 7);
 }
 
 TEST_F(Access, OneAclForAllBelowAfterAPreview) {
@@ -312,9 +436,11 @@ TEST_F(Access, ALockedConnectionChangesNone) {
     make("/app");
     connectAgain(true);
     ASSERT_TRUE(open("/app"));
-    for (const char* name : {"aclAdd", "aclReplace", "aclRemove", "aclApply", "aclBelow"})
+    for (const char* name : {"aclAdd", "aclDigest", "aclRemove", "aclApply", "aclBelow"})
         EXPECT_FALSE(child<QPushButton>(name, &acl())->isEnabled()) << name;
     EXPECT_EQ(child<QPushButton>("aclApply", &acl())->toolTip(), QStringLiteral("Read-only connection."));
+    click(0, AclModel::Write);
+    EXPECT_FALSE(acl().modified());
     acl().model().setAcl(readOnly);
     acl().apply();
     acl().applyBelow();

@@ -60,8 +60,7 @@ TEST_F(ProductionPages, ReviewAndConflictDialogsNameTheTargetAndDoNotAskTwice) {
 
 TEST_F(ProductionPages, AnAclChangeAsksFirst) {
     page().tabs().setCurrentWidget(&page().aclPage());
-    page().aclPage().setEntry({zk::jute::kPermRead, {"ip", "10.0.0.1"}});
-    press("aclAdd");
+    page().aclPage().model().add({zk::jute::kPermRead, {"ip", "10.0.0.1"}});
     press("aclApply");
     answer(Qt::Key_Escape);
     EXPECT_EQ(aclOf("/config").acl, zk::jute::openAcl());
