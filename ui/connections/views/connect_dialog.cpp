@@ -218,6 +218,7 @@ void ConnectDialog::makeFields(const QStringList& recent) {
     hosts_->lineEdit()->setAccessibleName(tr("Hosts"));
     hosts_->setCompleter(nullptr); // half a connect string must not become another ensemble's
     hosts_->lineEdit()->selectAll();
+    chroot_->setObjectName(QStringLiteral("chroot"));
     chroot_->setFont(fixedFont());
     timeout_->setRange(1, 3600);
     timeout_->setValue(30);
@@ -443,7 +444,9 @@ void ConnectDialog::judge() {
     problem_->setVisible(!problem.isEmpty());
     connect_->setEnabled(problem.isEmpty());
     // Passwords may be given when it is opened.
+    const std::string chroot = chroot_->text().trimmed().toStdString();
     save_->setEnabled(!entered.name.isEmpty() && !sasl_->lacksKeyTab() &&
+                      (chroot.empty() || zk::tree::isValidPath(chroot)) &&
                       zk::client::parseConnectString(entered.hosts.toStdString()));
     diagnose_->setEnabled(problem.isEmpty());
 }

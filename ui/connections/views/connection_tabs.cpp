@@ -141,6 +141,13 @@ int ConnectionTabs::unsaved(const Session* session) const {
     return tab < 0 ? 0 : browserOf(tab)->unsaved();
 }
 
+QWidget* ConnectionTabs::makeBanner(Session* session, QWidget* parent) {
+    auto* strip = new LinkStrip(session, parent);
+    connect(strip, &LinkStrip::diagnosisAsked, this, [this, session] { Q_EMIT diagnosisAsked(session); });
+    connect(strip, &LinkStrip::changeAsked, this, [this, session] { Q_EMIT changeAsked(session); });
+    return strip;
+}
+
 void ConnectionTabs::add(Session* session, const Connection& connection) {
     auto* page = new QWidget(place_);
     Browser* browser = makeBrowser(page);
@@ -149,13 +156,10 @@ void ConnectionTabs::add(Session* session, const Connection& connection) {
     browser->setSession(session);
     browser->setConnection(connection);
     if (saved_ != nullptr) cares_[browser] = saved_->careOf(connection);
-    auto* strip = new LinkStrip(session, page);
-    connect(strip, &LinkStrip::diagnosisAsked, this, [this, session] { Q_EMIT diagnosisAsked(session); });
-    connect(strip, &LinkStrip::changeAsked, this, [this, session] { Q_EMIT changeAsked(session); });
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(strip);
+    column->addWidget(makeBanner(session, page));
     column->addWidget(browser, 1);
     place_->addWidget(page);
     int tab = 0;

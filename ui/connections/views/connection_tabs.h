@@ -37,6 +37,8 @@ class ConnectionTabs : public QWidget {
     void bringToFront(Session* session);
     // Makes the session's tab the last one.
     void moveToEnd(const Session* session);
+    // Creates a banner that shows the session's connection problems. Its buttons emit this object's signals.
+    QWidget* makeBanner(Session* session, QWidget* parent);
     void step(int by); // to the next tab, or the one before
     Browser& current() const;
     int count() const;

@@ -39,7 +39,8 @@ QString spanText(zk::Duration span) {
 
 LinkStrip::LinkStrip(Session* session, QWidget* parent)
     : QFrame(parent), session_(session), text_(new QLabel(this)), remedy_(new QPushButton(this)),
-      retry_(new QPushButton(tr("Tr&y again"), this)), change_(new QPushButton(this)),
+      retry_(new QPushButton(tr("Tr&y again"), this)),
+      renew_(new QPushButton(tr("Open a new session"), this)), change_(new QPushButton(this)),
       diagnose_(new QPushButton(tr("&Diagnose\u2026"), this)), close_(new QToolButton(this)) {
     setObjectName(QStringLiteral("notice"));
     setAccessibleName(tr("Connection status"));
@@ -56,10 +57,14 @@ LinkStrip::LinkStrip(Session* session, QWidget* parent)
     connect(remedy_, &QPushButton::clicked, session, &Session::remedyAsked);
     retry_->setObjectName(QStringLiteral("retryLogin"));
     connect(retry_, &QPushButton::clicked, session, &Session::retry);
+    renew_->setObjectName(QStringLiteral("newSession"));
+    renew_->setToolTip(
+        tr("Stop waiting for this session. Its ephemeral znodes are deleted when it expires."));
+    connect(renew_, &QPushButton::clicked, session, &Session::retry);
     change_->setObjectName(QStringLiteral("changeLink"));
     connect(change_, &QPushButton::clicked, this, &LinkStrip::changeAsked);
     connect(close_, &QToolButton::clicked, this, [this] {
-        told_ = false;
+        expiry_.clear();
         refresh();
     });
     auto* sign = new QLabel(this);
@@ -71,6 +76,7 @@ LinkStrip::LinkStrip(Session* session, QWidget* parent)
     row->addWidget(text_, 1);
     row->addWidget(remedy_);
     row->addWidget(retry_);
+    row->addWidget(renew_);
     row->addWidget(change_);
     row->addWidget(diagnose_);
     row->addWidget(close_);
@@ -88,6 +94,7 @@ void LinkStrip::say(const QString& sentence, bool offersDiagnosis, bool stays) {
     setAccessibleDescription(sentence);
     remedy_->hide();
     retry_->hide();
+    renew_->hide();
     diagnose_->setVisible(offersDiagnosis);
     change_->setText(tr("C&hange\u2026"));
     change_->setVisible(offersDiagnosis && !wasConnected_);
@@ -101,13 +108,13 @@ void LinkStrip::refresh() {
     switch (status.state) {
     case SessionState::Connected:
         wasConnected_ = true;
-        if (!told_) hide();
-        return;
+        return expiry_.isEmpty() ? hide() : say(expiry_, false, true);
     case SessionState::AuthFailed: return showAuthFailure(status);
     case SessionState::Connecting: break;
     default: return;
     }
-    if (told_) return;
+    wasConnected_ = wasConnected_ || status.session != 0; // The banner can be younger than the session.
+    if (!expiry_.isEmpty() && status.failedAttempts == 0) return;
     if (const auto& known = session_->absence(); !known.sentence.isEmpty()) {
         if (known.remedy.isEmpty()) return hide(); // it passes by itself
         say(known.sentence, false, false);
@@ -117,7 +124,7 @@ void LinkStrip::refresh() {
     if (status.loginStalled)
         return say(tr("Waiting for the SASL login.") + QLatin1Char('\n') + fromCore(status.lastError), true,
                    false);
-    if (!wasConnected_ && status.failedAttempts == 0) return hide();
+    if (!wasConnected_ && status.failedAttempts == 0 && status.lastError.empty()) return hide();
     const QString since = wasConnected_
                               ? tr("Disconnected for %1.").arg(spanText(status.disconnectedFor))
                               : tr("Unable to connect for %1.").arg(spanText(status.disconnectedFor));
@@ -129,12 +136,16 @@ void LinkStrip::refresh() {
                       ? tr("The session expires after %1 without a connection.").arg(spanText(timeout))
                       : tr("The session may have expired. The console will check after it reconnects."));
     if (!status.lastError.empty()) whole += QLatin1Char('\n') + fromCore(status.lastError);
+    if (status.lastError.english().find("ssl.trustStore.location") != std::string::npos)
+        whole += QLatin1Char('\n') +
+                 tr("In the console, this setting is “Trusted CAs” on the connection's TLS tab.");
     say(whole, true, false);
+    renew_->setVisible(wasConnected_ && status.failedAttempts > 0);
 }
 
 // The client does not reconnect after this failure, so only the user can start another attempt.
 void LinkStrip::showAuthFailure(const Status& status) {
-    told_ = false;
+    expiry_.clear();
     wasConnected_ = false; // The next attempt starts a new session.
     say(authProblemTitle(status.authProblem) + QLatin1Char('\n') + fromCore(status.lastError), true, false);
     change_->setText(authProblemAction(status.authProblem));
@@ -143,6 +154,7 @@ void LinkStrip::showAuthFailure(const Status& status) {
 
 void LinkStrip::expired() {
     const Status& status = session_->status();
+    wasConnected_ = false;
     if (status.state != SessionState::Expired) return; // it was left on purpose
     const auto& lost = status.lostEphemerals;
     QString whole = tr("Session %1 has expired. A new session was opened, and the watches were restored.")
@@ -159,8 +171,10 @@ void LinkStrip::expired() {
                                     : tr("%Ln ephemeral znodes were deleted: %1.", nullptr, count);
         whole += QLatin1Char(' ') + deleted.arg(listed(named));
     }
-    told_ = true;
-    say(whole, false, true);
+    // Only an unusual cause names a server.
+    if (!status.lastError.values().empty()) whole += QLatin1Char('\n') + fromCore(status.lastError);
+    expiry_ = whole;
+    say(expiry_, false, true);
 }
 
 } // namespace viv

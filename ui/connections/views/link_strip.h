@@ -37,10 +37,10 @@ class LinkStrip : public QFrame {
 
     QPointer<Session> session_;
     QLabel* text_;
-    QPushButton *remedy_, *retry_, *change_, *diagnose_;
+    QPushButton *remedy_, *retry_, *renew_, *change_, *diagnose_;
     QToolButton* close_;
     bool wasConnected_ = false;
-    bool told_ = false; // of an expired session: it stays until it is closed
+    QString expiry_; // The message about an expired session, until the user closes it.
 };
 
 // "12 s", "3 min", in the user's language.

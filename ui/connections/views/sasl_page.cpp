@@ -42,6 +42,9 @@ SaslPage::SaslPage(QWidget* parent)
     connect(section_, &QComboBox::currentIndexChanged, this, &SaslPage::applySection);
     for (QLineEdit* field : {user_, password_, principal_, ticketCache_, service_, realm_})
         connect(field, &QLineEdit::textChanged, this, &SaslPage::changed);
+    // The realm in a server principal overrides the realm field.
+    connect(service_, &QLineEdit::textChanged, this,
+            [this](const QString& service) { realm_->setEnabled(!service.contains(u'@')); });
     connect(keyTab_, &FileField::changed, this, &SaslPage::changed);
     connect(canonicalize_, &QCheckBox::toggled, this, &SaslPage::changed);
     refresh();

@@ -35,7 +35,7 @@ TlsPage::TlsPage(QWidget* parent)
     password_->setAccessibleName(tr("Key password"));
     trustPassword_->setObjectName(QStringLiteral("trustPassword"));
     trustPassword_->setEchoMode(QLineEdit::Password);
-    trustPassword_->setPlaceholderText(tr("only for PKCS12 and JKS"));
+    trustPassword_->setPlaceholderText(tr("PKCS12, JKS"));
     trustPassword_->setAccessibleName(tr("Trust store password"));
     files_->setObjectName(QStringLiteral("filesCertificates"));
     server_->setObjectName(QStringLiteral("serverCertificate"));

@@ -140,9 +140,13 @@ QVariant ActivityTable::data(const QModelIndex& index, int role) const {
 }
 
 QVariant ActivityTable::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return QStringList{tr("Time"), tr("Event"), tr("Path"), tr("Old value"), tr("New value"), tr("Session")}
-        .value(section);
+    if (orientation != Qt::Horizontal) return {};
+    if (section == Owner && role == Qt::ToolTipRole)
+        return tr("The session that owns the ephemeral znode. Another session may have made the change.");
+    if (role != Qt::DisplayRole) return {};
+    const QStringList titles{tr("Time"),      tr("Event"),     tr("Path"),
+                             tr("Old value"), tr("New value"), tr("Ephemeral owner")};
+    return titles.value(section);
 }
 
 void BusiestTable::setPaths(std::vector<zk::acts::BusyPath> paths) {

@@ -141,6 +141,11 @@ void ActivityPage::arrange() {
     column->addWidget(status_);
     column->addWidget(notice_);
     column->addWidget(splitter, 1);
+    auto* authors = new CutLabel(tr("ZooKeeper does not report who made a change. Sessions shows likely "
+                                    "writers, and History shows the session of each write."),
+                                 this);
+    makeQuiet(*authors);
+    column->addWidget(authors);
     setTabOrder(path_, start_);
     setTabOrder(start_, pause_);
     setTabOrder(pause_, clear_);

@@ -5,6 +5,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
+#include "ui/connections/views/connection_tabs.h"
 #include "ui/operate/models/health_summary.h"
 #include "ui/operate/views/activity_page.h"
 #include "ui/operate/views/commands_page.h"
@@ -43,6 +44,7 @@ EnsemblePages::EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
+    column->addWidget(connections.makeBanner(&health.session(), this));
     column->addLayout(makeHeader());
     tabs_ = new QTabBar(this);
     tabs_->setObjectName(QStringLiteral("operateTabs"));

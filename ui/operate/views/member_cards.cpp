@@ -127,6 +127,8 @@ void MemberCards::refresh() {
     const HealthSummary summary = summarizeHealth(report);
     title_->setText(tr("ENSEMBLE · %1").arg(health_->session().name()));
     responding_->setText(respondingText(report));
+    // If no server responds, the worst finding already reports that.
+    responding_->setVisible(summary.responding > 0 || summary.problems == 0);
     problem_->setVisible(summary.problems > 0);
     if (summary.problems > 0) problem_->setText(fromCore(report.findings.front().title));
     setTextColour(*problem_, healthColour(summary.level, themeOf(*this)));

@@ -24,6 +24,13 @@ namespace viv {
 
 static constexpr int kEnsembleListWidth = 208, kNarrowestEnsembleList = 150;
 
+// A connection whose login has failed is not healthy, whatever its servers report.
+static void markFailedLogin(EnsembleList::Row& row, const Session* session) {
+    if (session == nullptr || session->status().state != zk::client::SessionState::AuthFailed) return;
+    row.status = OperateWorkspace::tr("login failed");
+    row.level = HealthLevel::Critical;
+}
+
 OperateWorkspace::OperateWorkspace(MonitoredEnsembles& monitored, OpenDirectories& directories,
                                    ConnectionTabs& tabs, const Connections& saved, QWidget* parent)
     : QFrame(parent), monitored_(monitored), directories_(directories), tabs_(tabs), saved_(saved) {
@@ -107,6 +114,9 @@ EnsemblePages* OperateWorkspace::current() {
     pages_[health] = made;
     stack_->addWidget(made);
     connect(made, &EnsemblePages::znodeRequested, this, &OperateWorkspace::znodeRequested);
+    connect(&health->session(), &Session::statusChanged, made, [this, health] {
+        if (health->session().status().state == zk::client::SessionState::AuthFailed) refresh();
+    });
     connect(made, &EnsemblePages::saved, this, &OperateWorkspace::saved);
     connect(made, &EnsemblePages::failed, this,
             [this, health](const QString& message) { Q_EMIT failed(&health->session(), message); });
@@ -143,6 +153,7 @@ EnsembleList::Row OperateWorkspace::rowOf(const Browser& browser) {
     } else if (browser.session()->connected()) {
         row.status = tr("connected");
     }
+    markFailedLogin(row, browser.session());
     row.inFront = directory_ == nullptr && &browser == &tabs_.current();
     row.choose = [this, session = QPointer<Session>(browser.session())] {
         tabs_.bringToFront(session.data());
@@ -171,6 +182,7 @@ EnsembleList::Row OperateWorkspace::rowOf(OpenLab& lab) {
         row.status = summary.text;
         row.level = summary.level;
     }
+    markFailedLogin(row, lab.session());
     row.inFront =
         directory_ == nullptr && lab.session() != nullptr && lab.session() == tabs_.current().session();
     row.choose = [this, chosen = QPointer<OpenLab>(&lab)] {

@@ -201,9 +201,8 @@ void NodeTree::onStatus() {
     else if (!session_->absence().sentence.isEmpty())
         setEmptyText(session_->absence().sentence);
     else if (!status.lastError.empty())
-        setEmptyText(tr("No server has responded yet. %1\n\nCheck the hosts and ports, and make sure that a "
-                        "server is running. The console keeps trying to connect.")
-                         .arg(fromCore(status.lastError)));
+        setEmptyText(tr("There is no connection yet. The message above shows the cause. The console keeps "
+                        "trying to connect."));
     else
         setEmptyText(tr("Connecting\u2026"));
 }

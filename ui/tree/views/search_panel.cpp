@@ -92,9 +92,10 @@ QWidget* SearchPanel::makeQuestion() {
     go_->setObjectName(QStringLiteral("go"));
     go_->setIcon(icon(QStringLiteral("search")));
     connect(go_, &QPushButton::clicked, this, &SearchPanel::startOrStop);
-    connect(text_, &QLineEdit::returnPressed, this, [this] {
-        if (search_ == nullptr) startOrStop();
-    });
+    for (const QLineEdit* each : {text_, root_})
+        connect(each, &QLineEdit::returnPressed, this, [this] {
+            if (search_ == nullptr) startOrStop();
+        });
     auto* first = new QHBoxLayout;
     first->setSpacing(8);
     first->addWidget(text_, 3);

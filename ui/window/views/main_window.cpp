@@ -426,7 +426,8 @@ void MainWindow::change(Session* session) {
     const bool isSaved = saved_ != nullptr && saved_->rowOf(one.name) >= 0;
     connector_->change(one, *session, [this, isSaved, former = QPointer<Session>(session)] {
         if (!former || former->connected() || connections_->unsaved(former) > 0) return;
-        if (!isSaved || former->status().state == zk::client::SessionState::AuthFailed)
+        const zk::client::Status& status = former->status();
+        if (!isSaved || status.session == 0 || status.state == zk::client::SessionState::AuthFailed)
             Q_EMIT closeSessionAsked(former);
     });
 }

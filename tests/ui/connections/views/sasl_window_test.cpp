@@ -22,6 +22,7 @@
 #include <QGuiApplication>
 #include <QLabel>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QPushButton>
 #include <QSpinBox>
 #include <QTabWidget>
@@ -207,6 +208,92 @@ TEST_F(SaslWindow, TryAgainRepeatsTheLoginOfTheTabAndOfItsMonitor) {
     EXPECT_TRUE(wait([this] { return !monitorHasNoSession(); }));
 }
 
+TEST_F(SaslWindow, OperateShowsARejectedLoginAndItsRemedy) {
+    startServer();
+    logIn(QStringLiteral("wrong"));
+    ASSERT_TRUE(failsWith(Problem::WrongPassword));
+    showOperatePage(OperatePage::Health);
+    ASSERT_TRUE(wait([this] { return health().report()->quorum.exists; }));
+    EXPECT_TRUE(textOf("linkState").starts_with("The user name or the password is wrong."));
+    EXPECT_EQ(textOf("findingTitle"), "The checks are incomplete because the login failed");
+    EXPECT_TRUE(visible<QListWidget>("ensembles")->item(1)->toolTip().endsWith(u": login failed"));
+    savePicture(console->window(), "sasl-operate");
+    ASSERT_NE(visible<QPushButton>("changeLink"), nullptr);
+    press("changeLink");
+    typeLogin(secret);
+    press("connect");
+    ASSERT_TRUE(connected()) << whyNot();
+    EXPECT_EQ(console->sessions().size(), 1U);
+    showOperatePage(OperatePage::Health);
+    EXPECT_TRUE(wait([this] { return textOf("findingTitle") == "No problems found"; }));
+    EXPECT_EQ(textOf("linkState"), "");
+}
+
+TEST_F(SaslWindow, ChangingASavedConnectionThatNeverWorkedReplacesItsTab) {
+    startServer(false);
+    Connection wrong = plain();
+    wrong.name = QStringLiteral("shop");
+    wrong.tls.on = true;
+    console->saved().put(wrong);
+    console->window().connector().open(wrong);
+    ASSERT_TRUE(wait([this] { return visible<QPushButton>("changeLink") != nullptr; }));
+    press("changeLink");
+    field<QLineEdit>("chroot")->setText(QStringLiteral("0"));
+    EXPECT_FALSE(field<QPushButton>("saveOnly")->isEnabled()) << "the chroot would become part of the port";
+    field<QLineEdit>("chroot")->clear();
+    field<QCheckBox>("tlsOn")->setChecked(false);
+    press("connect");
+    ASSERT_TRUE(connected()) << whyNot();
+    EXPECT_EQ(console->sessions().size(), 1U);
+}
+
+class RecreatedServer : public SaslWindow {
+  protected:
+    // Connects, lets the session see more writes than a new server will have, and recreates the server.
+    void connectAndRecreate(int timeoutSeconds) {
+        startServer(false);
+        Connection connection = plain();
+        connection.timeoutSeconds = timeoutSeconds;
+        console->window().connector().open(connection);
+        ASSERT_TRUE(connected()) << whyNot();
+        for (int index = 0; index < 100; ++index)
+            console->session()->create("/old" + std::to_string(index), "", zk::jute::CreateMode::Persistent,
+                                       console.get(), [](const auto&) {});
+        ASSERT_TRUE(wait([this] { return tree().model().indexOf("/old99").isValid(); }));
+        host.reset();
+        ASSERT_TRUE(QDir(folder.filePath(QStringLiteral("data"))).removeRecursively());
+        startServer(false);
+    }
+    bool bannerHas(const char* text) {
+        return wait([&] { return textOf("linkState").find(text) != std::string::npos; });
+    }
+    bool showsNewTree() {
+        return connected() && wait([this] {
+                   return !tree().model().indexOf("/old99").isValid() &&
+                          tree().model().indexOf("/zookeeper").isValid();
+               });
+    }
+};
+
+TEST_F(RecreatedServer, GetsANewSessionAfterTheTimeoutAndTheCauseIsShown) {
+    connectAndRecreate(3);
+    EXPECT_TRUE(bannerHas("A new session was opened")) << textOf("linkState");
+    EXPECT_TRUE(showsNewTree());
+    savePicture(console->window(), "recreated-renewed");
+    host.reset();
+    EXPECT_TRUE(bannerHas("Disconnected for")) << "the old message must not hide a new outage";
+}
+
+TEST_F(RecreatedServer, TheBannerOffersANewSessionAtOnce) {
+    connectAndRecreate(30);
+    ASSERT_TRUE(bannerHas("because the server was recreated")) << textOf("linkState");
+    savePicture(console->window(), "recreated");
+    ASSERT_NE(visible<QPushButton>("newSession"), nullptr);
+    press("newSession");
+    EXPECT_TRUE(showsNewTree());
+    EXPECT_EQ(textOf("linkState"), "");
+}
+
 TEST_F(SaslWindow, AJaasFileIsImportedByItsSections) {
     startServer();
     QFile file(folder.filePath(QStringLiteral("kafka_jaas.conf")));
@@ -256,16 +343,17 @@ TEST_F(SaslWindow, TheAclEditorOffersTheSaslNameAndWarnsOfALockOut) {
     AclPage& acl = page().aclPage();
     page().tabs().setCurrentIndex(2);
     EXPECT_NE(textOf("mayDo").find("sasl:jo"), std::string::npos) << textOf("mayDo");
-    acl.findChild<QTreeView*>()->setCurrentIndex(acl.model().index(0, 0));
-    acl.setEntry({zk::jute::kPermAll, {"sasl", "ann"}});
-    press("aclReplace");
+    acl.model().setAcl({{zk::jute::kPermRead, {"sasl", "ann"}}});
     EXPECT_NE(textOf("aclLockOut"), "");
     savePicture(console->window(), "sasl-acl");
     press("aclMe");
-    press("aclReplace");
     EXPECT_EQ(textOf("aclLockOut"), "");
+    press("aclAdd");
+    savePicture(console->window(), "sasl-acl-editing");
+    press("aclRemove");
     press("aclApply");
-    const std::vector<zk::jute::Acl> mine{{zk::jute::kPermAll, {"sasl", "jo"}}};
+    const std::vector<zk::jute::Acl> mine{{zk::jute::kPermRead, {"sasl", "ann"}},
+                                          {zk::jute::kPermAll, {"sasl", "jo"}}};
     EXPECT_TRUE(wait([&] { return acl.readAcl() == mine; })) << notice().toStdString();
 }
 
