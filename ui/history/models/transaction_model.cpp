@@ -1,6 +1,7 @@
 #include "ui/history/models/transaction_model.h"
 
 #include "ui/bridge/text.h"
+#include "ui/bridge/written_file.h"
 #include "ui/common/models/theme.h"
 #include "ui/history/models/history_moments.h"
 #include "ui/history/models/open_directory.h"
@@ -10,7 +11,6 @@
 #include <QFont>
 #include <QGuiApplication>
 #include <QRegularExpression>
-#include <QSaveFile>
 
 #include <algorithm>
 #include <ostream>
@@ -27,24 +27,6 @@ struct SelectedOperations {
     zk::Sentence range;
 };
 
-// Lets a std::ostream write to a QSaveFile, which does the buffering.
-class SaveFileBuffer : public std::streambuf {
-  public:
-    explicit SaveFileBuffer(QSaveFile& file) : file_(file) {}
-
-  protected:
-    std::streamsize xsputn(const char* bytes, std::streamsize count) override {
-        return std::max<qint64>(file_.write(bytes, count), 0);
-    }
-    int_type overflow(int_type byte) override {
-        if (byte == traits_type::eof()) return traits_type::not_eof(byte);
-        return file_.putChar(traits_type::to_char_type(byte)) ? byte : traits_type::eof();
-    }
-
-  private:
-    QSaveFile& file_;
-};
-
 // Returns an error message, or an empty string on success.
 QString writeOperations(const zk::inspect::Selection& selection, const QString& name,
                         const zk::inspect::OnProgress& report) {
@@ -53,16 +35,10 @@ QString writeOperations(const zk::inspect::Selection& selection, const QString& 
     const Format format = suffix == QLatin1String("csv")             ? Format::Csv
                           : suffix.startsWith(QLatin1String("json")) ? Format::JsonLines
                                                                      : Format::Text;
-    QSaveFile file(name);
-    if (file.open(QIODevice::WriteOnly)) {
-        SaveFileBuffer buffer(file);
-        std::ostream out(&buffer);
+    return writeStreamedFile(name, [&](std::ostream& out) {
         const auto written = selection.write(out, format, report);
-        if (!written && out) return fromCore(written.error().sentence());
-        if (out && file.commit()) return {};
-    }
-    return TransactionModel::tr("%1 could not be written: %2. Choose another location.")
-        .arg(name, file.errorString());
+        return written ? QString() : fromCore(written.error().sentence());
+    });
 }
 
 bool isAmongDataFiles(const QString& file, const zk::inspect::Files& files) {
