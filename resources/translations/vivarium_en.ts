@@ -588,13 +588,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln znodes already exist and are skipped.</source>
-        <translation>
-            <numerusform>%Ln znode already exists and is skipped.</numerusform>
-            <numerusform>%Ln znodes already exist and are skipped.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln znodes remain.</source>
         <translation>
             <numerusform>%Ln znode remains.</numerusform>
@@ -602,17 +595,38 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln znodes were skipped, because the operation failed on their descendants.</source>
-        <translation>
-            <numerusform>%Ln znode was skipped, because the operation failed on one of its descendants.</numerusform>
-            <numerusform>%Ln znodes were skipped, because the operation failed on their descendants.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln znodes are skipped, because they were modified or deleted in the meantime.</source>
         <translation>
             <numerusform>%Ln znode is skipped, because it was modified or deleted in the meantime.</numerusform>
             <numerusform>%Ln znodes are skipped, because they were modified or deleted in the meantime.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are expected to fail, for the reasons in the list.</source>
+        <translation>
+            <numerusform>%Ln znode is expected to fail, for the reason in the list.</numerusform>
+            <numerusform>%Ln znodes are expected to fail, for the reasons in the list.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Overwriting replaces the ACL of %Ln existing znodes, which changes who can access them.</source>
+        <translation>
+            <numerusform>Overwriting replaces the ACL of %Ln existing znode, which changes who can access it.</numerusform>
+            <numerusform>Overwriting replaces the ACL of %Ln existing znodes, which changes who can access them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes have changed at the destination since the comparison, and are not written. Compare again to review them.</source>
+        <translation>
+            <numerusform>%Ln znode has changed at the destination since the comparison, and is not written. Compare again to review it.</numerusform>
+            <numerusform>%Ln znodes have changed at the destination since the comparison, and are not written. Compare again to review them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are skipped, for the reasons in the list.</source>
+        <translation>
+            <numerusform>%Ln znode is skipped, for the reason in the list.</numerusform>
+            <numerusform>%Ln znodes are skipped, for the reasons in the list.</numerusform>
         </translation>
     </message>
 </context>
@@ -852,6 +866,13 @@
         <translation>
             <numerusform>Rest&amp;ore %Ln znode</numerusform>
             <numerusform>Rest&amp;ore %Ln znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln copied znodes are expected to remain at the source. For example, %1 cannot be deleted: %2.</source>
+        <translation>
+            <numerusform>%Ln copied znode is expected to remain at the source. %1 cannot be deleted: %2.</numerusform>
+            <numerusform>%Ln copied znodes are expected to remain at the source. For example, %1 cannot be deleted: %2.</numerusform>
         </translation>
     </message>
 </context>

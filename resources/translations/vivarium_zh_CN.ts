@@ -2117,10 +2117,6 @@
         <translation>分号后的客户端端口必须是 1 到 65535 之间的数字</translation>
     </message>
     <message>
-        <source>TLS is supported only on client ports</source>
-        <translation>只有客户端端口支持 TLS</translation>
-    </message>
-    <message>
         <source>the server has no thread pools; it uses one thread for requests and one for disk I/O</source>
         <translation>服务器没有线程池；它用一个线程处理请求，一个线程读写磁盘</translation>
     </message>
@@ -3941,10 +3937,6 @@
         <translation>无法锁定 %1：%2</translation>
     </message>
     <message>
-        <source>cannot set the permissions of %1: %2</source>
-        <translation>无法设置 %1 的权限：%2</translation>
-    </message>
-    <message>
         <source>cannot access %1: %2</source>
         <translation>无法访问 %1：%2</translation>
     </message>
@@ -5057,10 +5049,6 @@
         <translation>服务器 %1 上增长最快，当时它最繁忙的客户端是 %2。</translation>
     </message>
     <message>
-        <source>Down: %1.</source>
-        <translation>已宕机：%1。</translation>
-    </message>
-    <message>
         <source>Not responding: %1.</source>
         <translation>无响应：%1。</translation>
     </message>
@@ -5077,28 +5065,12 @@
         <translation>上次轮询失败。</translation>
     </message>
     <message>
-        <source>No server responds</source>
-        <translation>没有任何服务器响应</translation>
-    </message>
-    <message>
-        <source>The servers have failed, or cannot be reached from this machine.</source>
-        <translation>这些服务器已发生故障，或者无法从本机访问。</translation>
-    </message>
-    <message>
         <source>The ensemble has no quorum</source>
         <translation>集群未达到法定人数</translation>
     </message>
     <message>
         <source>It accepts no writes and no new sessions.</source>
         <translation>它不接受写入，也不接受新的会话。</translation>
-    </message>
-    <message>
-        <source>No monitored server is part of a quorum</source>
-        <translation>被监控的服务器都没有加入法定多数</translation>
-    </message>
-    <message>
-        <source>The state of the other voters is unknown.</source>
-        <translation>其他投票成员的状态未知。</translation>
     </message>
     <message>
         <source>More than one server acts as the leader</source>
@@ -5393,24 +5365,12 @@
         <translation>%1 不是此集群的成员。请使用以下地址之一：%2</translation>
     </message>
     <message>
-        <source>Only %1 of the %2 servers in the ensemble&apos;s configuration can be monitored. The client addresses of the others are unknown or unreachable from this machine.</source>
-        <translation>集群配置中有 %2 台服务器，但只能监控其中 %1 台。其余服务器的客户端地址未知，或无法从本机访问。</translation>
-    </message>
-    <message>
         <source>Add the client address of every server to the connect string.</source>
         <translation>请将每台服务器的客户端地址添加到连接字符串中。</translation>
     </message>
     <message>
         <source>The AdminServer of %1 cannot be used: %2.</source>
         <translation>无法使用 %1 的 AdminServer：%2。</translation>
-    </message>
-    <message>
-        <source>Check the AdminServer port. Because the connection uses TLS, the AdminServer must accept HTTPS (admin.forceHttps or admin.portUnification).</source>
-        <translation>请检查 AdminServer 端口。由于连接使用 TLS，AdminServer 必须接受 HTTPS（admin.forceHttps 或 admin.portUnification）。</translation>
-    </message>
-    <message>
-        <source>Check the AdminServer port, and admin.enableServer and admin.serverAddress in zoo.cfg.</source>
-        <translation>请检查 AdminServer 端口，以及 zoo.cfg 中的 admin.enableServer 和 admin.serverAddress。</translation>
     </message>
     <message>
         <source>Check the connect string and the credentials.</source>
@@ -7737,10 +7697,6 @@
         <translation>%1 禁用了 snapshot 命令（HTTP 503）。请设置 admin.snapshot.enabled=true 并重启服务器。</translation>
     </message>
     <message>
-        <source>%1 does not have the snapshot command, which requires ZooKeeper 3.9 or later. Copy the server&apos;s data directory instead.</source>
-        <translation>%1 没有 snapshot 命令，该命令需要 ZooKeeper 3.9 或更高版本。请改为复制服务器的数据目录。</translation>
-    </message>
-    <message>
         <source>%1 did not send a snapshot: %2</source>
         <translation>%1 没有发送快照：%2</translation>
     </message>
@@ -7775,14 +7731,6 @@
     <message>
         <source>%1 already exists. Choose another directory.</source>
         <translation>%1 已存在。请选择其他目录。</translation>
-    </message>
-    <message>
-        <source>The download failed: %1. Check the AdminServer port. Because the connection uses TLS, the AdminServer must accept HTTPS.</source>
-        <translation>下载失败：%1。请检查 AdminServer 端口。由于连接使用 TLS，AdminServer 必须接受 HTTPS。</translation>
-    </message>
-    <message>
-        <source>The download failed: %1. Check the AdminServer port, and admin.enableServer in zoo.cfg.</source>
-        <translation>下载失败：%1。请检查 AdminServer 端口，以及 zoo.cfg 中的 admin.enableServer。</translation>
     </message>
     <message>
         <source>the ensemble was reconfigured, and this server is now an observer</source>
@@ -8595,6 +8543,438 @@
     <message>
         <source>the summary is incomplete</source>
         <translation>摘要不完整</translation>
+    </message>
+    <message>
+        <source>the preview is incomplete</source>
+        <translation>预览不完整</translation>
+    </message>
+    <message>
+        <source>The server does not report this connection&apos;s identities, so the preview cannot predict every failure that an ACL may cause.</source>
+        <translation>服务器不报告此连接的身份，因此预览无法预测所有可能由 ACL 引起的失败。</translation>
+    </message>
+    <message>
+        <source>The sequence counter of %1 stays below the numbers of its children, because it is more than %2 behind or the ACL does not allow advancing it. New sequential znodes there will sort before the existing ones, and can fail with NodeExists. Parents affected: %3.</source>
+        <translation>%1 的顺序计数器仍将小于其子节点的序号，因为它落后超过 %2，或者 ACL 不允许推进它。在那里新建的顺序节点会排在现有节点之前，并可能因 NodeExists 而失败。受影响的父节点：%3。</translation>
+    </message>
+    <message>
+        <source>Parents that get a temporary ACL entry (%1, without read permission) until their children exist: %2.</source>
+        <translation>在子节点创建完毕之前带有临时 ACL 条目（%1，不含读权限）的父节点：%2。</translation>
+    </message>
+    <message>
+        <source>New znodes that this connection will not be able to delete again, because of their parent&apos;s ACL: %1.</source>
+        <translation>因父节点的 ACL 而无法再由此连接删除的新节点：%1。</translation>
+    </message>
+    <message>
+        <source>Sequence counters to advance: %1. Temporary children to create and delete for that: %2.</source>
+        <translation>要推进的顺序计数器：%1。为此要创建并删除的辅助子节点：%2。</translation>
+    </message>
+    <message>
+        <source>its parent will not exist</source>
+        <translation>其父节点将不存在</translation>
+    </message>
+    <message>
+        <source>its parent is ephemeral</source>
+        <translation>其父节点是临时节点</translation>
+    </message>
+    <message>
+        <source>its parent&apos;s ACL denies this</source>
+        <translation>其父节点的 ACL 不允许此操作</translation>
+    </message>
+    <message>
+        <source>its parent&apos;s ACL denies even reading</source>
+        <translation>其父节点的 ACL 连读取也不允许</translation>
+    </message>
+    <message>
+        <source>a child will remain</source>
+        <translation>将有子节点残留</translation>
+    </message>
+    <message>
+        <source>its ACL denies this</source>
+        <translation>其 ACL 不允许此操作</translation>
+    </message>
+    <message>
+        <source>Znodes that still have a temporary ACL entry and may lack their value: %1. Repeat the operation to finish them.</source>
+        <translation>仍带有临时 ACL 条目且可能还没有值的节点：%1。请再次执行该操作以完成这些节点。</translation>
+    </message>
+    <message>
+        <source>the sequence counter of its parent could not be advanced, so sequential creates there may fail with NodeExists. Cause: %1</source>
+        <translation>无法推进其父节点的顺序计数器，因此在那里创建顺序节点可能因 NodeExists 而失败。原因：%1</translation>
+    </message>
+    <message>
+        <source>%1 does not know the session, and its data is older than zxid %2, which the session has seen. It was probably recreated, or restored from a backup.</source>
+        <translation>%1 不认识该会话，且其数据早于会话已见过的 zxid %2。该服务器很可能已重建，或已从备份恢复。</translation>
+    </message>
+    <message>
+        <source>%1 did not resume the session (%2). It may have no quorum, or its data may be older than the session&apos;s, for example because the server was recreated.</source>
+        <translation>%1 没有恢复会话（%2）。它可能未达到法定人数，也可能其数据比会话见过的更旧，例如服务器已重建。</translation>
+    </message>
+    <message>
+        <source>ClickHouse part header</source>
+        <translation>ClickHouse 数据分片头</translation>
+    </message>
+    <message>
+        <source>standaloneEnabled=false requires at least one server.N line, but %1 has none; add the ensemble&apos;s servers to that file</source>
+        <translation>standaloneEnabled=false 要求至少有一个 server.N 行，但 %1 中没有；请把集群的服务器添加到该文件</translation>
+    </message>
+    <message>
+        <source>this server runs standalone, but its data comes from a member of an ensemble; if that ensemble still exists, stop this server and list all members in %1</source>
+        <translation>此服务器以单机模式运行，但它的数据来自某个集群的成员；如果该集群仍然存在，请停止此服务器，并在 %1 中列出所有成员</translation>
+    </message>
+    <message>
+        <source>the dynamic configuration file %1 defines no ensemble, so this server runs standalone; to join an ensemble, add its server.N lines to that file</source>
+        <translation>动态配置文件 %1 没有定义集群，因此此服务器以单机模式运行；要加入集群，请把集群的 server.N 行添加到该文件</translation>
+    </message>
+    <message>
+        <source>Makes the AdminServer accept only HTTPS, with the key in ssl.quorum.keyStore.location.</source>
+        <translation>使 AdminServer 只接受 HTTPS，并使用 ssl.quorum.keyStore.location 中的密钥。</translation>
+    </message>
+    <message>
+        <source>Makes the AdminServer accept both HTTP and HTTPS on its port. admin.forceHttps overrides this key.</source>
+        <translation>使 AdminServer 在其端口上同时接受 HTTP 和 HTTPS。admin.forceHttps 优先于此配置项。</translation>
+    </message>
+    <message>
+        <source>Requires the AdminServer&apos;s HTTPS clients to present a certificate that ssl.quorum.trustStore.location trusts.</source>
+        <translation>要求 AdminServer 的 HTTPS 客户端出示 ssl.quorum.trustStore.location 信任的证书。</translation>
+    </message>
+    <message>
+        <source>the line &quot;%1&quot; mentions the security setting %2, but does not set it; write each setting on its own line as name=value</source>
+        <translation>“%1”这一行提到了安全设置 %2，却没有设置它；请把每项设置单独写成一行，格式为 name=value</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; mentions the security setting %2, but is not a single -D option; write each option as -Dname=value, separate options with spaces, and do not put quotation marks around several options</source>
+        <translation>“%1”提到了安全设置 %2，但它不是单个 -D 选项；请把每个选项写成 -Dname=value，用空格分隔各个选项，不要用引号括住多个选项</translation>
+    </message>
+    <message>
+        <source>%1 is ignored, because the AdminServer is disabled</source>
+        <translation>%1 已被忽略，因为 AdminServer 未启用</translation>
+    </message>
+    <message>
+        <source>%1 requires a private key and a certificate; set ssl.quorum.keyStore.location to a PEM, PKCS12 or JKS file</source>
+        <translation>%1 需要私钥和证书；请把 ssl.quorum.keyStore.location 设为 PEM、PKCS12 或 JKS 文件</translation>
+    </message>
+    <message>
+        <source>%1. The AdminServer accepts only HTTP</source>
+        <translation>%1。AdminServer 只接受 HTTP</translation>
+    </message>
+    <message>
+        <source>client certificates cannot be verified without a trust store; set ssl.quorum.trustStore.location to a file of CA certificates</source>
+        <translation>没有信任库就无法验证客户端证书；请把 ssl.quorum.trustStore.location 设为包含 CA 证书的文件</translation>
+    </message>
+    <message>
+        <source>admin.portUnification still admits HTTP clients without a certificate; to refuse them, set admin.forceHttps=true</source>
+        <translation>admin.portUnification 仍然允许没有证书的 HTTP 客户端连接；要拒绝它们，请设置 admin.forceHttps=true</translation>
+    </message>
+    <message>
+        <source>the Prometheus endpoint does not support HTTPS</source>
+        <translation>Prometheus 端点不支持 HTTPS</translation>
+    </message>
+    <message>
+        <source>obsolete cipher suites are not offered (%1)</source>
+        <translation>不提供已过时的密码套件（%1）</translation>
+    </message>
+    <message>
+        <source>the list contains no supported cipher suite; add one such as TLS_AES_256_GCM_SHA384</source>
+        <translation>列表中没有受支持的密码套件；请添加一个，例如 TLS_AES_256_GCM_SHA384</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid AdminServer scheme. Use http or https.</source>
+        <translation>“%1”不是有效的 AdminServer 协议。请使用 http 或 https。</translation>
+    </message>
+    <message>
+        <source>The scheme http cannot use the certificates in %1. Use https, or omit the file.</source>
+        <translation>http 协议无法使用 %1 中的证书。请使用 https，或者不指定该文件。</translation>
+    </message>
+    <message>
+        <source>The history from %1 to %2 is missing, because the history file could not be written</source>
+        <translation>由于无法写入历史文件，%1 至 %2 的历史数据已缺失</translation>
+    </message>
+    <message>
+        <source>The history file is not open.</source>
+        <translation>历史文件未打开。</translation>
+    </message>
+    <message>
+        <source>The snapshot command was not sent, because the server&apos;s version is unknown. The command can corrupt the live data of Apache ZooKeeper 3.9.0 to 3.9.3 (ZOOKEEPER-4872). Open a copy of the server&apos;s data directory instead.</source>
+        <translation>未发送 snapshot 命令，因为服务器的版本未知。该命令可能损坏 Apache ZooKeeper 3.9.0 至 3.9.3 正在使用的数据（ZOOKEEPER-4872）。请改为打开服务器数据目录的副本。</translation>
+    </message>
+    <message>
+        <source>The snapshot command was not sent, because it requires ZooKeeper 3.9.4 or later. Open a copy of the server&apos;s data directory instead.</source>
+        <translation>未发送 snapshot 命令，因为它需要 ZooKeeper 3.9.4 或更高版本。请改为打开服务器数据目录的副本。</translation>
+    </message>
+    <message>
+        <source>The snapshot command was not sent, because it can corrupt this server&apos;s live data. Apache ZooKeeper 3.9.0 to 3.9.3 replays part of its log into the running tree (ZOOKEEPER-4872). Open a copy of the server&apos;s data directory instead, or upgrade to 3.9.4 or later.</source>
+        <translation>未发送 snapshot 命令，因为它可能损坏此服务器正在使用的数据。Apache ZooKeeper 3.9.0 至 3.9.3 会把部分日志重放到运行中的节点树（ZOOKEEPER-4872）。请改为打开服务器数据目录的副本，或者升级到 3.9.4 或更高版本。</translation>
+    </message>
+    <message>
+        <source>Not all members are known to be serving.</source>
+        <translation>无法确认所有成员都在提供服务。</translation>
+    </message>
+    <message>
+        <source>Add the client address of every server to the connect string. If none of them responds, check from another machine whether the servers are running.</source>
+        <translation>请将每台服务器的客户端地址添加到连接字符串中。如果它们都没有响应，请从另一台机器检查服务器是否在运行。</translation>
+    </message>
+    <message>
+        <source>Correct the user name and the password, or renew the Kerberos ticket, and connect again.</source>
+        <translation>请更正用户名和密码，或续期 Kerberos 票据，然后重新连接。</translation>
+    </message>
+    <message>
+        <source>No longer observed: %1</source>
+        <translation>已不再出现：%1</translation>
+    </message>
+    <message>
+        <source>This finding will disappear unless the condition returns.</source>
+        <translation>如果该情况不再出现，此诊断结果将会消失。</translation>
+    </message>
+    <message>
+        <source>The writer is not among the visible sessions.</source>
+        <translation>写入方不在可见的会话中。</translation>
+    </message>
+    <message>
+        <source>The writer is probably not among the visible sessions.</source>
+        <translation>写入方很可能不在可见的会话中。</translation>
+    </message>
+    <message>
+        <source>No single session explains them.</source>
+        <translation>这些写入无法归因于单个会话。</translation>
+    </message>
+    <message>
+        <source>The source of most writes is unknown</source>
+        <translation>大部分写入的来源未知</translation>
+    </message>
+    <message>
+        <source>Cannot be reached: %1.</source>
+        <translation>无法访问：%1。</translation>
+    </message>
+    <message>
+        <source>No quorum among the reachable servers</source>
+        <translation>可访问的服务器未达到法定人数</translation>
+    </message>
+    <message>
+        <source>The ensemble accepts no writes, unless servers that cannot be reached from this machine still form a quorum.</source>
+        <translation>除非本机无法访问的服务器仍构成法定人数，否则集群不接受写入。</translation>
+    </message>
+    <message>
+        <source>No monitored server responds</source>
+        <translation>被监控的服务器都没有响应</translation>
+    </message>
+    <message>
+        <source>They have failed, or cannot be reached from this machine. The ensemble may still be serving other clients.</source>
+        <translation>它们已发生故障，或无法从本机访问。集群可能仍在为其他客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>No monitored server is serving clients</source>
+        <translation>被监控的服务器都没有为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>The state of the other voters is unknown. A leader with leaderServes=no responds like a server that is looking for a leader.</source>
+        <translation>其他投票成员的状态未知。设置了 leaderServes=no 的 Leader 的响应与正在寻找 Leader 的服务器相同。</translation>
+    </message>
+    <message>
+        <source>The login was rejected</source>
+        <translation>登录被拒绝</translation>
+    </message>
+    <message>
+        <source>The leader does not count it as a follower.</source>
+        <translation>Leader 没有把它计为 Follower。</translation>
+    </message>
+    <message>
+        <source>Server %1 is down or cannot be reached from this machine</source>
+        <translation>服务器 %1 已宕机，或无法从本机访问</translation>
+    </message>
+    <message>
+        <source>Server %1 is not serving clients</source>
+        <translation>服务器 %1 没有为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>Either it has not joined the quorum, or it is the leader and has leaderServes=no. Monitoring all voters shows which is the case.</source>
+        <translation>它可能尚未加入法定人数，也可能是设置了 leaderServes=no 的 Leader。监控全部投票成员即可区分这两种情况。</translation>
+    </message>
+    <message>
+        <source>One more failure may stop the ensemble</source>
+        <translation>再发生一次故障，集群就可能停止服务</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 voters are known to be serving, which is the minimum for a quorum.</source>
+        <translation>%2 个投票成员中只能确认 %1 个在提供服务，这是法定人数的下限。</translation>
+    </message>
+    <message>
+        <source>Some sessions are missing for %1, because cons lists only the clients of one port, plain or TLS.</source>
+        <translation>缺少%1 的部分会话，因为 cons 只列出一个端口（明文或 TLS）上的客户端。</translation>
+    </message>
+    <message>
+        <source>Specify the AdminServer port. The AdminServer lists the clients of both ports.</source>
+        <translation>请指定 AdminServer 端口。AdminServer 会列出两个端口上的客户端。</translation>
+    </message>
+    <message>
+        <source>Server %1 is assumed to be the leader with leaderServes=no, because it serves no clients and the other voters follow a leader. Its metrics and the followers&apos; lag are missing.</source>
+        <translation>服务器 %1 不为客户端提供服务，而其他投票成员都在跟随某个 Leader，因此推断它是设置了 leaderServes=no 的 Leader。缺少它的指标和各 Follower 的落后量。</translation>
+    </message>
+    <message>
+        <source>Specify the AdminServer port.</source>
+        <translation>请指定 AdminServer 端口。</translation>
+    </message>
+    <message>
+        <source>%1 leads to several servers in turn, so their metrics are missing and their sessions are incomplete.</source>
+        <translation>%1 轮流指向多台服务器，因此缺少这些服务器的指标，会话列表也不完整。</translation>
+    </message>
+    <message>
+        <source>%1 is probably a second address of the leader, because both report the same zxids. It is not counted as a voter.</source>
+        <translation>%1 很可能是 Leader 的另一个地址，因为两者报告的 zxid 相同。它不计为投票成员。</translation>
+    </message>
+    <message>
+        <source>List each server once, under an address of its own.</source>
+        <translation>每台服务器请只列出一次，并使用它自己的地址。</translation>
+    </message>
+    <message>
+        <source>%1 serves no clients; it is either LOOKING, or the leader with leaderServes=no</source>
+        <translation>%1 不为客户端提供服务；它可能处于 LOOKING 状态，也可能是设置了 leaderServes=no 的 Leader</translation>
+    </message>
+    <message>
+        <source>The server will run without the AdminServer, because HTTPS is not available: %1</source>
+        <translation>HTTPS 不可用，服务器将在没有 AdminServer 的情况下运行：%1</translation>
+    </message>
+    <message>
+        <source>No znode can have the path &quot;%1&quot;. %2</source>
+        <translation>“%1”不可能是节点的路径。%2</translation>
+    </message>
+    <message>
+        <source>No path can contain &quot;%1&quot;. Paths have no empty names, relative names or control characters.</source>
+        <translation>任何路径都不可能包含“%1”。路径中不能有空名称、相对名称或控制字符。</translation>
+    </message>
+    <message>
+        <source>The operation %1 has no path, so the filter cannot match anything. Remove the path or choose another operation.</source>
+        <translation>操作 %1 没有路径，因此筛选条件无法匹配任何内容。请去掉路径，或选择其他操作。</translation>
+    </message>
+    <message>
+        <source>The filter contains &quot;%1:&quot; twice. Remove one of them.</source>
+        <translation>筛选条件中出现了两次“%1:”。请删除其中一个。</translation>
+    </message>
+    <message>
+        <source>The time &quot;%1&quot; is ambiguous. It can mean %2 or %3. Use one of these instead.</source>
+        <translation>时间“%1”有歧义，可能是 %2 或 %3。请改用其中之一。</translation>
+    </message>
+    <message>
+        <source>The time zone in &quot;%1&quot; is unknown. Replace it with its offset from UTC, such as +08:00.</source>
+        <translation>无法识别“%1”中的时区。请将其替换为相对于 UTC 的偏移量，例如 +08:00。</translation>
+    </message>
+    <message>
+        <source>The range from &quot;%1&quot; to &quot;%2&quot; runs backwards. Swap its ends, or give both of them a date.</source>
+        <translation>范围的起点“%1”晚于终点“%2”。请交换两端，或为两端都指定日期。</translation>
+    </message>
+    <message>
+        <source>Range: from %1 to the end of the logs.</source>
+        <translation>范围：从 %1 到日志末尾。</translation>
+    </message>
+    <message>
+        <source>Range: from the start of the logs to %1.</source>
+        <translation>范围：从日志开头到 %1。</translation>
+    </message>
+    <message>
+        <source>Range: from %1 to %2.</source>
+        <translation>范围：从 %1 到 %2。</translation>
+    </message>
+    <message>
+        <source>This is outside the logs, which cover %1 (zxid %2) to %3 (zxid %4).</source>
+        <translation>该范围不在日志之内，日志涵盖 %1 (zxid %2) 至 %3 (zxid %4)。</translation>
+    </message>
+    <message>
+        <source>To use a running temporary or in-memory lab, add &quot;--dir %1&quot;.</source>
+        <translation>如需使用正在运行的临时或内存实验集群，请加上“--dir %1”。</translation>
+    </message>
+    <message>
+        <source>%1 requires HTTPS</source>
+        <translation>%1 要求使用 HTTPS</translation>
+    </message>
+    <message>
+        <source>Check the AdminServer port and the trusted certificates. The AdminServer must accept HTTPS (admin.forceHttps or admin.portUnification), unless you set its scheme to HTTP.</source>
+        <translation>请检查 AdminServer 端口和受信任的证书。除非您把协议设为 HTTP，否则 AdminServer 必须接受 HTTPS（admin.forceHttps 或 admin.portUnification）。</translation>
+    </message>
+    <message>
+        <source>Check the AdminServer port, and admin.enableServer and admin.serverAddress in zoo.cfg. If admin.forceHttps is set, set the AdminServer&apos;s scheme to HTTPS.</source>
+        <translation>请检查 AdminServer 端口，以及 zoo.cfg 中的 admin.enableServer 和 admin.serverAddress。如果设置了 admin.forceHttps，请把 AdminServer 协议设为 HTTPS。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s version could not be read: %1. %2 %3</source>
+        <translation>无法读取服务器的版本：%1。%2%3</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 servers in the ensemble&apos;s configuration can be monitored. The client addresses of the others are unknown, or do not lead to them from this machine.</source>
+        <translation>集群配置中的 %2 台服务器只有 %1 台可以监控。其余服务器的客户端地址未知，或者从本机无法通过这些地址访问到它们。</translation>
+    </message>
+    <message>
+        <source>The download failed: %1. Check the server&apos;s log.</source>
+        <translation>下载失败：%1。请查看服务器的日志。</translation>
+    </message>
+    <message>
+        <source>the private key cannot be decrypted; it must have the same password as the store</source>
+        <translation>无法解密私钥；它的密码必须与密钥库的密码相同</translation>
+    </message>
+    <message>
+        <source>none of its certificates is marked as trusted, so Apache ZooKeeper would not trust them either; add them with &quot;keytool -importcert&quot;, or use a PEM file</source>
+        <translation>其中没有证书被标记为受信任，因此 Apache ZooKeeper 也不会信任它们；请用“keytool -importcert”添加这些证书，或改用 PEM 文件</translation>
+    </message>
+    <message>
+        <source>the file already exists</source>
+        <translation>文件已存在</translation>
+    </message>
+    <message>
+        <source>it is not a regular file</source>
+        <translation>它不是普通文件</translation>
+    </message>
+    <message>
+        <source>it is a symbolic link that belongs to another user</source>
+        <translation>它是属于其他用户的符号链接</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>The service has no enabled provider, unless its applications (%1) register under a custom rootPath.</source>
+        <translation>该服务没有已启用的提供者，除非其应用（%1）注册在自定义的 rootPath 之下。</translation>
+    </message>
+    <message>
+        <source>Being reassigned</source>
+        <translation>正在重分配</translation>
+    </message>
+    <message>
+        <source>Topics being deleted</source>
+        <translation>正在删除的主题</translation>
+    </message>
+    <message>
+        <source>KRaft migration</source>
+        <translation>KRaft 迁移</translation>
+    </message>
+    <message>
+        <source>the copy in ZooKeeper may be out of date</source>
+        <translation>ZooKeeper 中的副本可能已过时</translation>
+    </message>
+    <message>
+        <source>Replicas that are not streaming: %1</source>
+        <translation>未进行流复制的副本：%1</translation>
+    </message>
+    <message>
+        <source>Pending restart</source>
+        <translation>待重启</translation>
+    </message>
+    <message>
+        <source>Scheduled switchover</source>
+        <translation>计划的主备切换</translation>
+    </message>
+    <message>
+        <source>Tags</source>
+        <translation>标签</translation>
+    </message>
+    <message>
+        <source>The history is not being saved. %1</source>
+        <translation>历史数据当前未被保存。%1</translation>
+    </message>
+    <message>
+        <source>The history is being saved again.</source>
+        <translation>历史数据已恢复保存。</translation>
+    </message>
+    <message>
+        <source>New history is kept in memory. If you close this connection now, it will be lost.</source>
+        <translation>新的历史数据暂存在内存中。如果现在关闭此连接，这些数据将会丢失。</translation>
     </message>
 </context>
 <context>
@@ -9527,6 +9907,13 @@
     <message>
         <source>The link between servers %1 and %2 is cut.</source>
         <translation>服务器 %1 与服务器 %2 之间的连接已切断。</translation>
+    </message>
+</context>
+<context>
+    <name>NumberField</name>
+    <message>
+        <source>Enter a number from %L1 to %L2.</source>
+        <translation>请输入 %L1 到 %L2 之间的数字。</translation>
     </message>
 </context>
 <context>
@@ -10771,6 +11158,10 @@
         <source>%1 could not be written: %2. Choose another location.</source>
         <translation>无法写入 %1：%2。请选择其他位置。</translation>
     </message>
+    <message>
+        <source>the file is read-only</source>
+        <translation>该文件是只读的</translation>
+    </message>
 </context>
 <context>
     <name>Xml</name>
@@ -10878,10 +11269,6 @@
         <translation>Id</translation>
     </message>
     <message>
-        <source>Permissions</source>
-        <translation>权限</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
     </message>
@@ -10912,10 +11299,6 @@
     <message>
         <source>For the ip scheme, the id must be an address or a network, such as “10.0.0.0/8”.</source>
         <translation>ip scheme 的 id 必须是地址或网段，例如“10.0.0.0/8”。</translation>
-    </message>
-    <message>
-        <source>Description</source>
-        <translation>说明</translation>
     </message>
     <message>
         <source>Every client</source>
@@ -10965,33 +11348,21 @@
         <source>For the sasl scheme, the id must be a user name, or a Kerberos principal such as “hbase/host@EXAMPLE.COM”.</source>
         <translation>对于 sasl 方案，ID 必须是用户名或 Kerberos 主体，例如“hbase/host@EXAMPLE.COM”。</translation>
     </message>
+    <message>
+        <source>For the auth scheme, leave the id empty. The server ignores it, and inserts the identities of this connection.</source>
+        <translation>Scheme 为 auth 时，请将 id 留空。服务器会忽略它，并填入此连接的身份。</translation>
+    </message>
+    <message>
+        <source>An ACL needs at least one entry.</source>
+        <translation>ACL 至少需要一个条目。</translation>
+    </message>
+    <message>
+        <source>The server has hidden the password hash in “%1”, so writing this entry would lock that user out. Discard your changes, and authenticate as a user with the admin permission.</source>
+        <translation>服务器隐藏了“%1”中的密码哈希，写入此条目会使该用户失去访问权限。请放弃更改，并以拥有管理权限的用户身份认证。</translation>
+    </message>
 </context>
 <context>
     <name>viv::AclPage</name>
-    <message>
-        <source>ACL</source>
-        <translation>ACL</translation>
-    </message>
-    <message>
-        <source>Scheme</source>
-        <translation>Scheme</translation>
-    </message>
-    <message>
-        <source>Id</source>
-        <translation>Id</translation>
-    </message>
-    <message>
-        <source>A&amp;dd</source>
-        <translation>添加(&amp;D)</translation>
-    </message>
-    <message>
-        <source>R&amp;eplace</source>
-        <translation>替换(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>移除</translation>
-    </message>
     <message>
         <source>Presets</source>
         <translation>预设</translation>
@@ -11069,12 +11440,35 @@
         <translation>此 ACL 未授予此连接管理权限。应用之后，您将无法通过此连接更改或撤销它。</translation>
     </message>
     <message>
-        <source>&amp;Me</source>
-        <translation>我(&amp;M)</translation>
-    </message>
-    <message>
         <source>Use the identity of this connection</source>
         <translation>使用此连接的身份</translation>
+    </message>
+    <message>
+        <source>Applied. The table shows the ACL as read back from the server.</source>
+        <translation>已应用。表格显示的是从服务器读回的 ACL。</translation>
+    </message>
+    <message>
+        <source>A&amp;dd entry</source>
+        <translation>添加条目(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Add &amp;me</source>
+        <translation>添加我(&amp;M)</translation>
+    </message>
+    <message>
+        <source>R&amp;emove entry</source>
+        <translation>移除条目(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Give up access</source>
+        <translation>放弃访问权限</translation>
+    </message>
+</context>
+<context>
+    <name>viv::AclTable</name>
+    <message>
+        <source>ACL</source>
+        <translation>ACL</translation>
     </message>
 </context>
 <context>
@@ -11264,6 +11658,10 @@
             <numerusform>有 %Ln 个节点因 ACL 而不可见。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>ZooKeeper does not report who made a change. Sessions shows likely writers, and History shows the session of each write.</source>
+        <translation>ZooKeeper 不会报告更改由谁发起。“会话”页可显示可能的写入者，“历史”可显示每次写入所属的会话。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ActivityTable</name>
@@ -11326,8 +11724,12 @@
         <translation>新值</translation>
     </message>
     <message>
-        <source>Session</source>
-        <translation>会话</translation>
+        <source>The session that owns the ephemeral znode. Another session may have made the change.</source>
+        <translation>拥有该临时节点的会话。做出更改的可能是其他会话。</translation>
+    </message>
+    <message>
+        <source>Ephemeral owner</source>
+        <translation>临时节点所有者</translation>
     </message>
 </context>
 <context>
@@ -12069,6 +12471,13 @@
     </message>
 </context>
 <context>
+    <name>viv::CodeEditor</name>
+    <message>
+        <source>Reveal secrets</source>
+        <translation>显示敏感信息</translation>
+    </message>
+</context>
+<context>
     <name>viv::CodecRules</name>
     <message>
         <source>“%1” is not an absolute path.</source>
@@ -12655,6 +13064,10 @@
         <translation>
             <numerusform>%Ln 个选中的节点有未选中的后代节点或属于保留节点，无法删除。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Nothing was copied, because the source has changed since the comparison: %1. Review the new differences, and select them again.</source>
+        <translation>未复制任何内容，因为源在比较之后发生了变化：%1。请查看新的差异，然后重新选择。</translation>
     </message>
 </context>
 <context>
@@ -13933,10 +14346,6 @@ What to do: %2</source>
         <translation>下载快照</translation>
     </message>
     <message>
-        <source>The server writes a new snapshot and sends it through its AdminServer, which requires ZooKeeper 3.9 or later. A snapshot has the current tree, but no earlier states.</source>
-        <translation>服务器会写入一个新快照，并通过 AdminServer 发送，这需要 ZooKeeper 3.9 或更高版本。快照只包含当前的节点树，不包含更早的状态。</translation>
-    </message>
-    <message>
         <source>&amp;Download and open</source>
         <translation>下载并打开(&amp;D)</translation>
     </message>
@@ -13989,20 +14398,32 @@ What to do: %2</source>
         <translation>快照包含所有节点，不受 ACL 限制。它会保存在一个只有您能读取的新子目录中。</translation>
     </message>
     <message>
-        <source>The request uses HTTPS, with the connection&apos;s TLS settings.</source>
-        <translation>请求使用 HTTPS 和该连接的 TLS 设置。</translation>
-    </message>
-    <message>
         <source>The request uses the connection&apos;s SSH tunnel.</source>
         <translation>请求经过该连接的 SSH 隧道。</translation>
     </message>
     <message>
-        <source>This connection does not use TLS, so the password and the snapshot are sent unencrypted.</source>
-        <translation>此连接未使用 TLS，因此密码和快照都以明文传输。</translation>
-    </message>
-    <message>
         <source>The connection has been closed.</source>
         <translation>连接已关闭。</translation>
+    </message>
+    <message>
+        <source>The server writes a new snapshot and sends it through its AdminServer, which requires ZooKeeper 3.9.4 or later. A snapshot has the current tree, but no earlier states.</source>
+        <translation>服务器会写入一个新快照，并通过其 AdminServer 发送，这需要 ZooKeeper 3.9.4 或更高版本。快照包含当前的节点树，但不包含更早的状态。</translation>
+    </message>
+    <message>
+        <source>Open a copy of the data directory…</source>
+        <translation>打开数据目录的副本…</translation>
+    </message>
+    <message>
+        <source>AdminServer sc&amp;heme</source>
+        <translation>AdminServer 协议(&amp;H)</translation>
+    </message>
+    <message>
+        <source>The request uses HTTPS. You can set the trusted certificates in the monitoring settings.</source>
+        <translation>请求使用 HTTPS。您可以在监控设置中指定受信任的证书。</translation>
+    </message>
+    <message>
+        <source>The request uses HTTP, so the password and the snapshot are sent unencrypted.</source>
+        <translation>请求使用 HTTP，因此密码和快照以明文传输。</translation>
     </message>
 </context>
 <context>
@@ -14475,10 +14896,6 @@ This lab runs in another process.</source>
         <translation>部分服务器的状态未知</translation>
     </message>
     <message>
-        <source>They respond, but do not allow any command that reports their state.</source>
-        <translation>这些服务器有响应，但不允许任何能报告其状态的命令。</translation>
-    </message>
-    <message>
         <source>Show fewer findings</source>
         <translation>收起诊断结果</translation>
     </message>
@@ -14487,6 +14904,18 @@ This lab runs in another process.</source>
         <translation>
             <numerusform>显示另外 %Ln 项诊断结果</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The checks are incomplete because the login failed</source>
+        <translation>登录失败，检查不完整</translation>
+    </message>
+    <message>
+        <source>Without a session, the console cannot check the znodes or the configuration.</source>
+        <translation>没有会话，控制台无法检查节点和配置。</translation>
+    </message>
+    <message>
+        <source>The tooltip of each server shows the cause.</source>
+        <translation>各服务器的工具提示会显示原因。</translation>
     </message>
 </context>
 <context>
@@ -14560,6 +14989,10 @@ This lab runs in another process.</source>
     <message>
         <source>It was renamed to %1, and a new history was started.</source>
         <translation>已将其重命名为 %1，并开始记录新的历史数据。</translation>
+    </message>
+    <message>
+        <source>New history is kept in memory, and will be saved as soon as the file can be written again.</source>
+        <translation>新的历史数据暂存在内存中，文件恢复可写后会立即保存。</translation>
     </message>
 </context>
 <context>
@@ -15161,6 +15594,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>%1 was modified or recreated after this change, so the undo skipped it. Check the znode and edit it manually.</source>
         <translation>%1 在此次更改之后已被修改或重新创建，因此撤销时跳过了它。请检查该节点并手动编辑。</translation>
+    </message>
+    <message>
+        <source>%1 was restored, but there is a problem: %2</source>
+        <translation>已恢复 %1，但存在问题：%2</translation>
     </message>
 </context>
 <context>
@@ -16272,6 +16709,18 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>Waiting for the SASL login.</source>
         <translation>正在等待 SASL 登录。</translation>
     </message>
+    <message>
+        <source>Open a new session</source>
+        <translation>建立新会话</translation>
+    </message>
+    <message>
+        <source>Stop waiting for this session. Its ephemeral znodes are deleted when it expires.</source>
+        <translation>不再等待此会话。会话过期时，其临时节点会被删除。</translation>
+    </message>
+    <message>
+        <source>In the console, this setting is “Trusted CAs” on the connection&apos;s TLS tab.</source>
+        <translation>在控制台中，此设置对应连接的“TLS”标签页中的“受信任的 CA”。</translation>
+    </message>
 </context>
 <context>
     <name>viv::LockButton</name>
@@ -17321,6 +17770,34 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>Enter at most %1 additional servers.</source>
         <translation>其他服务器最多只能填写 %1 台。</translation>
     </message>
+    <message>
+        <source>HTTPS if the connection uses TLS, otherwise HTTP</source>
+        <translation>连接使用 TLS 时为 HTTPS，否则为 HTTP</translation>
+    </message>
+    <message>
+        <source>Certificate authorities of the AdminServer</source>
+        <translation>AdminServer 的证书颁发机构</translation>
+    </message>
+    <message>
+        <source>Certificates (*.pem *.crt *.p12 *.jks)</source>
+        <translation>证书 (*.pem *.crt *.p12 *.jks)</translation>
+    </message>
+    <message>
+        <source>AdminServer sc&amp;heme</source>
+        <translation>AdminServer 协议(&amp;H)</translation>
+    </message>
+    <message>
+        <source>HTTPS requires admin.forceHttps or admin.portUnification on the servers.</source>
+        <translation>HTTPS 要求服务器启用 admin.forceHttps 或 admin.portUnification。</translation>
+    </message>
+    <message>
+        <source>&amp;Trusted certificates</source>
+        <translation>受信任的证书(&amp;T)</translation>
+    </message>
+    <message>
+        <source>For HTTPS. If it is empty, the connection&apos;s or the system&apos;s authorities are trusted.</source>
+        <translation>用于 HTTPS。留空时信任连接或系统的证书颁发机构。</translation>
+    </message>
 </context>
 <context>
     <name>viv::NodePage</name>
@@ -17391,10 +17868,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Save the value of %1 to a file</source>
         <translation>把 %1 的值保存到文件</translation>
-    </message>
-    <message>
-        <source>%1 could not be written: %2</source>
-        <translation>无法写入 %1：%2</translation>
     </message>
     <message>
         <source>Load the value of %1 from a file</source>
@@ -17642,14 +18115,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>刷新此子树 (F5)</translation>
     </message>
     <message>
-        <source>No server has responded yet. %1
-
-Check the hosts and ports, and make sure that a server is running. The console keeps trying to connect.</source>
-        <translation>还没有服务器响应。%1
-
-请检查主机和端口，并确认服务器正在运行。控制台会继续尝试连接。</translation>
-    </message>
-    <message>
         <source>“%1” is not a valid path: %2</source>
         <translation>“%1”不是有效的路径：%2</translation>
     </message>
@@ -17780,6 +18245,10 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>Exported subtrees (*.txt *.json *.gz);;All files (*)</source>
         <translation>导出的子树 (*.txt *.json *.gz);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>There is no connection yet. The message above shows the cause. The console keeps trying to connect.</source>
+        <translation>尚未建立连接，原因见上方的消息。控制台会继续尝试连接。</translation>
     </message>
 </context>
 <context>
@@ -18004,6 +18473,10 @@ Check the hosts and ports, and make sure that a server is running. The console k
     <message>
         <source>read-only</source>
         <translation>只读</translation>
+    </message>
+    <message>
+        <source>login failed</source>
+        <translation>登录失败</translation>
     </message>
 </context>
 <context>
@@ -18549,12 +19022,6 @@ You see a preview before anything is written.</source>
             <numerusform>覆盖 %Ln 个有差异的节点(&amp;W)</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln znodes already exist and are skipped.</source>
-        <translation>
-            <numerusform>有 %Ln 个节点已存在，将跳过。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Keep a copy for undo (uses %1 of memory)</source>
         <translation>保留副本以便撤销，占用 %1 内存(&amp;K)</translation>
@@ -18597,12 +19064,6 @@ You see a preview before anything is written.</source>
         <source>skipped: exists but cannot be read</source>
         <translation>跳过：已存在但无权读取</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln znodes were skipped, because the operation failed on their descendants.</source>
-        <translation>
-            <numerusform>有 %Ln 个节点因后代节点操作失败而被跳过。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>This operation is too large to undo: the undo data would need %1 of memory, and the limit is %2. Before you continue, back up any data that you need.</source>
         <translation>此操作的数据量过大，无法撤销：撤销数据需要 %1 内存，而上限为 %2。继续之前，请先备份所需的数据。</translation>
@@ -18616,6 +19077,54 @@ You see a preview before anything is written.</source>
     <message>
         <source>keeps its ACL</source>
         <translation>保留原有 ACL</translation>
+    </message>
+    <message>
+        <source>skipped: the ACL cannot be compared</source>
+        <translation>跳过：无法比较 ACL</translation>
+    </message>
+    <message>
+        <source>skipped: only the ACL differs</source>
+        <translation>跳过：只有 ACL 不同</translation>
+    </message>
+    <message>
+        <source>will fail: %1</source>
+        <translation>将失败：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are expected to fail, for the reasons in the list.</source>
+        <translation>
+            <numerusform>预计有 %Ln 个节点会失败，原因见列表。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Overwriting replaces the ACL of %Ln existing znodes, which changes who can access them.</source>
+        <translation>
+            <numerusform>覆盖会替换 %Ln 个现有节点的 ACL，从而改变谁可以访问它们。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes have changed at the destination since the comparison, and are not written. Compare again to review them.</source>
+        <translation>
+            <numerusform>目标端有 %Ln 个节点在比较之后发生了变化，不会被写入。请重新比较以查看它们。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are skipped, for the reasons in the list.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个节点，原因见列表。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Written: %1. Already up to date: %2. Skipped: %3. Failed: %4.</source>
+        <translation>已写入：%1。已是最新：%2。已跳过：%3。失败：%4。</translation>
+    </message>
+    <message>
+        <source>Skipped because a descendant failed: %1.</source>
+        <translation>因后代节点失败而跳过：%1。</translation>
+    </message>
+    <message>
+        <source>Result for %1</source>
+        <translation>%1 的结果</translation>
     </message>
 </context>
 <context>
@@ -21164,6 +21673,10 @@ A scan sends one read request per znode. It does not read values or change anyth
         <source>Reading the summary…</source>
         <translation>正在读取摘要…</translation>
     </message>
+    <message>
+        <source>Reveal secrets</source>
+        <translation>显示敏感信息</translation>
+    </message>
 </context>
 <context>
     <name>viv::SummaryTableModel</name>
@@ -21544,16 +22057,12 @@ Click or drag to choose a moment. Scroll to zoom.</source>
         <translation>信任库密码(&amp;W)</translation>
     </message>
     <message>
-        <source>only for PKCS12 and JKS</source>
-        <translation>仅用于 PKCS12 和 JKS</translation>
+        <source>PKCS12, JKS</source>
+        <translation>PKCS12、JKS</translation>
     </message>
 </context>
 <context>
     <name>viv::TransactionModel</name>
-    <message>
-        <source>%1 could not be written: %2. Choose another location.</source>
-        <translation>无法写入 %1：%2。请选择其他位置。</translation>
-    </message>
     <message>
         <source>%1 is inside the data directory, which is opened read-only. Choose another location.</source>
         <translation>%1 位于以只读方式打开的数据目录中。请选择其他位置。</translation>
@@ -21595,6 +22104,10 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Details</source>
         <translation>详情</translation>
+    </message>
+    <message>
+        <source>This multi failed, so all of its operations were rolled back.</source>
+        <translation>此 multi 失败，其所有操作均已回滚。</translation>
     </message>
 </context>
 <context>
@@ -21977,12 +22490,12 @@ An address appears if Operate has recorded the session.</source>
         </translation>
     </message>
     <message>
-        <source>The znodes will be recreated, so their versions, timestamps and sequence counters are reset. Container and TTL znodes become persistent, because servers do not report these types to clients.</source>
-        <translation>这些节点将被重新创建，因此版本、时间戳和顺序计数器都会重置。容器节点和 TTL 节点会变成持久节点，因为服务器不向客户端报告这两种类型。</translation>
-    </message>
-    <message>
         <source>Znodes that the operation created will be deleted. Znodes that it overwrote will get their previous value and ACL back.</source>
         <translation>该操作新建的节点将被删除，被覆盖的节点将恢复之前的值和 ACL。</translation>
+    </message>
+    <message>
+        <source>The znodes will be recreated, so their versions and timestamps are reset. Container and TTL znodes become persistent, because servers do not report these types to clients.</source>
+        <translation>这些节点将被重新创建，因此其版本和时间戳会重置。容器节点和 TTL 节点会变成持久节点，因为服务器不向客户端报告这两种类型。</translation>
     </message>
 </context>
 <context>
@@ -22132,6 +22645,22 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Big-endian integer: %1</source>
         <translation>大端整数：%1</translation>
+    </message>
+    <message>
+        <source>Reveal secrets</source>
+        <translation>显示敏感信息</translation>
+    </message>
+    <message>
+        <source>The bytes are hidden, because they contain a secret.</source>
+        <translation>这些字节包含敏感信息，因此已隐藏。</translation>
+    </message>
+    <message>
+        <source>Secrets are masked.</source>
+        <translation>敏感信息已遮盖。</translation>
+    </message>
+    <message>
+        <source>Reveal them to edit the value.</source>
+        <translation>显示后才能编辑该值。</translation>
     </message>
 </context>
 <context>
@@ -22514,6 +23043,24 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Restore to %1?</source>
         <translation>恢复到 %1？</translation>
+    </message>
+    <message>
+        <source>Some values are protected at the source. In an existing znode, only the destination&apos;s ACL protects them.</source>
+        <translation>部分值在源端受到保护。写入现有节点后，它们只受目标端 ACL 的保护。</translation>
+    </message>
+    <message>
+        <source>Also replace the &amp;ACLs of existing znodes</source>
+        <translation>同时替换现有节点的 ACL(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Checking whether the source can be deleted…</source>
+        <translation>正在检查能否删除源…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln copied znodes are expected to remain at the source. For example, %1 cannot be deleted: %2.</source>
+        <translation>
+            <numerusform>预计有 %Ln 个已复制的节点会残留在源位置。例如，无法删除 %1：%2。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
