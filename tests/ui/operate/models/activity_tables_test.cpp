@@ -43,6 +43,15 @@ TEST(ActivityValuesShown, ALongValueIsCutAroundItsDifferenceAndABinaryOneIsHex) 
     EXPECT_EQ(valuePreview(*activityValue("\x01\x02"), nullptr), QStringLiteral("(binary, 2 B)"));
 }
 
+TEST(ActivityRows, DoNotPresentTheOwnerAsTheAuthor) {
+    const ActivityTable table;
+    const auto heading = [&](int role) {
+        return table.headerData(ActivityTable::Owner, Qt::Horizontal, role).toString();
+    };
+    EXPECT_EQ(heading(Qt::DisplayRole), QStringLiteral("Ephemeral owner"));
+    EXPECT_TRUE(heading(Qt::ToolTipRole).contains(QLatin1String("Another session may have made the change")));
+}
+
 TEST(ActivityRows, AreBoundedFilteredAndHeldWhilePaused) {
     ActivityTable table;
     const QAbstractItemModelTester tester(&table, QAbstractItemModelTester::FailureReportingMode::Fatal);
