@@ -169,7 +169,8 @@ class AdminServers(unittest.TestCase):
                 for number, port in enumerate(ports * 3):
                     before = len(created)
                     peers.wait_for("more writes", lambda before=before: len(created) > before, 60)
-                    request = urllib.request.Request(f"http://127.0.0.1:{port}/commands/snapshot", headers={"Authorization": "digest super:secret"})
+                    request = urllib.request.Request(f"http://127.0.0.1:{port}/commands/snapshot",
+                                                     headers={"Authorization": "digest super:secret"})
                     with urllib.request.urlopen(request, timeout=60) as response:
                         folder = ensemble.folder / f"download{number}" / "version-2"
                         folder.mkdir(parents=True)
