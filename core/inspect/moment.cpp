@@ -1,7 +1,6 @@
 #include "inspect/moment.h"
 
 #include "base/parse.h"
-#include "inspect/past_replay.h"
 #include "inspect/time_text.h"
 #include "inspect/txn_index.h"
 #include "shell/local_time.h"
@@ -162,7 +161,7 @@ RangeEnd readMomentNumber(Zxid zxid, bool isDecimal, const DataDirectory& direct
     RangeEnd end;
     const bool mayBeTime = isDecimal && directory.size() > 0 && zxid.value >= 1'000'000'000 &&
                            zxid.value == TxnIndex::plausibleTime(zxid.value) &&
-                           !loggedPosition(directory, zxid);
+                           directory.countUpTo(zxid) == directory.countUpTo(Zxid(zxid.value - 1));
     for (const std::int64_t unitMs : {1, 1000}) {
         if (!mayBeTime) break;
         const std::int64_t ms = zxid.value * unitMs;

@@ -8,7 +8,7 @@ set(sources targets.cpp record_targets.cpp election_targets.cpp storage_targets.
     ${PROJECT_SOURCE_DIR}/core/control/fault_records.cpp
     ${PROJECT_SOURCE_DIR}/core/control/control_records.cpp ${PROJECT_SOURCE_DIR}/core/control/control_events.cpp)
 # The log reader and the filter parser of inspect, without the modules that the rest of it needs.
-foreach(file directory filter log_indexer moment operations timeline txn_decoder txn_index)
+foreach(file directory filter log_indexer moment operations time_text timeline txn_decoder txn_index)
   list(APPEND sources ${PROJECT_SOURCE_DIR}/core/inspect/${file}.cpp)
 endforeach()
 list(APPEND sources inspect_targets.cpp ${PROJECT_SOURCE_DIR}/core/shell/local_time_$<IF:$<BOOL:${WIN32}>,windows,posix>.cpp)

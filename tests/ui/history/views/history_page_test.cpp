@@ -215,7 +215,7 @@ TEST_F(HistoryPageTest, TheTableShowsTheResolvedRangeAndMarksAFailedMulti) {
     files.remove("/jobs");
     show();
     page->resize(1280, 720);
-    enter("transactionFilter", "from:" + fromUtf8(zk::inspect::isoTime(time).substr(11, 8)));
+    enter("transactionFilter", fromUtf8("from:" + zk::inspect::isoTime(time).substr(11, 8)));
     auto& model = child<TransactionModel>();
     ASSERT_TRUE(wait([&] { return model.size() == 3 && model.operationAt(2) != nullptr; }));
     EXPECT_NE(textOf("transactionRange").find(zk::inspect::isoTime(time)), std::string::npos);
