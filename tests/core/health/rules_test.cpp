@@ -320,7 +320,7 @@ TEST(Rules, ForecastsEndWhenTheGrowthDoes) {
     const auto current = [](const Model& model) {
         return std::ranges::count(model.report.findings, false, &Finding::clearing);
     };
-    for (const int growingPolls : {400, 2000}) {
+    for (const int growingPolls : {600, 2000}) {
         Model model;
         model.zxid = Zxid(7, 3'800'000'000);
         model.surveyed = {{"/q", 0, 20'000, 400'000, 0}};

@@ -156,9 +156,9 @@ class MonitoredScenario {
         TrueState state;
         for (const Sid sid : world_.servers()) {
             if (!world_.isUp(sid) || world_.isPaused(sid)) continue;
-            const bool leads = world_.node(sid)->state() == trace::ServerState::Leading;
-            if (leads) state.leaders.insert(sid);
-            if (leads || world_.node(sid)->serving()) state.inQuorum.insert(sid);
+            if (world_.node(sid)->state() == trace::ServerState::Leading) state.leaders.insert(sid);
+            // An elected leader is in a quorum only once its followers have synchronised.
+            if (world_.node(sid)->serving()) state.inQuorum.insert(sid);
         }
         return state;
     }
