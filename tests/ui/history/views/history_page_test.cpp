@@ -209,7 +209,7 @@ TEST_F(HistoryPageTest, TheTableHasOnlyTheVisibleRowsAndGoesToATransaction) {
 }
 
 TEST_F(HistoryPageTest, TheTableShowsTheResolvedRangeAndMarksAFailedMulti) {
-    const zk::WallTime time = files.now();
+    const zk::WallTime time{files.now().ms / 1000 * 1000};
     files.multi({files.part(zk::jute::OpCode::Delete, zk::jute::DeleteTxn{"/jobs"}),
                  files.part(zk::jute::OpCode::Error, zk::jute::ErrorTxn{-101})});
     files.remove("/jobs");
