@@ -17798,6 +17798,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>For HTTPS. If it is empty, the connection&apos;s or the system&apos;s authorities are trusted.</source>
         <translation>用于 HTTPS。留空时信任连接或系统的证书颁发机构。</translation>
     </message>
+    <message>
+        <source>HTTP</source>
+        <translation>HTTP</translation>
+    </message>
+    <message>
+        <source>HTTPS</source>
+        <translation>HTTPS</translation>
+    </message>
 </context>
 <context>
     <name>viv::NodePage</name>

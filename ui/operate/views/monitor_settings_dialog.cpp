@@ -22,7 +22,7 @@ QComboBox* makeAdminSchemeBox(QWidget* parent) {
     auto* box = new QComboBox(parent);
     box->setObjectName(QStringLiteral("adminScheme"));
     box->addItems({MonitorSettingsDialog::tr("HTTPS if the connection uses TLS, otherwise HTTP"),
-                   QStringLiteral("HTTP"), QStringLiteral("HTTPS")});
+                   MonitorSettingsDialog::tr("HTTP"), MonitorSettingsDialog::tr("HTTPS")});
     return box;
 }
 
