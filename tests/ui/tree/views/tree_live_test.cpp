@@ -190,9 +190,8 @@ TEST_F(TreeLive, WhatCannotBeDeletedIsReported) {
         ask<zk::jute::Stat>([](auto& client, auto done) { client.setData("/a/x", "new", -1, done); }));
     button->click();
     auto* detail = child<QLabel>("detail", dialog);
-    ASSERT_TRUE(
-        wait([&] { return detail->text().contains(QStringLiteral("skipped, because")); })) // only at the end
-        << detail->text().toStdString();
+    const QString skipped = QStringLiteral("Skipped because a descendant failed: 1."); // Only at the end.
+    ASSERT_TRUE(wait([&] { return detail->text().contains(skipped); })) << detail->text().toStdString();
     EXPECT_TRUE(detail->text().contains(QStringLiteral("Failed: 1")));
     EXPECT_EQ(namesBelow("/a"), std::vector<std::string>{"x"});
     const auto* report = child<QTreeView>("first", dialog)->model();
