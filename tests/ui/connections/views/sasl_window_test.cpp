@@ -105,8 +105,8 @@ class SaslWindow : public LabWindow {
     }
     // The monitor reads the znodes with its own session.
     bool monitorHasNoSession() {
-        return std::ranges::any_of(health().report()->gaps, [](const zk::health::Gap& gap) {
-            return gap.missing.english().find("has no session") != std::string::npos;
+        return std::ranges::any_of(health().report()->findings, [](const zk::health::Finding& finding) {
+            return finding.id == "login-rejected" && !finding.clearing;
         });
     }
     // Waits until a feed, which has its own session, is connected.
@@ -215,7 +215,7 @@ TEST_F(SaslWindow, OperateShowsARejectedLoginAndItsRemedy) {
     showOperatePage(OperatePage::Health);
     ASSERT_TRUE(wait([this] { return health().report()->quorum.exists; }));
     EXPECT_TRUE(textOf("linkState").starts_with("The user name or the password is wrong."));
-    EXPECT_EQ(textOf("findingTitle"), "The checks are incomplete because the login failed");
+    EXPECT_TRUE(wait([this] { return textOf("findingTitle") == "The login was rejected"; }));
     EXPECT_TRUE(visible<QListWidget>("ensembles")->item(1)->toolTip().endsWith(u": login failed"));
     savePicture(console->window(), "sasl-operate");
     ASSERT_NE(visible<QPushButton>("changeLink"), nullptr);
