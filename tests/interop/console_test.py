@@ -45,6 +45,7 @@ LEFT_OUT = {
     "NightCall.*": "needs three servers, and has its own test below",
     "MemberWindow.*": "starts three servers of ours, and changes their members",
     "RealConnection.*": "starts servers of ours, with TLS and behind an sshd",
+    "SaslWindow.*": "starts servers of ours that require SASL",
     "RecreatedServer.*": "starts a server of ours, and deletes its data",
     "LiveLink.OneThatFailsIsDiagnosedFromItsStripAndSaysWhatToDo": NO_SERVER,
     "LiveLink.TheConnectDialogDiagnosesWhatIsTypedBeforeAnythingIsSaved": NO_SERVER,
