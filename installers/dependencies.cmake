@@ -30,7 +30,7 @@ zk_require(OpenSSL_FOUND "OpenSSL 3.0 or later" openssl-devel openssl)
 if(WIN32 AND OpenSSL_FOUND) # A static libcrypto needs these, also in programs that only compute digests.
   set_property(TARGET OpenSSL::Crypto APPEND PROPERTY INTERFACE_LINK_LIBRARIES ws2_32 crypt32)
 endif()
-# Kerberos is not a build dependency: core/sasl loads the system's library at run time, if a login needs it.
+# Kerberos is not a build dependency: core/common/sasl loads the system's library at run time, if a login needs it.
 find_package(ZLIB QUIET)
 zk_require(ZLIB_FOUND "zlib" zlib-devel zlib)
 find_package(Snappy CONFIG QUIET) # Optional: snapshots and values compressed with Snappy.

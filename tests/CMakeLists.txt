@@ -9,11 +9,11 @@ if(VIV_DECODERS_ONLY)
   return()
 endif()
 
-set(patterns core/*/CMakeLists.txt app/*/CMakeLists.txt sim/CMakeLists.txt interop/CMakeLists.txt fuzz/CMakeLists.txt
+set(patterns core/*/CMakeLists.txt core/*/*/CMakeLists.txt app/*/CMakeLists.txt interop/CMakeLists.txt fuzz/CMakeLists.txt
     player/CMakeLists.txt tidy/CMakeLists.txt windows/CMakeLists.txt library/CMakeLists.txt installers/CMakeLists.txt setup/CMakeLists.txt
     manual/CMakeLists.txt)
 if(WIN32) # the programs themselves are tried there by Linux's clients, in windows/
-  set(patterns core/*/CMakeLists.txt sim/CMakeLists.txt windows/CMakeLists.txt)
+  set(patterns core/*/CMakeLists.txt core/*/*/CMakeLists.txt windows/CMakeLists.txt)
 endif()
 if(VIV_GUI AND NOT WIN32)
   list(APPEND patterns ui/CMakeLists.txt)

@@ -1,5 +1,5 @@
 // The console's program: reads the command line, makes the Stage and the Dialer of real servers and sockets,
-// hands them to the window and runs it. The only file of the window's that names core/net.
+// hands them to the window and runs it. The only file of the window's that names runtime/net.
 #include "vivarium/console.h"
 #include "vivarium/export_command.h"
 #include "vivarium/home.h"

@@ -1,4 +1,4 @@
-// RecipeHost owns one asynchronous recipe of core/client/recipes for a blocking class of the library. The
+// RecipeHost owns one asynchronous recipe of protocol/client/recipes for a blocking class of the library. The
 // recipe is created, used and destroyed only on the session's thread.
 #pragma once
 

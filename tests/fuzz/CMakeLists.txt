@@ -3,17 +3,17 @@
 set(sources targets.cpp record_targets.cpp election_targets.cpp storage_targets.cpp tree_targets.cpp text_targets.cpp
     session_targets.cpp control_targets.cpp zab_targets.cpp node_targets.cpp security_targets.cpp export_targets.cpp
     value_targets.cpp
-    ${PROJECT_SOURCE_DIR}/core/net/jks.cpp ${PROJECT_SOURCE_DIR}/core/host/peer_sasl.cpp # They need nothing else from their modules.
+    ${PROJECT_SOURCE_DIR}/core/runtime/net/jks.cpp ${PROJECT_SOURCE_DIR}/core/runtime/host/peer_sasl.cpp # They need nothing else from their modules.
     # The decoders of the control port: without Asio, which they do not need.
-    ${PROJECT_SOURCE_DIR}/core/control/fault_records.cpp
-    ${PROJECT_SOURCE_DIR}/core/control/control_records.cpp ${PROJECT_SOURCE_DIR}/core/control/control_events.cpp)
+    ${PROJECT_SOURCE_DIR}/core/runtime/control/fault_records.cpp
+    ${PROJECT_SOURCE_DIR}/core/runtime/control/control_records.cpp ${PROJECT_SOURCE_DIR}/core/runtime/control/control_events.cpp)
 # The log reader and the filter parser of inspect, without the modules that the rest of it needs.
 foreach(file directory filter log_indexer moment operations time_text timeline txn_decoder txn_index)
-  list(APPEND sources ${PROJECT_SOURCE_DIR}/core/inspect/${file}.cpp)
+  list(APPEND sources ${PROJECT_SOURCE_DIR}/core/tools/inspect/${file}.cpp)
 endforeach()
-list(APPEND sources inspect_targets.cpp ${PROJECT_SOURCE_DIR}/core/shell/local_time_$<IF:$<BOOL:${WIN32}>,windows,posix>.cpp)
+list(APPEND sources inspect_targets.cpp ${PROJECT_SOURCE_DIR}/core/tools/shell/local_time_$<IF:$<BOOL:${WIN32}>,windows,posix>.cpp)
 # The parsers of health, without SQLite.
-list(APPEND sources health_targets.cpp ${PROJECT_SOURCE_DIR}/core/health/ownership.cpp ${PROJECT_SOURCE_DIR}/core/health/responses.cpp)
+list(APPEND sources health_targets.cpp ${PROJECT_SOURCE_DIR}/core/tools/health/ownership.cpp ${PROJECT_SOURCE_DIR}/core/tools/health/responses.cpp)
 set(modules summary codecs formats acts sim ensemble server zab election storage tree config admin client sasl trace jute base)
 
 if(VIV_FUZZ)

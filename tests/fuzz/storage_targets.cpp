@@ -1,7 +1,7 @@
 // The files of a data directory, as the store reads them: logs, snapshots, epochs.
 #include "input.h"
 #include "targets.h"
-#include "tests/core/storage/kept_body.h"
+#include "tests/core/protocol/storage/kept_body.h"
 
 #include "jute/txn.h"
 #include "storage/epochs.h"

@@ -7,7 +7,7 @@
 #include "codecs/chain.h"
 #include "codecs/proto_schema.h"
 #include "summary/summarise.h"
-#include "tests/core/acts/fake_client.h"
+#include "tests/core/znodes/acts/fake_client.h"
 
 namespace zk::fuzz {
 namespace {

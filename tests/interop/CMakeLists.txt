@@ -26,7 +26,7 @@ target_compile_definitions(c_recipes PRIVATE THREADED)
 # Our own recipes as a program that the tests drive line by line.
 zk_program(recipes_client SOURCES recipes_client.cpp DEPENDS net)
 # The diagnosis, the public library and an SSH tunnel, for sasl_client_test.py. It finds the program next to viv.
-zk_program(sasl_client SOURCES sasl_client.cpp ../core/launch/sshd.cpp DEPENDS examine launch vivarium EXTERNAL GTest::gtest)
+zk_program(sasl_client SOURCES sasl_client.cpp ../core/runtime/launch/sshd.cpp DEPENDS examine launch vivarium EXTERNAL GTest::gtest)
 target_include_directories(sasl_client PRIVATE ${PROJECT_SOURCE_DIR})
 # Prints past trees for inspect_tree_test.py, which finds the program next to viv.
 zk_program(past_trees SOURCES past_trees.cpp DEPENDS inspect)

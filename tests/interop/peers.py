@@ -47,7 +47,7 @@ JAVA = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData
 PORTS = 300
 _first_port = int(os.environ.get("INTEROP_PORTS", 22000 + os.getpid() * 37 % 9000))
 _next_port = _first_port
-_claims = {}  # by which labs leave these ports alone, and these tests those of labs: core/local/held_ports.h
+_claims = {}  # by which labs leave these ports alone, and these tests those of labs: core/runtime/local/held_ports.h
 
 
 def free_ports(count):

@@ -9,7 +9,7 @@
 #include "examine/examination.h"
 #include "launch/tunnel.h"
 #include "net/dialer.h"
-#include "tests/core/launch/sshd.h"
+#include "tests/core/runtime/launch/sshd.h"
 
 #include <vivarium/client.h>
 

@@ -15,15 +15,17 @@ SOURCES = {".h", ".cpp"}
 
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore", "latch",
                   "barrier", "stop_token"}
-THREAD_PLACES = ("core/net/", "core/host/", "core/control/", "core/local/", "core/launch/",
-                 "core/sim/job_runner", "core/sim/worker.h", "core/sim/sim_ensemble",
-                 "core/ensemble/mailbox.h", "core/ensemble/observers", "core/ensemble/group", "core/lesson/player",
-                 "core/undo/shared_log", "core/inspect/past_dialer", "core/vivarium/", "core/examine/", "core/monitor/",
-                 "core/sasl/tickets_linux", "core/sasl/kerberos_macos",
-                 "ui/bridge/", "app/", "tests/")
-ASIO_PLACES = ("core/net/", "core/host/end_signals", "core/local/held_ports", "core/launch/", "app/", "tests/")
-MACHINES = ("core/base/", "core/jute/", "core/trace/", "core/config/", "core/tree/", "core/storage/", "core/election/",
-            "core/zab/", "core/admin/", "core/server/", "core/client/", "core/shell/", "core/sim/")
+THREAD_PLACES = ("core/runtime/net/", "core/runtime/host/", "core/runtime/control/", "core/runtime/local/", "core/runtime/launch/",
+                 "core/runtime/ensemble/mailbox.h", "core/runtime/ensemble/observers", "core/runtime/ensemble/group",
+                 "core/simulation/sim/job_runner", "core/simulation/sim/worker.h", "core/simulation/sim/sim_ensemble",
+                 "core/simulation/lesson/player", "core/znodes/undo/shared_log",
+                 "core/tools/inspect/past_dialer", "core/tools/examine/", "core/tools/monitor/",
+                 "core/common/sasl/tickets_linux", "core/common/sasl/kerberos_macos",
+                 "core/vivarium/", "ui/bridge/", "app/", "tests/")
+ASIO_PLACES = ("core/runtime/net/", "core/runtime/host/end_signals", "core/runtime/local/held_ports", "core/runtime/launch/",
+               "app/", "tests/")
+MACHINES = ("core/common/base/", "core/common/jute/", "core/common/trace/", "core/common/config/", "core/protocol/",
+            "core/tools/shell/", "core/simulation/sim/")
 PLATFORM_HEADER = re.compile(r"^(windows\.h|winsock2?\.h|ws2tcpip\.h|io\.h|unistd\.h|fcntl\.h|dirent\.h|poll\.h|pwd\.h|"
                              r"signal\.h|termios\.h|netdb\.h|dlfcn\.h|spawn\.h|histedit\.h|sys/.*|arpa/.*|netinet/.*|net/if\.h|"
                              r"linux/.*|mach/.*)$")
@@ -89,7 +91,7 @@ def place(path, places):
 
 def module_of(path):
     """Returns the module that a file of core/ or ui/ belongs to, or None. The layers of ui/ span all features."""
-    match = re.match(r"ui/\w+/(models|views)/|(?:core|ui)/(\w+)/", path)
+    match = re.match(r"ui/\w+/(models|views)/|(?:core/(?!vivarium/)\w+|core|ui)/(\w+)/", path)
     return match and (match.group(1) or match.group(2))
 
 

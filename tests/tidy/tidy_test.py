@@ -36,8 +36,8 @@ class Planted(unittest.TestCase):
         self.assertEqual(self.findings(path, text), [])
 
     def test_undeclared_include(self):
-        self.assertFinds("core/tree/a.h", HEAD + '#include "zab/leader.h"\n', "does not depend on zab")
-        self.assertClean("core/net/a.h", HEAD + '#include "base/ids.h"\n#include "zab/leader.h"\n')
+        self.assertFinds("core/protocol/tree/a.h", HEAD + '#include "zab/leader.h"\n', "does not depend on zab")
+        self.assertClean("core/runtime/net/a.h", HEAD + '#include "base/ids.h"\n#include "zab/leader.h"\n')
 
     def test_a_module_that_this_build_leaves_out_has_no_edges(self):
         self.assertClean("ui/bridge/a.h", HEAD + '#include "tree/path.h"\n')
@@ -48,60 +48,60 @@ class Planted(unittest.TestCase):
         self.assertClean("ui/tree/views/a.h", HEAD + '#include "ui/labs/models/b.h"\n#include "tree/path.h"\n')
 
     def test_asio(self):
-        self.assertFinds("core/tree/a.cpp", "#include <boost/asio/io_context.hpp>\n", "only in net")
-        self.assertFinds("core/net/a.cpp", "#include <boost/asio.hpp>\n", "not the whole library")
-        self.assertClean("core/net/a.cpp", "#include <boost/asio/io_context.hpp>\n")
+        self.assertFinds("core/protocol/tree/a.cpp", "#include <boost/asio/io_context.hpp>\n", "only in net")
+        self.assertFinds("core/runtime/net/a.cpp", "#include <boost/asio.hpp>\n", "not the whole library")
+        self.assertClean("core/runtime/net/a.cpp", "#include <boost/asio/io_context.hpp>\n")
 
     def test_threads(self):
-        self.assertFinds("core/tree/a.cpp", "#include <mutex>\n", "threads")
-        self.assertClean("core/net/a.cpp", "#include <thread>\n")
+        self.assertFinds("core/protocol/tree/a.cpp", "#include <mutex>\n", "threads")
+        self.assertClean("core/runtime/net/a.cpp", "#include <thread>\n")
 
     def test_clocks_and_chance(self):
-        self.assertFinds("core/zab/a.cpp", "auto t = std::chrono::steady_clock::now();\n", "time and random numbers")
-        self.assertFinds("core/zab/a.cpp", "std::random_device device;\n", "time and random numbers")
-        self.assertFinds("core/zab/a.cpp", "long t = time(nullptr);\n", "time and random numbers")
-        self.assertClean("core/zab/a.cpp", "// steady_clock in words\nlong a = self.time();\n")
+        self.assertFinds("core/protocol/zab/a.cpp", "auto t = std::chrono::steady_clock::now();\n", "time and random numbers")
+        self.assertFinds("core/protocol/zab/a.cpp", "std::random_device device;\n", "time and random numbers")
+        self.assertFinds("core/protocol/zab/a.cpp", "long t = time(nullptr);\n", "time and random numbers")
+        self.assertClean("core/protocol/zab/a.cpp", "// steady_clock in words\nlong a = self.time();\n")
 
     def test_qt_in_core(self):
-        self.assertFinds("core/tree/a.cpp", "#include <QString>\n", "must not use Qt")
+        self.assertFinds("core/protocol/tree/a.cpp", "#include <QString>\n", "must not use Qt")
 
     def test_platform_headers(self):
-        self.assertFinds("core/storage/disk.cpp", "#include <unistd.h>\n", "platform")
-        self.assertClean("core/storage/disk_posix.cpp", "#include <unistd.h>\n#include <sys/file.h>\n")
+        self.assertFinds("core/protocol/storage/disk.cpp", "#include <unistd.h>\n", "platform")
+        self.assertClean("core/protocol/storage/disk_posix.cpp", "#include <unistd.h>\n#include <sys/file.h>\n")
 
     def test_what_macos_lacks(self):
-        self.assertFinds("core/storage/disk_posix.cpp", "int f(int a) {\n    return ::fdatasync(a);\n}\n", "_posix.cpp:2: macOS lacks")
-        self.assertFinds("core/net/a.cpp", 'std::ifstream file("/proc/self/exe");\n', "macOS lacks")
-        self.assertClean("core/net/a_linux.cpp", 'std::ifstream file("/proc/self/exe");\n')
-        self.assertClean("core/storage/disk_posix.cpp",
+        self.assertFinds("core/protocol/storage/disk_posix.cpp", "int f(int a) {\n    return ::fdatasync(a);\n}\n", "_posix.cpp:2: macOS lacks")
+        self.assertFinds("core/runtime/net/a.cpp", 'std::ifstream file("/proc/self/exe");\n', "macOS lacks")
+        self.assertClean("core/runtime/net/a_linux.cpp", 'std::ifstream file("/proc/self/exe");\n')
+        self.assertClean("core/protocol/storage/disk_posix.cpp",
                          "#ifdef __APPLE__\n::fcntl(a, F_FULLFSYNC);\n#else\n::fdatasync(a);\n#endif\n")
         self.assertFinds("app/viv/a.cpp", "std::jthread thread(work);\n", "library of macOS lacks std::jthread")
         parse = "Wrong read(const std::string& text, %s& to) {\n    std::from_chars(begin, end, to);\n}\n"
-        self.assertFinds("core/config/a.cpp", parse % "double", "a.cpp:2: the C++ library of macOS lacks std::from_chars")
-        self.assertClean("core/config/a.cpp", parse % "long")
+        self.assertFinds("core/common/config/a.cpp", parse % "double", "a.cpp:2: the C++ library of macOS lacks std::from_chars")
+        self.assertClean("core/common/config/a.cpp", parse % "long")
 
     def test_opening_paragraph(self):
-        self.assertFinds("core/tree/a.h", "#pragma once\n", "start with a comment")
+        self.assertFinds("core/protocol/tree/a.h", "#pragma once\n", "start with a comment")
 
     def test_long_file(self):
-        self.assertFinds("core/tree/a.cpp", "int a;\n" * 801, "800 lines")
-        self.assertClean("core/tree/a.cpp", "int a;\n" * 800)
+        self.assertFinds("core/protocol/tree/a.cpp", "int a;\n" * 801, "800 lines")
+        self.assertClean("core/protocol/tree/a.cpp", "int a;\n" * 800)
 
     def test_long_function(self):
         body = "    call();\n"
-        self.assertFinds("core/tree/a.cpp", "void f() {\n" + body * 70 + "}\n", "function has 72 lines")
-        self.assertClean("core/tree/a.cpp", "void f() {\n" + body * 68 + "}\n")
-        self.assertFinds("core/tree/a.cpp", "A::A(int b)\n    : b_(b) {\n" + body * 70 + "}\n", "function")
+        self.assertFinds("core/protocol/tree/a.cpp", "void f() {\n" + body * 70 + "}\n", "function has 72 lines")
+        self.assertClean("core/protocol/tree/a.cpp", "void f() {\n" + body * 68 + "}\n")
+        self.assertFinds("core/protocol/tree/a.cpp", "A::A(int b)\n    : b_(b) {\n" + body * 70 + "}\n", "function")
 
     def test_flat_switch_is_excepted(self):
         cases = "".join(f"    case {n}: return {n};\n" for n in range(90))
-        self.assertClean("core/tree/a.cpp", "int f(int a) {\n    switch (a) {\n" + cases + "    }\n}\n")
+        self.assertClean("core/protocol/tree/a.cpp", "int f(int a) {\n    switch (a) {\n" + cases + "    }\n}\n")
 
     def test_layer_guard_of_the_build(self):
         with tempfile.TemporaryDirectory() as folder:
             copy = pathlib.Path(folder) / "copy"
             shutil.copytree(ROOT, copy, ignore=shutil.ignore_patterns("build", ".git", "vectors"))
-            module = copy / "core/jute/CMakeLists.txt"
+            module = copy / "core/common/jute/CMakeLists.txt"
             module.write_text(module.read_text().replace("DEPENDS", "DEPENDS storage"))
             done = subprocess.run(["cmake", "-S", copy, "-B", copy / "build", "-DVIV_LIBRARY_ONLY=ON", "-G", "Ninja"],
                                   capture_output=True, text=True)

@@ -25,7 +25,7 @@ add_custom_command(OUTPUT zh_CN.qm COMMAND ${LRELEASE} -silent ${chinese} -qm zh
 target_sources(classroom_test PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/zh_CN.qm)
 target_compile_definitions(classroom_test PRIVATE VIV_CHINESE_CATALOGUE="${CMAKE_CURRENT_BINARY_DIR}/zh_CN.qm")
 zk_test(window
-  SOURCES ${views} support/lab_window.cpp ../core/launch/sshd.cpp ../core/net/certificates.cpp
+  SOURCES ${views} support/lab_window.cpp ../core/runtime/launch/sshd.cpp ../core/runtime/net/certificates.cpp
   DEPENDS examine launch monitor views
   EXTERNAL vivarium_console ui_test_support)
 # Which ssh starts to ask.

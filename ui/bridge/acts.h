@@ -1,4 +1,4 @@
-// Imports the client operations of core/acts into the console's namespace. They run on the dialer's thread,
+// Imports the client operations of znodes/acts into the console's namespace. They run on the dialer's thread,
 // the background thread on which a Session does its network I/O. subtree.h, search.h, branch.h and requests.h
 // deliver their results to the GUI thread.
 #pragma once

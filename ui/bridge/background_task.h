@@ -1,5 +1,5 @@
 // BackgroundTask runs one blocking, cancellable function at a time in the background, such as those in
-// core/inspect, and delivers its progress and result on the GUI thread. Use it on the GUI thread only.
+// tools/inspect, and delivers its progress and result on the GUI thread. Use it on the GUI thread only.
 //
 //     task_.start([directory](const zk::inspect::OnProgress& report) { return findBursts(*directory, report);
 //     },

@@ -1,7 +1,7 @@
 // FakeDialer: gives sessions on a FakeClient, which are connected at once, or never.
 #pragma once
 
-#include "tests/core/acts/fake_client.h"
+#include "tests/core/znodes/acts/fake_client.h"
 
 #include "ensemble/ensemble.h"
 

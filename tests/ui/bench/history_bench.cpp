@@ -5,7 +5,7 @@
 //
 // Prints a Markdown table or JSON. Exits with status 1 if a result exceeds its limit.
 #include "health/archive.h"
-#include "tests/core/health/history_reports.h"
+#include "tests/core/tools/health/history_reports.h"
 #include "tests/ui/bench/program.h"
 #include "tests/ui/support/fake_monitor.h"
 #include "ui/common/views/style.h"

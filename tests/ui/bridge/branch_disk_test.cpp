@@ -1,6 +1,6 @@
 #include "ui/bridge/branch_disk.h"
 
-#include "tests/core/formats/sample_znodes.h"
+#include "tests/core/znodes/formats/sample_znodes.h"
 #include "tests/ui/support/patience.h"
 #include "ui/bridge/text.h"
 

@@ -1,7 +1,7 @@
 // The Check page of a data directory with a gap in its log, and its two dialogs.
 #include "tests/ui/screens/tour.h"
 
-#include "tests/core/inspect/directory_builder.h"
+#include "tests/core/tools/inspect/directory_builder.h"
 #include "ui/bridge/text.h"
 #include "ui/history/views/check_members_dialog.h"
 #include "ui/history/views/check_page.h"

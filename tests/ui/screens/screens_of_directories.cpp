@@ -1,7 +1,7 @@
 // The pages of an open data directory, and the dialogs that open one and get data back from it.
 #include "tests/ui/screens/tour.h"
 
-#include "tests/core/inspect/directory_builder.h"
+#include "tests/core/tools/inspect/directory_builder.h"
 #include "tests/ui/support/shown_child.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/views/write_dialog.h"

@@ -1,7 +1,7 @@
 // The History page of a data directory, with its dialogs and menus.
 #include "tests/ui/screens/tour.h"
 
-#include "tests/core/inspect/directory_builder.h"
+#include "tests/core/tools/inspect/directory_builder.h"
 #include "ui/history/models/open_directory.h"
 #include "ui/history/models/past_tree_model.h"
 #include "ui/history/views/deleted_dialog.h"

@@ -2,7 +2,7 @@
 // read from the manual, so documenting a new one makes a test fail until a group here presses it.
 #include "tests/ui/screens/tour.h"
 
-#include "tests/core/inspect/directory_builder.h"
+#include "tests/core/tools/inspect/directory_builder.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/preview_dialog.h"
 #include "ui/classroom/views/lesson_gallery.h"

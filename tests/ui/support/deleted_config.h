@@ -2,7 +2,7 @@
 // session deletes the subtree /app/config.
 #pragma once
 
-#include "tests/core/inspect/directory_builder.h"
+#include "tests/core/tools/inspect/directory_builder.h"
 
 namespace viv::test {
 

@@ -1,4 +1,4 @@
-// Shell: the shell of the window: lines in, texts out, by the same core/shell as `viv shell`. It speaks
+// Shell: the shell of the window: lines in, texts out, by the same tools/shell as `viv shell`. It speaks
 // through the session of the connection in front, so whatever holds for that one holds here: its chroot,
 // identities, tunnel and lock. One command at a time, which can be given up; watch events come whenever they
 // do, many at once.

@@ -1,8 +1,8 @@
 // Connections as they are made outside: by the connect dialog, to a real server, with identities, TLS and an
 // SSH tunnel.
-#include "tests/core/host/fixture.h"
-#include "tests/core/launch/sshd.h"
-#include "tests/core/net/certificates.h"
+#include "tests/core/runtime/host/fixture.h"
+#include "tests/core/runtime/launch/sshd.h"
+#include "tests/core/runtime/net/certificates.h"
 #include "tests/ui/support/lab_window.h"
 #include "tests/ui/support/patience.h"
 

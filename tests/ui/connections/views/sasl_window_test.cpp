@@ -1,5 +1,5 @@
 // SASL logins and secured labs in the window, against real servers in this process.
-#include "tests/core/host/fixture.h"
+#include "tests/core/runtime/host/fixture.h"
 #include "tests/ui/support/fake_keychain.h"
 #include "tests/ui/support/lab_window.h"
 #include "tests/ui/support/shown_child.h"

@@ -1,6 +1,6 @@
 #include "ui/history/views/check_page.h"
 
-#include "tests/core/inspect/directory_builder.h"
+#include "tests/core/tools/inspect/directory_builder.h"
 #include "tests/ui/support/patience.h"
 #include "tests/ui/support/shown_child.h"
 #include "ui/common/views/file_field.h"

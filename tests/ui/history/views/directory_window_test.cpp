@@ -1,8 +1,8 @@
 // Opening data directories in the window, and getting data back from them, with real servers.
 #include "tests/ui/support/lab_window.h"
 
-#include "tests/core/host/hosts.h"
-#include "tests/core/inspect/directory_builder.h"
+#include "tests/core/runtime/host/hosts.h"
+#include "tests/core/tools/inspect/directory_builder.h"
 #include "tests/ui/support/shown_child.h"
 #include "tree/acl.h"
 #include "ui/bridge/text.h"

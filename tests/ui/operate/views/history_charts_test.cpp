@@ -2,7 +2,7 @@
 #include "ui/operate/views/history_charts.h"
 
 #include "health/archive_sql.h"
-#include "tests/core/health/history_reports.h"
+#include "tests/core/tools/health/history_reports.h"
 #include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"

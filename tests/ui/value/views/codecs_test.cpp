@@ -1,7 +1,7 @@
 // Values with codecs in the window, on a real server.
 #include "tests/ui/support/lab_window.h"
 
-#include "tests/core/codecs/samples.h"
+#include "tests/core/znodes/codecs/samples.h"
 #include "ui/value/views/codec_rules_dialog.h"
 #include "ui/value/views/conflict_dialog.h"
 #include "ui/value/views/diff_dialog.h"

@@ -1,0 +1,163 @@
+// ElectionScene is the state of an ensemble at one moment, as the classroom (the console's election view)
+// shows it: each server's current and previous vote, the votes it has received, and its timers. It is built
+// by applying the servers' events in order, and it uses the election rules of protocol/election.
+//
+// It is a value type. Recording stores checkpoints of it, and reconstructs the scene for any moment.
+#pragma once
+
+#include "base/quorum.h"
+#include "ensemble/ensemble.h"
+#include "ensemble/scene_log.h"
+
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+namespace zk::ensemble {
+
+// The protocol phase of a server, from its start until it serves clients.
+enum class Phase { Down, Election, Discovery, Synchronisation, Broadcast };
+
+// The field that decides between two votes: the first one that differs, in this order.
+enum class Edge { None, Epoch, Zxid, Id };
+Edge edgeOf(const trace::Vote& better, const trace::Vote& other);
+
+// The interval during which a timer runs.
+struct Wait {
+    Instant from = kNever, until = kNever;
+    bool runsAt(Instant moment) const { return from <= moment && moment < until; }
+    bool operator==(const Wait&) const = default;
+};
+
+struct SceneServer : Seat {
+    using Vote = trace::Vote;
+    using State = trace::ServerState;
+
+    State state = State::Stopped;
+    Phase phase = Phase::Down;
+    std::int64_t epoch = 0;
+    Zxid zxid;                        // The last zxid in its log.
+    std::optional<Vote> vote, before; // Its current vote and its previous one.
+    bool joined = false;              // It joined an elected leader, even if its own vote was better.
+    std::map<Sid, Vote> heard;        // The latest vote received from each other server.
+    Wait lastWait;                    // The wait for a better vote after a quorum agrees.
+    Wait notice;                      // The delay until it resends its vote.
+    Wait patience;                    // The timeout for a silent leader or silent followers.
+    bool polls = false; // It uses the older election, which has neither `notice` nor `lastWait`.
+    SceneLog log;
+
+    bool isUp() const;
+    bool operator==(const SceneServer&) const = default;
+};
+
+// A client session. It expires if no server receives anything from the client for `timeout`.
+struct SceneSession {
+    Duration timeout{};
+    Sid server = 0; // The server that the client last connected to.
+    Wait left;      // Runs while the client is disconnected.
+    bool operator==(const SceneSession&) const = default;
+};
+
+// The weight of some votes and the total weight, either of all voters or of one voting group. A majority is
+// more than half of the total.
+struct Share {
+    std::optional<std::int64_t> group;
+    std::int64_t votes = 0, all = 0;
+    std::int64_t needed() const { return all / 2 + 1; }
+    bool isEnough() const { return votes >= needed(); }
+    bool operator==(const Share&) const = default;
+};
+
+// Which server will become leader, or why none will.
+struct Prediction {
+    enum class Kind {
+        TooFew, // The running servers are not a quorum.
+        Apart,  // A quorum is running, but too few can reach each other or their candidate.
+        Leads,  // A leader already has a quorum.
+        Will,
+    };
+    Kind kind = Kind::TooFew;
+    Sid leader = 0;         // The server that a quorum votes for, or 0.
+    Edge edge = Edge::None; // Why `leader` beats the runner-up. None if there is no runner-up.
+    std::set<Sid> out;      // Voters that are down or that `leader` cannot reach.
+    bool operator==(const Prediction&) const = default;
+};
+
+class ElectionScene {
+  public:
+    using Vote = trace::Vote;
+
+    // The default delays of both Apache ZooKeeper and Vivarium.
+    static constexpr Duration kLastWait = std::chrono::milliseconds(200);
+    static constexpr Duration kFirstNotice = std::chrono::milliseconds(200);
+    static constexpr Duration kLongestNotice = std::chrono::seconds(60);
+
+    // More sessions than this would clutter the classroom.
+    static constexpr std::size_t kMostSessions = 32;
+
+    std::map<Sid, SceneServer> servers;
+    std::set<std::pair<Sid, Sid>> cuts; // (from, to): `to` receives nothing from `from`.
+    std::map<SessionId, SceneSession> sessions;
+
+    // The winner of the last election, and the prediction just before it was decided.
+    struct Outcome {
+        Sid leader = 0;
+        Prediction expected;
+        bool heard = true; // The leader had received the predicted winner's vote.
+        bool cameTrue() const { return expected.kind != Prediction::Kind::Will || expected.leader == leader; }
+        bool operator==(const Outcome&) const = default;
+    };
+    std::optional<Outcome> outcome;
+
+    void seat(Sid sid, const Seat& seat);
+    void leave(Sid sid);
+    void take(const trace::Event& event);
+    // Initialises the log of a server that was already there when the scene started. Set the server's `zxid`
+    // and `phase` first. The log then lists its last entry, of which only the zxid is known.
+    void startLog(Sid sid);
+    // Cuts or restores the link from `from` to `to`.
+    void setLink(Sid from, Sid to, bool cut, Instant at);
+
+    int voters() const { return int(quorum_.voters().size()); }
+    int needed() const { return voters() / 2 + 1; } // Assumes equal weights.
+    std::set<Sid> running() const;                  // Voters only.
+    bool votesInGroups() const;
+    bool isMajority(const std::set<Sid>& votes) const { return quorum_.contains(votes); }
+    // Returns how close these votes are to a majority: one share, or one per voting group in group order.
+    std::vector<Share> shares(const std::set<Sid>& votes) const;
+    // Returns true if the link between two servers works in both directions.
+    bool joined(Sid one, Sid other) const {
+        return !cuts.contains({one, other}) && !cuts.contains({other, one});
+    }
+    // Returns true if any timer other than the vote resend delay is running at that moment.
+    bool waitsAt(Instant moment) const;
+    // Returns the servers that server `of` knows to vote for the same candidate as it does, including itself.
+    std::set<Sid> supporters(Sid of) const;
+    // Returns the candidate with the most votes among the running voters, and the servers that vote for it.
+    std::pair<Sid, std::set<Sid>> front() const;
+    Prediction predict() const;
+    bool operator==(const ElectionScene&) const = default;
+
+  private:
+    static bool isPauseOrResume(const SceneServer& server, const trace::StateChanged& changed);
+    void changeState(SceneServer& server, const trace::StateChanged& changed);
+    void startPolling(Sid sid);
+    void recordVote(SceneServer& server, Instant at, const Vote& vote);
+    void updateLastWait(Sid sid, Instant at);
+    void decide(Sid sid, const trace::ElectionDecided& decided);
+    void settle(SceneServer& server, const trace::Event& event);
+    void trackLog(SceneServer& server, const trace::Event& event); // Defined in scene_log.cpp.
+    void trackSessions(const trace::Event& event);
+    void abandon(Sid server, Instant at);
+    void updateTimeouts(Instant at);
+    bool hearsTooFew(Sid sid) const;
+    std::optional<Sid> standingLeader() const;
+    std::set<Sid> reachedOver(Sid from) const;
+    void seatAll();
+
+    Quorum quorum_;
+};
+
+} // namespace zk::ensemble

@@ -1,9 +1,0 @@
-set(sources monitor_test.cpp ../net/certificates.cpp)
-if(NOT WIN32)
-  list(APPEND sources ../launch/sshd.cpp)
-endif()
-zk_test(monitor SOURCES ${sources} DEPENDS monitor launch)
-
-# The program that tests/bench/watch.py measures.
-zk_program(watch_bench SOURCES ../../bench/watch_bench.cpp DEPENDS monitor)
-set_target_properties(watch_bench PROPERTIES EXCLUDE_FROM_ALL ON)

@@ -1,0 +1,180 @@
+// Tests the control connection between a lab and a console in another process when it is lost or falls
+// behind while the lab keeps running.
+#include "tests/core/runtime/local/labs.h"
+
+#include "control/control.h"
+#include "lab/pass.h"
+#include "net/loop_thread.h"
+
+namespace zk::control {
+
+using namespace local;
+namespace {
+
+// A fake lab host that disconnects or exits on request.
+class ScriptedHost : StreamUser {
+  public:
+    ScriptedHost() { listen(); }
+    ~ScriptedHost() override {
+        run([this] { stream_.reset(), listener_.reset(); });
+        thread_.finish();
+    }
+    std::uint16_t port() const { return port_; }
+    // Sets the view that later connections receive.
+    void call(const std::string& name) {
+        run([&] { name_ = name; });
+    }
+    void hangUp() {
+        run([this] { stream_.reset(); });
+    }
+    void end() {
+        run([this] { listener_.reset(), stream_.reset(); });
+    }
+
+  private:
+    void run(const std::function<void()>& work) {
+        std::promise<void> done;
+        thread_.post([&] {
+            work();
+            done.set_value();
+        });
+        done.get_future().wait();
+    }
+    void listen() {
+        run([this] {
+            listener_ = *Listener::open(thread_.loop(), "127.0.0.1", 0, 0, Core::tr("control port"));
+            port_ = listener_->port();
+            listener_->accept(
+                [this](std::unique_ptr<Stream> stream) {
+                    stream_ = std::move(stream);
+                    stream_->start(*this, out_);
+                },
+                [](const Sentence&) {});
+        });
+    }
+    void received(std::string_view) override { // A hello, or a request that gets no response.
+        ensemble::EnsembleView view;
+        view.name = name_;
+        view.servers.emplace_back().state = ServerState::Standalone;
+        appendFrame(out_,
+                    ControlMessage{static_cast<std::int32_t>(ControlWhat::View), 0, {}, encodeView(view)});
+        stream_->flush();
+    }
+    void lost(const Sentence&) override { stream_.reset(); }
+
+    std::string out_, name_ = "first";
+    std::unique_ptr<Listener> listener_;
+    std::unique_ptr<Stream> stream_;
+    std::uint16_t port_ = 0;
+    LoopThread thread_;
+};
+
+TEST(Control, ALostLinkIsMadeAnewAndTheLabIsNotSaidToHaveEnded) {
+    ScriptedHost host;
+    const auto attached = attach(host.port(), "token", kPatience);
+    ASSERT_TRUE(attached.has_value()) << attached.error().message();
+    ensemble::Ensemble& lab = **attached;
+    Watching watching;
+    const auto subscription = lab.subscribe(watching);
+    std::promise<std::string> asked;
+    lab.act(Verb::Stop, 1, [&](const Sentence& problem) { asked.set_value(problem.english()); });
+    host.call("second");
+    host.hangUp();
+    EXPECT_NE(asked.get_future().get().find("was lost"), std::string::npos);
+    EXPECT_TRUE(eventually([&] { return lab.view().name == "second"; }));
+    EXPECT_EQ(lab.view().servers.front().state, ServerState::Standalone);
+    EXPECT_EQ(lab.view().servers.front().problem, "");
+    host.end();
+    EXPECT_TRUE(eventually([&] { return lab.view().servers.front().state == ServerState::Stopped; }));
+    EXPECT_NE(lab.view().servers.front().problem.english().find("has exited"), std::string::npos);
+    EXPECT_NE(one(lab, Verb::Start, 1).find("has exited"), std::string::npos);
+}
+
+TEST(Control, FaultsAreRefusedIfTheHostIsAnOlderVersion) {
+    ScriptedHost host; // Like a version without faults, it announces no features.
+    const auto attached = attach(host.port(), "token", kPatience);
+    ASSERT_TRUE(attached.has_value()) << attached.error().message();
+    const std::string problem = outcome([&](auto done) { (*attached)->faultInjector()->expire(1, done); });
+    EXPECT_NE(problem.find("started by an older version"), std::string::npos) << problem;
+}
+
+TEST(Control, FaultsFollowThePartOfTheViewThatOlderVersionsRead) {
+    ensemble::EnsembleView view;
+    view.cuts = {{1, 2}};
+    const std::string before = encodeView(view);
+    view.faults = {{{-5, {1ms, 2ms, true, true}}}, {{1, 3ms}}, {{{2, 1}, 4ms}}};
+    EXPECT_TRUE(encodeView(view).starts_with(before));
+    EXPECT_EQ(decodeView(encodeView(view))->faults, view.faults);
+    EXPECT_TRUE(decodeView(before)->faults.empty());
+}
+
+std::string framed(const auto& record) {
+    std::string bytes;
+    appendFrame(bytes, record);
+    return bytes;
+}
+
+// Reads the frames as they come, and keeps the last view among them.
+class Views {
+  public:
+    const std::optional<ensemble::EnsembleView>& last(const std::string& in) {
+        for (auto frame = takeFrame(in, at_); frame && *frame; frame = takeFrame(in, at_)) {
+            const auto message = jute::decode<ControlMessage>(**frame);
+            if (!message || message->what != static_cast<std::int32_t>(ControlWhat::View)) continue;
+            if (auto view = decodeView(message->body)) last_ = std::move(*view);
+        }
+        return last_;
+    }
+
+  private:
+    std::size_t at_ = 0;
+    std::optional<ensemble::EnsembleView> last_;
+};
+
+TEST(Control, WhoFallsBehindIsToldLessAndThenHowThingsStand) {
+    Directory directory;
+    auto lab = openLab(options(directory, 1));
+    ASSERT_EQ(all(*lab->ensemble, Verb::Start), "");
+    const auto pass = lab::readPass(*storage::systemDisk(), directory / "lab");
+    ASSERT_TRUE(pass.has_value());
+    Raw console(pass->port);
+    console.send(framed(ControlHello{kControlVersion, pass->token}));
+    Views views;
+    ASSERT_TRUE(console.waitFor([&](const std::string& in) { return views.last(in).has_value(); }));
+    std::string requests; // The responses to these exceed the socket buffers.
+    constexpr int kRequests = 1500;
+    for (std::int64_t id = 1; id <= kRequests; ++id)
+        requests += framed(ControlRequest{id, static_cast<std::int32_t>(ControlOp::Status), 0, 1, false});
+    ASSERT_TRUE(console.sendDeaf(requests));
+    ASSERT_EQ(all(*lab->ensemble, Verb::Stop), "");
+    console.readOn();
+    EXPECT_TRUE(console.waitFor([&](const std::string& in) {
+        return views.last(in)->servers.front().state == ServerState::Stopped;
+    })) << "it was not hung up on, and knows the present state";
+}
+
+// A control port can serve any ensemble, including one that another process hosts.
+TEST(Control, APortServesWhicheverEnsemble) {
+    Directory directory;
+    const auto hosted = openLab(options(directory, 1));
+    const auto attached = attachLab(directory / "lab");
+    ASSERT_TRUE(hosted.has_value() && attached.has_value());
+    const auto server = ControlServer::open(**attached, "token");
+    ASSERT_TRUE(server.has_value());
+    const auto afar = attach((*server)->port(), "token", kPatience);
+    ASSERT_TRUE(afar.has_value()) << afar.error().message();
+    Watching watching;
+    const auto events = (*afar)->subscribe(watching), transactions = (*afar)->listenToTransactions(watching);
+    ASSERT_EQ(all(**afar, Verb::Start), "");
+    ASSERT_TRUE(eventually([&] { return count(**afar, ServerState::Standalone) == 1; }));
+    BlockingSession session(clientOf(**afar));
+    EXPECT_TRUE(eventually([&] {
+        return create(session, "/a", "", jute::CreateMode::PersistentSequential) &&
+               watching.record.has([](const trace::Event& event) { return event.is<trace::Committed>(); });
+    }));
+    EXPECT_TRUE(eventually([&] { return watching.record.toldOf(ServerState::Standalone); }))
+        << watching.record.text();
+}
+
+} // namespace
+} // namespace zk::control

@@ -1,0 +1,358 @@
+// Tunnels through the system's ssh to a real sshd on loopback, with a real server at the other end.
+#include "sshd.h"
+#include "tests/core/runtime/host/fixture.h"
+
+#include "examine/examination.h"
+#include "launch/tunnel.h"
+
+#include <atomic>
+#include <fstream>
+#include <iterator>
+
+namespace zk::launch {
+namespace {
+
+using namespace std::chrono_literals;
+using client::SessionState;
+using host::kPatience;
+
+std::string self() {
+    return std::filesystem::read_symlink("/proc/self/exe").string();
+}
+
+class TunnelTest : public ::testing::Test {
+  protected:
+    void SetUp() override {
+        if (!Sshd::installed())
+            GTEST_SKIP() << "THERE IS NO /usr/sbin/sshd: NO TUNNEL IS TESTED. Install openssh-server.";
+        ASSERT_EQ(sshd.start(), "");
+        server.dataDir = files / "data";
+        server.preallocateKilobytes = 64;
+        server.tickTime = 500ms;
+        server.maxSessionTimeout = 60s;
+        server.client = {"127.0.0.1", 0};
+        ASSERT_EQ(host::outcome([&](auto done) { host.start(server, done); }), "");
+        sshd.know(sshd.hostKey());
+    }
+    client::Options options(std::vector<std::uint16_t> ports = {}) {
+        client::Options made = host::optionsFor(ports.empty() ? std::vector{host.view().clientPort} : ports);
+        made.tunnel.emplace();
+        made.tunnel->host = "127.0.0.1";
+        made.tunnel->port = sshd.port();
+        made.tunnel->user = Sshd::user();
+        made.tunnel->keyFile = sshd.key();
+        made.tunnel->knownHosts = sshd.knownHosts();
+        return made;
+    }
+    // Answers everything with this, and keeps what was asked.
+    auto answering(std::optional<std::string> answer) {
+        return [this, answer](const TunnelQuestion& question, TunnelOptions::Answer done) {
+            const std::lock_guard lock(mutex);
+            questions.push_back(question);
+            done(answer);
+        };
+    }
+    std::size_t asked() {
+        const std::lock_guard lock(mutex);
+        return questions.size();
+    }
+    void dial(client::Options options) {
+        connection = dialer->dial(std::move(options), [this](const client::Status& told) {
+            const std::lock_guard lock(mutex);
+            status = told;
+        });
+    }
+    client::Status last() {
+        const std::lock_guard lock(mutex);
+        return status;
+    }
+    bool connects() {
+        return host::eventually([this] { return last().state == SessionState::Connected; }, kPatience);
+    }
+    // Until an attempt has failed with these words.
+    void expectTrouble(const std::string& words) {
+        EXPECT_TRUE(host::eventually(
+            [&] { return last().lastError.english().find(words) != std::string::npos; }, kPatience))
+            << last().lastError;
+        EXPECT_NE(last().state, SessionState::Connected);
+    }
+    bool writes(const std::string& path) {
+        auto made = std::make_shared<std::promise<bool>>();
+        auto answer = made->get_future();
+        connection->use([=](client::Client& client) {
+            client.create(path, "x", jute::openAcl(), jute::CreateMode::Persistent,
+                          [made](const auto& result) { made->set_value(result.has_value()); });
+        });
+        return answer.wait_for(kPatience) == std::future_status::ready && answer.get();
+    }
+    std::string known() const {
+        std::ifstream in(sshd.knownHosts());
+        return {std::istreambuf_iterator<char>(in), {}};
+    }
+    Ssh ssh{"ssh", self(), {"-F", "none"}};
+
+    host::Directory files;
+    Sshd sshd{files / "ssh"};
+    config::ServerConfig server;
+    host::Record record;
+    host::Host host{1, record};
+    std::mutex mutex;
+    client::Status status;
+    std::vector<TunnelQuestion> questions;
+    std::unique_ptr<ensemble::Dialer> dialer = net::makeDialer(makeTunnels(ssh));
+    std::shared_ptr<ensemble::Dialer::Connection> connection;
+};
+
+TEST_F(TunnelTest, ASessionRunsThroughIt) {
+    dial(options());
+    ASSERT_TRUE(connects()) << last().lastError;
+    EXPECT_EQ(last().server->port, host.view().clientPort) << "the member is shown, not the tunnel's end";
+    EXPECT_TRUE(writes("/through"));
+    net::BlockingSession second(host::optionsFor({host.view().clientPort}));
+    EXPECT_TRUE(host::get(second, "/through"));
+}
+
+// A place for temporary files that no other test has.
+class OwnTemporaryFiles {
+  public:
+    OwnTemporaryFiles() { ::setenv("TMPDIR", own_.path().c_str(), 1); }
+    ~OwnTemporaryFiles() { before_.empty() ? ::unsetenv("TMPDIR") : ::setenv("TMPDIR", before_.c_str(), 1); }
+    std::vector<std::filesystem::path> all() const {
+        const auto each = std::filesystem::directory_iterator(own_.path());
+        return {begin(each), end(each)};
+    }
+
+  private:
+    const std::string before_ = std::getenv("TMPDIR") == nullptr ? "" : std::getenv("TMPDIR");
+    const host::Directory own_;
+};
+
+// Through a port everybody on this machine would reach the servers behind it.
+TEST_F(TunnelTest, NobodyElseOnThisMachineCanUseIt) {
+    const OwnTemporaryFiles temporary;
+    dial(options());
+    ASSERT_TRUE(connects()) << last().lastError;
+    const auto made = temporary.all();
+    ASSERT_EQ(made.size(), 1u);
+    EXPECT_EQ(std::filesystem::status(made[0]).permissions(), std::filesystem::perms::owner_all);
+    EXPECT_TRUE(std::filesystem::is_socket(made[0] / "0"));
+    connection.reset();
+    dialer.reset();
+    EXPECT_FALSE(std::filesystem::exists(made[0]));
+}
+
+TEST_F(TunnelTest, AnUnknownKeyIsShownAndAskedAboutOnce) {
+    std::filesystem::remove(sshd.knownHosts());
+    client::Options asks = options();
+    asks.tunnel->ask = answering("yes");
+    dial(asks);
+    ASSERT_TRUE(connects()) << last().lastError;
+    ASSERT_EQ(asked(), 1u);
+    EXPECT_EQ(questions[0].kind, TunnelQuestion::Kind::UnknownHost);
+    EXPECT_EQ(questions[0].fingerprint, sshd.fingerprint());
+    EXPECT_EQ(questions[0].algorithm, "ED25519");
+    EXPECT_NE(known(), "");
+    connection.reset();
+    status = {};
+    dial(asks);
+    ASSERT_TRUE(connects());
+    EXPECT_EQ(asked(), 1u) << "now it is known";
+}
+
+TEST_F(TunnelTest, AnUnknownKeyThatIsRefusedIsNotAskedAboutAgain) {
+    std::filesystem::remove(sshd.knownHosts());
+    client::Options asks = options();
+    asks.tunnel->ask = answering(std::nullopt);
+    dial(asks);
+    expectTrouble("is unknown and was not accepted");
+    EXPECT_TRUE(host::eventually([this] { return last().failedAttempts >= 3; }));
+    EXPECT_EQ(asked(), 1u);
+    EXPECT_EQ(known(), "");
+}
+
+TEST_F(TunnelTest, WithNobodyToAskAnUnknownKeyIsRefused) {
+    std::filesystem::remove(sshd.knownHosts());
+    dial(options());
+    expectTrouble("is unknown and was not accepted");
+    EXPECT_EQ(known(), "");
+}
+
+TEST_F(TunnelTest, AChangedKeyIsRefusedLoudlyAndNobodyIsAsked) {
+    sshd.know(sshd.makeKey("another") + ".pub");
+    const std::string before = known();
+    client::Options asks = options();
+    asks.tunnel->ask = answering("yes");
+    dial(asks);
+    expectTrouble("HAS CHANGED");
+    EXPECT_NE(last().lastError.english().find(sshd.fingerprint()), std::string::npos) << last().lastError;
+    EXPECT_EQ(asked(), 0u);
+    EXPECT_EQ(known(), before);
+}
+
+TEST_F(TunnelTest, AKeyThatIsNotLetIn) {
+    client::Options wrong = options();
+    wrong.tunnel->keyFile = sshd.makeKey("stranger");
+    dial(wrong);
+    expectTrouble("SSH authentication to " + Sshd::user() + "@");
+}
+
+TEST_F(TunnelTest, APassphraseIsAskedForAndAWrongOneIsSaid) {
+    const std::string key = sshd.makeKey("locked", "swordfish");
+    sshd.letIn(key);
+    client::Options right = options(), wrong = options();
+    right.tunnel->keyFile = wrong.tunnel->keyFile = key;
+    right.tunnel->ask = answering("swordfish");
+    wrong.tunnel->ask = answering("trout");
+    dial(right);
+    ASSERT_TRUE(connects()) << last().lastError;
+    ASSERT_EQ(asked(), 1u);
+    EXPECT_NE(questions[0].prompt.find("passphrase"), std::string::npos);
+    EXPECT_EQ(questions[0].keyFile, key);
+    connection.reset();
+    status = {};
+    dial(wrong);
+    expectTrouble("SSH authentication to");
+    const std::size_t all = asked();
+    EXPECT_TRUE(host::eventually([this] { return last().failedAttempts >= 4; }));
+    EXPECT_EQ(asked(), all) << "it does not ask for ever";
+}
+
+TEST_F(TunnelTest, WhatStandsInTheWayIsASentence) {
+    client::Options one = options();
+    one.tunnel->host = "no-such-host.invalid";
+    dial(one);
+    expectTrouble("cannot resolve the name of the SSH host");
+    one = options();
+    one.tunnel->port = 1;
+    status = {};
+    dial(one);
+    expectTrouble("was refused: start sshd");
+    ssh.program = "no-such-ssh";
+    dialer = net::makeDialer(makeTunnels(ssh));
+    status = {};
+    dial(options());
+    expectTrouble("the ssh program was not found");
+    dialer = net::makeDialer();
+    status = {};
+    dial(options());
+    expectTrouble("does not support SSH tunnels");
+}
+
+TEST_F(TunnelTest, AForwardThatEndsNowhereIsSaid) {
+    dial(options({1}));
+    expectTrouble("to the ZooKeeper server was refused");
+}
+
+TEST_F(TunnelTest, AForwardThatIsNotAllowedIsSaid) {
+    sshd.stop();
+    ASSERT_EQ(sshd.start("AllowTcpForwarding no\n"), "");
+    dial(options());
+    expectTrouble("AllowTcpForwarding");
+}
+
+// As where the user has ssh open to the same machine.
+TEST_F(TunnelTest, AForwardOfTheUsersOwnMayBeTaken) {
+    const std::string taken = std::to_string(host.view().clientPort);
+    ssh.arguments.insert(ssh.arguments.end(),
+                         {"-o", "LocalForward=127.0.0.1:" + taken + " 127.0.0.1:" + taken});
+    dialer = net::makeDialer(makeTunnels(ssh));
+    dial(options());
+    ASSERT_TRUE(connects()) << last().lastError;
+    EXPECT_TRUE(writes("/through"));
+}
+
+// This one is given the options that came after 8.0 under names that it does not know either.
+TEST_F(TunnelTest, AnOlderSshMakesOne) {
+    ssh.program = files / "older-ssh";
+    std::ofstream(ssh.program) << R"sh(#!/bin/sh
+if [ "$1" = -V ]; then echo OpenSSH_8.0p1 >&2; exit; fi
+for word; do
+  shift
+  set -- "$@" "$(printf %s "$word" | sed -E 's/ForkAfterAuthentication|SessionType|StdinNull/Later&/g')"
+done
+exec ssh "$@"
+)sh";
+    std::filesystem::permissions(ssh.program, std::filesystem::perms::owner_all);
+    dialer = net::makeDialer(makeTunnels(ssh));
+    dial(options());
+    ASSERT_TRUE(connects()) << last().lastError;
+    EXPECT_TRUE(writes("/through"));
+}
+
+TEST_F(TunnelTest, AConfigurationSharedWithAMacWorks) {
+    std::ofstream(files / "config")
+        << "IgnoreUnknown UseKeychain\nUseKeychain yes\nClearAllForwardings yes\n";
+    ssh.arguments = {"-F", files / "config"};
+    dialer = net::makeDialer(makeTunnels(ssh));
+    dial(options());
+    ASSERT_TRUE(connects()) << last().lastError;
+    EXPECT_TRUE(writes("/through"));
+}
+
+TEST_F(TunnelTest, TheUnknownKeyOfAJumpHostIsShownWithItsOwnName) {
+    Sshd jump(files / "jump");
+    ASSERT_EQ(jump.start(), "");
+    std::ofstream(files / "config") << "Host 127.0.0.1\nProxyJump jump\nHost jump\nHostName 127.0.0.1\nPort "
+                                    << jump.port() << "\nIdentitiesOnly yes\nIdentityFile " << jump.key()
+                                    << "\nUserKnownHostsFile " << jump.knownHosts() << "\n";
+    ssh.arguments = {"-F", files / "config"};
+    dialer = net::makeDialer(makeTunnels(ssh));
+    client::Options asks = options();
+    asks.tunnel->ask = answering("yes");
+    dial(asks);
+    ASSERT_TRUE(connects()) << last().lastError;
+    ASSERT_EQ(asked(), 1u);
+    EXPECT_EQ(questions[0].host, "[127.0.0.1]:" + std::to_string(jump.port()));
+    EXPECT_EQ(questions[0].fingerprint, jump.fingerprint());
+}
+
+TEST_F(TunnelTest, OneOfSeveralServersIsEnough) {
+    dial(options({1, host.view().clientPort}));
+    ASSERT_TRUE(connects()) << last().lastError;
+    EXPECT_EQ(last().server->port, host.view().clientPort);
+}
+
+TEST_F(TunnelTest, ItComesBackWithTheSameSessionOnceSshdDoes) {
+    client::Options patient = options();
+    patient.sessionTimeout = 60s; // sshd may be away for as long
+    dial(patient);
+    ASSERT_TRUE(connects());
+    const auto session = last().session;
+    sshd.stop();
+    expectTrouble("was refused: start sshd");
+    ASSERT_EQ(sshd.start(), "");
+    ASSERT_TRUE(connects());
+    EXPECT_EQ(last().session, session);
+}
+
+TEST_F(TunnelTest, TheExaminationGoesThroughIt) {
+    const auto examiner = examine::makeExaminer(makeTunnels(ssh), kPatience);
+    std::vector<ensemble::Finding> findings;
+    std::promise<void> over;
+    const auto examination = examiner->examine(
+        options(), [&](const auto& each) { findings.push_back(each); }, [&] { over.set_value(); });
+    ASSERT_EQ(over.get_future().wait_for(kPatience), std::future_status::ready);
+    ASSERT_EQ(findings.size(), 8u);
+    for (const auto& each : findings)
+        EXPECT_TRUE(each.outcome == ensemble::Finding::Outcome::Fine ||
+                    each.outcome == ensemble::Finding::Outcome::Skipped)
+            << name(each.step) << ": " << each.result;
+    EXPECT_EQ(findings[0].step, ensemble::Step::Tunnel);
+}
+
+TEST_F(TunnelTest, TheExaminationSaysWhyThereIsNoTunnel) {
+    sshd.know(sshd.makeKey("another") + ".pub");
+    const auto examiner = examine::makeExaminer(makeTunnels(ssh), kPatience);
+    std::vector<ensemble::Finding> findings;
+    std::promise<void> over;
+    const auto examination = examiner->examine(
+        options(), [&](const auto& each) { findings.push_back(each); }, [&] { over.set_value(); });
+    ASSERT_EQ(over.get_future().wait_for(kPatience), std::future_status::ready);
+    ASSERT_FALSE(findings.empty());
+    EXPECT_EQ(findings[0].outcome, ensemble::Finding::Outcome::Failed);
+    EXPECT_NE(findings[0].result.english().find("HAS CHANGED"), std::string::npos);
+    EXPECT_EQ(findings.back().step, ensemble::Step::Read);
+}
+
+} // namespace
+} // namespace zk::launch

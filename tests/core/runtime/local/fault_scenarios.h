@@ -1,0 +1,194 @@
+// Fault scenarios that every kind of lab must pass. Each expects a lab of three servers that are serving.
+#pragma once
+
+#include "tests/core/runtime/local/labs.h"
+
+#include "ensemble/fault_injector.h"
+
+#include <algorithm>
+
+namespace zk::local {
+
+// Returns the lab's sessions, or an empty list if that fails.
+inline std::vector<ensemble::LabSession> labSessions(ensemble::Ensemble& lab) {
+    const auto found = std::make_shared<std::vector<ensemble::LabSession>>();
+    outcome([&](auto done) {
+        lab.faultInjector()->sessions([found, done](auto sessions) {
+            if (sessions) *found = *sessions;
+            done({});
+        });
+    });
+    return *found;
+}
+
+// A connected client that counts its lost connections.
+struct FaultClient {
+    explicit FaultClient(ensemble::Ensemble& of, Sid only = -1, std::chrono::milliseconds timeout = 10s)
+        : lab(of), session(withTimeout(clientOf(of, only), timeout), [this](const client::Status& status) {
+              losses += state == client::SessionState::Connected && status.state != state;
+              state = status.state;
+          }) {
+        EXPECT_TRUE(reaches(client::SessionState::Connected));
+        id = session.status().session;
+    }
+    static client::Options withTimeout(client::Options options, std::chrono::milliseconds timeout) {
+        options.sessionTimeout = timeout;
+        return options;
+    }
+    bool reaches(client::SessionState wanted, int afterLosses = 0) {
+        return session.runUntil([&] { return state == wanted && losses >= afterLosses; }, kPatience);
+    }
+    ensemble::LabSession listed() const {
+        const auto sessions = labSessions(lab);
+        const auto found = std::ranges::find(sessions, id, &ensemble::LabSession::id);
+        return found == sessions.end() ? ensemble::LabSession() : *found;
+    }
+    // Calls a FaultInjector function for this session, and returns its error message.
+    template <class Function, class... Arguments>
+    std::string inject(Function function, Arguments... arguments) {
+        return outcome([&](auto done) { (lab.faultInjector()->*function)(id, arguments..., done); });
+    }
+
+    ensemble::Ensemble& lab;
+    client::SessionState state = client::SessionState::Connecting;
+    int losses = 0;
+    BlockingSession session;
+    SessionId id = 0;
+};
+
+// Collects the trace of a session as lines such as "getData /a NoNode".
+class FaultTrace {
+  public:
+    explicit FaultTrace(FaultClient& client) {
+        const auto sink = [this](const ensemble::TracedRequest& request, std::uint64_t) {
+            const std::lock_guard lock(mutex_);
+            text_ += request.operation + " " + request.path + " " + request.result +
+                     (request.replyLost ? " lost\n" : "\n");
+        };
+        EXPECT_EQ(
+            outcome([&](auto done) { tracing_ = client.lab.faultInjector()->trace(client.id, sink, done); }),
+            "");
+    }
+    std::string text() const {
+        const std::lock_guard lock(mutex_);
+        return text_;
+    }
+    testing::AssertionResult shows(const std::string& lines) const {
+        if (eventually([&] { return text().find(lines) != std::string::npos; }))
+            return testing::AssertionSuccess();
+        return testing::AssertionFailure() << text();
+    }
+
+  private:
+    mutable std::mutex mutex_;
+    std::string text_;
+    ensemble::Subscription tracing_;
+};
+
+using ensemble::FaultInjector;
+
+inline Duration timeToWrite(FaultClient& client) {
+    const auto start = std::chrono::steady_clock::now();
+    EXPECT_TRUE(create(client.session, "/timed", "", jute::CreateMode::EphemeralSequential).has_value());
+    return std::chrono::steady_clock::now() - start;
+}
+
+inline std::string clearFaults(ensemble::Ensemble& lab) {
+    return outcome([&](auto done) { lab.faultInjector()->clear(done); });
+}
+
+inline void expectExpiryOnEveryServer(ensemble::Ensemble& lab) {
+    for (Sid sid = 1; sid <= 3; ++sid) {
+        FaultClient owner(lab, sid), other(lab, sid % 3 + 1);
+        ASSERT_TRUE(create(owner.session, "/owned", "", jute::CreateMode::Ephemeral).has_value());
+        const ensemble::LabSession listed = owner.listed();
+        EXPECT_EQ(listed.server, sid);
+        EXPECT_TRUE(listed.address.starts_with("127.0.0.1:")) << listed.address;
+        EXPECT_EQ(listed.timeout, 10s);
+        EXPECT_EQ(listed.ephemerals, 1);
+        if (sid == 2) { // This client does not reconnect, because it works only while the test waits for it.
+            ASSERT_EQ(owner.inject(&FaultInjector::disconnect), "");
+            EXPECT_EQ(owner.listed().server, std::nullopt);
+        }
+        ASSERT_EQ(owner.inject(&FaultInjector::loseReply, true), "");
+        ASSERT_EQ(owner.inject(&FaultInjector::expire), "");
+        EXPECT_TRUE(lab.view().faults.empty());
+        const auto gone = get(other.session, "/owned");
+        EXPECT_TRUE(!gone && client::is(gone.error(), jute::ErrorCode::NoNode));
+        EXPECT_TRUE(owner.reaches(client::SessionState::Expired));
+        EXPECT_NE(owner.inject(&FaultInjector::expire).find("does not exist"), std::string::npos);
+    }
+}
+
+inline void expectExactlyOneLostReply(ensemble::Ensemble& lab) {
+    FaultClient writer(lab);
+    const FaultTrace trace(writer);
+    for (int round = 1; round <= 3; ++round) {
+        const std::string path = "/lost" + std::to_string(round);
+        ASSERT_EQ(writer.inject(&FaultInjector::loseReply, true), "");
+        EXPECT_FALSE(create(writer.session, "/no/parent", "").has_value());
+        EXPECT_TRUE(lab.view().faults.sessions.contains(writer.id)) << "a failed write does not count";
+        const auto made = create(writer.session, path, "");
+        EXPECT_TRUE(!made && client::is(made.error(), jute::ErrorCode::ConnectionLoss));
+        ASSERT_TRUE(writer.reaches(client::SessionState::Connected, round));
+        EXPECT_TRUE(create(writer.session, path + "/child", "").has_value());
+        EXPECT_EQ(writer.losses, round);
+        EXPECT_TRUE(eventually([&] { return lab.view().faults.empty(); }));
+        EXPECT_TRUE(trace.shows(path + " OK lost\n"));
+    }
+    EXPECT_TRUE(trace.shows(" /no/parent NoNode\n"));
+    EXPECT_TRUE(get(writer.session, "/lost1").has_value());
+    EXPECT_TRUE(trace.shows("getData /lost1 OK\n"));
+}
+
+inline void expectDelayToSurviveARestart(ensemble::Ensemble& lab) {
+    const Sid follower = leader(lab) == 1 ? 2 : 1;
+    {
+        FaultClient slow(lab, follower);
+        ASSERT_EQ(slow.inject(&FaultInjector::delay, 100ms, 20ms), "");
+        EXPECT_EQ(lab.view().faults.sessions[slow.id], (ensemble::SessionFaults{100ms, 20ms}));
+        EXPECT_GE(timeToWrite(slow), 100ms);
+        ASSERT_EQ(one(lab, Verb::Restart, follower), "");
+        ASSERT_TRUE(slow.reaches(client::SessionState::Connected, 1));
+        EXPECT_GE(timeToWrite(slow), 100ms);
+    }
+    EXPECT_TRUE(eventually([&] { return lab.view().faults.empty(); })) << "the session was closed";
+}
+
+inline void expectStallToExpireTheSession(ensemble::Ensemble& lab) {
+    FaultClient stalled(lab, -1, 2s);
+    ASSERT_EQ(stalled.inject(&FaultInjector::stall, true), "");
+    EXPECT_TRUE(stalled.reaches(client::SessionState::Expired));
+    EXPECT_EQ(stalled.losses, 1) << "no reconnect succeeded";
+    EXPECT_TRUE(eventually([&] { return lab.view().faults.empty() && stalled.listed().id == 0; }));
+}
+
+inline void expectSlowDisksAndLinks(ensemble::Ensemble& lab) {
+    FaultInjector& faults = *lab.faultInjector();
+    const Sid first = leader(lab), follower = first == 1 ? 2 : 1;
+    FaultClient writer(lab, follower);
+    for (const ensemble::Link slow : {ensemble::Link{first, follower}, ensemble::Link{follower, first}}) {
+        ASSERT_EQ(outcome([&](auto done) { faults.delayLink(slow, 100ms, done); }), "");
+        EXPECT_EQ(lab.view().faults.delayedLinks[slow], 100ms);
+        EXPECT_GE(timeToWrite(writer), 100ms);
+        ASSERT_EQ(outcome([&](auto done) { faults.delayLink(slow, 0ms, done); }), "");
+        EXPECT_TRUE(lab.view().faults.empty());
+    }
+    for (Sid sid = 1; sid <= 3; ++sid)
+        ASSERT_EQ(outcome([&](auto done) { faults.slowDisk(sid, 100ms, done); }), "");
+    EXPECT_GE(timeToWrite(writer), 100ms);
+    ASSERT_EQ(link(lab, LinkVerb::Cut, 1, 2), "");
+    ASSERT_EQ(clearFaults(lab), "");
+    EXPECT_TRUE(lab.view().faults.empty() && lab.view().cuts.empty());
+}
+
+inline void expectAllFaultsToWork(ensemble::Ensemble& lab) {
+    ASSERT_TRUE(isUp(lab, 2));
+    expectExpiryOnEveryServer(lab);
+    expectExactlyOneLostReply(lab);
+    expectStallToExpireTheSession(lab);
+    expectSlowDisksAndLinks(lab);
+    expectDelayToSurviveARestart(lab);
+}
+
+} // namespace zk::local

@@ -1,0 +1,323 @@
+// Tests the check and the repair of data directories. tests/interop/inspect_check_test.py compares the
+// verdicts with real servers.
+#include "inspect/repair.h"
+
+#include "base/text_file.h"
+#include "server/recovery.h"
+#include "tests/core/tools/inspect/directory_builder.h"
+
+#include <gtest/gtest.h>
+
+namespace zk::inspect {
+namespace {
+
+namespace fs = std::filesystem;
+
+// A member's directory with two epochs, two snapshots and three logs. /nN is created by zxid 1·N or 2·N-10.
+class DirectoryCheck : public testing::Test {
+  protected:
+    DirectoryCheck() {
+        for (int index = 1; index <= 15; ++index) {
+            builder.create("/n" + std::to_string(index), "value");
+            if (index == 5) snapshot = builder.snapshot();
+            if (index != 10) continue;
+            builder.newEpoch();
+            builder.roll();
+        }
+        DirectoryBuilder::writeFile(builder.path() + "/myid", "2\n");
+    }
+
+    CheckReport report(CheckOptions options = {}) const { return check(*builder.open(), options).value(); }
+    RepairPlan plan() const { return planRepair(*builder.open(), report()).value(); }
+    // Returns one letter for each verdict: S if the server starts, I if it lacks data, and F if it fails.
+    static std::string outcomes(const CheckReport& checked) {
+        std::string letters;
+        for (const Verdict& verdict : checked.verdicts)
+            letters += "SIF"[static_cast<int>(verdict.outcome)];
+        return letters;
+    }
+    std::uint64_t offsetOf(Zxid zxid) const {
+        const auto directory = builder.open();
+        return directory->placeOf(directory->countUpTo(zxid) - 1).offset;
+    }
+    std::string copy() const { return builder.folder() + "/copy"; }
+    // Repairs the directory, and returns the report on the copy.
+    CheckReport repaired() const {
+        repairInto(*builder.open(), plan(), copy()).value();
+        return check(*DataDirectory::open(findFiles({copy()}).value()).value()).value();
+    }
+
+    DirectoryBuilder builder;
+    std::string snapshot;
+    const std::string oldLog = builder.logPath({1, 1}), middleLog = builder.logPath({1, 6}),
+                      lastLog = builder.logPath({2, 1});
+};
+
+TEST_F(DirectoryCheck, AHealthyDirectoryIsSound) {
+    const CheckReport checked = report();
+    EXPECT_TRUE(checked.findings.empty());
+    EXPECT_EQ(outcomes(checked), "SSSSSS");
+    EXPECT_EQ(checked.recoverable.value().zxid, Zxid(2, 5));
+    EXPECT_EQ(checked.digestsCompared, 11U);
+}
+
+TEST_F(DirectoryCheck, TheLeftoversOfAKilledServerAreSound) {
+    const std::string unfinished = builder.snapshot(storage::Compression::Gz);
+    builder.truncate(unfinished, fs::file_size(unfinished) / 2);
+    builder.overwrite(middleLog, fs::file_size(middleLog), std::string("\0\0\0\0\1\2\3\4\0\0\0\x50torn", 16));
+    builder.truncate(middleLog, 65536);
+    builder.truncate(lastLog, fs::file_size(lastLog) + 65536);
+    const CheckReport checked = report();
+    EXPECT_EQ(checked.findings.size(), 2U);
+    EXPECT_TRUE(checked.sound());
+    EXPECT_EQ(outcomes(checked), "SSSSSS");
+}
+
+TEST_F(DirectoryCheck, AGapThatASnapshotCoversIsSound) {
+    builder.setLogging(false);
+    builder.create("/sent");
+    builder.snapshot();
+    builder.setLogging(true);
+    builder.create("/after");
+    const CheckReport checked = report();
+    ASSERT_EQ(checked.findings.size(), 1U);
+    EXPECT_EQ(checked.findings[0].kind, Finding::Kind::Gap);
+    EXPECT_TRUE(checked.sound());
+}
+
+TEST_F(DirectoryCheck, ARepairDoesNotLoseWhatAFailedMultiNamed) {
+    builder.multi({builder.part(jute::OpCode::Delete, jute::DeleteTxn{"/n1"}),
+                   builder.part(jute::OpCode::Error, jute::ErrorTxn{-101})});
+    builder.overwrite(builder.logPath({2, 1}), offsetOf({2, 4}) + 50, "?");
+    EXPECT_EQ(plan().lostPaths, std::vector<std::string>{"/n15"});
+}
+
+TEST_F(DirectoryCheck, ABadChecksumStopsEveryServerAndTheRepairCutsThere) {
+    const std::uint64_t offset = offsetOf({1, 8});
+    builder.overwrite(middleLog, offset + 50, "?");
+    const CheckReport checked = report();
+    EXPECT_EQ(outcomes(checked), "FFFFFF");
+    const Finding& finding = checked.findings.at(0);
+    EXPECT_EQ(finding.file, middleLog);
+    EXPECT_EQ(finding.offset, offset);
+    EXPECT_EQ(finding.apacheError, "CRC check failed");
+    EXPECT_TRUE(finding.consequence && finding.remedy);
+    EXPECT_EQ(checked.verdicts[0].reason, finding.problem);
+
+    const RepairPlan planned = plan();
+    EXPECT_EQ(planned.state.zxid, Zxid(1, 7));
+    EXPECT_EQ(planned.lostMissing, 1U);
+    EXPECT_EQ(planned.lostReadable, 7U);
+    ASSERT_EQ(planned.lostRanges.size(), 3U);
+    EXPECT_EQ(planned.lostRanges[1].first, Zxid(1, 9));
+    EXPECT_EQ(planned.lostRanges[1].last, Zxid(1, 10));
+    EXPECT_EQ(planned.lostPaths,
+              (std::vector<std::string>{"/n10", "/n11", "/n12", "/n13", "/n14", "/n15", "/n9"}));
+
+    const CheckReport after = repaired();
+    EXPECT_TRUE(after.findings.empty());
+    EXPECT_EQ(after.recoverable.value().zxid, Zxid(1, 7));
+    EXPECT_EQ(after.recoverable.value().znodes, 4U + 7U);
+    // The copy must neither win an election with its old epoch nor reuse the lost zxids.
+    EXPECT_EQ(readBytes(copy() + "/version-2/currentEpoch", 9).value(), "1");
+    EXPECT_EQ(readBytes(copy() + "/version-2/acceptedEpoch", 9).value(), "2");
+    EXPECT_EQ(readBytes(copy() + "/myid", 9).value(), "2\n");
+#ifndef _WIN32
+    EXPECT_EQ(fs::status(copy()).permissions(), fs::perms::owner_all);
+#endif
+}
+
+TEST_F(DirectoryCheck, DamageAtTheEndOfAnEpochIsALossOfUnknownSize) {
+    builder.overwrite(middleLog, offsetOf({1, 10}) + 50, "?");
+    const RepairPlan planned = plan();
+    EXPECT_EQ(planned.state.zxid, Zxid(1, 9));
+    EXPECT_EQ(planned.lostMissing, 0U);
+    EXPECT_EQ(planned.losses.size(), 2U);
+}
+
+TEST_F(DirectoryCheck, DamageInFilesThatNoServerNeedsIsAWarning) {
+    builder.overwrite(oldLog, offsetOf({1, 2}) + 50, "?");
+    builder.overwrite(builder.snapshots() + "/snapshot.0", 40, "?");
+    builder.snapshot();
+    const CheckReport checked = report();
+    EXPECT_FALSE(checked.sound());
+    EXPECT_EQ(checked.findings.at(1).severity, Finding::Severity::Warning);
+    EXPECT_EQ(outcomes(checked), "SSSSSS");
+    EXPECT_TRUE(plan().losses.empty());
+}
+
+TEST_F(DirectoryCheck, OnlyOlderApacheVersionsFailOnAnEmptyLastLog) {
+    DirectoryBuilder::writeFile(builder.logPath({2, 6}), "");
+    EXPECT_EQ(outcomes(report()), "FFSSSS");
+    EXPECT_TRUE(plan().losses.empty());
+    EXPECT_EQ(repaired().recoverable.value().zxid, Zxid(2, 5));
+}
+
+TEST_F(DirectoryCheck, EpochFilesMatterOnlyToMembers) {
+    DirectoryBuilder::writeFile(builder.snapshots() + "/currentEpoch", "1");
+    EXPECT_EQ(outcomes(report()), "SFSFSS");
+    DirectoryBuilder::writeFile(builder.snapshots() + "/acceptedEpoch", "");
+    EXPECT_EQ(outcomes(report()), "SFSFSF");
+    EXPECT_TRUE(repaired().sound());
+}
+
+TEST_F(DirectoryCheck, DigestsRevealALogThatIsMissingBetweenEpochs) {
+    fs::remove(middleLog);
+    const CheckReport checked = report();
+    ASSERT_EQ(checked.findings.size(), 1U);
+    EXPECT_EQ(checked.findings[0].kind, Finding::Kind::Digest);
+    EXPECT_EQ(checked.findings[0].zxid, Zxid(2, 1));
+    EXPECT_EQ(plan().state.doubts.size(), 1U);
+}
+
+TEST_F(DirectoryCheck, LogsWithoutASnapshotAreRepairedOnlyIfTheyStartAtAnEmptyTree) {
+    fs::remove(snapshot);
+    fs::remove(builder.snapshots() + "/snapshot.0");
+    EXPECT_EQ(outcomes(report()), "FFFFFF");
+    EXPECT_EQ(repaired().recoverable.value().znodes, 4U + 15U);
+    for (const std::string& log : {oldLog, middleLog}) {
+        fs::remove(log);
+        EXPECT_FALSE(planRepair(*builder.open(), report()));
+    }
+}
+
+TEST_F(DirectoryCheck, TheRepairAvoidsASnapshotThatIsAheadOfTheIntactLog) {
+    builder.fuzzySnapshot({2, 1});
+    EXPECT_TRUE(report().findings.empty());
+    builder.overwrite(lastLog, offsetOf({2, 3}) + 50, "?");
+    const RepairPlan planned = plan();
+    EXPECT_EQ(planned.state.snapshot.value().path, snapshot);
+    EXPECT_TRUE(planned.state.doubts.empty());
+    EXPECT_EQ(planned.state.znodes, 4U + 12U);
+    fs::remove(oldLog);
+    fs::remove(snapshot);
+    EXPECT_EQ(plan().state.doubts.size(), 1U);
+}
+
+TEST_F(DirectoryCheck, OversizedValuesDependOnTheLimit) {
+    builder.setData("/n1", std::string(3 << 20, 'x'));
+    EXPECT_EQ(outcomes(report()), "FFFFSS");
+    EXPECT_TRUE(report({4 << 20}).sound());
+    EXPECT_EQ(plan().state.oversized, std::vector<std::string>{"/n1"});
+    EXPECT_TRUE(repaired().sound());
+    builder.setData("/n1", "small again");
+    EXPECT_EQ(outcomes(report()), "FFFFSS");
+    EXPECT_TRUE(plan().losses.empty());
+}
+
+TEST_F(DirectoryCheck, ARenamedLogIsReportedBecauseApacheStillReadsIt) {
+    fs::copy_file(lastLog, lastLog + ".bak");
+    EXPECT_EQ(report().findings.at(0).kind, Finding::Kind::Layout);
+}
+
+TEST_F(DirectoryCheck, ASingleFileHasNoVerdicts) {
+    for (const std::string& file : {middleLog, snapshot}) {
+        const CheckReport checked = check(*DataDirectory::open(findFiles({file}).value()).value()).value();
+        EXPECT_TRUE(checked.findings.empty()) << file;
+        EXPECT_TRUE(checked.verdicts.empty());
+    }
+}
+
+TEST_F(DirectoryCheck, TheNumberOfFindingsIsBounded) {
+    for (std::uint32_t index = 0; index < kMaxFindingsOfAKind + 5; ++index)
+        DirectoryBuilder::writeFile(builder.logPath({3, index + 1}), "x");
+    const CheckReport checked = report();
+    EXPECT_EQ(checked.findings.size(), kMaxFindingsOfAKind);
+    EXPECT_EQ(checked.omittedFindings, 5U);
+}
+
+TEST_F(DirectoryCheck, TheRepairRefusesUnsuitableDestinations) {
+    const auto directory = builder.open();
+    DirectoryBuilder::writeFile(copy() + "/mine", "kept");
+    std::vector<std::string> refused{copy(), copy() + "/mine", "", builder.path() + "/new/deeper",
+                                     copy() + "/../data/version-2/new"};
+    std::error_code unsupported;
+    fs::create_directory_symlink(builder.path(), builder.folder() + "/link", unsupported);
+    if (!unsupported) refused.push_back(builder.folder() + "/link/new");
+    for (const std::string& destination : refused)
+        EXPECT_FALSE(repairInto(*directory, plan(), destination)) << destination;
+    EXPECT_FALSE(fs::exists(builder.path() + "/new"));
+    EXPECT_EQ(readBytes(copy() + "/mine", 9).value(), "kept");
+    fs::remove(copy() + "/mine");
+    EXPECT_TRUE(repairInto(*directory, plan(), copy()));
+}
+
+TEST_F(DirectoryCheck, ACancelledRepairLeavesNothing) {
+    const auto directory = builder.open();
+    const RepairPlan planned = plan();
+    for (int allowed = 0;; ++allowed) {
+        int left = allowed;
+        const auto done = repairInto(*directory, planned, copy(), [&](const Progress&) {
+            EXPECT_FALSE(fs::exists(copy() + "/version-2"));
+            return left-- > 0;
+        });
+        if (done) break;
+        ASSERT_TRUE(isCancelled(done.error()));
+        ASSERT_FALSE(fs::exists(copy()));
+    }
+}
+
+TEST_F(DirectoryCheck, TheCheckCanBeCancelledAtEveryStep) {
+    builder.overwrite(lastLog, offsetOf({2, 3}) + 50, "?");
+    const auto directory = builder.open();
+    for (int allowed = 0;; ++allowed) {
+        int left = allowed;
+        const auto checked = check(*directory, {}, [&left](const Progress&) { return left-- > 0; });
+        ASSERT_EQ(!checked && isCancelled(checked.error()), left < 0);
+        if (checked) break;
+    }
+}
+
+// Returns true if Vivarium's server loads a copy of the directory.
+bool serverLoadsCopyOf(const std::string& original, const std::string& scratch, bool member) {
+    fs::remove_all(scratch);
+    fs::copy(original, scratch, fs::copy_options::recursive);
+    config::ServerConfig config;
+    if (member) config.servers[1];
+    storage::StoreOptions options;
+    options.dataDir = scratch;
+    options.alone = !member;
+    const auto disk = storage::systemDisk();
+    const auto store = storage::Store::open(*disk, options);
+    return store && server::recover(**store, config);
+}
+
+TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
+    const std::string pristine = builder.folder() + "/pristine", scratch = builder.folder() + "/scratch";
+    fs::copy(builder.path(), pristine, fs::copy_options::recursive);
+    const std::vector<std::string> files{oldLog,
+                                         middleLog,
+                                         lastLog,
+                                         snapshot,
+                                         builder.snapshots() + "/snapshot.0",
+                                         builder.snapshots() + "/currentEpoch",
+                                         builder.snapshots() + "/acceptedEpoch"};
+    for (unsigned seed = 0; seed < 60; ++seed) {
+        SCOPED_TRACE(seed);
+        std::mt19937 random(seed);
+        fs::remove_all(builder.path());
+        fs::copy(pristine, builder.path(), fs::copy_options::recursive);
+        for (unsigned count = 1 + seed % 3; count > 0; --count) {
+            const std::string& file = files[random() % files.size()];
+            if (!fs::exists(file)) continue;
+            const std::uint64_t offset = random() % (fs::file_size(file) + 1);
+            switch (random() % 5) {
+            case 0: fs::remove(file); break;
+            case 1: builder.truncate(file, offset); break;
+            case 2: builder.overwrite(file, offset, std::string(random() % 600, '\0')); break;
+            default: builder.overwrite(file, offset, std::string(1, static_cast<char>(random())));
+            }
+        }
+        const CheckReport checked = report();
+        for (const Verdict& verdict : {checked.verdicts.at(4), checked.verdicts.at(5)})
+            EXPECT_EQ(verdict.outcome != Verdict::Outcome::Fails,
+                      serverLoadsCopyOf(builder.path(), scratch, verdict.member))
+                << verdict.reason;
+        if (!checked.recoverable || seed % 4 != 0) continue;
+        fs::remove_all(copy());
+        EXPECT_TRUE(repaired().sound());
+    }
+}
+
+} // namespace
+} // namespace zk::inspect

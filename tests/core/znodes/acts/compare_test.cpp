@@ -1,0 +1,278 @@
+// The comparison of two subtrees, and the selection of what to apply.
+#include "acts/compare_apply.h"
+
+#include "tests/core/znodes/undo/flaky_client.h"
+
+#include <gtest/gtest.h>
+
+namespace zk::acts {
+namespace {
+
+const jute::Acl kAnyoneReads{jute::kPermRead, {"world", "anyone"}};
+const jute::Acl kOfficeWrites{31, {"ip", "10.0.0.1"}};
+
+jute::Acl digestEntry(const std::string& id) {
+    return {31, {"digest", id}};
+}
+
+// A server whose stats are accurate, and which can refuse to list the children of a znode.
+class ComparedServer : public undo::FlakyClient {
+  public:
+    void add(const std::string& path, Buffer value = "", std::vector<jute::Acl> acl = jute::openAcl()) {
+        put(path, value, std::move(acl));
+        znodes[path].stat.dataLength = static_cast<std::int32_t>(value.value_or("").size());
+        ++znodes[std::string(tree::parentOf(path))].stat.numChildren;
+    }
+    void getChildren(std::string path, client::Watcher, client::Callback<client::Children> done) override {
+        if (path == tooManyChildren) return done(error(jute::ErrorCode::MarshallingError));
+        FlakyClient::getChildren(path, {}, done);
+    }
+    std::string tooManyChildren;
+};
+
+std::string differencesText(const std::vector<Difference>& differences) {
+    const char* const kinds[] = {"left", "right", "value", "acl", "both", "unreadable"};
+    std::string text;
+    for (const Difference& each : differences)
+        text += (text.empty() ? "" : " ") + each.path + ":" + kinds[static_cast<int>(each.kind)];
+    return text;
+}
+
+class CompareSubtrees : public testing::Test {
+  protected:
+    CompareSubtrees() {
+        server.add("/a");
+        server.add("/b");
+    }
+
+    // Returns the differences as text, or the error message.
+    std::string run(CompareSide left, CompareSide right, Stopped stopped = {}) {
+        std::optional<Result<CompareResult>> outcome;
+        compareSubtrees(std::move(left), std::move(right), std::move(stopped),
+                        [&](Result<CompareResult> each) {
+                            EXPECT_FALSE(outcome.has_value());
+                            outcome = std::move(each);
+                        });
+        for (int turn = 0; turn < 100 && !outcome; ++turn) {
+            server.run();
+            other.run();
+        }
+        if (!outcome) return "unfinished";
+        if (!*outcome) return outcome->error().message();
+        result = **outcome;
+        return differencesText(result.differences);
+    }
+    std::string run(const std::string& left = "/a", const std::string& right = "/b") {
+        return run(CompareSide{left, &server}, CompareSide{right, &server});
+    }
+    void addPair(const std::string& name, const Buffer& left, const Buffer& right,
+                 const std::vector<jute::Acl>& leftAcl = jute::openAcl(),
+                 const std::vector<jute::Acl>& rightAcl = jute::openAcl()) {
+        server.add("/a/" + name, left, leftAcl);
+        server.add("/b/" + name, right, rightAcl);
+    }
+
+    ComparedServer server, other;
+    CompareResult result;
+};
+
+TEST_F(CompareSubtrees, ListsEveryKindOfDifferenceInTreeOrder) {
+    addPair("same", "1", "1");
+    addPair("same/deep", "1", "2");
+    addPair("same-length", "ab", "ba");
+    addPair("longer", "1", "12");
+    addPair("null", std::nullopt, "");
+    addPair("acl", "1", "1", {kAnyoneReads}, {kOfficeWrites});
+    addPair("both", "1", "2", {kAnyoneReads}, {kOfficeWrites});
+    addPair("order", "1", "1", {kAnyoneReads, kOfficeWrites}, {kOfficeWrites, kAnyoneReads});
+    for (const char* path : {"/a/l", "/a/l/x", "/b/r"})
+        server.add(path);
+    EXPECT_EQ(run(), "/acl:acl /both:both /l:left /l/x:left /longer:value /null:value /r:right "
+                     "/same/deep:value /same-length:value");
+    EXPECT_EQ(result.compared, 12U);
+    EXPECT_EQ(result.differing, 9U);
+}
+
+TEST_F(CompareSubtrees, SkipsEphemeralsAndZooKeepersOwnZnodes) {
+    server.znodes["/"].acl = other.znodes["/"].acl = jute::openAcl();
+    server.add("/zookeeper/config", "members");
+    for (const char* path : {"/a", "/b", "/lock"})
+        other.add(path);
+    other.znodes["/lock"].stat.ephemeralOwner = 7;
+    other.znodes["/b"].stat.ephemeralOwner = 7;
+    EXPECT_EQ(run(CompareSide{"/", &server}, CompareSide{"/", &other}), "/b:left");
+    EXPECT_EQ(result.ephemerals, 2U);
+    EXPECT_EQ(run(CompareSide{"/zookeeper", &server}, CompareSide{"/zookeeper", &other}),
+              "/config:left /quota:left");
+}
+
+TEST_F(CompareSubtrees, NeverTreatsWhatItCannotReadAsEqualOrMissing) {
+    addPair("denied", "1", "1");
+    server.add("/b/denied/child");
+    server.add("/b/alone");
+    addPair("wide", "1", "2");
+    server.add("/a/wide/x");
+    server.add("/b/wide/y");
+    server.refusals = {{"/a/denied", jute::ErrorCode::NoAuth}, {"/b/alone", jute::ErrorCode::NoAuth}};
+    for (const char* path : {"/a/wide", "/b/wide"}) {
+        server.tooManyChildren = path;
+        ASSERT_EQ(run(), "/alone:unreadable /denied:unreadable /wide:unreadable");
+        EXPECT_EQ(result.differing, 3U);
+    }
+    EXPECT_NE(result.differences[0].problem.english().find("on the right"), std::string::npos);
+    EXPECT_NE(result.differences[1].problem.english().find("on the left"), std::string::npos);
+}
+
+TEST_F(CompareSubtrees, ComparesMaskedDigestsAsFarAsPossible) {
+    addPair("hidden", "1", "1", {digestEntry("ann:x")}, {digestEntry("ann:x")});
+    addPair("hidden/below", "1", "2");
+    addPair("half", "1", "1", {digestEntry("ann:x")}, {digestEntry("ann:hash")});
+    addPair("password", "1", "1", {digestEntry("ann:old")}, {digestEntry("ann:new")});
+    addPair("user", "1", "1", {digestEntry("ann:x")}, {digestEntry("joe:x")});
+    addPair("value", "1", "2", {digestEntry("ann:x")}, {digestEntry("ann:x")});
+    ASSERT_EQ(run(), "/half:unreadable /hidden:unreadable /hidden/below:value /password:acl /user:acl "
+                     "/value:value");
+    EXPECT_FALSE(result.differences.back().problem.empty());
+}
+
+TEST_F(CompareSubtrees, HandlesMissingAndNestedRoots) {
+    for (const char* path : {"/a/x", "/a/backup", "/a/backup/x", "/a/backup/y"})
+        server.add(path);
+    EXPECT_EQ(run("/none", "/a/backup"), ":right /x:right /y:right");
+    EXPECT_EQ(run("/none", "/nothing"), "Neither /none nor /nothing exists. Check both paths.");
+    EXPECT_EQ(run("/a", "/a/backup"), "/y:right");
+    EXPECT_EQ(run("/a/backup", "/a"), "/y:left");
+    EXPECT_EQ(run("/a", "/a"), "");
+}
+
+TEST_F(CompareSubtrees, ComparesWithAFileThatOmitsAncestors) {
+    Branch file{{"/f/gap/x", "/f/one", "/f/one-more"}, {}, 0, {}, 0};
+    for (const char* path : {"/f/gap/x", "/f/one", "/f/one/y", "/f/one-more"})
+        file.znodes.push_back({path, "1", jute::openAcl(), {}});
+    server.add("/a/one", "2");
+    server.add("/a/one-more", "1");
+    server.add("/a/two");
+    EXPECT_EQ(run(CompareSide{"/a", &server}, CompareSide{"/f", nullptr, std::make_shared<Branch>(file)}),
+              "/gap/x:right /one:value /one/y:right /two:left");
+
+    EXPECT_EQ(pickFromFile(file, "/f", {"/f/gap/x", "/f/one/y"}).roots,
+              (std::vector<std::string>{"/f/gap/x", "/f/one"}));
+    const Branch picked = pickFromFile(file, "/f/one/y", {"/f/one/y"});
+    EXPECT_EQ(picked.roots, std::vector<std::string>{"/f/one/y"});
+    EXPECT_EQ(picked.znodes.size(), 1U);
+}
+
+TEST_F(CompareSubtrees, SurvivesALostConnectionAtEveryRequest) {
+    addPair("x", "1", "1");
+    addPair("x/y", "1", "2");
+    int step = 0;
+    for (;; ++step) {
+        ComparedServer flaky = server;
+        flaky.faultAt = step;
+        std::string found;
+        compareSubtrees(
+            CompareSide{"/a", &flaky}, CompareSide{"/b", &flaky}, {},
+            [&](const Result<CompareResult>& each) { found = differencesText(each->differences); });
+        flaky.run();
+        ASSERT_EQ(found, "/x/y:value") << step;
+        if (!flaky.struck) break;
+    }
+    EXPECT_GT(step, 10);
+}
+
+TEST_F(CompareSubtrees, FailsInsteadOfReturningAPartialResult) {
+    addPair("x", "1", "1");
+    for (const auto code : {jute::ErrorCode::ConnectionLoss, jute::ErrorCode::SessionExpired}) {
+        server.refusals["/b/x"] = code;
+        EXPECT_EQ(run(), FakeClient::error(code).message());
+    }
+    int checks = 0;
+    EXPECT_EQ(run(CompareSide{"/a", &server}, CompareSide{"/b", &server}, [&] { return ++checks > 3; }),
+              "Stopped: the comparison is incomplete");
+}
+
+// A generated tree: the root has `parents` children, which have `leaves` children each. The values are empty,
+// but the stats claim that they are large.
+struct GeneratedTree {
+    static constexpr std::int32_t kClaimedBytes = 100'000;
+    int parents = 0, leaves = 0;
+    std::size_t mostQueries = 0, mostBytes = 0, mostNames = 0, batches = 0;
+
+    void operator()(const ZnodeQueries& queries, const client::Callback<ZnodeReplies>& done) {
+        ZnodeReplies replies(queries.size());
+        std::size_t bytes = 0, names = 0;
+        for (std::size_t at = 0; at < queries.size(); ++at) {
+            const auto depth = std::ranges::count(queries[at].path, '/');
+            ZnodeReply& reply = replies[at];
+            reply.status = ZnodeReply::Status::Present;
+            reply.stat.dataLength = kClaimedBytes;
+            reply.stat.numChildren = depth == 1 ? parents : depth == 2 ? leaves : 0;
+            if (queries[at].property == ZnodeQuery::Property::Value) bytes += kClaimedBytes;
+            if (queries[at].property != ZnodeQuery::Property::Children) continue;
+            for (int child = 0; child < reply.stat.numChildren; ++child, ++names)
+                reply.children += std::to_string(100'000 + child) + '/';
+        }
+        ++batches;
+        mostQueries = std::max(mostQueries, queries.size());
+        mostBytes = std::max(mostBytes, bytes);
+        mostNames = std::max(mostNames, names);
+        done(std::move(replies));
+    }
+};
+
+TEST(CompareLimits, BoundEachBatchAndTheListOfDifferences) {
+    GeneratedTree left{30, 3000}, right{30, 2990};
+    CompareResult result;
+    std::size_t progress = 0;
+    CompareOptions options;
+    options.progressed = [&](const CompareResult& counts) { progress = counts.compared; };
+    options.maxDifferences = 12;
+    compareSubtrees(CompareScope{{"/l", "/r"}}, {std::ref(left), std::ref(right)}, options,
+                    [&](const Result<CompareResult>& each) { result = *each; });
+    EXPECT_EQ(result.compared, 90'031U);
+    EXPECT_EQ(progress, result.compared);
+    EXPECT_EQ(result.differing, 300U);
+    ASSERT_EQ(result.differences.size(), 12U);
+    EXPECT_EQ(result.differences.front().path, "/100000/102990");
+    EXPECT_EQ(result.differences.back().path, "/100001/102991");
+    EXPECT_EQ(left.mostQueries, kCompareBatchZnodes);
+    EXPECT_LT(left.mostBytes, kCompareBatchBytes + GeneratedTree::kClaimedBytes);
+    EXPECT_LT(left.mostNames, kCompareBatchNames + 3000);
+    EXPECT_LT(left.batches, result.compared / 30);
+}
+
+TEST(CompareSelection, CopiesMissingParentsButNothingThatIsProtected) {
+    using enum Difference::Kind;
+    const std::vector<Difference> differences{{"/changed", Value},          {"/changed/new", OnlyLeft},
+                                              {"/changed/new/a", OnlyLeft}, {"/changed/new/b", OnlyLeft},
+                                              {"/extra", OnlyRight},        {"/secret", Unreadable},
+                                              {"/zookeeper", OnlyLeft}};
+    const CompareScope scope{{"/backup", "/"}};
+    const CopySelection copy =
+        selectForCopy(scope, differences, {false, false, false, true, true, true, true}, WhichSide::Right);
+    EXPECT_EQ(copy.paths, (std::vector<std::string>{"/backup/changed/new", "/backup/changed/new/b"}));
+    EXPECT_EQ(copy.parents, 1U);
+    EXPECT_EQ(copy.refused, 1U);
+    EXPECT_FALSE(copy.overwrites);
+    EXPECT_TRUE(selectForCopy(scope, differences, std::vector<bool>(7, true), WhichSide::Left).overwrites);
+
+    const CompareScope nested{{"/a", "/a/b"}, true};
+    EXPECT_TRUE(selectForCopy(nested, {{"/b", OnlyRight}}, {true}, WhichSide::Left).paths.empty());
+}
+
+TEST(CompareSelection, DeletesOnlyWhatIsSelectedWithAllItsDescendants) {
+    using enum Difference::Kind;
+    const std::vector<Difference> differences{
+        {"/kept", OnlyLeft},   {"/kept/a", OnlyLeft}, {"/kept/b", OnlyLeft},     {"/kept-not", OnlyLeft},
+        {"/other", OnlyRight}, {"/secret", OnlyLeft}, {"/secret/x", Unreadable}, {"/source", OnlyLeft}};
+    const DeletionSelection deletion =
+        selectForDeletion(CompareScope{{"/l", "/l/source/r"}, true}, differences,
+                          {true, true, false, true, true, true, true, true}, WhichSide::Left);
+    ASSERT_EQ(deletion.znodes.size(), 2U);
+    EXPECT_EQ(deletion.znodes[0].path, "/l/kept/a");
+    EXPECT_EQ(deletion.znodes[1].path, "/l/kept-not");
+    EXPECT_EQ(deletion.refused, 3U);
+}
+
+} // namespace
+} // namespace zk::acts

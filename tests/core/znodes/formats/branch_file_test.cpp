@@ -1,0 +1,147 @@
+#include "formats/branch_file.h"
+
+#include "tests/core/znodes/formats/sample_znodes.h"
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+
+namespace zk::formats {
+namespace {
+
+TEST(BranchFile, BothFormsHoldAnyBytesAclAndKind) {
+    const Images all = everyKind();
+    for (const std::string& text : {branchAsLines(all), branchAsJson(all)}) {
+        const BranchFile read = readBranchFile(text);
+        ASSERT_EQ(read.problem, Sentence());
+        EXPECT_EQ(shown(read.branch.znodes), shown(all));
+        EXPECT_EQ(read.branch.roots, std::vector<std::string>{"/app"});
+    }
+}
+
+// Version control systems and editors make such changes to a file.
+TEST(BranchFile, LinesSurviveOtherEndings) {
+    const Images all = everyKind();
+    std::string text;
+    for (const char letter : branchAsLines(all))
+        text += letter == '\n' ? std::string("\r\n") : std::string(1, letter);
+    const BranchFile read = readBranchFile(text);
+    ASSERT_EQ(read.problem, Sentence());
+    EXPECT_EQ(shown(read.branch.znodes), shown(all));
+}
+
+TEST(BranchFile, OneChangedLineIsOneChangedLine) {
+    EXPECT_EQ(branchAsLines(
+                  {{"/app", "a\nb\n", {{1, {"world", "anyone"}}}, {}}, {"/app/x", std::nullopt, kOpen, {}}}),
+              "vivarium-branch 1\n\n/app\n  acl world:anyone:r\n  | a\n  | b\n  |\n/app/x\n");
+}
+
+TEST(BranchFile, WhatIsBrokenSaysWhere) {
+    const auto problem = [](const std::string& text) { return readBranchFile(text).problem.english(); };
+    const auto says = [&](const std::string& text, const std::string& words) {
+        const std::string said = problem(text);
+        EXPECT_NE(said.find(words), std::string::npos) << said << "\nof\n" << text;
+    };
+    const std::string begin = "vivarium-branch 1\n\n";
+    says("hello\n", "Line 1");
+    says("", "no znode");
+    says("vivarium-branch 2\n\n/app\n", "version 2");
+    says(begin + "/app\n  acl anyone\n", "Line 4");
+    says(begin + "/app\n  colour red\n", "Line 4");
+    says(begin + "/app\nhost = 1\n", "Line 4");
+    says(begin + "/app\n  ttl soon\n", "Line 4");
+    says(begin + "/app\n  base64 !!\n/b\n", "Line 5");
+    says(begin + "/app\n/app//x\n", "Line 4");
+    says(begin + "/app\n/app\n", "twice");
+    says(begin + "/zookeeper/config\n", "reserved for ZooKeeper");
+    says("{\"vivariumBranch\": 1,\n \"znodes\": [\n  {\"path\": \"/a\",}\n]}", "Line 3");
+    says("{\"znodes\": []}", "vivariumBranch");
+    says("{\"vivariumBranch\": 9, \"znodes\": []}", "version 9");
+    says("{\"vivariumBranch\": 1, \"znodes\": [{\"path\": \"/a\"}, {\"data\": \"x\"}]}", "Znode 2");
+    says("{\"vivariumBranch\": 1, \"znodes\": [{\"path\": \"a\"}]}", "Znode 1");
+    says("{\"vivariumBranch\": 1, \"znodes\": [{\"path\": \"/a\", \"acl\": [\"x\"]}]}", "Znode 1");
+}
+
+TEST(BranchFile, NoValueOrAclIsDroppedSilently) {
+    const auto json = [](const std::string& members) {
+        return R"({"vivariumBranch": 1, "znodes": [{"path": "/a", )" + members + "}]}";
+    };
+    const std::string lines = "vivarium-branch 1\n/a\n";
+    const std::pair<std::string, const char*> cases[] = {
+        {json(R"("data": 2181)"), R"(Write it as "2181")"},
+        {json(R"("data": {"a": 1})"), "must be a string or null"},
+        {json(R"("Data": "x")"), R"(unknown key "Data")"},
+        {json(R"("ACL": ["world:anyone:r"])"), R"(unknown key "ACL")"},
+        {json(R"("acl": "world:anyone:r")"), "must be a list"},
+        {json(R"("acl": [])"), "at least one entry"},
+        {json(R"("acl": [{"scheme": "world"}])"), "not a valid ACL entry"},
+        {json(R"("data": "x", "data": "y")"), "appears twice"},
+        {json(R"("data": "x", "dataBase64": "eA==")"), "not both"},
+        {json(R"("dataBase64": 5)"), "not valid Base64"},
+        {json(R"("container": "true")"), "true or false"},
+        {json(R"("container": true, "ttl": 5)"), "and only once"},
+        {json(R"("ttl": "5")"), "time to live"},
+        {json(R"("data"："x")"), "full-width"},
+        {json("\"data\": \"caf\xE9\""), "UTF-8"},
+        {R"({"vivariumBranch": 1, "acl": [], "znodes": [{"path": "/a"}]})", R"(unknown key "acl")"},
+        {lines + "  ACL world:anyone:r\n", R"(Line 3: unknown keyword "ACL")"},
+        {lines + "  | x\n  base64 eA==\n", "not both"},
+        {lines + "\u3000| x\n", "full-width space"},
+        {lines + "  | caf\xE9\n", "UTF-8"},
+    };
+    for (const auto& [text, message] : cases) {
+        const BranchFile read = readBranchFile(text);
+        EXPECT_NE(read.problem.english().find(message), std::string::npos) << read.problem << "\n" << text;
+        EXPECT_TRUE(read.branch.znodes.empty());
+    }
+}
+
+TEST(BranchFile, StraySpacesAreAcceptedOrReported) {
+    const BranchFile read = readBranchFile("\nvivarium-branch 1 \n/config \n\tacl world:anyone:r \n");
+    EXPECT_EQ(read.problem, Sentence());
+    EXPECT_EQ(read.warning.english(),
+              "Line 3, \"/config \": the path ends with a space, which becomes part of the name.");
+    EXPECT_NE(readBranchFile("vivarium-branch 1\n/a\u00A0\n").warning.english().find("no-break space"),
+              std::string::npos);
+}
+
+TEST(BranchFile, FilesAreReadAsEditorsSaveThem) {
+    const std::string file = testing::TempDir() + "branch_file_" + std::to_string(std::random_device()());
+    const Images all{{"/app", "a\nb", {{1, {"world", "anyone"}}}, {}}};
+    for (const std::string& text : {branchAsLines(all), branchAsJson(all)}) {
+        std::string little = "\xFF\xFE", big = "\xFE\xFF", classic;
+        for (const char each : text) {
+            little += {each, '\0'};
+            big += {'\0', each};
+            classic += each == '\n' ? '\r' : each;
+        }
+        for (const std::string& bytes : {"\xEF\xBB\xBF" + text, little, big, classic}) {
+            std::ofstream(file, std::ios::binary) << bytes;
+            const BranchFile read = openBranchFile(file);
+            EXPECT_EQ(read.problem, Sentence());
+            EXPECT_EQ(shown(read.branch.znodes), shown(all));
+        }
+    }
+    std::filesystem::remove(file);
+}
+
+TEST(BranchFile, TheExamplesInTheManualCanBeImported) {
+    std::ostringstream contents;
+    contents << std::ifstream(VIV_TESTS_DIR "/../resources/help/moving.md").rdbuf();
+    const std::string page = contents.str();
+    for (const std::string fence : {"```text", "```json"}) {
+        SCOPED_TRACE(fence);
+        const std::size_t found = page.find(fence);
+        ASSERT_NE(found, std::string::npos);
+        const std::size_t begin = page.find('\n', found) + 1;
+        const BranchFile read = readBranchFile(page.substr(begin, page.find("```", begin) - begin));
+        EXPECT_EQ(read.problem.english(), "");
+        EXPECT_EQ(read.warning.english(), "");
+        EXPECT_EQ(read.branch.znodes.size(), 3U);
+    }
+}
+
+} // namespace
+} // namespace zk::formats

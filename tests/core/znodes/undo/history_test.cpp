@@ -1,0 +1,161 @@
+// The files of the undo history and of operation logs: their format, damage, and limits.
+#include "undo/history.h"
+
+#include "tests/core/znodes/undo/scratch_folder.h"
+#include "undo/shared_log.h"
+
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+namespace zk::undo {
+namespace {
+
+class HistoryOnDisk : public testing::Test {
+  protected:
+    Change saved(std::int64_t atMs) {
+        Change change{.kind = Change::Kind::Delete, .roots = {"/a"}, .atMs = atMs, .name = uniqueName(atMs)};
+        change.before = std::make_shared<acts::Images>(acts::Images{{"/a", "value", jute::openAcl(), {}}});
+        EXPECT_TRUE(history.save(change));
+        return change;
+    }
+    std::string fileOf(const Change& change) const {
+        return history.folder() + "/" + change.name + ".change";
+    }
+    static std::string read(const std::string& path) {
+        return *storage::readFile(*storage::systemDisk(), path);
+    }
+    static void write(const std::string& path, const std::string& bytes) {
+        std::ofstream(path, std::ios::binary) << bytes;
+    }
+
+    ScratchFolder home;
+    History history{home.path, "servers"};
+};
+
+TEST_F(HistoryOnDisk, RestoresEveryField) {
+    jute::Stat stat;
+    stat.czxid = Zxid(9);
+    stat.aversion = 4;
+    const acts::Images images{
+        {"/a", std::string("\0\xff", 2), {{jute::kPermRead, {"digest", "ann:hash"}}}, stat, true},
+        {"/a/null", {}, jute::openAcl(), {}},
+        {"/a/empty", "", {}, {}}};
+    const Change change{.kind = Change::Kind::Write,
+                        .roots = {"/a", "/数据"},
+                        .count = 3,
+                        .before = std::make_shared<acts::Images>(images),
+                        .left = {Zxid(1), 2},
+                        .stoodOn = {Zxid(3), 4},
+                        .quotaBefore = acts::parseQuota("count=5,bytes=-1"),
+                        .movedTo = "/b",
+                        .copy = "other",
+                        .stage = Change::Stage::InPart,
+                        .reverts = true,
+                        .atMs = 1234,
+                        .name = uniqueName(1234)};
+    ASSERT_TRUE(history.save(change));
+    const std::vector<Change> loaded = history.load();
+    ASSERT_EQ(loaded.size(), 1U);
+    const auto fields = [](const Change& of) {
+        return std::tie(of.kind, of.roots, of.count, of.left, of.stoodOn, of.quotaBefore, of.quotaAfter,
+                        of.movedTo, of.copy, of.stage, of.reverts, of.atMs, of.name);
+    };
+    EXPECT_TRUE(fields(loaded[0]) == fields(change));
+    const auto parts = [](const acts::Image& of) {
+        return std::tie(of.path, of.bytes, of.acl, of.stat.czxid, of.stat.aversion, of.deleted);
+    };
+    EXPECT_TRUE(std::ranges::equal(*loaded[0].before, images, {}, parts, parts));
+    EXPECT_TRUE(History(home.path, "other servers").load().empty());
+}
+
+TEST_F(HistoryOnDisk, SkipsAndKeepsAFileOfAnotherVersion) {
+    const std::string path = fileOf(saved(1));
+    std::string bytes = read(path);
+    ASSERT_EQ(bytes.substr(0, 12), std::string("VIVUNDO\n\0\0\0\1", 12));
+    bytes[11] = 2;
+    write(path, bytes);
+    EXPECT_TRUE(history.load().empty());
+    EXPECT_NE(readRecords(path).error().message().find("newer version"), std::string::npos);
+    EXPECT_EQ(read(path), bytes);
+}
+
+TEST_F(HistoryOnDisk, SkipsTruncatedAndDamagedFiles) {
+    const std::string path = fileOf(saved(1)), bytes = read(path);
+    saved(2);
+    for (std::size_t at = 0; at < bytes.size(); ++at) {
+        std::string damaged = bytes;
+        damaged[at] = static_cast<char>(damaged[at] ^ 0x40);
+        for (const std::string& contents : {bytes.substr(0, at), damaged}) {
+            write(path, contents);
+            ASSERT_EQ(history.load().size(), 1U) << "at byte " << at;
+        }
+    }
+}
+
+TEST_F(HistoryOnDisk, DeletesChangesAndLogsThatAreTooOld) {
+    saved(999);
+    saved(1000);
+    ASSERT_TRUE(OperationLog::begin(history, {.roots = {"/a"}, .atMs = 999}));
+    pruneHistories(home.path, 1000 + std::chrono::milliseconds(kLongestAge).count());
+    ASSERT_EQ(history.load().size(), 1U);
+    EXPECT_EQ(history.load()[0].atMs, 1000);
+    EXPECT_TRUE(OperationLog::findInterrupted(home.path).empty());
+}
+
+TEST_F(HistoryOnDisk, PruningKeepsAFolderThatAnotherProcessHasJustCreated) {
+    std::filesystem::create_directories(history.folder());
+    pruneHistories(home.path, 0);
+    EXPECT_TRUE(std::filesystem::is_directory(history.folder()));
+}
+
+TEST_F(HistoryOnDisk, DeletesTheOldestChangesBeyondTheCountAndSizeLimits) {
+    for (std::size_t atMs = 1; atMs <= kMostChanges + 2; ++atMs)
+        saved(static_cast<std::int64_t>(atMs));
+    pruneHistories(home.path, 0);
+    const std::vector<Change> left = history.load();
+    ASSERT_EQ(left.size(), kMostChanges);
+    EXPECT_EQ(left.front().atMs, 3);
+    std::filesystem::resize_file(fileOf(left[kMostChanges - 3]), kMostHistoryBytes);
+    pruneHistories(home.path, 0);
+    EXPECT_EQ(history.load().size(), 2U);
+}
+
+TEST_F(HistoryOnDisk, ALogCountsAsInterruptedOnlyWhenItsOwnerHasEnded) {
+    auto log =
+        OperationLog::begin(history, {Operation::Kind::Move, {"/b"}, {"/a"}, true, "Shop", "servers", 5});
+    ASSERT_TRUE(log);
+    ASSERT_TRUE((*log)->plan({{"/b", "value", jute::openAcl(), {}}}));
+    ASSERT_TRUE((*log)->announce({"/b", {}, {}, {}}));
+    EXPECT_EQ(OperationLog::takeInterrupted(history), nullptr);
+    log->reset();
+    const auto taken = OperationLog::takeInterrupted(history);
+    ASSERT_NE(taken, nullptr);
+    EXPECT_EQ(taken->operation().others, std::vector<std::string>{"/a"});
+    EXPECT_EQ(taken->operation().connection, "Shop");
+    EXPECT_EQ(taken->read().wanted.at(0).bytes, "value");
+    EXPECT_TRUE(taken->read().announced.at(0).isAbsent());
+    taken->finish();
+    EXPECT_TRUE(OperationLog::findInterrupted(home.path).empty());
+}
+
+TEST_F(HistoryOnDisk, ReportsAFolderThatCannotBeCreated) {
+    write(home.path, "a file");
+    EXPECT_FALSE(history.save({.roots = {"/a"}, .name = uniqueName(1)}));
+    int failures = 0;
+    SharedLog log(history, {Operation::Kind::Delete, {"/a"}}, nullptr, [&](const Error&) { ++failures; });
+    log.start();
+    log.announce({"/a", {}, {}, {}});
+    EXPECT_EQ(failures, 1);
+}
+
+TEST(HistoryKey, IgnoresTheOrderAndSpellingOfHosts) {
+    const auto key = [](const char* hosts, const char* tunnel) {
+        return historyKey(*client::parseConnectString(hosts), tunnel);
+    };
+    EXPECT_EQ(key("B,localhost:2182/app", ""), "127.0.0.1:2182,b:2181/app");
+    EXPECT_EQ(key("127.0.0.1:2182,b:2181/app", "Jump"), "127.0.0.1:2182,b:2181/app via jump");
+}
+
+} // namespace
+} // namespace zk::undo

@@ -1,0 +1,102 @@
+// Bulk operations with a lost connection, or the end of the process, at each of their requests.
+#include "tests/core/znodes/undo/scenario.h"
+
+#include "acts/source_changes.h"
+
+namespace zk::undo {
+namespace {
+
+class EveryStep : public testing::TestWithParam<Operation::Kind> {
+  protected:
+    EveryStep() {
+        const ScratchFolder home;
+        Scenario undisturbed(GetParam(), home.path);
+        initial = undisturbed.contents();
+        EXPECT_TRUE(undisturbed.run());
+        finished = undisturbed.contents();
+        EXPECT_NE(initial, finished);
+    }
+
+    // Runs the operation with each kind of fault at each request, and calls `check` after each run.
+    void withEachFault(bool dies, const std::function<void(Scenario&, const std::string& home)>& check) {
+        using enum FlakyClient::Fault;
+        for (const auto fate : {RequestsLost, FirstResponseLost, ResponsesLost}) {
+            int step = 0;
+            for (;; ++step) {
+                SCOPED_TRACE(testing::Message()
+                             << "fault " << static_cast<int>(fate) << " at request " << step);
+                const ScratchFolder home;
+                Scenario scenario(GetParam(), home.path);
+                scenario.client.fate = fate;
+                scenario.client.faultAt = step;
+                scenario.client.dies = dies;
+                const bool survived = scenario.run();
+                if (!scenario.client.struck) break;
+                ASSERT_EQ(survived, !dies);
+                check(scenario, home.path);
+                EXPECT_TRUE(OperationLog::findInterrupted(home.path).empty());
+                if (HasFailure()) return;
+            }
+            EXPECT_GT(step, 10);
+        }
+    }
+
+    Scenario::Contents initial, finished;
+};
+
+TEST_P(EveryStep, CompletesAfterALostConnectionAndCanBeUndone) {
+    withEachFault(false, [this](Scenario& scenario, const std::string&) {
+        EXPECT_EQ(scenario.contents(), finished);
+        scenario.rollBack();
+        EXPECT_EQ(scenario.contents(), initial);
+    });
+}
+
+TEST_P(EveryStep, CanBeRolledBackAfterACrash) {
+    withEachFault(true, [this](Scenario& scenario, const std::string& home) {
+        scenario.recover(home);
+        scenario.rollBack();
+        EXPECT_EQ(scenario.contents(), initial);
+    });
+}
+
+TEST_P(EveryStep, CanBeFinishedAfterACrash) {
+    withEachFault(true, [this](Scenario& scenario, const std::string& home) {
+        scenario.recover(home);
+        EXPECT_TRUE(scenario.finish());
+        EXPECT_EQ(scenario.contents(), finished);
+    });
+}
+
+INSTANTIATE_TEST_SUITE_P(Operations, EveryStep, testing::ValuesIn(kScenarioKinds), nameOfScenario);
+
+TEST(Recovery, DoesNotClaimWhatAnotherClientWrote) {
+    FlakyClient client;
+    client.put("/ours", "planned");
+    client.put("/theirs", "something else");
+    OperationLog::Contents contents;
+    for (const char* path : {"/ours", "/theirs", "/missing"}) {
+        contents.wanted.push_back({path, "planned", jute::openAcl(), {}});
+        contents.announced.push_back({path, {}, {}, {}});
+    }
+    std::optional<Change> done;
+    findWhatWasDone(client, {Operation::Kind::Import, {"/"}}, contents,
+                    [&](const Result<Change>& found) { done = *found; });
+    ASSERT_TRUE(client.run());
+    ASSERT_TRUE(done && done->before);
+    ASSERT_EQ(done->before->size(), 1U);
+    EXPECT_EQ(done->before->front().path, "/ours");
+}
+
+TEST(SourceChanges, ListsAddedRemovedAndModifiedZnodes) {
+    const auto image = [](const char* path, const char* value) {
+        return acts::Image{path, value, jute::openAcl(), {}};
+    };
+    const acts::Images before{image("/a", "1"), image("/a/gone", "1"), image("/a/set", "1")};
+    const acts::Images now{image("/a", "1"), image("/a/new", "1"), image("/a/set", "2")};
+    EXPECT_EQ(acts::changedPaths(before, now), (std::vector<std::string>{"/a/gone", "/a/new", "/a/set"}));
+    EXPECT_TRUE(acts::changedPaths(now, now).empty());
+}
+
+} // namespace
+} // namespace zk::undo
