@@ -127,6 +127,25 @@ set(zk_below_views models ${zk_below_models})
 set(zk_hot base jute trace tree storage election zab admin client server net host load inspect)
 set(zk_optimised ${zk_hot} ensemble sim acts undo shell formats recording health models)
 
+# zk_glob(RESULT pattern...): sets RESULT to the files that match, without those named for other systems.
+# A pattern that matches nothing is an error, because it would silently leave code or tests out of the build.
+function(zk_glob result)
+  set(all)
+  foreach(pattern IN LISTS ARGN)
+    file(GLOB files CONFIGURE_DEPENDS ${pattern})
+    if(NOT files)
+      message(FATAL_ERROR "No file matches ${pattern} in ${CMAKE_CURRENT_SOURCE_DIR}. Correct or remove the pattern.")
+    endif()
+    list(APPEND all ${files})
+  endforeach()
+  if(WIN32)
+    list(FILTER all EXCLUDE REGEX "_(other|posix)\\.cpp$")
+  else()
+    list(FILTER all EXCLUDE REGEX "_windows\\.cpp$")
+  endif()
+  set(${result} ${all} PARENT_SCOPE)
+endfunction()
+
 # zk_quick_build(TARGET): marks a target whose speed does not matter.
 function(zk_quick_build target)
   if(VIV_QUICK_BUILD)

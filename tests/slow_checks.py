@@ -18,8 +18,8 @@ BUILD_FILES = ["CMakeLists.txt", "CMakePresets.json", "core/**/CMakeLists.txt", 
 # The start of the tests' names, and the files that they depend on beyond what the other tests cover.
 CHECKS = {
     "library.fetched": [*BUILD_FILES, "core/vivarium/**/*", "resources/help/library.md", "tests/library/*"],
-    "package.": [*BUILD_FILES, "ui/CMakeLists.txt", "app/**/CMakeLists.txt", "app/*/main.cpp", "app/viv/completion.*",
-                 "app/viv/server*", "installers/**/*", "LICENSES/*", "resources/zoo_sample.cfg", "resources/vivarium.svg",
+    "package.": [*BUILD_FILES, "ui/CMakeLists.txt", "app/**/CMakeLists.txt", "app/*/main.cpp", "app/viv/completion/*",
+                 "app/viv/server/*", "installers/**/*", "LICENSES/*", "resources/zoo_sample.cfg", "resources/vivarium.svg",
                  "tests/installers/*", "tests/interop/certificates.py", "tests/interop/peers.py"],
 }
 

@@ -6,19 +6,9 @@
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTORCC ON)
 
-# Sets `result` to the sources of one layer, without those for other systems.
-function(layer_sources result pattern)
-  file(GLOB sources CONFIGURE_DEPENDS ${pattern})
-  if(WIN32)
-    list(FILTER sources EXCLUDE REGEX "_other\\.cpp$")
-  else()
-    list(FILTER sources EXCLUDE REGEX "_windows\\.cpp$")
-  endif()
-  set(${result} ${sources} PARENT_SCOPE)
-endfunction()
-layer_sources(bridge bridge/*.cpp)
-layer_sources(models */models/*.cpp)
-layer_sources(views */views/*.cpp)
+zk_glob(bridge bridge/*.cpp)
+zk_glob(models */models/*.cpp)
+zk_glob(views */views/*.cpp)
 
 # The manual: every page of resources/help, and in the folders there those in other languages.
 set(manual ${PROJECT_SOURCE_DIR}/resources/help)

@@ -1,32 +1,30 @@
-# viv: the command line. What needs no network stands in the library viv_shell, so that tests can drive it.
-if(WIN32)
-  set(system windows)
-  set(file_access file_access_windows.cpp)
-  # The macros of Windows' headers stay with them.
-  set_source_files_properties(background_windows.cpp service_windows.cpp ${file_access} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-else()
-  set(system posix)
-endif()
-add_library(viv_shell STATIC
-  bench_report.cpp ensemble_text.cpp fault_text.cpp identities.cpp line_reader.cpp shell_loop.cpp shell_options.cpp shell_session.cpp)
+# viv, the command line: one folder for each command, and common/ for what they share. Headers are included as
+# "viv/shell/shell_loop.h". The code that needs no network is in the library viv_shell, so that tests can link it.
+zk_glob(sources *.cpp */*.cpp)
+list(FILTER sources EXCLUDE REGEX "/line_reader_")
+set(offline "/(bench_report|ensemble_text|fault_text|identities|line_reader|shell_(loop|options|session)|terminal_.*)\\.cpp$")
+set(offline_sources ${sources})
+list(FILTER offline_sources INCLUDE REGEX ${offline})
+list(FILTER sources EXCLUDE REGEX ${offline})
+# The macros of Windows' headers must not reach other sources.
+set_source_files_properties(common/background_windows.cpp server/service_windows.cpp server/file_access_windows.cpp
+  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
+add_library(viv_shell STATIC ${offline_sources})
 if(UNIX AND LIBEDIT AND LIBEDIT_INCLUDE)
-  target_sources(viv_shell PRIVATE line_reader_posix.cpp)
+  target_sources(viv_shell PRIVATE shell/line_reader_posix.cpp)
   target_include_directories(viv_shell PRIVATE ${LIBEDIT_INCLUDE})
   target_link_libraries(viv_shell PRIVATE ${LIBEDIT})
 elseif(WIN32)
-  target_sources(viv_shell PRIVATE line_reader_windows.cpp)
+  target_sources(viv_shell PRIVATE shell/line_reader_windows.cpp)
 else()
-  target_sources(viv_shell PRIVATE line_reader_other.cpp)
+  target_sources(viv_shell PRIVATE shell/line_reader_other.cpp)
 endif()
-target_sources(viv_shell PRIVATE terminal_${system}.cpp)
-target_include_directories(viv_shell PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
+target_include_directories(viv_shell PUBLIC ${PROJECT_SOURCE_DIR}/app)
 target_link_libraries(viv_shell PUBLIC zk_options zk::config zk::ensemble zk::shell)
 zk_quick_build(viv_shell)
 
-zk_program(viv
-  SOURCES auth_arguments.cpp bench.cpp bench_nodes.cpp bench_outage.cpp completion.cpp ensemble.cpp ensemble_record.cpp ensemble_watch.cpp health.cpp health_text.cpp inspect.cpp lesson.cpp main.cpp server.cpp server_config.cpp server_log.cpp server_readiness.cpp server_state.cpp shell.cpp tls_arguments.cpp
-          ensemble_clients.cpp ensemble_faults.cpp inspect_check.cpp
-          simulate.cpp inspect_tree.cpp background_${system}.cpp service_${system}.cpp ${file_access}
+zk_program(viv SOURCES ${sources}
   DEPENDS examine inspect launch lesson load monitor recording sim EXTERNAL viv_shell CLI11::CLI11 spdlog::spdlog)
 foreach(target viv_shell viv)
   target_precompile_headers(${target} REUSE_FROM zk_quick_pch)

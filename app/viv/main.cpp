@@ -1,10 +1,10 @@
 // viv: Vivarium on the command line. Reads the arguments, runs the subcommand that they name, and exits with
 // its status.
-#include "commands.h"
+#include "viv/commands.h"
 
-#include "completion.h"
-#include "shell_options.h"
-#include "terminal.h"
+#include "viv/common/terminal.h"
+#include "viv/completion/completion.h"
+#include "viv/shell/shell_options.h"
 
 #include "launch/serve_for_parent.h"
 #include "net/open_files.h"

@@ -1,10 +1,10 @@
 # The tests of the console. The folders mirror ui/: bridge_test has bridge/, models_test has every FEATURE/models/, and
 # window_test has every FEATURE/views/ except the classroom's, which need no server and form classroom_test.
 # support/ has the fakes and fixtures that they share.
-file(GLOB bridge CONFIGURE_DEPENDS bridge/*.cpp)
-file(GLOB models CONFIGURE_DEPENDS */models/*.cpp)
-file(GLOB views CONFIGURE_DEPENDS */views/*.cpp)
-file(GLOB classroom CONFIGURE_DEPENDS classroom/views/*.cpp)
+zk_glob(bridge bridge/*.cpp)
+zk_glob(models */models/*.cpp)
+zk_glob(views */views/*.cpp)
+zk_glob(classroom classroom/views/*.cpp)
 list(REMOVE_ITEM views ${classroom})
 
 add_library(ui_test_support STATIC support/fakes.cpp support/fakes_ensemble.cpp support/main.cpp)
@@ -32,7 +32,7 @@ zk_test(window
 target_compile_definitions(window_test PRIVATE VIV_PROGRAM="$<TARGET_FILE:vivarium>" VIV_COMMAND="$<TARGET_FILE:viv>")
 add_dependencies(window_test vivarium viv)
 
-file(GLOB screens CONFIGURE_DEPENDS screens/*.cpp)
+zk_glob(screens screens/*.cpp)
 zk_test(screens SOURCES ${screens} DEPENDS examine local monitor sim views EXTERNAL vivarium_console ui_test_support)
 # Pictures of every screen in every theme, with a page that shows them side by side.
 add_custom_target(pictures

@@ -1,5 +1,5 @@
 # The lessons that every program brings along, in the order of the numbers in their files' names.
-file(GLOB lessons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/*.yaml)
+zk_glob(lessons ${PROJECT_SOURCE_DIR}/resources/lessons/*.yaml)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${lessons})
 set(rows)
 foreach(lesson IN LISTS lessons)

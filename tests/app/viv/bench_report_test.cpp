@@ -1,4 +1,4 @@
-#include "bench_report.h"
+#include "viv/bench/bench_report.h"
 
 #include <boost/json/serialize.hpp>
 #include <gtest/gtest.h>

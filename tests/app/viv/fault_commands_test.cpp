@@ -1,7 +1,7 @@
 // Tests the fault commands of viv ensemble. interop.faults tests their effect on clients.
 #include "program.h"
 
-#include "fault_text.h"
+#include "viv/ensemble/fault_text.h"
 
 #include <boost/json/serialize.hpp>
 #include <gtest/gtest.h>

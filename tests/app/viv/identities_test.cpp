@@ -1,4 +1,4 @@
-#include "identities.h"
+#include "viv/common/identities.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "shell_loop.h"
+#include "viv/shell/shell_loop.h"
 
 #include "fake_dialer.h"
 

@@ -1,4 +1,4 @@
-#include "shell_options.h"
+#include "viv/shell/shell_options.h"
 
 #include <gtest/gtest.h>
 

@@ -1,0 +1,64 @@
+#include "viv/common/identities.h"
+
+#include "base/characters.h"
+
+namespace zk::viv {
+
+Result<client::Identity>
+parseIdentity(std::string_view text,
+              const std::function<std::optional<std::string>(const std::string&)>& ask) {
+    const std::size_t colon = text.find(':');
+    if (colon == 0 || colon == std::string_view::npos)
+        return Error{Errc::Malformed,
+                     Core::tr("Invalid credentials \"%1\". Use the format digest:user:password.", text)};
+    client::Identity identity{std::string(text.substr(0, colon)), std::string(text.substr(colon + 1))};
+    if (identity.scheme != "digest" || identity.auth.find(':') != std::string::npos) return identity;
+    const auto password = ask ? ask("Password for " + identity.auth + ": ") : std::nullopt;
+    if (!password)
+        return Error{Errc::Malformed, Core::tr("No password was given for %1. Put digest:%1:PASSWORD in a "
+                                               "file and pass the file with --auth-file.",
+                                               identity.auth)};
+    identity.auth += ":" + *password;
+    return identity;
+}
+
+Result<std::vector<client::Identity>> readIdentities(const std::string& text, const std::string& file) {
+    std::vector<client::Identity> identities;
+    int number = 0;
+    for (std::size_t start = 0; start < text.size();) {
+        const std::size_t end = std::min(text.find('\n', start), text.size());
+        std::string_view line = std::string_view(text).substr(start, end - start);
+        if (line.ends_with('\r')) line.remove_suffix(1);
+        start = end + 1;
+        ++number;
+        line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+        if (line.empty() || line.starts_with('#')) continue;
+        auto identity = parseIdentity(line, {});
+        if (const auto character = lookAlike(identity ? identity->scheme : line))
+            return Error{Errc::Malformed, Core::tr("%1:%2: %3", file, number, *character)};
+        if (!identity)
+            return Error{
+                Errc::Malformed,
+                Core::tr("%1:%2: invalid credentials. Use the format digest:user:password.", file, number)};
+        identities.push_back(std::move(*identity));
+    }
+    return identities;
+}
+
+std::vector<Sentence> identityWarnings(const std::vector<client::Identity>& identities,
+                                       const std::string& file) {
+    std::vector<Sentence> warnings;
+    if (identities.empty()) warnings.push_back(Core::tr("%1 contains no credentials", file));
+    for (const client::Identity& identity : identities) {
+        const std::string user = identity.auth.substr(0, identity.auth.find(':'));
+        if (const auto character = invisibleCharacter(identity.auth))
+            warnings.push_back(Core::tr("%1: credentials of user %2: %3", file, user, *character));
+        else if (identity.auth.ends_with(' ') || identity.auth.ends_with('\t'))
+            warnings.push_back(Core::tr(
+                "%1: the line for user %2 ends with a space, which is treated as part of the password", file,
+                user));
+    }
+    return warnings;
+}
+
+} // namespace zk::viv

@@ -1,0 +1,42 @@
+#include "viv/common/terminal.h"
+
+#include "viv/common/system_windows.h"
+
+#include <conio.h>
+#include <fcntl.h>
+#include <io.h>
+
+#include <cstdio>
+#include <cstdlib>
+
+namespace zk::viv {
+
+Terminals terminals() {
+    return {_isatty(_fileno(stdout)) != 0, _isatty(_fileno(stderr)) != 0};
+}
+
+void printUtf8() {
+    if (!terminals().out) _setmode(_fileno(stdout), _O_BINARY); // Preserves the line endings of values.
+    static const UINT usual = GetConsoleOutputCP();
+    if (usual == 0) return; // there is no terminal
+    SetConsoleOutputCP(CP_UTF8);
+    std::atexit([] { SetConsoleOutputCP(usual); });
+}
+
+std::optional<std::string> askSecretly(const std::string& question) {
+    if (_isatty(_fileno(stderr)) == 0) return std::nullopt;
+    constexpr int kCtrlC = 3;
+    std::fputs(question.c_str(), stderr);
+    std::wstring answer;
+    int character = _getwch();
+    for (; character != '\r' && character != '\n' && character != kCtrlC; character = _getwch()) {
+        if (character != '\b')
+            answer += static_cast<wchar_t>(character);
+        else if (!answer.empty())
+            answer.pop_back();
+    }
+    std::fputs("\n", stderr);
+    return character == kCtrlC ? std::nullopt : std::optional(utf8(answer));
+}
+
+} // namespace zk::viv

@@ -1,0 +1,79 @@
+#include "viv/ensemble/ensemble_clients.h"
+
+#include "viv/commands.h"
+#include "viv/ensemble/ensemble_text.h"
+
+#include "lab/saved_labs.h"
+#include "lab/secured.h"
+#include "local/lab.h"
+#include "net/sockets.h"
+
+#include <boost/json/serialize.hpp>
+
+#include <iostream>
+
+namespace zk::viv {
+
+namespace {
+
+// Returns the addresses and credentials of a lab from its files. An in-memory lab has none, so it is asked.
+Result<ensemble::EnsembleView> readClientView(const std::string& wanted) {
+    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(wanted);
+    if (!directory) return directory.error();
+    const auto disk = storage::systemDisk();
+    const auto servers = lab::readLayout(*disk, *directory);
+    if (!servers) return servers.error();
+    if (servers->empty()) {
+        if (const auto inMemory = local::attachLab(*directory)) return (*inMemory)->view();
+        return Error{storage::Errc::Missing,
+                     Core::tr("There is no lab in %1. Specify its name or its directory.", *directory)};
+    }
+    const auto access = lab::readClientAccess(*disk, *servers);
+    if (!access) return access.error();
+    ensemble::EnsembleView view;
+    access->addTo(view);
+    for (const lab::Server& server : *servers) {
+        const config::Endpoint& endpoint = lab::clientEndpoint(server.config);
+        if (!view.connectString.empty()) view.connectString += ',';
+        view.connectString += client::toString(client::Address{endpoint.host, endpoint.port});
+    }
+    return view;
+}
+
+} // namespace
+
+// Opening the lab repeats this check, and reports any error that is ignored here.
+std::string refusedSecurityFlag(const ensemble::LabOptions& options) {
+    if (options.data != ensemble::LabOptions::Data::Kept) return {};
+    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(options.directory);
+    if (!directory) return {};
+    const auto servers = lab::readLayout(*storage::systemDisk(), *directory);
+    if (!servers || servers->empty()) return {};
+    if (const auto secured = lab::checkProtection(*directory, *servers, {.tls = options.tls}); !secured)
+        return "--tls: " + secured.error().message();
+    if (const auto secured = lab::checkProtection(*directory, *servers, {.sasl = options.sasl}); !secured)
+        return "--sasl: " + secured.error().message();
+    return {};
+}
+
+int printClientSettings(const std::string& directory, const std::string& user, const std::string& client,
+                        bool json) {
+    const auto view = readClientView(directory);
+    if (!view) return fail(view.error().message());
+    if (user != ensemble::kLabUser && view->credentialsDirectory.empty())
+        return fail("--user " + user +
+                    ": this lab has no users, because it was created without --tls or --sasl.");
+    const ensemble::LabClientSettings settings = ensemble::clientSettings(*view, user);
+    if (json)
+        std::cout << boost::json::serialize(clientJson(*view, user)) << "\n";
+    else if (client.empty())
+        std::cout << clientSettingsText(*view, user) << "Connect to " << view->connectString << "\n";
+    else
+        std::cout << (client == "shell"  ? settings.shell
+                      : client == "java" ? settings.java
+                                         : settings.python)
+                  << "\n";
+    return 0;
+}
+
+} // namespace zk::viv

@@ -1,0 +1,90 @@
+#include "viv/ensemble/ensemble_record.h"
+
+#include "viv/commands.h"
+
+#include "ensemble/mailbox.h"
+#include "host/quit.h"
+#include "local/lab.h"
+#include "recording/file.h"
+
+#include <algorithm>
+#include <chrono>
+#include <iostream>
+#include <iterator>
+
+namespace zk::viv {
+
+using recording::Recorded;
+
+namespace {
+
+constexpr std::chrono::milliseconds kRecordPollInterval{50};
+
+Instant now() {
+    return Instant(std::chrono::steady_clock::now().time_since_epoch());
+}
+
+class Recorder : public ensemble::Observer {
+  public:
+    void event(const trace::Event& event) override { events_.put(event); }
+    void changed() override {}
+    std::vector<trace::Event> take() { return events_.take().values; }
+
+  private:
+    ensemble::Mailbox<trace::Event> events_{Recorded::kMostEvents};
+};
+
+// Records the links that were cut or restored since the last call. Servers emit no events for these changes.
+void noteLinks(Recorded& recorded, ensemble::Links& known, const ensemble::Links& cuts) {
+    const Instant at = now();
+    for (const auto& [from, to] : cuts)
+        if (!known.contains({from, to})) recorded.links.push_back({at, from, to, true});
+    for (const auto& [from, to] : known)
+        if (!cuts.contains({from, to})) recorded.links.push_back({at, from, to, false});
+    known = cuts;
+}
+
+} // namespace
+
+int recordLab(const std::string& directory, const std::string& file, int seconds) {
+    const auto attached = local::attachLab(directory);
+    if (!attached) return fail(attached.error().message());
+    ensemble::Ensemble& lab = **attached;
+    host::Quit quit;
+    const host::EndSignals signals([&quit](int) { quit.request(); });
+    Recorder listener;
+    auto listening = lab.subscribe(listener); // Subscribe before taking the view, so that no event is missed.
+    Recorded recorded;
+    recorded.start = recorded.end = now();
+    const ensemble::EnsembleView view = lab.view();
+    recorded.servers = view.servers;
+    ensemble::Links known;
+    noteLinks(recorded, known, view.cuts);
+    // Save once now, so that an unwritable path fails before the recording starts.
+    if (const auto saved = recording::save(recorded, file); !saved) return fail(saved.error().message());
+    std::cout << "Recording the lab's events (servers: " << recorded.servers.size()
+              << "). Press Ctrl+C to stop.\n"
+              << std::flush;
+
+    const Instant until = seconds > 0 ? recorded.start + std::chrono::seconds(seconds) : kNever;
+    bool isLast = false;
+    while (!isLast && recorded.events.size() < Recorded::kMostEvents) {
+        isLast = quit.wait(kRecordPollInterval) || now() >= until;
+        noteLinks(recorded, known, lab.view().cuts);
+        std::ranges::move(listener.take(), std::back_inserter(recorded.events));
+    }
+    listening.reset();
+    if (recorded.events.size() >= Recorded::kMostEvents) {
+        recorded.events.resize(Recorded::kMostEvents);
+        std::cerr << "Recording stopped because it reached the maximum number of events.\n";
+    }
+    // Servers report independently, so their events can arrive out of order.
+    std::ranges::stable_sort(recorded.events, {}, &trace::Event::at);
+    std::erase_if(recorded.events, [&](const trace::Event& event) { return event.at < recorded.start; });
+    recorded.end = recorded.events.empty() ? now() : std::max(now(), recorded.events.back().at);
+    if (const auto saved = recording::save(recorded, file); !saved) return fail(saved.error().message());
+    std::cout << "Saved the recording to " << file << " (events: " << recorded.events.size() << ")\n";
+    return 0;
+}
+
+} // namespace zk::viv

@@ -1,0 +1,141 @@
+#include "viv/ensemble/ensemble_text.h"
+
+#include "viv/ensemble/fault_text.h"
+
+#include "shell/local_time.h"
+
+#include <fmt/chrono.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace zk::viv {
+
+namespace {
+
+std::string_view securityFeatures(bool tls, bool sasl) {
+    return tls && sasl ? "TLS and SASL" : tls ? "TLS" : sasl ? "SASL" : "";
+}
+
+} // namespace
+
+std::string viewText(const ensemble::EnsembleView& view) {
+    std::string text;
+    for (const ensemble::ServerView& server : view.servers) {
+        text += fmt::format("server {}  {:<10}  {}:{}  epoch {}  zxid {}{}\n", server.sid,
+                            trace::name(server.state), server.host, server.clientPort, server.epoch,
+                            hex(server.zxid),
+                            !server.isMember  ? "  not a member"
+                            : server.observer ? "  observer"
+                                              : "");
+        if (!server.problem.empty()) text += "          " + server.problem.english() + "\n";
+        for (const auto [from, to] : view.cuts)
+            if (to == server.sid)
+                text += fmt::format("          messages from server {} are blocked (link cut)\n", from);
+    }
+    return text + faultsText(view.faults);
+}
+
+boost::json::object viewJson(const ensemble::EnsembleView& view) {
+    boost::json::array servers;
+    for (const ensemble::ServerView& server : view.servers)
+        servers.push_back(boost::json::object{{"sid", server.sid},
+                                              {"state", trace::name(server.state)},
+                                              {"serving", server.serving},
+                                              {"observer", server.observer},
+                                              {"host", server.host},
+                                              {"clientPort", server.clientPort},
+                                              {"quorumPort", server.quorumPort},
+                                              {"electionPort", server.electionPort},
+                                              {"epoch", server.epoch},
+                                              {"zxid", hex(server.zxid)},
+                                              {"directory", server.directory},
+                                              {"problem", server.problem.english()}});
+    return {{"directory", view.directory},
+            {"connectString", view.connectString},
+            {"servers", std::move(servers)},
+            {"client", clientJson(view)},
+            {"faults", activeFaultsJson(view.faults, view.cuts)}};
+}
+
+std::string securityLine(const ensemble::EnsembleView& view) {
+    const std::string_view features =
+        securityFeatures(view.clientTls.has_value(), view.clientSasl.has_value());
+    if (features.empty()) return {};
+    return fmt::format("Clients must use {}. To print their settings, use viv ensemble client-settings.\n",
+                       features);
+}
+
+std::string clientSettingsText(const ensemble::EnsembleView& view, std::string_view user) {
+    const ensemble::LabClientSettings settings = ensemble::clientSettings(view, user);
+    const std::string_view features =
+        securityFeatures(view.clientTls.has_value(), view.clientSasl.has_value());
+    std::string text;
+    if (!features.empty())
+        text =
+            fmt::format("Clients must use {}. These settings are for the user \"{}\".\n\n", features, user);
+    text += "# Shell\n" + settings.shell + "\n\n";
+    if (!settings.java.empty()) text += "# Java (JVM options)\n" + settings.java + "\n\n";
+    return text + "# Python (kazoo)\n" + settings.python + "\n\n";
+}
+
+boost::json::object clientJson(const ensemble::EnsembleView& view, std::string_view user) {
+    const ensemble::LabUserFiles files = ensemble::userFiles(view, user);
+    const ensemble::LabClientSettings settings = ensemble::clientSettings(view, user);
+    return {{"connectString", view.connectString},
+            {"tls", view.clientTls.has_value()},
+            {"sasl", view.clientSasl.has_value()},
+            {"user", view.credentialsDirectory.empty() ? std::string() : std::string(user)},
+            {"trustStore", files.trustStore},
+            {"keyStore", files.keyStore},
+            {"jaasFile", files.jaas},
+            {"passwordFile", files.password},
+            {"shell", settings.shell},
+            {"java", settings.java},
+            {"python", settings.python}};
+}
+
+std::string labsText(const std::vector<ensemble::SavedLab>& labs) {
+    std::size_t width = 0;
+    for (const ensemble::SavedLab& lab : labs)
+        width = std::max(width, lab.name.size());
+    std::string text;
+    for (const ensemble::SavedLab& lab : labs) {
+        text += fmt::format("{:<{}}  voting servers: {}; observers: {}; client ports: {}", lab.name, width,
+                            lab.servers, lab.observers, fmt::join(lab.clientPorts, ", "));
+        if (lab.tls || lab.sasl) text += fmt::format("; requires {}", securityFeatures(lab.tls, lab.sasl));
+        if (lab.process != 0) text += fmt::format("; in use by process {}", lab.process);
+        text += '\n';
+        if (!lab.problem.empty()) text += fmt::format("{:<{}}  {}\n", "", width, lab.problem.english());
+    }
+    return text;
+}
+
+boost::json::array labsJson(const std::vector<ensemble::SavedLab>& labs) {
+    boost::json::array all;
+    for (const ensemble::SavedLab& lab : labs)
+        all.push_back(boost::json::object{
+            {"name", lab.name},
+            {"directory", lab.directory},
+            {"servers", lab.servers},
+            {"observers", lab.observers},
+            {"clientPorts", boost::json::array(lab.clientPorts.begin(), lab.clientPorts.end())},
+            {"tickTime", lab.tickTimeMs},
+            {"tls", lab.tls},
+            {"sasl", lab.sasl},
+            {"dataBytes", lab.dataBytes},
+            {"process", lab.process},
+            {"problem", lab.problem.english()}});
+    return all;
+}
+
+std::string eventLine(const trace::Event& event) {
+    const auto* const log = event.as<trace::Log>();
+    const bool warns = log != nullptr && log->severity != trace::Severity::Info;
+    if (!warns && !event.is<trace::StateChanged, trace::Serving>()) return {};
+    const auto seconds = static_cast<std::time_t>(event.wall.ms / 1000);
+    return fmt::format("{:%H:%M:%S}.{:03} server {}: {}\n", shell::localTime(seconds), event.wall.ms % 1000,
+                       event.server, trace::sentence(event).english());
+}
+
+} // namespace zk::viv

@@ -1,0 +1,187 @@
+#include "viv/health/health_text.h"
+
+#include "base/bytes.h"
+#include "shell/local_time.h"
+
+#include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
+#include <boost/json/serialize.hpp>
+#include <fmt/chrono.h>
+
+#include <algorithm>
+#include <cmath>
+#include <sstream>
+
+namespace zk::viv {
+
+namespace {
+
+constexpr std::size_t kHealthTextWidth = 100;
+
+struct HealthColumn {
+    const char* title;
+    health::Metric metric;
+    bool isTime = false;
+};
+constexpr HealthColumn kHealthColumns[] = {
+    {"LAG", health::Metric::Lag},
+    {"LATENCY", health::Metric::Latency, true},
+    {"FSYNC", health::Metric::Fsync, true},
+    {"OUTSTANDING", health::Metric::Outstanding},
+    {"CONNECTIONS", health::Metric::Connections},
+    {"ZNODES", health::Metric::Znodes},
+    {"WATCHES", health::Metric::Watches},
+};
+
+std::string_view productName(health::Product product) {
+    constexpr std::string_view kNames[] = {"", "Apache ZooKeeper", "Vivarium", "ClickHouse Keeper"};
+    return kNames[static_cast<int>(product)];
+}
+
+std::vector<std::string> memberCells(const health::Member& member) {
+    std::vector<std::string> cells{
+        member.id ? std::to_string(*member.id) : "-", withoutControls(client::toString(member.address)),
+        std::string(health::name(member.state)), member.zxid ? hex(*member.zxid) : "-"};
+    for (const HealthColumn& column : kHealthColumns) {
+        const auto value = member.value(column.metric);
+        cells.push_back(!value          ? "-"
+                        : column.isTime ? fmt::format("{:.1f} ms", *value)
+                                        : fmt::format("{:.0f}", *value));
+    }
+    const std::string product = member.product == health::Product::Vivarium ? "Vivarium "
+                                : member.product == health::Product::Keeper ? "Keeper "
+                                                                            : "";
+    cells.push_back(member.version.empty() ? "-" : product + withoutControls(member.version));
+    return cells;
+}
+
+std::string memberTable(const std::vector<health::Member>& members) {
+    std::vector<std::vector<std::string>> rows(1);
+    rows[0] = {"ID", "ADDRESS", "STATE", "ZXID"};
+    const std::size_t firstFigure = rows[0].size();
+    for (const HealthColumn& column : kHealthColumns)
+        rows[0].emplace_back(column.title);
+    rows[0].emplace_back("VERSION");
+    for (const health::Member& member : members)
+        rows.push_back(memberCells(member));
+    std::vector<std::size_t> widths(rows[0].size());
+    for (const auto& row : rows)
+        for (std::size_t column = 0; column < row.size(); ++column)
+            widths[column] = std::max(widths[column], row[column].size());
+    std::string text;
+    for (const auto& row : rows) {
+        for (std::size_t column = 0; column + 1 < row.size(); ++column) {
+            const std::string padding(widths[column] - row[column].size(), ' ');
+            text += (column < firstFigure ? row[column] + padding : padding + row[column]) + "  ";
+        }
+        text += row.back() + "\n";
+    }
+    return text;
+}
+
+// Returns the label and the message as an indented paragraph.
+std::string healthParagraph(const std::string& label, const Sentence& message) {
+    if (message.empty()) return {};
+    std::istringstream words(label + withoutControls(message.english()));
+    std::string text, line = " ";
+    for (std::string word; words >> word; line += " " + word)
+        if (line.size() > 1 && line.size() + word.size() >= kHealthTextWidth)
+            text += std::exchange(line, " ") + "\n";
+    return text + line + "\n";
+}
+
+boost::json::value textOrNull(std::string_view text) {
+    return text.empty() ? boost::json::value() : boost::json::value(text);
+}
+
+boost::json::value figureJson(std::optional<double> value) {
+    if (!value || !std::isfinite(*value)) return nullptr;
+    if (*value == std::floor(*value) && std::abs(*value) < 1e18) return static_cast<std::int64_t>(*value);
+    return std::round(*value * 1000) / 1000;
+}
+
+boost::json::object memberJson(const health::Member& member) {
+    boost::json::object object;
+    object["address"] = client::toString(member.address);
+    object["id"] = member.id ? boost::json::value(*member.id) : boost::json::value();
+    object["state"] = health::name(member.state);
+    object["zxid"] = textOrNull(member.zxid ? hex(*member.zxid) : "");
+    object["observer"] = member.observer || member.state == health::State::Observing;
+    object["product"] = textOrNull(productName(member.product));
+    object["version"] = textOrNull(member.version);
+    object["problem"] = textOrNull(member.problem.english());
+    for (std::size_t index = 0; index < health::kMetrics; ++index)
+        object[health::name(static_cast<health::Metric>(index))] = figureJson(member.values[index]);
+    return object;
+}
+
+boost::json::object findingJson(const health::Finding& finding) {
+    boost::json::object object;
+    object["id"] = finding.id;
+    object["severity"] = health::name(finding.severity);
+    object["message"] =
+        finding.title.english() + (finding.evidence ? ". " + finding.evidence.english() : ".");
+    object["title"] = finding.title.english();
+    object["evidence"] = finding.evidence.english();
+    object["remedy"] = finding.remedy.english();
+    object["clearing"] = finding.clearing;
+    object["since"] = finding.since.ms;
+    object["member"] = textOrNull(finding.member ? client::toString(*finding.member) : "");
+    object["path"] = textOrNull(finding.path);
+    object["client"] = textOrNull(finding.client);
+    return object;
+}
+
+} // namespace
+
+std::string healthText(const health::Report& report) {
+    const auto seconds = static_cast<std::time_t>(report.time.ms / 1000);
+    std::string text = fmt::format("{:%Y-%m-%d %H:%M:%S}  {}\n\n", shell::localTime(seconds),
+                                   report.quorum.summary.english());
+    text += memberTable(report.members);
+    std::optional<double> writes; // Every member applies every write, so the rates are not added up.
+    for (const health::Member& member : report.members)
+        writes = std::max(writes, member.value(health::Metric::Writes));
+    if (writes) text += fmt::format("\nWrites per second: {:.0f}\n", *writes);
+    for (const health::Member& member : report.members)
+        if (member.state == health::State::Unknown && member.reachable && member.problem)
+            text += "\nUnknown state:\n" + healthParagraph("", member.problem);
+    if (report.foundNoProblems()) text += "\nNo problems found.\n";
+    for (const health::Finding& finding : report.findings) {
+        constexpr const char* kLabels[] = {"INFO", "WARNING", "CRITICAL"};
+        text += fmt::format("\n{}: {} [{}]\n", kLabels[static_cast<int>(finding.severity)],
+                            withoutControls(finding.title.english()), finding.id);
+        text += healthParagraph("", finding.evidence) + healthParagraph("Remedy: ", finding.remedy);
+    }
+    for (const health::Gap& gap : report.gaps) {
+        text += "\nMissing information:\n" + healthParagraph("", gap.missing) +
+                healthParagraph("Remedy: ", gap.remedy);
+        if (!gap.setting.empty()) text += "    " + gap.setting + "\n";
+    }
+    return text;
+}
+
+std::string healthJson(const health::Report& report) {
+    boost::json::array members, findings, missing;
+    for (const health::Member& member : report.members)
+        members.push_back(memberJson(member));
+    for (const health::Finding& finding : report.findings)
+        findings.push_back(findingJson(finding));
+    for (const health::Gap& gap : report.gaps)
+        missing.push_back(boost::json::object{{"message", gap.missing.english()},
+                                              {"remedy", gap.remedy.english()},
+                                              {"setting", textOrNull(gap.setting)}});
+    boost::json::object object;
+    object["time"] = report.time.ms;
+    object["quorum"] = boost::json::object{{"exists", report.quorum.exists},
+                                           {"voters", report.quorum.voters},
+                                           {"serving", report.quorum.serving},
+                                           {"tolerated", report.quorum.tolerated},
+                                           {"message", report.quorum.summary.english()}};
+    object["members"] = std::move(members);
+    object["findings"] = std::move(findings);
+    object["missing"] = std::move(missing);
+    return boost::json::serialize(object) + "\n";
+}
+
+} // namespace zk::viv

@@ -1,0 +1,60 @@
+// viv inspect reads a server's data directory without changing it. This header has what its subcommands
+// share.
+#pragma once
+
+#include "viv/commands.h"
+
+#include "inspect/directory.h"
+#include "inspect/moment.h"
+
+namespace zk::viv {
+
+struct InspectArguments {
+    std::string directory, logDirectory; // DIR and --log-dir.
+    std::string at;                      // Empty if --at was not given.
+    bool json = false;
+
+    inspect::Location location() const { return {directory, logDirectory}; }
+};
+
+// Adds a subcommand with the argument DIR and the options --log-dir and --json. Further positional arguments
+// follow DIR. `arguments` must live as long as the command.
+CLI::App* addInspectSubcommand(CLI::App& parent, const std::string& name, const std::string& description,
+                               InspectArguments& arguments);
+// Adds the option --at.
+void addAtOption(CLI::App& command, InspectArguments& arguments);
+
+// Returns a callback that shows progress on standard error, if that is a terminal and the work takes a while.
+// The line is erased when the last copy of the callback is destroyed, so pass the result directly to the
+// function that does the work, and print afterwards.
+inspect::OnProgress terminalProgress();
+
+// Finds the files and reads the logs, with progress. Prints warnings about damage and gaps on standard error,
+// unless `warn` is false.
+Result<std::shared_ptr<const inspect::DataDirectory>> openInspected(const InspectArguments& arguments,
+                                                                    bool warn = true);
+// Returns the zxid that --at names, or the last one if the option was not given.
+Result<Zxid> inspectedZxid(const InspectArguments& arguments, const inspect::DataDirectory& directory);
+// Returns the zxid of a moment that this option has named.
+Result<Zxid> inspectedZxid(const std::string& option, const inspect::TypedMoment& moment,
+                           const inspect::DataDirectory& directory);
+
+// An option that limits a range, such as --from. The value is empty if the option was not given.
+struct RangeOption {
+    std::string name;
+    std::optional<std::string> value;
+};
+// Calls inspect::readRange(), and adds the names of the options to its errors.
+Result<inspect::TypedRange> inspectedRange(const RangeOption& from, const RangeOption& to,
+                                           const inspect::DataDirectory& directory);
+
+// Prints the error without control characters, and returns the exit status 1.
+int failInspection(const Error& error);
+// Prints "Warning: " and the text on standard error, without control characters.
+void warnInspection(const Sentence& text);
+
+// Each of these adds subcommands to `parent`, which is viv inspect.
+void addInspectTreeCommands(CLI::App& parent, Action& chosen);
+void addInspectCheckCommands(CLI::App& parent, Action& chosen);
+
+} // namespace zk::viv

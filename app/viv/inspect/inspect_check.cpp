@@ -1,0 +1,412 @@
+// The subcommands of viv inspect that look for problems and differences: check and diff.
+#include "viv/inspect/inspect.h"
+
+#include "inspect/diverge.h"
+#include "inspect/moment.h"
+#include "inspect/past_tree.h"
+#include "inspect/repair.h"
+#include "shell/text.h"
+
+#include <boost/json/serialize.hpp>
+#include <fmt/format.h>
+
+namespace zk::viv {
+
+namespace {
+
+constexpr int kProblemsFoundStatus = 4;
+
+struct CheckArguments : InspectArguments {
+    inspect::CheckOptions options;
+    std::optional<std::string> repairInto;
+    bool plan = false;
+};
+
+struct DiffArguments : InspectArguments {
+    std::vector<std::string> others, logDirectories;
+    std::optional<std::string> to;
+};
+
+// File names and the paths in a damaged file can contain any bytes.
+std::string checkedText(std::string_view text) {
+    std::string printable = withoutControls(text);
+    if (!shell::isText(printable))
+        std::ranges::replace_if(printable, [](unsigned char byte) { return byte >= 0x80; }, '?');
+    return printable;
+}
+std::string checkedText(const Sentence& text) {
+    return checkedText(text.english());
+}
+
+template <class Texts>
+boost::json::array checkedTextsJson(const Texts& texts) {
+    boost::json::array out;
+    for (const auto& text : texts)
+        out.emplace_back(checkedText(text));
+    return out;
+}
+
+boost::json::value optionalZxidJson(const std::optional<Zxid>& zxid) {
+    return zxid ? boost::json::value(hex(*zxid)) : boost::json::value();
+}
+
+boost::json::object checkFindingJson(const inspect::Finding& finding) {
+    return {{"severity", inspect::name(finding.severity)},
+            {"kind", inspect::name(finding.kind)},
+            {"file", checkedText(finding.file)},
+            {"offset", finding.offset ? boost::json::value(*finding.offset) : boost::json::value()},
+            {"zxid", optionalZxidJson(finding.zxid)},
+            {"problem", checkedText(finding.problem)},
+            {"consequence", checkedText(finding.consequence)},
+            {"remedy", checkedText(finding.remedy)},
+            {"apacheError", finding.apacheError}};
+}
+
+boost::json::object checkReportJson(const inspect::CheckReport& report) {
+    boost::json::array verdicts, findings;
+    for (const inspect::Verdict& verdict : report.verdicts)
+        verdicts.push_back(boost::json::object{{"server", inspect::name(verdict.server)},
+                                               {"mode", verdict.member ? "member" : "standalone"},
+                                               {"outcome", inspect::name(verdict.outcome)},
+                                               {"problem", checkedText(verdict.reason)}});
+    for (const inspect::Finding& finding : report.findings)
+        findings.push_back(checkFindingJson(finding));
+    return {{"sound", report.sound()},
+            {"message", report.summary().english()},
+            {"recoverableZxid", report.recoverable ? optionalZxidJson(report.recoverable->zxid) : nullptr},
+            {"digestsCompared", report.digestsCompared},
+            {"verdicts", std::move(verdicts)},
+            {"findings", std::move(findings)},
+            {"omittedFindings", report.omittedFindings}};
+}
+
+boost::json::object repairPlanJson(const inspect::RepairPlan& plan) {
+    boost::json::array ranges;
+    for (const inspect::LostRange& range : plan.lostRanges)
+        ranges.push_back(boost::json::object{{"first", hex(range.first)},
+                                             {"last", hex(range.last)},
+                                             {"count", range.count()},
+                                             {"readable", range.readable}});
+    return {{"zxid", hex(plan.state.zxid)},
+            {"znodes", plan.state.znodes},
+            {"exact", plan.state.doubts.empty()},
+            {"lostRanges", std::move(ranges)},
+            {"discarded", plan.lostReadable},
+            {"missing", plan.lostMissing},
+            {"paths", checkedTextsJson(plan.lostPaths)},
+            {"morePaths", plan.morePaths},
+            {"emptied", checkedTextsJson(plan.state.oversized)},
+            {"losses", checkedTextsJson(plan.losses)},
+            {"notes", checkedTextsJson(plan.notes)},
+            {"directory", nullptr}};
+}
+
+void printCheckReport(const inspect::CheckReport& report, const inspect::DataDirectory& directory) {
+    std::cout << report.summary() << "\n"
+              << fmt::format("Snapshots: {}. Logs: {}. Transactions: {}. Digests compared: {}.\n",
+                             directory.files().snapshots.size(), directory.files().logs.size(),
+                             directory.size(), report.digestsCompared);
+    const auto printRow = [](const std::string& server, const std::string& alone, const std::string& member) {
+        std::cout << fmt::format("{:34}{:24}{}\n", server, alone, member);
+    };
+    if (!report.sound() && !report.verdicts.empty()) {
+        std::cout << "\n";
+        printRow("Server", "Standalone", "Ensemble member");
+        for (std::size_t index = 0; index + 1 < report.verdicts.size(); index += 2)
+            printRow(inspect::describe(report.verdicts[index].server).english(),
+                     inspect::describe(report.verdicts[index].outcome).english(),
+                     inspect::describe(report.verdicts[index + 1].outcome).english());
+    }
+    for (const inspect::Finding& finding : report.findings) {
+        std::cout << "\n"
+                  << inspect::describe(finding.severity) << ": " << checkedText(finding.problem) << "\n"
+                  << "  File:        " << checkedText(finding.file)
+                  << (finding.offset ? ", offset " + std::to_string(*finding.offset) : "") << "\n"
+                  << "  Consequence: " << checkedText(finding.consequence) << "\n";
+        if (finding.remedy) std::cout << "  Remedy:      " << checkedText(finding.remedy) << "\n";
+    }
+    if (report.omittedFindings > 0)
+        std::cout << "\nSimilar findings that are not listed: " << report.omittedFindings << "\n";
+}
+
+void printRepairPlan(const inspect::RepairPlan& plan) {
+    std::cout << "\nRepair plan\n" << plan.contents << "\n";
+    std::cout << (plan.losses.empty() ? "The repair loses no transactions.\n" : "The repair loses:\n");
+    for (const Sentence& loss : plan.losses)
+        std::cout << "  " << checkedText(loss) << "\n";
+    if (!plan.lostPaths.empty()) std::cout << "The discarded transactions change these znodes:\n";
+    for (const std::string& path : plan.lostPaths)
+        std::cout << "  " << checkedText(path) << "\n";
+    if (plan.morePaths) std::cout << "  and others; viv inspect log lists them all.\n";
+    for (const Sentence& note : plan.notes)
+        std::cout << checkedText(note) << "\n";
+    std::cout.flush();
+}
+
+// Prints the plan or adds it to `json`, and then writes the copy if one was requested.
+Result<void> planAndRepair(const CheckArguments& arguments, const inspect::DataDirectory& directory,
+                           const inspect::CheckReport& report, boost::json::object& json) {
+    const auto plan = inspect::planRepair(directory, report, terminalProgress());
+    if (!plan) return plan.error();
+    json["repair"] = repairPlanJson(*plan);
+    if (!arguments.json) printRepairPlan(*plan);
+    if (!arguments.repairInto) return {};
+    const auto written = inspect::repairInto(directory, *plan, *arguments.repairInto, terminalProgress());
+    if (!written) return written;
+    json["repair"].as_object()["directory"] = checkedText(*arguments.repairInto);
+    if (!arguments.json)
+        std::cout << "\nWrote the repaired copy to " << checkedText(*arguments.repairInto)
+                  << ". Use it as the server's dataDir.\n";
+    return {};
+}
+
+int inspectCheck(const CheckArguments& arguments) {
+    const auto directory = openInspected(arguments, false);
+    if (!directory) return failInspection(directory.error());
+    if (arguments.repairInto) {
+        const auto usable = inspect::checkRepairDestination((*directory)->files(), *arguments.repairInto);
+        if (!usable) return fail("--repair-into: " + checkedText(usable.error().sentence()));
+    }
+    const auto report = inspect::check(**directory, arguments.options, terminalProgress());
+    if (!report) return failInspection(report.error());
+    boost::json::object json = checkReportJson(*report);
+    if (!arguments.json) printCheckReport(*report, **directory);
+    Result<void> repaired;
+    if (arguments.plan || arguments.repairInto)
+        repaired = planAndRepair(arguments, **directory, *report, json);
+    if (arguments.json) std::cout << boost::json::serialize(json) << "\n";
+    if (!repaired) return failInspection(repaired.error());
+    return report->sound() || arguments.repairInto ? 0 : kProblemsFoundStatus;
+}
+
+// Returns the aspects in which a znode that exists on both sides differs.
+std::vector<std::string> differingAspects(const inspect::ZnodeDifference& difference) {
+    std::vector<std::string> aspects;
+    if (difference.recreated) aspects.emplace_back("recreated");
+    if (difference.value) aspects.emplace_back("value");
+    if (difference.acl) aspects.emplace_back("acl");
+    if (difference.rewritten) aspects.emplace_back("version");
+    return aspects;
+}
+
+// `names` has one name for each ZnodeDifference::Kind.
+using DifferenceNames = std::array<const char*, 3>;
+
+boost::json::object znodeDifferenceJson(const inspect::ZnodeDifference& difference,
+                                        const DifferenceNames& names) {
+    return {{"path", checkedText(difference.path)},
+            {"change", names[static_cast<std::size_t>(difference.kind)]},
+            {"aspects", checkedTextsJson(differingAspects(difference))}};
+}
+
+void printZnodeDifference(const inspect::ZnodeDifference& difference, const DifferenceNames& names) {
+    std::string aspects;
+    for (const std::string& aspect : differingAspects(difference))
+        aspects += (aspects.empty() ? " (" : ", ") + aspect;
+    std::cout << fmt::format("{:7} {}{}{}\n", names[static_cast<std::size_t>(difference.kind)],
+                             checkedText(difference.path), aspects, aspects.empty() ? "" : ")");
+}
+
+// Resolves --at and --to. If either is a time, it prints the result on standard error.
+Result<std::pair<Zxid, Zxid>> comparedZxids(const DiffArguments& arguments,
+                                            const inspect::DataDirectory& directory) {
+    const auto range = inspectedRange({"--at", arguments.at}, {"--to", arguments.to}, directory);
+    if (!range) return range.error();
+    const inspect::TypedMoment latest{directory.lastZxid(), {}, {}};
+    const inspect::TypedMoment start = range->from.value_or(latest), end = range->to.value_or(latest);
+    const auto from = inspectedZxid("--at", start, directory), to = inspectedZxid("--to", end, directory);
+    if (!from || !to) return (from ? to : from).error();
+    // The times can be in order although the zxids are not, because the clocks of leaders differ.
+    if (*from > *to)
+        return Error{Errc::Malformed, Sentence::data(fmt::format(
+                                          "The range runs backwards: --at is zxid {}, and --to is zxid {}.",
+                                          hex(*from), hex(*to)))};
+    const auto text = [](const inspect::TypedMoment& moment, Zxid zxid) {
+        return moment.zxid ? "zxid " + hex(zxid)
+                           : fmt::format("{} (zxid {})", inspect::isoTime(moment.first), hex(zxid));
+    };
+    if (!start.zxid || !end.zxid)
+        std::cerr << "Range: from " << text(start, *from) << " to " << text(end, *to) << ".\n";
+    return std::pair(*from, *to);
+}
+
+int diffMoments(DiffArguments arguments) {
+    if (arguments.others.size() > 1 || arguments.logDirectories.size() > 1) {
+        fail("--at compares two moments of one directory. Give one DIR and at most one PATH.");
+        return 2;
+    }
+    const std::string path = arguments.others.empty() ? "/" : arguments.others.front();
+    if (const Sentence fault = tree::pathFault(path)) {
+        fail(checkedText(fault));
+        return 2;
+    }
+    if (!arguments.logDirectories.empty()) arguments.logDirectory = arguments.logDirectories.front();
+    const auto directory = openInspected(arguments);
+    if (!directory) return failInspection(directory.error());
+    const auto zxids = comparedZxids(arguments, **directory);
+    if (!zxids) return failInspection(zxids.error());
+    const auto [from, to] = *zxids;
+    std::vector<std::shared_ptr<const inspect::PastTree>> trees;
+    bool exact = true;
+    for (const Zxid zxid : {from, to}) {
+        auto past = inspect::PastTree::at(*directory, zxid, terminalProgress());
+        if (!past) return failInspection(past.error());
+        if ((*past)->caveat()) warnInspection((*past)->caveat());
+        exact = exact && (*past)->accuracy() == inspect::Accuracy::Exact;
+        trees.push_back(std::move(*past));
+    }
+    if (trees[0]->tree().find(path) == nullptr && trees[1]->tree().find(path) == nullptr)
+        return fail(checkedText(path) + " exists at neither " + hex(from) + " nor " + hex(to) + ".");
+    const auto print = [&](const inspect::ZnodeDifference& difference) {
+        constexpr DifferenceNames kNames{"deleted", "created", "changed"};
+        if (!arguments.json) {
+            printZnodeDifference(difference, kNames);
+        } else {
+            boost::json::object line = znodeDifferenceJson(difference, kNames);
+            line["exact"] = exact;
+            std::cout << boost::json::serialize(line) << "\n";
+        }
+        return static_cast<bool>(std::cout);
+    };
+    const auto done = inspect::compareTrees(trees[0]->tree(), trees[1]->tree(), path, print);
+    return done ? 0 : failInspection(done.error());
+}
+
+constexpr DifferenceNames kMemberDifferenceNames{"first", "second", "both"};
+
+boost::json::object memberComparisonJson(const inspect::MemberComparison& result) {
+    boost::json::array members;
+    for (const inspect::MemberComparison::Member& member : result.members) {
+        boost::json::array operations;
+        for (const inspect::Operation& operation : member.operations)
+            operations.push_back(boost::json::object{{"zxid", hex(operation.zxid)},
+                                                     {"time", inspect::isoTime(operation.time)},
+                                                     {"session", hex(operation.session)},
+                                                     {"op", operation.op},
+                                                     {"path", checkedText(operation.path)},
+                                                     {"details", checkedText(operation.details)},
+                                                     {"rolledBack", operation.rolledBack}});
+        members.push_back(boost::json::object{{"name", checkedText(member.name)},
+                                              {"firstZxid", optionalZxidJson(member.firstLogged)},
+                                              {"lastZxid", hex(member.last)},
+                                              {"operations", std::move(operations)}});
+    }
+    boost::json::value divergence;
+    if (result.divergence) {
+        boost::json::array znodes;
+        for (const inspect::ZnodeDifference& difference : result.divergence->znodes)
+            znodes.push_back(znodeDifferenceJson(difference, kMemberDifferenceNames));
+        divergence = boost::json::object{{"kind", inspect::name(result.divergence->kind)},
+                                         {"zxid", hex(result.divergence->zxid)},
+                                         {"first", result.divergence->first},
+                                         {"second", result.divergence->second},
+                                         {"znodes", std::move(znodes)}};
+    }
+    return {{"diverged", result.divergence.has_value()},
+            {"message", checkedText(result.summary)},
+            {"divergence", std::move(divergence)},
+            {"members", std::move(members)},
+            {"transactionsCompared", result.transactionsCompared},
+            {"treesCompared", result.treesCompared},
+            {"notes", checkedTextsJson(result.notes)}};
+}
+
+void printMemberComparison(const inspect::MemberComparison& result) {
+    std::cout << checkedText(result.summary) << "\n";
+    if (result.advice) std::cout << checkedText(result.advice) << "\n";
+    for (const Sentence& note : result.notes)
+        std::cout << checkedText(note) << "\n";
+    for (const inspect::MemberComparison::Member& member : result.members) {
+        std::cout << (result.divergence ? "\n" : "") << checkedText(member.name) << ": "
+                  << (member.firstLogged ? "logs from " + hex(*member.firstLogged) : "no transactions")
+                  << ", last zxid " << hex(member.last) << "\n";
+        for (const inspect::Operation& operation : member.operations)
+            std::cout << fmt::format("  {}  {}  {}  {} {}  {}\n", hex(operation.zxid),
+                                     inspect::isoTime(operation.time), hex(operation.session), operation.op,
+                                     checkedText(operation.path), checkedText(operation.details));
+    }
+    if (!result.divergence || result.divergence->znodes.empty()) return;
+    std::cout << "\nZnodes that differ, after the members that have them:\n";
+    for (const inspect::ZnodeDifference& difference : result.divergence->znodes)
+        printZnodeDifference(difference, kMemberDifferenceNames);
+}
+
+int diffMembers(const DiffArguments& arguments) {
+    std::vector<inspect::Location> locations{{arguments.directory}};
+    for (const std::string& other : arguments.others)
+        locations.push_back({other});
+    if (!arguments.logDirectories.empty() && arguments.logDirectories.size() != locations.size()) {
+        fail("Give --log-dir once for each DIR, in the same order.");
+        return 2;
+    }
+    for (std::size_t index = 0; index < arguments.logDirectories.size(); ++index)
+        locations[index].logPath = arguments.logDirectories[index];
+    const auto members = inspect::openMembers(locations, terminalProgress());
+    const auto result = members ? inspect::compareMembers(*members, terminalProgress())
+                                : Result<inspect::MemberComparison>(members.error());
+    if (!result && locations.size() <= 2)
+        return fail(checkedText(result.error().sentence()) +
+                    "\nTo compare two moments of one directory, add --at.");
+    if (!result) return failInspection(result.error());
+    if (arguments.json)
+        std::cout << boost::json::serialize(memberComparisonJson(*result)) << "\n";
+    else
+        printMemberComparison(*result);
+    return result->divergence ? kProblemsFoundStatus : 0;
+}
+
+void addInspectDiffCommand(CLI::App& parent, Action& chosen) {
+    const auto arguments = std::make_shared<DiffArguments>();
+    CLI::App* const command = parent.add_subcommand(
+        "diff",
+        "Find the first zxid at which members differ, or list the znodes that differ between two moments");
+    command
+        ->add_option("DIR", arguments->directory,
+                     "A data directory, a snapshot or log file, a zoo.cfg, or a lab")
+        ->required();
+    command->add_option("OTHER", arguments->others,
+                        "The directories of the other members or, with --at, the path of a subtree");
+    command
+        ->add_option("--log-dir", arguments->logDirectories,
+                     "The dataLogDir; give it once for each directory")
+        ->allow_extra_args(false);
+    command->add_flag("--json", arguments->json, "Print JSON");
+    addAtOption(*command, *arguments);
+    command->get_option("--at")->description("Compare the tree at this zxid or time with a later one");
+    command->add_option("--to", arguments->to, "The second moment for --at (default: the last zxid)")
+        ->type_name("ZXID|TIME")
+        ->needs("--at");
+    command->footer(
+        "Exit status: 4 if the members have diverged, and 0 if they have not or if --at is given.");
+    command->callback([&chosen, arguments] {
+        chosen = [arguments] {
+            return arguments->at.empty() ? diffMembers(*arguments) : diffMoments(*arguments);
+        };
+    });
+}
+
+} // namespace
+
+void addInspectCheckCommands(CLI::App& parent, Action& chosen) {
+    const auto arguments = std::make_shared<CheckArguments>();
+    CLI::App* const command = addInspectSubcommand(
+        parent, "check", "Check the files, and report whether a server would start on them", *arguments);
+    command
+        ->add_option("--jute-maxbuffer", arguments->options.maxBuffer,
+                     "The server's jute.maxbuffer in bytes (default: 1048575)")
+        ->type_name("BYTES")
+        ->check(CLI::Range(1024, INT32_MAX).description(""));
+    command->add_flag("--plan", arguments->plan,
+                      "Print what a repair would keep and lose, without writing a copy");
+    command
+        ->add_option("--repair-into", arguments->repairInto, "Write a repaired copy into this new directory")
+        ->type_name("NEW")
+        ->excludes("--plan");
+    command->footer(
+        "Exit status: 0 if the directory is sound or a repaired copy was written, 4 if the directory "
+        "has problems, and 1 if the command failed.");
+    command->callback([&chosen, arguments] { chosen = [arguments] { return inspectCheck(*arguments); }; });
+    addInspectDiffCommand(parent, chosen);
+}
+
+} // namespace zk::viv

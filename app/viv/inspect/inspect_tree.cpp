@@ -1,0 +1,398 @@
+// The subcommands of viv inspect that show znodes as they were: get, ls, export, history and deleted.
+#include "viv/inspect/inspect.h"
+
+#include "viv/common/terminal.h"
+
+#include "acts/protection.h"
+#include "base/path.h"
+#include "formats/branch_file.h"
+#include "inspect/moment.h"
+#include "inspect/versions.h"
+#include "shell/print.h"
+#include "shell/text.h"
+#include "storage/disk.h"
+
+#include <boost/json/serialize.hpp>
+#include <fmt/format.h>
+
+namespace zk::viv {
+
+namespace {
+
+using inspect::PastTree;
+
+struct PastArguments : InspectArguments {
+    std::string path = "/";
+    std::string text;         // The argument of deleted.
+    std::string file, format; // The options of export.
+    bool stat = false, recursive = false;
+    std::size_t limit = 100;
+};
+
+// Paths are valid UTF-8, but the IDs in an ACL and the text from a damaged file can be any bytes.
+std::string asPrintableUtf8(std::string_view text) {
+    std::string printable = withoutControls(text);
+    if (!shell::isText(printable))
+        std::ranges::replace_if(printable, [](unsigned char byte) { return byte >= 0x80; }, '?');
+    return printable;
+}
+
+std::vector<jute::Acl> printableAcl(std::vector<jute::Acl> acl) {
+    for (jute::Acl& entry : acl)
+        entry.id = {asPrintableUtf8(entry.id.scheme), asPrintableUtf8(entry.id.id)};
+    return acl;
+}
+
+// Returns the ACL in the form that setAcl accepts.
+std::string aclOnOneLine(const std::vector<jute::Acl>& acl) {
+    std::string text;
+    for (const jute::Acl& entry : printableAcl(acl))
+        text += fmt::format("{}{}:{}:{}", text.empty() ? "" : ",", entry.id.scheme, entry.id.id,
+                            shell::permsText(entry.perms));
+    return text;
+}
+
+void printPastJson(const boost::json::object& object) {
+    std::cout << boost::json::serialize(object) << "\n";
+}
+
+// Returns the fields that identify the state in every JSON result.
+boost::json::object pastStateJson(const PastTree& past, const std::string& path) {
+    boost::json::object out{{"path", path}, {"zxid", hex(past.zxid())}, {"time", nullptr}};
+    if (const auto time = past.time()) out["time"] = inspect::isoTime(*time);
+    out["accuracy"] = inspect::name(past.accuracy());
+    if (past.caveat()) out["caveat"] = asPrintableUtf8(past.caveat().english());
+    return out;
+}
+
+boost::json::object deletionJson(const inspect::Deletion& deletion) {
+    return {{"path", deletion.path},
+            {"zxid", hex(deletion.zxid)},
+            {"time", inspect::isoTime(deletion.time)},
+            {"session", hex(deletion.session)},
+            {"znodes", deletion.znodes},
+            {"lastIntact", hex(deletion.lastIntact)},
+            {"ephemeral", deletion.ephemeral}};
+}
+
+// Reports that the znode does not exist, and how to get it if it was deleted. Returns the exit status.
+int reportMissingZnode(const PastArguments& arguments, const PastTree& past) {
+    std::string message = fmt::format("{} does not exist at zxid {}.", arguments.path, hex(past.zxid()));
+    const auto deletion =
+        inspect::deletionBefore(*past.directory(), arguments.path, past.zxid(), terminalProgress());
+    boost::json::object out = pastStateJson(past, arguments.path);
+    if (deletion && *deletion) {
+        const inspect::Deletion& found = **deletion;
+        message += fmt::format(
+            " It was deleted at {} (zxid {}, session {}). Use --at {} to read it as it was "
+            "before.",
+            inspect::isoTime(found.time), hex(found.zxid), hex(found.session), hex(found.lastIntact));
+        out["deletion"] = deletionJson(found);
+    } else {
+        message +=
+            " Use viv inspect history to see when it existed, or viv inspect deleted to search by name.";
+    }
+    out["error"] = "NoNode";
+    out["message"] = message;
+    if (arguments.json) printPastJson(out);
+    return fail(message);
+}
+
+// Rebuilds the tree at --at, and calls `show` with the znode at PATH. Returns the exit status.
+using ShowPastZnode = int (*)(const PastArguments&, const PastTree&, const tree::Znode&);
+int withPastZnode(const PastArguments& arguments, ShowPastZnode show) {
+    const auto directory = openInspected(arguments);
+    if (!directory) return failInspection(directory.error());
+    const auto zxid = inspectedZxid(arguments, **directory);
+    if (!zxid) return failInspection(zxid.error());
+    const auto rebuilt = PastTree::at(*directory, *zxid, terminalProgress());
+    if (!rebuilt) return failInspection(rebuilt.error());
+    const PastTree& past = **rebuilt;
+    if (past.accuracy() != inspect::Accuracy::Exact)
+        warnInspection(
+            Sentence::data(fmt::format("The state at zxid {} is not exact ({}). {}", hex(past.zxid()),
+                                       inspect::name(past.accuracy()), past.caveat().english())));
+    const tree::Znode* const znode = past.tree().find(arguments.path);
+    return znode != nullptr ? show(arguments, past, *znode) : reportMissingZnode(arguments, past);
+}
+
+int showPastValue(const PastArguments& arguments, const PastTree& past, const tree::Znode& znode) {
+    if (arguments.json) {
+        boost::json::object out = pastStateJson(past, arguments.path);
+        shell::addDataJson(out, Buffer(znode.data()));
+        out["stat"] = shell::statJson(znode.stat());
+        out["acl"] = shell::aclJson(printableAcl(past.tree().acl(znode)));
+        printPastJson(out);
+        return 0;
+    }
+    const std::string_view value = znode.data().value_or("");
+    if (!terminals().out && !arguments.stat) {
+        std::cout << value;
+    } else if (shell::isPlainText(value)) {
+        std::cout << value << (value.ends_with('\n') ? "" : "\n");
+    } else {
+        std::cout << shell::hexDump(value);
+    }
+    if (arguments.stat)
+        std::cout << shell::statText(znode.stat()) << "acl = " << aclOnOneLine(past.tree().acl(znode))
+                  << "\n";
+    return 0;
+}
+
+int showPastChildren(const PastArguments& arguments, const PastTree& past, const tree::Znode& znode) {
+    boost::json::array list;
+    const auto print = [&](std::string_view line) {
+        if (arguments.json)
+            list.emplace_back(line);
+        else
+            std::cout << line << "\n";
+        return std::cout.good();
+    };
+    if (arguments.recursive) {
+        inspect::walkSubtree(past.tree(), arguments.path,
+                             [&print](const std::string& path, const tree::Znode&) { return print(path); });
+    } else {
+        std::vector<std::string_view> names(znode.children().begin(), znode.children().end());
+        std::ranges::sort(names);
+        std::ranges::for_each(names, print);
+    }
+    if (!arguments.json) return 0;
+    boost::json::object out = pastStateJson(past, arguments.path);
+    out[arguments.recursive ? "paths" : "children"] = std::move(list);
+    out["stat"] = shell::statJson(znode.stat());
+    printPastJson(out);
+    return 0;
+}
+
+// The file is never replaced, because it could be one of the files that are being inspected.
+Result<void> checkPastExportFile(const std::string& file) {
+    std::error_code ignored; // Creating the file reports any other problem.
+    if (!std::filesystem::exists(std::filesystem::symlink_status(pathOf(file), ignored))) return {};
+    return Error{storage::Errc::Io,
+                 Sentence::data(file + " already exists. Choose another name, or delete it.")};
+}
+
+Result<void> writePastExportFile(const std::string& file, std::string_view text) {
+    if (auto unused = checkPastExportFile(file); !unused) return unused;
+    return storage::replaceFile(*storage::systemDisk(), file, text, storage::kPrivateFile);
+}
+
+int exportPastSubtree(const PastArguments& arguments, const PastTree& past, const tree::Znode& /*znode*/) {
+    const auto branch = past.branch(arguments.path, terminalProgress());
+    if (!branch) return failInspection(branch.error());
+    if (branch->znodes.empty())
+        return fail(arguments.path +
+                    " is an ephemeral znode, which cannot be exported. Use viv inspect get to "
+                    "read its value.");
+    const bool toFile = !arguments.file.empty();
+    const bool asJson = !arguments.format.empty() ? arguments.format == "json"
+                        : toFile                  ? arguments.file.ends_with(".json")
+                                                  : arguments.json;
+    const std::string text =
+        asJson ? formats::branchAsJson(branch->znodes) : formats::branchAsLines(branch->znodes);
+    if (branch->ephemerals > 0) std::cerr << "Ephemeral znodes skipped: " << branch->ephemerals << ".\n";
+    if (text.size() > formats::kBranchFileLimit)
+        std::cerr << "Warning: The export is too large for import. Export smaller subtrees instead.\n";
+    if (!toFile) {
+        std::cout << text << std::flush;
+        return std::cout ? 0 : fail("The export could not be written to standard output.");
+    }
+    if (const auto written = writePastExportFile(arguments.file, text); !written)
+        return failInspection(written.error());
+    if (const auto counts = acts::protectionOf(branch->znodes); counts.unreadable + counts.withDigests > 0)
+        std::cerr << fmt::format(
+            "The export contains protected data. Values with restricted read access: {}. "
+            "ACLs with password digests: {}.\n",
+            counts.unreadable, counts.withDigests);
+    const std::size_t count = branch->znodes.size();
+    boost::json::object out = pastStateJson(past, arguments.path);
+    out.insert({{"file", arguments.file},
+                {"znodes", count},
+                {"bytes", text.size()},
+                {"ephemerals", branch->ephemerals}});
+    if (arguments.json)
+        printPastJson(out);
+    else
+        std::cout << fmt::format("Exported {} {} ({} bytes) at zxid {} to {}\n", count,
+                                 count == 1 ? "znode" : "znodes", text.size(), hex(past.zxid()),
+                                 arguments.file);
+    return 0;
+}
+
+int inspectGet(const PastArguments& arguments) {
+    return withPastZnode(arguments, showPastValue);
+}
+
+int inspectLs(const PastArguments& arguments) {
+    return withPastZnode(arguments, showPastChildren);
+}
+
+int inspectExport(const PastArguments& given) {
+    PastArguments arguments = given;
+    if (arguments.file == "-") arguments.file.clear();
+    if (tree::isReserved(arguments.path))
+        return fail(arguments.path + " is reserved for ZooKeeper. Choose another path.");
+    if (arguments.file.empty() && arguments.json && arguments.format == "text") {
+        std::cerr << "With --json, --format text requires --output.\n";
+        return 2;
+    }
+    // The file is checked first, because rebuilding the tree can take a long time.
+    if (!arguments.file.empty())
+        if (const auto unused = checkPastExportFile(arguments.file); !unused)
+            return failInspection(unused.error());
+    return withPastZnode(arguments, exportPastSubtree);
+}
+
+std::string_view versionChangeName(inspect::Version::Change change) {
+    switch (change) {
+    case inspect::Version::Change::Snapshot: return "snapshot";
+    case inspect::Version::Change::Created: return "create";
+    case inspect::Version::Change::ValueSet: return "setData";
+    case inspect::Version::Change::AclSet: return "setACL";
+    case inspect::Version::Change::Deleted: return "delete";
+    case inspect::Version::Change::Expired: break;
+    }
+    return "expire";
+}
+
+void printVersionJson(const std::string& path, const inspect::Version& version) {
+    boost::json::object out{{"path", path},
+                            {"zxid", hex(version.zxid)},
+                            {"time", inspect::isoTime(version.time)},
+                            {"session", hex(version.session)},
+                            {"op", versionChangeName(version.change)},
+                            {"version", version.version},
+                            {"ephemeral", version.ephemeral},
+                            {"afterGap", version.afterGap}};
+    if (version.value) shell::addDataJson(out, *version.value);
+    if (version.acl) out["acl"] = shell::aclJson(printableAcl(*version.acl));
+    printPastJson(out);
+}
+
+std::string versionDetails(const inspect::Version& version) {
+    constexpr std::size_t kLongestValue = 60;
+    if (version.change == inspect::Version::Change::AclSet && version.acl) return aclOnOneLine(*version.acl);
+    if (!version.value) return {};
+    const Buffer& value = *version.value;
+    std::string text = fmt::format("version {}{}: ", version.version, version.ephemeral ? ", ephemeral" : "");
+    if (!value) return text + "null";
+    if (!shell::isPlainText(*value)) return text + fmt::format("binary, {} bytes", value->size());
+    return text + '"' + withoutControls(shortened(*value, kLongestValue)) + '"';
+}
+
+int inspectHistory(const PastArguments& arguments) {
+    const auto directory = openInspected(arguments);
+    if (!directory) return failInspection(directory.error());
+    const auto zxid = inspectedZxid(arguments, **directory);
+    if (!zxid) return failInspection(zxid.error());
+    inspect::VersionLimits limits;
+    limits.versions = arguments.limit;
+    limits.upTo = *zxid;
+    const auto versions = inspect::versionsOf(**directory, arguments.path, limits, terminalProgress());
+    if (!versions) return failInspection(versions.error());
+    if (versions->list.empty())
+        return fail(
+            fmt::format("No version of {} was found up to zxid {}. Use viv inspect deleted to search by "
+                        "name.",
+                        arguments.path, hex(*zxid)));
+    if (versions->omitted > 0)
+        std::cerr << fmt::format("Older versions not shown: about {}. Use --limit or --at to see them.\n",
+                                 versions->omitted);
+    for (const inspect::Version& version : versions->list) {
+        if (arguments.json) {
+            printVersionJson(arguments.path, version);
+            continue;
+        }
+        if (version.afterGap) std::cout << "(Transactions are missing here.)\n";
+        const std::string details = versionDetails(version);
+        std::cout << fmt::format("{:<12}  {}  {:<18}  {:<{}}{}\n", hex(version.zxid),
+                                 inspect::isoTime(version.time),
+                                 version.session != 0 ? hex(version.session) : "-",
+                                 versionChangeName(version.change), details.empty() ? 1 : 10, details);
+    }
+    return 0;
+}
+
+int inspectDeleted(const PastArguments& arguments) {
+    const auto directory = openInspected(arguments);
+    if (!directory) return failInspection(directory.error());
+    const auto found = inspect::findDeleted(**directory, arguments.text, arguments.limit, terminalProgress());
+    if (!found) return failInspection(found.error());
+    if (found->empty()) std::cerr << "The logs contain no matching deletion.\n";
+    for (const inspect::Deletion& deletion : *found) {
+        boost::json::object out = deletionJson(deletion);
+        out["recreated"] = deletion.recreated;
+        if (arguments.json)
+            printPastJson(out);
+        else
+            std::cout << fmt::format(
+                "{}  {:<18}  --at {:<12}  {} ({} {}{}{})\n", inspect::isoTime(deletion.time),
+                hex(deletion.session), hex(deletion.lastIntact), deletion.path, deletion.znodes,
+                deletion.znodes == 1 ? "znode" : "znodes", deletion.ephemeral ? ", ephemeral" : "",
+                deletion.recreated ? ", created again" : "");
+    }
+    if (found->size() == arguments.limit)
+        std::cerr << "There may be older deletions. Use --limit to see more.\n";
+    return 0;
+}
+
+// Adds PATH, which may end with a slash, and --at.
+void addPastPathOptions(CLI::App& command, PastArguments& arguments, const std::string& description,
+                        bool required) {
+    const auto normalise = [](std::string& path) {
+        if (path.size() > 1 && path.back() == '/') path.pop_back();
+        return tree::pathFault(path).english();
+    };
+    command.add_option("PATH", arguments.path, description)
+        ->required(required)
+        ->transform(CLI::Validator(normalise, ""));
+    addAtOption(command, arguments);
+}
+
+void addPastLimitOption(CLI::App& command, PastArguments& arguments, const std::string& description) {
+    command.add_option("--limit", arguments.limit, description)
+        ->check(CLI::Range(1, 1'000'000))
+        ->capture_default_str();
+}
+
+} // namespace
+
+void addInspectTreeCommands(CLI::App& parent, Action& chosen) {
+    const auto arguments = std::make_shared<PastArguments>();
+    const auto add = [&](const std::string& name, const std::string& description,
+                         int (*run)(const PastArguments&)) -> CLI::App& {
+        CLI::App* const command = addInspectSubcommand(parent, name, description, *arguments);
+        command->callback(
+            [&chosen, arguments, run] { chosen = [arguments, run] { return run(*arguments); }; });
+        return *command;
+    };
+    CLI::App& get = add("get", "Print the value of a znode as it was", inspectGet);
+    addPastPathOptions(get, *arguments, "The znode", true);
+    get.add_flag("-s,--stat", arguments->stat, "Also print the Stat and the ACL");
+
+    CLI::App& ls = add("ls", "List the children of a znode as they were", inspectLs);
+    addPastPathOptions(ls, *arguments, "The znode (default: /)", false);
+    ls.add_flag("-R,--recursive", arguments->recursive, "List the paths of the whole subtree");
+
+    CLI::App& history = add("history", "List the versions of a znode, oldest first", inspectHistory);
+    addPastPathOptions(history, *arguments, "The znode, which may have been deleted", true);
+    addPastLimitOption(history, *arguments, "List at most this many of the newest versions");
+
+    CLI::App& deleted = add("deleted", "Find deleted znodes by name, newest first", inspectDeleted);
+    deleted.add_option("TEXT", arguments->text, "List only the paths that contain this text, ignoring case");
+    addPastLimitOption(deleted, *arguments, "List at most this many deletions");
+
+    CLI::App& exporter =
+        add("export", "Export a subtree as it was, for the shell's import command", inspectExport);
+    addPastPathOptions(exporter, *arguments, "The root of the subtree (default: /)", false);
+    exporter
+        .add_option("-o,--output", arguments->file,
+                    "Write a new file that only you can read, instead of standard output")
+        ->type_name("FILE");
+    exporter
+        .add_option("--format", arguments->format,
+                    "The format of the export (default: json if FILE ends with .json)")
+        ->check(CLI::IsMember({"text", "json"}));
+}
+
+} // namespace zk::viv

@@ -1,0 +1,376 @@
+// viv server: one server, in the foreground, started and stopped as zkServer.sh does, or as a service.
+#include "base/path.h"
+#include "viv/commands.h"
+
+#include "viv/common/background.h"
+#include "viv/common/server_log.h"
+#include "viv/server/server_config.h"
+#include "viv/server/server_readiness.h"
+#include "viv/server/server_state.h"
+#include "viv/server/service.h"
+
+#include "examine/ask.h"
+#include "host/host.h"
+#include "host/process_status.h"
+#include "host/quit.h"
+#include "host/running_servers.h"
+#include "sasl/jaas.h"
+#include "storage/disk.h"
+
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <optional>
+#include <thread>
+
+namespace zk::viv {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr auto kStopPatience = 30s;
+constexpr auto kStopPoll = 20ms;
+constexpr auto kNamePatience = 5s, kNamePause = 1s;
+
+std::string pidFile(const ServerArguments& arguments, const config::ServerConfig& config) {
+    return arguments.pidFile.empty() ? config.dataDir + "/zookeeper_server.pid" : arguments.pidFile;
+}
+
+// Returns true if the file can be written. The check leaves the file as it was.
+bool canWritePidFile(const std::string& file) {
+    std::error_code ignored;
+    const bool existed = std::filesystem::exists(pathOf(file), ignored);
+    const bool opened = std::ofstream(pathOf(file), std::ios::app).is_open();
+    if (opened && !existed) std::filesystem::remove(pathOf(file), ignored);
+    return opened;
+}
+
+std::string wholePath(const std::string& path) {
+    return std::filesystem::absolute(pathOf(path)).string();
+}
+
+// Of a server without a terminal. Whoever reads it later has another working directory.
+std::string logFileOf(const ServerArguments& arguments, const config::ServerConfig& config) {
+    return wholePath(arguments.logFile.empty() ? config.dataDir + "/viv-server.log" : arguments.logFile);
+}
+
+std::optional<long> processIn(const std::string& pidFile) {
+    std::ifstream file(pidFile);
+    long process = 0;
+    return file >> process && process > 0 ? std::optional(process) : std::nullopt;
+}
+
+// The server that was started in the background with this data directory, while it runs. The file outlives a
+// crash, and then the process that it names may be anybody's: a server has its directory locked.
+std::optional<long> runningServer(const ServerArguments& arguments, const config::ServerConfig& config) {
+    const auto process = processIn(pidFile(arguments, config));
+    return process && process == storage::lockOwner(config.dataDir) ? process : std::nullopt;
+}
+
+// Its directory may be that of another server, whose zoo.cfg this one was copied from.
+std::string whoRuns(const config::ServerConfig& config, long process) {
+    const std::string number = std::to_string(process);
+    std::error_code unknown;
+    for (const host::RunningServer& server : host::runningServers())
+        if (std::filesystem::equivalent(pathOf(server.dataDir), pathOf(config.dataDir), unknown) &&
+            !std::filesystem::equivalent(pathOf(server.configFile), pathOf(config.file), unknown))
+            return config.dataDir + " is in use by process " + number + ", which was started with " +
+                   server.configFile + ". Each server needs its own dataDir.";
+    return "The server is already running as process " + number + ".";
+}
+
+// A machine of a cluster may learn its own name some seconds after its servers start: it is looked up again,
+// as often as electionPortBindRetry says. False: the server is to end meanwhile.
+bool awaitOwnName(const config::ServerConfig& config, ServerLog& log, host::Quit& quit) {
+    if (config.standalone() || config.quorumListenOnAllIPs) return true;
+    const std::string& host = config.servers.at(*config.self).election.host;
+    const int tries = config.electionPortBindRetry;
+    for (int tried = 1; !examine::isKnownHost(host, kNamePatience); ++tried) {
+        if (tries != 0 && tried >= tries) return true; // what binds the port says what is wrong
+        if (tried == 1)
+            log.say(trace::Severity::Warning,
+                    "Cannot resolve this server's host name " + host + " yet; retrying");
+        if (quit.wait(kNamePause)) return false;
+    }
+    return true;
+}
+
+// Runs the server until SIGTERM, SIGINT or its own end.
+int serve(const ServerArguments& arguments, const config::Parsed& parsed, ServerLog& log,
+          const Report& report) {
+    for (const Sentence& warning : parsed.warnings)
+        log.say(trace::Severity::Warning, warning.english());
+    host::Quit quit;
+    const host::StopDeadline deadline(quit);
+    const host::EndSignals signals([&](int number) {
+        log.say(trace::Severity::Info,
+                number == SIGINT ? "Interrupted; shutting down" : "Received a stop request; shutting down");
+        quit.request();
+    });
+    if (!awaitOwnName(parsed.config, log, quit)) {
+        report("the server was stopped before its host name could be resolved");
+        return 0;
+    }
+    ReadinessLog readiness(log, parsed.config);
+    host::Host host(parsed.config.self.value_or(0), readiness, [&] {
+        const host::HostView view = host.view();
+        if (arguments.readinessLines) readiness.update(view);
+        if (view.state == trace::ServerState::Crashed) quit.request();
+    });
+    if (const std::string problem = askAndWait([&](const auto& done) { host.start(parsed.config, done); });
+        !problem.empty()) {
+        report(problem); // the log has it from the host
+        return 1;
+    }
+    log.say(trace::Severity::Info,
+            "viv " VIV_VERSION " is listening for clients on port " + std::to_string(host.view().clientPort));
+    report({});
+    quit.wait();
+    int status = 0;
+    if (const host::HostView view = host.view(); view.state == trace::ServerState::Crashed) {
+        log.say(trace::Severity::Error, "The server has crashed: " + view.problem.english());
+        status = 1;
+    }
+    if (const std::string problem = askAndWait([&](const auto& done) { host.stop(done); });
+        !problem.empty() && status == 0) {
+        log.say(trace::Severity::Error, problem);
+        status = 1;
+    }
+    log.say(trace::Severity::Info, "Stopped");
+    return status;
+}
+
+int runServer(const ServerArguments& arguments) {
+    const auto parsed = readConfig(arguments);
+    if (!parsed) return noConfig(parsed.error());
+    auto log = ServerLog::toStandardOutput();
+    if (!arguments.logFile.empty()) {
+        auto file = ServerLog::toFile(arguments.logFile);
+        if (!file) return fail(file.error().message());
+        log = std::move(*file);
+    }
+    return serve(arguments, *parsed, *log, [&](const std::string& problem) {
+        if (!problem.empty() && !arguments.logFile.empty())
+            std::cerr << "Cannot start the server: " << problem << "\n";
+    });
+}
+
+int serveInBackground(const ServerArguments& arguments, const config::Parsed& parsed,
+                      const std::string& logFile, const Report& report) {
+    auto log = ServerLog::toFile(logFile);
+    if (!log) {
+        report(log.error().message());
+        return 1;
+    }
+    const std::string file = pidFile(arguments, parsed.config);
+    const int status = serve(arguments, parsed, **log, [&](const std::string& problem) {
+        if (problem.empty()) std::ofstream(file) << host::processId() << "\n";
+        report(problem);
+    });
+    std::error_code ignored;
+    if (processIn(file) == host::processId()) std::filesystem::remove(pathOf(file), ignored);
+    return status;
+}
+
+int startServer(const ServerArguments& arguments) {
+    const auto parsed = readConfig(arguments);
+    if (!parsed) return noConfig(parsed.error());
+    const config::ServerConfig& config = parsed->config;
+    if (const auto process = runningServer(arguments, config)) return fail(whoRuns(config, *process));
+    std::error_code problem;
+    std::filesystem::create_directories(pathOf(config.dataDir), problem);
+    if (problem) return fail("Cannot create the data directory " + config.dataDir + ": " + problem.message());
+    if (!arguments.pidFile.empty() && !canWritePidFile(arguments.pidFile))
+        return fail("Cannot write the process ID to " + arguments.pidFile +
+                    ". Check that its directory exists and is writable.");
+    const std::string logFile = logFileOf(arguments, config);
+    const auto process = runInBackground(
+        [&](const Report& report) { return serveInBackground(arguments, *parsed, logFile, report); });
+    if (!process)
+        return fail("Cannot start the server: " + process.error().message() + "\nSee the log: " + logFile);
+    std::cout << "STARTED as process " << *process << ", log in " << logFile << "\n";
+    return 0;
+}
+
+int stopServer(const ServerArguments& arguments) {
+    const auto server = findServer(arguments);
+    if (!server) return noConfig(server.error());
+    const std::string file = pidFile(arguments, server->config);
+    const auto process = runningServer(arguments, server->config);
+    if (!process) {
+        std::cout << "No server to stop: " << file << " does not refer to a running server.\n";
+        return 0;
+    }
+    if (!host::askToEnd(*process))
+        return fail("You do not have permission to stop process " + std::to_string(*process) + ".");
+    const auto until = std::chrono::steady_clock::now() + kStopPatience;
+    while (isRunning(*process) && std::filesystem::exists(pathOf(file))) {
+        if (std::chrono::steady_clock::now() > until)
+            return fail("Timed out waiting for process " + std::to_string(*process) +
+                        " to exit. It is still running.");
+        std::this_thread::sleep_for(kStopPoll);
+    }
+    std::cout << "STOPPED\n" << std::flush;
+    warnIfInvalid(*server);
+    return 0;
+}
+
+int restartServer(const ServerArguments& given) {
+    ServerArguments arguments = given;
+    // A server that could not start again is left running.
+    const auto parsed = readConfig(arguments);
+    if (!parsed) return noConfig(parsed.error());
+    arguments.config = parsed->config.file;
+    const int status = stopServer(arguments);
+    return status == 0 ? startServer(arguments) : status;
+}
+
+std::string serviceName(const ServerArguments& arguments) {
+    return "vivarium-" + arguments.service;
+}
+
+int installServer(const ServerArguments& arguments) {
+    const auto parsed = readConfig(arguments);
+    if (!parsed) return noConfig(parsed.error());
+    const config::ServerConfig& config = parsed->config;
+    const std::string file = wholePath(config.file), logFile = logFileOf(arguments, config);
+    Service service{serviceName(arguments),
+                    "ZooKeeper server configured by " + file,
+                    {"server", "service", file, "--log-file", logFile, "--in", wholePath(".")},
+                    {file},
+                    {config.dataDir}};
+    if (!config.dataLogDir.empty()) service.writes.push_back(config.dataLogDir);
+    if (config.reconfigEnabled && !config.standalone())
+        service.writes.push_back(pathOf(file).parent_path().string());
+    if (config.audit.enabled && !config.audit.file.empty())
+        service.writes.push_back(pathOf(wholePath(config.audit.file)).parent_path().string());
+    if (const auto jaas = sasl::jaasPath(config.jaasFile); jaas && !config.jaasFile.empty())
+        service.reads.push_back(wholePath(*jaas));
+    for (const config::Property& definition : outsideOf(arguments, config.file).definitions) {
+        if (const std::string& name = definition.key; config::isSecret(name))
+            return fail("-D" + name + " is a secret, and all users can read a service's command line. " +
+                        "Put the setting in " + file +
+                        " instead, and remove it from the command line or JVMFLAGS.");
+        service.arguments.push_back("-D" + definition.key + "=" + definition.value);
+    }
+    if (const auto done = installService(service); !done) {
+        const bool hasRun = done.error().code == boost::system::errc::operation_canceled;
+        return fail(done.error().message() + (hasRun ? "\nSee the log: " + logFile : ""));
+    }
+    for (const Sentence& warning : accessWarnings(service))
+        std::cerr << "Warning: " << warning << "\n";
+    std::cout << "STARTED as service " << service.name << ", log in " << logFile << "\n";
+    return 0;
+}
+
+int uninstallServer(const ServerArguments& arguments) {
+    if (const auto done = removeService(serviceName(arguments)); !done) return fail(done.error().message());
+    std::cout << "REMOVED service " << serviceName(arguments) << "; its data was kept\n";
+    return 0;
+}
+
+// Nobody reads what a service prints: a zoo.cfg that has become wrong is told in the log, too.
+int serveAsService(const ServerArguments& arguments) {
+    const auto status = runAsService([&](const Report& report) {
+        const auto log = ServerLog::toFile(arguments.logFile);
+        if (!log) return 1;
+        std::error_code closed;
+        std::filesystem::current_path(pathOf(arguments.folder), closed);
+        if (closed)
+            (*log)->say(trace::Severity::Warning, "Cannot change the working directory to " +
+                                                      arguments.folder + ": " + closed.message());
+        const auto parsed = readConfig(arguments);
+        if (parsed) return serve(arguments, *parsed, **log, report);
+        (*log)->say(trace::Severity::Error, parsed.error().message());
+        return 1;
+    });
+    return status ? *status : fail(status.error().message());
+}
+
+// Adds the options that zkServer.sh needs to the subcommands of `server`.
+void addWrapperOptions(CLI::App& server, ServerArguments& arguments) {
+    for (const char* const name : {"run", "start", "restart"})
+        server.get_subcommand(name)->add_flag("--readiness-lines", arguments.readinessLines,
+                                              "Also log the Apache ZooKeeper messages that test harnesses "
+                                              "wait for, such as \"binding to port\"");
+    for (const char* const name : {"start", "stop", "restart"})
+        server.get_subcommand(name)
+            ->add_option("--pid-file", arguments.pidFile,
+                         "Use this file for the process ID instead of <dataDir>/zookeeper_server.pid")
+            ->type_name("FILE");
+}
+
+} // namespace
+
+void addServerCommand(CLI::App& program, Action& chosen) {
+    CLI::App* const server =
+        program.add_subcommand("server", "Run and manage a single server from a zoo.cfg file");
+    server->require_subcommand(1);
+    const auto arguments = std::make_shared<ServerArguments>();
+    const auto add = [&](const char* name, const char* what, int (*work)(const ServerArguments&)) {
+        CLI::App* const command = server->add_subcommand(name, what);
+        command->callback(
+            [arguments, work, &chosen] { chosen = [arguments, work] { return work(*arguments); }; });
+        return command;
+    };
+    const auto addWithConfig = [&](const char* name, const char* what, int (*work)(const ServerArguments&)) {
+        CLI::App* const command = add(name, what, work);
+        command->add_option("CONFIG", arguments->config,
+                            "Path of the zoo.cfg file (default: the first one found in $ZOOCFGDIR, "
+                            "$ZK_HOME/conf, $ZOOKEEPER_HOME/conf or ./conf)");
+        command
+            ->add_option(
+                "-D", arguments->definitions,
+                "Set a system property, such as -Dzookeeper.snapCount=1000; settings in zoo.cfg override it")
+            ->type_name("NAME=VALUE")
+            ->allow_extra_args(false);
+        command
+            ->add_option("--jaas", arguments->jaas,
+                         "Read the credentials for SASL from this JAAS file; stop and status ignore it")
+            ->type_name("FILE");
+        return command;
+    };
+    const auto addWithLog = [&](const char* name, const char* what, int (*work)(const ServerArguments&)) {
+        CLI::App* const command = addWithConfig(name, what, work);
+        command->add_option(
+            "--log-file", arguments->logFile,
+            "Write the log to this file; it is rotated at 10 MB, and five old files are kept");
+        return command;
+    };
+    addWithLog("run", "Run the server in the foreground until Ctrl+C or SIGTERM", runServer)
+        ->alias("start-foreground");
+    addWithLog(
+        "start",
+        "Start the server in the background and write its process ID to <dataDir>/zookeeper_server.pid",
+        startServer);
+    addWithConfig("stop", "Shut down a server that was started with viv server start", stopServer);
+    addWithLog("restart", "Stop the server and start it again in the background", restartServer);
+    addWithConfig("status", "Print the server's mode: leader, follower, observer, standalone or looking",
+                  printStatus);
+    addWithConfig("check",
+                  "Validate a zoo.cfg file and print the effective configuration, without starting a server",
+                  checkConfig);
+    add("list", "List the Vivarium servers that you are running on this machine, including lab servers",
+        printServers)
+        ->add_flag("--json", arguments->json, "Print the result as one line of JSON");
+    for (CLI::App* const command :
+         {addWithConfig("install",
+                        "Install and start the server as a Windows service that also starts at boot",
+                        installServer),
+          add("uninstall", "Stop and remove the Windows service, keeping its data", uninstallServer)})
+        command
+            ->add_option("--name", arguments->service,
+                         "Name the service vivarium-NAME (default: vivarium-main)")
+            ->type_name("NAME");
+    addWithLog("service", "Entry point for the Windows service manager", serveAsService)
+        ->group("")
+        ->add_option("--in", arguments->folder);
+    addWrapperOptions(*server, *arguments);
+    server->footer("Exit status:\n  0  success (for stop, also if no server was running)\n  1  failure, such "
+                   "as a server that cannot start or is not serving clients\n  2  invalid command line, or "
+                   "no zoo.cfg was given or found");
+}
+
+} // namespace zk::viv

@@ -1,0 +1,152 @@
+#include "viv/server/server_config.h"
+#include "base/path.h"
+
+#include "base/text_file.h"
+#include "config/environment.h"
+#include "config/keys.h"
+#include "host/config_file.h"
+#include "host/running_servers.h"
+
+#include <filesystem>
+#include <iostream>
+#include <optional>
+#include <sstream>
+
+namespace zk::viv {
+
+namespace {
+
+// Returns the first zoo.cfg that exists, searching in the same order as zkServer.sh.
+std::optional<std::string> usualConfig() {
+    std::vector<std::string> places;
+    if (const std::string folder = config::processVariable("ZOOCFGDIR"); !folder.empty())
+        places.push_back(folder + "/zoo.cfg");
+    for (const char* const home : {"ZK_HOME", "ZOOKEEPER_HOME"})
+        if (const std::string folder = config::processVariable(home); !folder.empty())
+            places.push_back(folder + "/conf/zoo.cfg");
+    places.emplace_back("conf/zoo.cfg");
+    std::error_code none;
+    for (const std::string& place : places)
+        if (std::filesystem::exists(pathOf(place), none))
+            return std::filesystem::absolute(pathOf(place), none).string();
+    return std::nullopt;
+}
+
+Result<std::string> chooseConfig(const ServerArguments& arguments) {
+    std::string file = arguments.config;
+    if (file.empty()) {
+        const auto found = usualConfig();
+        if (!found)
+            return Error{boost::system::errc::make_error_code(boost::system::errc::invalid_argument),
+                         Core::tr("No zoo.cfg was found in $ZOOCFGDIR, $ZK_HOME/conf, $ZOOKEEPER_HOME/conf "
+                                  "or ./conf. Pass the path of the file after the command.")};
+        file = *found;
+        std::cerr << "Using config: " << file << "\n";
+    }
+    return file;
+}
+
+// Nothing in the environment makes this function fail.
+Result<config::Parsed> loadWithoutStarting(const ServerArguments& arguments, const std::string& file) {
+    config::Outside outside = outsideOf(arguments, file);
+    outside.starts = false;
+    if (auto parsed = host::loadConfig(file, outside)) return parsed;
+    std::erase_if(outside.definitions, [](const config::Property& each) { return !each.file.empty(); });
+    return host::loadConfig(file, outside);
+}
+
+// Reads the lines of an invalid zoo.cfg that say where its server is, and skips those that are invalid too.
+// `dataDir` is used if the file has no valid line for it.
+std::optional<config::ServerConfig> readLocation(const std::string& file, const std::string& dataDir) {
+    const auto text = readTextFile(file, kSmallFileLimit);
+    std::string accepted = dataDir.empty() ? "" : "dataDir=" + config::escapeValue(dataDir) + "\n";
+    std::optional<config::ServerConfig> location;
+    const auto accept = [&](const std::string& line) {
+        const auto parsed =
+            config::parse(accepted + line + "\n", file,
+                          [](const std::string&) { return std::optional<std::string>(); }, {.starts = false});
+        if (!parsed) return;
+        accepted += line + "\n";
+        location = parsed->config;
+    };
+    accept({});
+    // A line is valid only after those that it depends on.
+    for (const char* const key : {"dataDir", "clientPort", "clientPortAddress", "secureClientPort",
+                                  "secureClientPortAddress", "ssl."}) {
+        std::istringstream lines(text ? decodeText(*text) : std::string());
+        for (std::string line; std::getline(lines, line);)
+            if (line.find(key) != std::string::npos) accept(line);
+    }
+    return location;
+}
+
+// Returns the server that this user started with `file`. If there are several, it prefers the one in
+// `dataDir`.
+std::optional<host::RunningServer> startedWith(const std::string& file, const std::string& dataDir) {
+    std::error_code unknown;
+    const std::filesystem::path directory = pathOf(dataDir);
+    const auto whole =
+        std::filesystem::weakly_canonical(std::filesystem::absolute(pathOf(file), unknown), unknown);
+    // With a relative dataDir, each working directory can have a server of its own.
+    const bool allowsOther = directory.is_absolute() || !std::filesystem::exists(directory, unknown);
+    std::optional<host::RunningServer> found;
+    for (host::RunningServer& server : host::runningServers()) {
+        if (server.configFile != whole.string()) continue;
+        if (std::filesystem::equivalent(pathOf(server.dataDir), directory, unknown)) return server;
+        if (allowsOther) found = std::move(server);
+    }
+    return found;
+}
+
+} // namespace
+
+config::Outside outsideOf(const ServerArguments& arguments, const std::string& file) {
+    config::Outside outside = config::serverEnvironment(file);
+    for (const std::string& text : arguments.definitions)
+        outside.definitions.push_back(config::definition(text));
+    if (!arguments.jaas.empty())
+        outside.definitions.push_back({std::string(config::kJaasProperty), arguments.jaas, 0, "--jaas"});
+    return outside;
+}
+
+Result<config::Parsed> readConfig(const ServerArguments& arguments) {
+    const auto file = chooseConfig(arguments);
+    if (!file) return file.error();
+    auto parsed = host::loadConfig(*file, outsideOf(arguments, *file));
+    if (parsed && !arguments.jaas.empty() && parsed->config.jaasFile != arguments.jaas)
+        return Error{
+            config::Errc::Contradiction,
+            Core::tr("--jaas %1 conflicts with java.security.auth.login.config in %2. Remove one of them.",
+                     arguments.jaas, *file)};
+    return parsed;
+}
+
+Result<FoundServer> findServer(const ServerArguments& arguments) {
+    const auto file = chooseConfig(arguments);
+    if (!file) return file.error();
+    const auto parsed = loadWithoutStarting(arguments, *file);
+    auto config = parsed ? parsed->config : readLocation(*file, {});
+    const auto running = startedWith(*file, config ? config->dataDir : "");
+    if (running && !config) config = readLocation(*file, running->dataDir);
+    if (!config) return parsed.error();
+    if (running) {
+        config->dataDir = running->dataDir;
+        config->client = running->client;
+        config->plainClients = running->client.port != 0;
+        config->secureClient = running->secureClient;
+    }
+    return FoundServer{std::move(*config), parsed ? std::nullopt : std::optional(parsed.error())};
+}
+
+void warnIfInvalid(const FoundServer& server) {
+    if (server.problem)
+        std::cerr << "Warning: the server cannot start again until its configuration is corrected: "
+                  << server.problem->message() << "\n";
+}
+
+int noConfig(const Error& error) {
+    std::cerr << error.message() << "\n";
+    return error.code == boost::system::errc::invalid_argument ? 2 : 1;
+}
+
+} // namespace zk::viv

@@ -1,0 +1,185 @@
+#include "viv/server/server_state.h"
+
+#include "admin/status.h"
+#include "examine/ask.h"
+#include "host/config_file.h"
+#include "host/running_servers.h"
+#include "sasl/exchange.h"
+
+#include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
+#include <boost/json/serialize.hpp>
+#include <fmt/format.h>
+
+#include <iostream>
+
+namespace zk::viv {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr Duration kStatusTimeout = 3s;
+constexpr Duration kMemberTimeout = 1s; // For connecting to another member of the ensemble.
+constexpr std::string_view kLooking = "looking";
+
+// The address at which to query a server, and the TLS options if it needs TLS.
+struct StatusEndpoint {
+    client::Address address;
+    std::optional<TlsOptions> tls;
+};
+
+// Replaces a wildcard address with localhost.
+client::Address nearby(const config::Endpoint& at) {
+    const bool everywhere = at.host.empty() || at.host == "0.0.0.0" || at.host == "::";
+    return {everywhere ? "localhost" : at.host, at.port};
+}
+
+// For TLS, uses the server's own key store and trust store, since viv runs on the server's machine. Host name
+// verification is off, because the certificate need not cover the local name.
+StatusEndpoint statusEndpointOf(const config::ServerConfig& config) {
+    if (config.plainClients || !config.secureClient) return {nearby(config.client), std::nullopt};
+    TlsOptions tls = config.tls;
+    tls.hostnameVerification = false;
+    return {nearby(*config.secureClient), std::move(tls)};
+}
+
+struct ModeResponse {
+    std::string mode; // "leader", "looking"; empty: see `problem`
+    std::string problem;
+};
+
+ModeResponse queryMode(const StatusEndpoint& endpoint) {
+    const examine::Probe::Outcome outcome =
+        examine::ask(endpoint.address, endpoint.tls ? &*endpoint.tls : nullptr, kStatusTimeout);
+    const auto lines = admin::parseSrvr(outcome.answer);
+    if (const auto mode = lines.find("Mode"); mode != lines.end()) return {mode->second, {}};
+    if (outcome.answer.starts_with("This ZooKeeper instance")) return {std::string(kLooking), {}};
+    if (outcome.speaksPlainly())
+        return {{},
+                "The server is running, but does not allow the srvr command. Add srvr to "
+                "4lw.commands.whitelist."};
+    if (!outcome.connected || outcome.answer.empty())
+        return {{},
+                "Error contacting service. It is probably not running. (" + outcome.fault.english() + ")"};
+    return {{},
+            "The port does not respond like a ZooKeeper client port: " +
+                examine::whyNoSession(outcome).english()};
+}
+
+// Explains why a server is not serving: "No leader yet: 1 of 3 voting servers reachable, quorum 2."
+std::string whyLooking(const config::ServerConfig& config) {
+    if (config.standalone()) return "The server is still loading its data.";
+    const std::set<Sid> reachable = examine::votersThere(config, kMemberTimeout);
+    const Quorum quorum = config.quorum();
+    std::string missing;
+    for (const auto& [sid, server] : config.servers)
+        if (server.role == config::Role::Participant && !reachable.contains(sid))
+            missing += (missing.empty() ? " Unreachable: " : ", ") + std::string("server ") +
+                       std::to_string(sid) + " (" + server.election.host + ")";
+    const std::size_t voters = quorum.voters().size();
+    std::string text = "No leader yet: " + std::to_string(reachable.size()) + " of " +
+                       std::to_string(voters) + " voting servers reachable";
+    const bool plain = config.groups.empty() && config.weights.empty();
+    if (plain) text += ", quorum " + std::to_string(voters / 2 + 1);
+    text += quorum.contains(reachable) ? ". An election is in progress." : ".";
+    return text + (missing.empty() ? "" : missing + ".");
+}
+
+std::string stateOf(const host::RunningServer& server) {
+    StatusEndpoint endpoint{nearby(server.client), std::nullopt};
+    if (server.client.port == 0) {
+        const auto parsed = host::loadConfig(server.configFile, {.starts = false});
+        if (!parsed || !server.secureClient) return "running";
+        endpoint = statusEndpointOf(parsed->config);
+        endpoint.address.port = server.secureClient->port;
+    }
+    const ModeResponse answer = queryMode(endpoint);
+    return answer.mode.empty() ? "running" : answer.mode;
+}
+
+std::uint16_t portOf(const host::RunningServer& server) {
+    return server.client.port != 0 || !server.secureClient ? server.client.port : server.secureClient->port;
+}
+
+// Opens the key stores and keytabs that the server would open at startup.
+Result<void> checkCredentials(const config::ServerConfig& config) {
+    const bool peersUseTls = !config.standalone() && (config.peers.useTls || config.peers.portUnification);
+    for (const auto& [isUsed, options] :
+         {std::pair(config.secureClient || config.portUnification, &config.tls),
+          std::pair(peersUseTls, &config.peers.tls)}) {
+        if (!isUsed) continue;
+        if (const auto tls = net::TlsContext::make(*options, net::TlsContext::Side::Server); !tls)
+            return tls.error();
+    }
+    for (const auto* const login : {&config.sasl.login, &config.peers.serverLogin})
+        if (login->has_value())
+            if (auto usable = sasl::checkAcceptor(**login); !usable) return usable;
+    return {};
+}
+
+} // namespace
+
+int printStatus(const ServerArguments& arguments) {
+    const auto server = findServer(arguments);
+    if (!server) return noConfig(server.error());
+    const config::ServerConfig& config = server->config;
+    if (server->problem && !config.plainClients && !config.secureClient) return noConfig(*server->problem);
+    const StatusEndpoint endpoint = statusEndpointOf(config);
+    std::cout << "Client port found: " << endpoint.address.port
+              << ". Client address: " << endpoint.address.host
+              << ". Client SSL: " << (endpoint.tls ? "true" : "false") << ".\n"
+              << std::flush;
+    const ModeResponse answer = queryMode(endpoint);
+    if (!answer.mode.empty()) std::cout << "Mode: " << answer.mode << "\n" << std::flush;
+    if (answer.mode.empty()) std::cerr << answer.problem << "\n";
+    if (answer.mode == kLooking && !server->problem) std::cerr << whyLooking(config) << "\n";
+    warnIfInvalid(*server);
+    return answer.mode.empty() || answer.mode == kLooking ? 1 : 0;
+}
+
+int printServers(const ServerArguments& arguments) {
+    boost::json::array all;
+    std::string text;
+    for (const host::RunningServer& server : host::runningServers()) {
+        const std::string state = stateOf(server);
+        const std::string sid = server.sid ? std::to_string(*server.sid) : "-";
+        text += fmt::format("{:>7}  {:>6}  {:>5}  {:<10}  {}  {}\n", server.process, sid, portOf(server),
+                            state, server.dataDir, server.configFile);
+        boost::json::object one{
+            {"process", server.process},  {"sid", nullptr}, {"clientPort", server.client.port},
+            {"secureClientPort", 0},      {"state", state}, {"dataDir", server.dataDir},
+            {"config", server.configFile}};
+        if (server.sid) one["sid"] = *server.sid;
+        if (server.secureClient) one["secureClientPort"] = server.secureClient->port;
+        all.push_back(std::move(one));
+    }
+    if (arguments.json)
+        std::cout << boost::json::serialize(all) << "\n";
+    else if (text.empty())
+        std::cout << "None of your Vivarium servers is running on this machine.\n";
+    else
+        std::cout << "PROCESS  SERVER   PORT  STATE       DATA  CONFIG\n" << text;
+    return 0;
+}
+
+int checkConfig(const ServerArguments& arguments) {
+    auto parsed = readConfig(arguments);
+    if (!parsed) return noConfig(parsed.error());
+    config::ServerConfig& config = parsed->config;
+    const Result<void> credentials = checkCredentials(config);
+    for (std::string* const password :
+         {&config.tls.keyStore.password, &config.tls.trustStore.password, &config.peers.tls.keyStore.password,
+          &config.peers.tls.trustStore.password, &config.sasl.superPassword})
+        if (!password->empty()) *password = "***";
+    if (const auto colon = config.superDigest.find(':'); colon != std::string::npos)
+        config.superDigest = config.superDigest.substr(0, colon + 1) + "***";
+    std::cout << config::write(config) << std::flush;
+    for (const Sentence& warning : parsed->warnings)
+        std::cerr << "warning: " << warning.english() << "\n";
+    if (credentials) return 0;
+    std::cerr << credentials.error().message() << "\n";
+    return 1;
+}
+
+} // namespace zk::viv

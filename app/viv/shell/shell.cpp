@@ -1,0 +1,133 @@
+// viv shell: a session from the command line. Knows the options, the files and the terminal; the shell itself
+// is ShellLoop.
+#include "viv/commands.h"
+
+#include "viv/common/auth_arguments.h"
+#include "viv/common/tls_arguments.h"
+#include "viv/shell/shell_loop.h"
+
+#include "examine/ask.h"
+#include "monitor/service.h"
+#include "net/dialer.h"
+
+#include <cstdlib>
+#include <iostream>
+#include <random>
+
+namespace zk::viv {
+
+namespace {
+
+constexpr std::chrono::seconds kAskPatience{1};
+
+struct ShellArguments {
+    std::string servers = "127.0.0.1:2181";
+    int timeoutMs = 30000;
+    bool readOnly = false, json = false;
+    AuthArguments auth;
+    TlsArguments tls;
+};
+
+std::string historyFile() {
+    const char* const home = std::getenv("HOME");
+    return home ? std::string(home) + "/.viv_history" : std::string();
+}
+
+Result<client::Options> toOptions(const ShellArguments& arguments) {
+    client::Options options;
+    auto connect = client::parseConnectString(arguments.servers);
+    if (!connect) return connect.error();
+    options.connect = std::move(*connect);
+    options.sessionTimeout = std::chrono::milliseconds(arguments.timeoutMs);
+    options.readOnly = options.acceptReadOnly = arguments.readOnly;
+    options.seed = std::random_device()();
+    auto settings = clientSettingsOf(arguments.tls, arguments.auth.jaasFile);
+    if (!settings) return settings.error();
+    options.tls = std::move(settings->tls);
+    options.sasl = std::move(settings->sasl);
+    auto identities = identitiesOf(arguments.auth);
+    if (!identities) return identities.error();
+    options.identities = std::move(*identities);
+    return options;
+}
+
+// What the first server that tells anything answers to another question.
+Sentence whyNoServer(const client::ConnectString& connect, const std::optional<TlsOptions>& tls) {
+    for (const client::Address& server : connect.servers) {
+        const Sentence why = examine::whyNoSession(examine::ask(server, tls ? &*tls : nullptr, kAskPatience));
+        if (why) return connect.servers.size() == 1 ? why : Core::tr("%1: %2", toString(server), why);
+    }
+    return {};
+}
+
+int runShell(const ShellArguments& arguments, const std::vector<std::string>& words) {
+    const auto options = toOptions(arguments);
+    if (!options) {
+        std::cerr << options.error().message() << "\n";
+        return shell::kStatusUsage;
+    }
+    if (const auto usable = checkTlsFiles(arguments.tls, options->tls); !usable) {
+        std::cerr << usable.error().message() << "\n";
+        return shell::kStatusNoConnection;
+    }
+    // Not even tried with a command that cannot be understood.
+    if (!words.empty()) {
+        if (const auto command = shell::parseCommand(words); !command) {
+            const shell::Outcome outcome = shell::misunderstood(command.error(), arguments.json);
+            std::cout << outcome.out;
+            std::cerr << outcome.err;
+            return outcome.status;
+        }
+    }
+    Printer printer(std::cout, std::cerr, terminals());
+    const auto dialer = net::makeDialer();
+    ShellLoop loop(
+        *dialer, *options, arguments.json, printer, shell::kConnectPatience,
+        [tls = options->tls](const client::ConnectString& connect) { return whyNoServer(connect, tls); });
+    loop.setMonitors([] { return monitor::makeService(); });
+    if (!words.empty()) return loop.runWords(words);
+    const auto reader =
+        makeTerminalReader([&loop](const std::string& line) { return loop.complete(line); }, historyFile());
+    if (reader->isTerminal())
+        printer.print("Connecting to " + arguments.servers + ". Type \"help\" to list the commands.\n");
+    return loop.runLines(*reader);
+}
+
+} // namespace
+
+void addShellCommand(CLI::App& program, Action& chosen) {
+    const auto arguments = std::make_shared<ShellArguments>();
+    CLI::App* const shell =
+        program.add_subcommand("shell", "Open an interactive ZooKeeper shell, or run a single shell command");
+    shell
+        ->add_option("--server", arguments->servers,
+                     "Servers to connect to, as HOST:PORT,...[/chroot]; -server is also accepted")
+        ->capture_default_str();
+    shell
+        ->add_option("--timeout", arguments->timeoutMs,
+                     "Session timeout, in milliseconds; -timeout is also accepted")
+        ->check(CLI::Range(1, 24 * 3600 * 1000))
+        ->capture_default_str();
+    addAuthOptions(*shell, arguments->auth);
+    shell->add_flag("-r,--read-only", arguments->readOnly,
+                    "Reject write commands, and allow connections to a server that is in read-only mode");
+    const std::string waits =
+        "Accepted for compatibility with zkCli.sh; commands always wait for the connection";
+    shell->add_flag("--waitforconnection", waits);
+    addTlsOptions(*shell, arguments->tls);
+    shell->add_flag("--json", arguments->json, "Print each result as one line of JSON");
+    shell->footer(
+        "To run a single command, add it after the options, as in: viv shell ls /\nWithout a command, the "
+        "shell reads commands from the terminal or standard input.\nTo list the commands, run: viv shell "
+        "help\n\nExit status (for a script, that of the last command that failed):\n  0    success\n  1    "
+        "the server rejected the command, the login failed, or the connection was lost\n  2    invalid "
+        "options or arguments\n  "
+        "3    cannot connect to a server\n  127  unknown command\n  130  the command was interrupted\n"
+        "diff exits with 0 if the subtrees are equal, 1 if they differ, and 2 if it fails.");
+    shell->prefix_command();
+    shell->callback([arguments, shell, &chosen] {
+        chosen = [arguments, words = shell->remaining()] { return runShell(*arguments, words); };
+    });
+}
+
+} // namespace zk::viv

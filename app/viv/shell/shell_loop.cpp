@@ -1,0 +1,213 @@
+#include "viv/shell/shell_loop.h"
+
+#include "shell/complete.h"
+#include "shell/print.h"
+#include "shell/servers.h"
+
+#include <algorithm>
+#include <future>
+#include <ostream>
+
+namespace zk::viv {
+
+namespace {
+
+constexpr std::chrono::milliseconds kPromptPatience{500}; // a server that is there answers sooner
+
+std::string_view stateWord(client::SessionState state) {
+    switch (state) {
+    case client::SessionState::Connecting: return "CONNECTING";
+    case client::SessionState::Connected: return "CONNECTED";
+    case client::SessionState::AuthFailed: return "AUTH_FAILED";
+    case client::SessionState::Expired: return "EXPIRED";
+    case client::SessionState::Closed: return "CLOSED";
+    }
+    return "UNKNOWN";
+}
+
+} // namespace
+
+// Values and names are others' words, and a terminal obeys what stands in them.
+void Printer::write(std::ostream& to, const std::string& text, bool toTerminal) {
+    if (!text.empty()) to << (toTerminal ? withoutControls(text, "\n\t") : text) << std::flush;
+}
+
+void Printer::print(const std::string& out, const std::string& err) {
+    const std::lock_guard lock(mutex_);
+    write(out_, out, terminals_.out);
+    write(err_, err, terminals_.err);
+}
+
+void Printer::say(const std::string& text) {
+    write(out_, text, terminals_.out);
+    if (terminal_ != nullptr) terminal_->redraw();
+}
+
+void Printer::interrupt(const std::string& text) {
+    const std::lock_guard lock(mutex_);
+    say(text);
+}
+
+void Printer::remark(const std::string& text) {
+    const std::lock_guard lock(mutex_);
+    if (terminal_ != nullptr) say(text);
+}
+
+void Printer::reads(LineReader* terminal) {
+    const std::lock_guard lock(mutex_);
+    terminal_ = terminal;
+}
+
+ShellLoop::ShellLoop(ensemble::Dialer& dialer, client::Options options, bool json, Printer& printer,
+                     std::chrono::milliseconds patience, ShellSession::Explain explain)
+    : dialer_(dialer), options_(std::move(options)), json_(json), printer_(printer), patience_(patience),
+      explain_(std::move(explain)), interpreter_(json) {
+    open();
+}
+
+void ShellLoop::open() {
+    // The printer and not this loop: an event may still come while a session is being closed in the
+    // background.
+    const auto watched =
+        interpreter_.watcher([&printer = printer_](const std::string& text) { printer.interrupt(text); });
+    const auto linked = [&printer = printer_, json = json_](std::string_view state) {
+        printer.remark(shell::linkText(state, json));
+    };
+    session_ = std::make_unique<ShellSession>(dialer_, options_, json_, watched, patience_, explain_, linked);
+}
+
+int ShellLoop::tell(const shell::Outcome& outcome) {
+    printer_.print(outcome.out, outcome.err);
+    return outcome.status;
+}
+
+int ShellLoop::runWords(const std::vector<std::string>& words) {
+    shell::Interpreter::Step step = interpreter_.read(words);
+    // Standard input holds no commands in this mode, so "-" can read an export from it.
+    if (auto* const command = std::get_if<shell::Command>(&step)) {
+        std::vector<std::string>& arguments = command->arguments;
+        if (command->spec->verb == shell::Verb::Diff)
+            std::ranges::replace(arguments, std::string("-"), std::string("file:/dev/stdin"));
+        if (command->spec->verb == shell::Verb::Import && arguments[0] == "-") arguments[0] = "/dev/stdin";
+    }
+    return carryOut(step);
+}
+
+int ShellLoop::runLines(LineReader& reader) {
+    int status = shell::kStatusOk;
+    readsLines_ = true;
+    if (reader.isTerminal()) printer_.reads(&reader);
+    if (session_ && reader.isTerminal()) session_->awaitServer(std::min(patience_, kPromptPatience));
+    while (!quit_) {
+        const auto line = reader.read(reader.isTerminal() ? prompt() : std::string());
+        if (!line) break;
+        if (const int result = carryOut(interpreter_.read(*line)); result != shell::kStatusOk)
+            status = result;
+        if (status == shell::kStatusInterrupted && !reader.isTerminal()) break; // Ctrl-C ends a script.
+    }
+    printer_.reads(nullptr);
+    if (const Sentence problem = reader.problem())
+        return tell(shell::misunderstood({Errc::Malformed, problem}, json_));
+    return reader.isTerminal() ? shell::kStatusOk : status;
+}
+
+int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
+    if (const auto* const outcome = std::get_if<shell::Outcome>(&step)) return tell(*outcome);
+    const auto& command = std::get<shell::Command>(step);
+    switch (command.spec->verb) {
+    case shell::Verb::Connect: return connect(command);
+    case shell::Verb::Close: return close();
+    case shell::Verb::Quit: quit_ = true; return shell::kStatusOk;
+    case shell::Verb::Word:
+    case shell::Verb::Admin: return tell(askServers(command));
+    default: break;
+    }
+    if (!session_)
+        return tell(shell::notConnected(
+            Core::tr("Not connected: the session is closed. Use \"connect\" to open a new session."),
+            json_ || command.has("json")));
+    shell::Outcome outcome = session_->run(command);
+    const client::Status status = session_->status();
+    const bool isLost = status.state == client::SessionState::Expired ||
+                        (status.state == client::SessionState::Connecting && status.session != 0);
+    if (outcome.status != shell::kStatusOk && isLost && readsLines_ && !json_ && !command.has("json"))
+        outcome.err += "Use \"connect\" to open a new session.\n";
+    return tell(outcome);
+}
+
+shell::Outcome ShellLoop::askServers(const shell::Command& command) {
+    const auto parsed = shell::serverRequest(command, json_, options_.readOnly);
+    if (const auto* const refusal = std::get_if<shell::Outcome>(&parsed)) return *refusal;
+    const auto& request = std::get<shell::ServerRequest>(parsed);
+    if (command.spec->verb == shell::Verb::Admin && !request.command.adminPort)
+        return shell::misunderstood(
+            {shell::GrammarErrc::Usage,
+             Core::tr("The AdminServer's port is required, as in: admin -p 8080 %1", request.command.name)},
+            request.json);
+    if (!monitors_) monitors_ = makeMonitors_();
+    if (!monitor_) {
+        health::MonitorOptions options;
+        options.connection = options_;
+        options.interval = {};
+        options.survey = false;
+        monitor_ = monitors_->start(std::move(options), [](const std::shared_ptr<const health::Report>&) {});
+    }
+    const InterruptScope interrupts;
+    const auto promise = std::make_shared<std::promise<shell::Outcome>>();
+    auto outcome = promise->get_future();
+    shell::askServers(*monitor_, request, InterruptScope::requested,
+                      [promise](shell::Outcome result) { promise->set_value(std::move(result)); });
+    while (outcome.wait_for(kInterruptPoll) != std::future_status::ready) {
+        if (!InterruptScope::requested()) continue;
+        monitor_.reset(); // This drops the requests that have not been sent.
+        return shell::interrupted(request.json);
+    }
+    return outcome.get();
+}
+
+// Identities stay with the servers that they were given for.
+int ShellLoop::connect(const shell::Command& command) {
+    std::string remark;
+    if (!command.arguments.empty()) {
+        client::ConnectString next = *client::parseConnectString(command.arguments[0]);
+        const auto& known = options_.connect.servers;
+        const bool elsewhere =
+            std::any_of(next.servers.begin(), next.servers.end(), [&](const client::Address& server) {
+                return std::find(known.begin(), known.end(), server) == known.end();
+            });
+        if (elsewhere && !std::exchange(options_.identities, {}).empty())
+            remark = "The credentials of the previous session are not sent to other servers. Use addauth to "
+                     "authenticate.\n";
+        options_.connect = std::move(next);
+    }
+    session_.reset();
+    monitor_.reset();
+    open();
+    boost::json::object result{{"connecting", toString(options_.connect.servers.front())}};
+    if (!remark.empty()) result["identitiesDropped"] = true;
+    shell::Outcome outcome = shell::done(remark, std::move(result), json_);
+    if (json_) outcome.err += remark;
+    return tell(outcome);
+}
+
+int ShellLoop::close() {
+    session_.reset();
+    monitor_.reset();
+    return tell(shell::done("", {{"closed", true}}, json_));
+}
+
+std::string ShellLoop::prompt() const {
+    const client::Status status = session_ ? session_->status() : client::Status();
+    const auto state = session_ ? status.state : client::SessionState::Closed;
+    const client::Address server = status.server.value_or(options_.connect.servers.front());
+    return "[zk: " + toString(server) + "(" + std::string(stateWord(state)) + ") " +
+           std::to_string(interpreter_.linesRead()) + "] ";
+}
+
+std::vector<std::string> ShellLoop::complete(const std::string& line) {
+    shell::CompletionQuery query = shell::completionQuery(line);
+    if (query.parent.empty() || !session_) return std::move(query.commands);
+    return shell::matchingPaths(query, session_->children(query.parent));
+}
+
+} // namespace zk::viv

@@ -1,0 +1,83 @@
+// ShellLoop: the shell of the terminal: an Interpreter whose lines come from a LineReader and whose commands
+// a session of its own carries out; connect, close and quit are about that session.
+#pragma once
+
+#include "viv/common/terminal.h"
+#include "viv/shell/line_reader.h"
+#include "viv/shell/shell_session.h"
+
+#include "health/monitor.h"
+#include "shell/interpreter.h"
+
+#include <mutex>
+
+namespace zk::viv {
+
+// Where text goes. Any thread: watch events come while a command is being written.
+class Printer {
+  public:
+    Printer(std::ostream& out, std::ostream& err, Terminals terminals = {})
+        : out_(out), err_(err), terminals_(terminals) {}
+    void print(const std::string& out, const std::string& err = {});
+    // What comes by itself, in the middle of a line that is being typed.
+    void interrupt(const std::string& text);
+    // Likewise, for a person only: nothing is printed where no terminal is read.
+    void remark(const std::string& text);
+    // The terminal that is read; null: none.
+    void reads(LineReader* terminal);
+
+  private:
+    void say(const std::string& text);
+    static void write(std::ostream& to, const std::string& text, bool toTerminal);
+
+    std::mutex mutex_;
+    std::ostream& out_;
+    std::ostream& err_;
+    const Terminals terminals_;
+    LineReader* terminal_ = nullptr;
+};
+
+class ShellLoop {
+  public:
+    // The printer outlives the dialer, and the dialer this.
+    ShellLoop(ensemble::Dialer& dialer, client::Options options, bool json, Printer& printer,
+              std::chrono::milliseconds patience = shell::kConnectPatience,
+              ShellSession::Explain explain = {});
+
+    // Sets the function that creates the service for four-letter words and AdminServer commands. It is called
+    // when the first of them is run.
+    using MakeMonitors = std::function<std::unique_ptr<health::MonitorService>()>;
+    void setMonitors(MakeMonitors make) { makeMonitors_ = std::move(make); }
+
+    // One command; its exit status.
+    int runWords(const std::vector<std::string>& words);
+    // Lines until quit or the end of the input; the status of the last one that failed.
+    int runLines(LineReader& reader);
+    // For the reader's completer.
+    std::vector<std::string> complete(const std::string& line);
+
+  private:
+    std::string prompt() const;
+    int carryOut(const shell::Interpreter::Step& step);
+    int connect(const shell::Command& command);
+    int close();
+    shell::Outcome askServers(const shell::Command& command);
+    void open();
+    int tell(const shell::Outcome& outcome);
+
+    ensemble::Dialer& dialer_;
+    client::Options options_;
+    const bool json_;
+    Printer& printer_;
+    const std::chrono::milliseconds patience_;
+    const ShellSession::Explain explain_;
+    shell::Interpreter interpreter_;
+    std::unique_ptr<ShellSession> session_; // null: closed
+    MakeMonitors makeMonitors_;
+    std::unique_ptr<health::MonitorService> monitors_;
+    std::unique_ptr<health::Monitor> monitor_; // It is kept between commands, to remember the members.
+    bool quit_ = false;
+    bool readsLines_ = false; // False if the program runs a single command.
+};
+
+} // namespace zk::viv

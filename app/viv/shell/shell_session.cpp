@@ -1,0 +1,217 @@
+#include "viv/shell/shell_session.h"
+
+#include "shell/print.h"
+
+#include <atomic>
+#include <condition_variable>
+#include <csignal>
+#include <mutex>
+
+namespace zk::viv {
+
+using Clock = std::chrono::steady_clock;
+using client::SessionState;
+
+namespace {
+
+constexpr std::chrono::seconds kCompletionPatience{1};
+// How long an abandoned cp or import may take to report what it has written.
+constexpr std::chrono::seconds kReportTimeout{2};
+
+std::atomic<bool>& interruptFlag() {
+    static constinit std::atomic<bool> flag = false;
+    return flag;
+}
+
+void onInterrupt(int number) {
+    interruptFlag() = true;
+    std::signal(number, SIG_DFL);
+}
+
+} // namespace
+
+InterruptScope::InterruptScope() : previous_(std::signal(SIGINT, onInterrupt)) {
+    if (previous_ == SIG_IGN) std::signal(SIGINT, SIG_IGN); // A background job keeps ignoring the signal.
+}
+
+InterruptScope::~InterruptScope() {
+    std::signal(SIGINT, previous_);
+    interruptFlag() = false;
+}
+
+bool InterruptScope::requested() {
+    return interruptFlag();
+}
+
+// The state of one command.
+struct ShellSession::Running {
+    // The mutex of Shared protects these three.
+    std::optional<shell::Outcome> outcome;
+    std::function<void()> work, then; // See shell::Environment::background.
+
+    std::atomic<bool> abandoned = false;
+    client::RequestNumber first = 0; // The first request that was not cancelled. For the dialer's thread.
+};
+
+struct ShellSession::Shared {
+    std::mutex mutex;
+    std::condition_variable changed;
+    client::Status status;
+    bool met = false;                       // there has been a server
+    Clock::time_point alone = Clock::now(); // since when there has been no server, while there is none
+};
+
+ShellSession::ShellSession(ensemble::Dialer& dialer, client::Options options, bool json,
+                           client::Watcher watched, std::chrono::milliseconds patience, Explain explain,
+                           const Linked& linked)
+    : shared_(std::make_shared<Shared>()), connect_(options.connect), json_(json),
+      readOnly_(options.readOnly), watched_(std::move(watched)), patience_(patience),
+      explain_(std::move(explain)) {
+    connection_ = dialer.dial(std::move(options), [shared = shared_, linked](const client::Status& status) {
+        std::unique_lock lock(shared->mutex);
+        const SessionState before = shared->status.state;
+        if (before == SessionState::Connected && status.state != before) shared->alone = Clock::now();
+        shared->status = status;
+        const bool tells = shared->met && status.state != before;
+        shared->met = shared->met || status.state == SessionState::Connected;
+        shared->changed.notify_all();
+        lock.unlock();
+        if (linked && tells) linked(shell::zkCliName(status.state));
+    });
+}
+
+ShellSession::~ShellSession() = default;
+
+client::Status ShellSession::status() const {
+    const std::lock_guard lock(shared_->mutex);
+    return shared_->status;
+}
+
+void ShellSession::awaitServer(std::chrono::milliseconds most) {
+    std::unique_lock lock(shared_->mutex);
+    shared_->changed.wait_for(lock, most,
+                              [this] { return shared_->status.state != SessionState::Connecting; });
+}
+
+std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command& command, bool json) {
+    auto running = std::make_shared<Running>();
+    // The command's callbacks can be stored in `running`, so they must not own it.
+    const auto update = [shared = shared_, weak = std::weak_ptr(running)](const auto& change) {
+        const std::lock_guard lock(shared->mutex);
+        if (const auto state = weak.lock()) change(*state);
+        shared->changed.notify_all();
+    };
+    const acts::Stopped stopped = [weak = std::weak_ptr(running)] {
+        const auto state = weak.lock();
+        return !state || state->abandoned || InterruptScope::requested();
+    };
+    shell::Environment environment;
+    environment.readOnly = readOnly_;
+    environment.now = [] {
+        return WallTime{std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)};
+    };
+    environment.background = [update](std::function<void()> work, std::function<void()> then) {
+        update([&](Running& state) { state.work = std::move(work), state.then = std::move(then); });
+    };
+    connection_->use([=, watched = watched_](client::Client& client) {
+        running->first = client.lastRequest() + 1;
+        const shell::Runner runner{client, json, watched, stopped, environment};
+        runner.run(command, [update](shell::Outcome result) {
+            update([&](Running& state) { state.outcome = std::move(result); });
+        });
+    });
+    return running;
+}
+
+void ShellSession::advance(Running& running, std::unique_lock<std::mutex>& lock) {
+    if (!running.work) return void(shared_->changed.wait_for(lock, std::min(kInterruptPoll, patience_)));
+    const auto work = std::exchange(running.work, {});
+    auto then = std::exchange(running.then, {});
+    lock.unlock();
+    work();
+    connection_->use([next = std::move(then)](client::Client&) { next(); });
+    lock.lock();
+}
+
+shell::Outcome ShellSession::abandon(const std::shared_ptr<Running>& running, bool writes, bool json) {
+    running->abandoned = true;
+    const Clock::time_point deadline = Clock::now() + kReportTimeout;
+    std::optional<shell::Outcome> report;
+    do {
+        // Otherwise it would be carried out once there is a server, when nobody expects it any more.
+        connection_->use([running](client::Client& client) {
+            for (; running->first <= client.lastRequest(); ++running->first)
+                client.cancel(running->first);
+        });
+        if (!writes) break;
+        std::unique_lock lock(shared_->mutex);
+        if (!running->outcome) advance(*running, lock);
+        report = running->outcome;
+    } while (!report && Clock::now() < deadline);
+    if (report && !report->reportsWrites) report.reset();
+    if (InterruptScope::requested()) return report.value_or(shell::interrupted(json));
+
+    Sentence why = status().lastError;
+    if (why.empty())
+        why = Core::tr("the server did not respond. Check that this is ZooKeeper's client port, and "
+                       "whether it requires TLS.");
+    if (Sentence cause = explain_ ? explain_(connect_) : Sentence(); cause) why = std::move(cause);
+    if (!report) return shell::notConnected(connect_, why, json);
+    return {shell::kStatusNoConnection, report->out,
+            report->err + shell::notConnected(connect_, why, false).err};
+}
+
+shell::Outcome ShellSession::run(const shell::Command& command) {
+    const shell::Verb verb = command.spec->verb;
+    const bool json = json_ || command.has("json");
+    std::optional<InterruptScope> interrupts;
+    if (shell::isSubtreeCommand(verb)) interrupts.emplace();
+    const auto running = start(command, json);
+    std::unique_lock lock(shared_->mutex);
+    while (!running->outcome) {
+        const bool overdue = InterruptScope::requested() || Clock::now() >= shared_->alone + patience_;
+        if (shared_->status.state == SessionState::Connecting && overdue && !running->work) {
+            lock.unlock();
+            return abandon(running, verb == shell::Verb::Cp || verb == shell::Verb::Import, json);
+        }
+        advance(*running, lock);
+    }
+    shell::Outcome done = std::move(*running->outcome);
+    lock.unlock();
+    // Even if the command has finished, a script must not continue.
+    if (InterruptScope::requested()) done.status = shell::kStatusInterrupted;
+    if (done.status != shell::kStatusFailed || done.reportsWrites || connect_.chroot.empty() ||
+        !lacksItsChroot())
+        return done;
+    return shell::noChroot(connect_, json);
+}
+
+bool ShellSession::lacksItsChroot() {
+    const auto missing = std::make_shared<std::optional<bool>>();
+    connection_->use([shared = shared_, missing](client::Client& client) {
+        client.exists("/", {}, [shared, missing](const Result<std::optional<jute::Stat>>& stat) {
+            const std::lock_guard lock(shared->mutex);
+            *missing = stat && !*stat;
+            shared->changed.notify_all();
+        });
+    });
+    std::unique_lock lock(shared_->mutex);
+    shared_->changed.wait_for(lock, kCompletionPatience, [&] { return missing->has_value(); });
+    return missing->value_or(false);
+}
+
+std::vector<std::string> ShellSession::children(const std::string& path) {
+    const auto names = std::make_shared<std::optional<std::vector<std::string>>>();
+    connection_->use([shared = shared_, names, path](client::Client& client) {
+        client.getChildren(path, {}, [shared, names](Result<client::Children> children) {
+            const std::lock_guard lock(shared->mutex);
+            *names = children ? std::move(children->names) : std::vector<std::string>();
+            shared->changed.notify_all();
+        });
+    });
+    std::unique_lock lock(shared_->mutex);
+    shared_->changed.wait_for(lock, kCompletionPatience, [&] { return names->has_value(); });
+    return names->value_or(std::vector<std::string>());
+}
+
+} // namespace zk::viv
