@@ -5,8 +5,8 @@
 
 #include "ui/bridge/text.h"
 #include "ui/changes/views/changes_panel.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/record_menu.h"
-#include "ui/classroom/views/theatre.h"
 #include "ui/common/models/shared_file.h"
 #include "ui/common/models/theme.h"
 #include "ui/common/views/notice_bar.h"
@@ -123,18 +123,18 @@ void Console::makePanels() {
             [this, changes] { changes->setBrowser(&window_->connections().current()); });
     addShell();
     if (monitored_) window_->addOperate(*monitored_, directories_, saved_);
-    theatre_ = new Theatre(classroom_);
-    window_->addWorkspace(theatre_, tr("Classroom"), QKeySequence(tr("Ctrl+2")));
-    connect(theatre_, &Theatre::said, window_.get(), [this](const QString& sentence) {
+    classroom_ = new ClassroomPage(classroom_);
+    window_->addWorkspace(classroom_, tr("Classroom"), QKeySequence(tr("Ctrl+2")));
+    connect(classroom_, &ClassroomPage::said, window_.get(), [this](const QString& sentence) {
         window_->say(sentence)->until(&classroom_, &ClassroomModel::currentChanged);
     });
-    connect(&theatre_->records(), &RecordMenu::opened, window_.get(),
-            [this] { window_->showWorkspace(theatre_); });
+    connect(&classroom_->records(), &RecordMenu::opened, window_.get(),
+            [this] { window_->showWorkspace(classroom_); });
     connect(window_.get(), &MainWindow::classroomAsked, this, [this] {
-        theatre_->records().letGo([this] { classroom_.teachFirst(); });
-        window_->showWorkspace(theatre_);
+        classroom_->records().letGo([this] { classroom_.teachFirst(); });
+        window_->showWorkspace(classroom_);
     });
-    connect(window_.get(), &MainWindow::openRecordingAsked, &theatre_->records(), &RecordMenu::askToOpen);
+    connect(window_.get(), &MainWindow::openRecordingAsked, &classroom_->records(), &RecordMenu::askToOpen);
 }
 
 void Console::joinWindow() {
@@ -231,10 +231,10 @@ void Console::open() {
 
 // A picture of it shows how it ended.
 void Console::playRecording() {
-    RecordMenu& records = theatre_->records();
+    RecordMenu& records = classroom_->records();
     if (!choices_.screenshot.isEmpty()) {
         connect(&records, &RecordMenu::opened, this, [this, &records] {
-            theatre_->staged()->playback().seek(theatre_->staged()->recording().end());
+            classroom_->staged()->playback().seek(classroom_->staged()->recording().end());
             records.exportTo(choices_.screenshot);
         });
         connect(&records, &RecordMenu::written, this, [this] { Q_EMIT screenshotTaken(true); });
@@ -410,7 +410,7 @@ void Console::showFront() {
     for (const auto& each : open_)
         if (each->ensemble() != nullptr) all.push_back(each.get());
     window_->showLab(front, all);
-    theatre_->setLabs(all);
+    classroom_->setLabs(all);
     if (!movingTabs_) classroom_.setLabs(all, remotes());
     zxids_->draw(progress());
     commits_->draw(progress());

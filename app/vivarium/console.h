@@ -10,7 +10,7 @@
 
 #include "ui/bridge/session.h"
 #include "ui/changes/models/history_folder.h"
-#include "ui/classroom/views/theatre.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/common/models/settings.h"
 #include "ui/connections/models/connections.h"
 #include "ui/connections/views/connector.h"
@@ -173,7 +173,7 @@ class Console : public QObject {
     ZxidChart* zxids_ = nullptr;
     CommitsChart* commits_ = nullptr;
     LogPanel* logPanel_ = nullptr;
-    Theatre* theatre_ = nullptr;
+    ClassroomPage* classroom_ = nullptr;
     QTimer camera_;
     std::unique_ptr<LabDesk> labs_;
     std::unique_ptr<BackgroundLabs> background_;

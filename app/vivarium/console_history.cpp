@@ -30,7 +30,7 @@ std::string historyKeyOf(const Connection& connection) {
 
 void eraseHistory(HistoryFolder& folder, MonitoredEnsembles* monitored, const std::string& key) {
     if (monitored != nullptr) monitored->moveHistory(key, {});
-    folder.post([history = zk::undo::History(folder.path(), key)] { history.erase(); });
+    folder.post([history = zk::undo::ChangeHistory(folder.path(), key)] { history.erase(); });
 }
 
 QString historyLossWarning(const QString& connections, int changes) {
@@ -81,9 +81,9 @@ void Console::moveLabHistory(const std::string& from, const std::string& to) {
         monitored_->moveHistory(std::string(kLabKeyPrefix) + from,
                                 to.empty() ? to : std::string(kLabKeyPrefix) + to);
     history_.post([home = history_.path(), from, to] {
-        const zk::undo::History old(home, std::string(kLabKeyPrefix) + from);
+        const zk::undo::ChangeHistory old(home, std::string(kLabKeyPrefix) + from);
         if (!to.empty()) {
-            const zk::undo::History renamed(home, std::string(kLabKeyPrefix) + to);
+            const zk::undo::ChangeHistory renamed(home, std::string(kLabKeyPrefix) + to);
             for (const zk::undo::Change& change : old.load())
                 if (!renamed.save(change)) return;
         }
@@ -161,7 +161,7 @@ void Console::closeTab(Session* session) {
 }
 
 void Console::quitUnlessHistoryIsLost() {
-    const auto quit = [this] { theatre_->records().letGo([this] { askToClose(); }); };
+    const auto quit = [this] { classroom_->records().letGo([this] { askToClose(); }); };
     QStringList names;
     int copies = 0;
     for (const auto& each : sessions_) {

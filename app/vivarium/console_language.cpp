@@ -2,7 +2,7 @@
 // not belong to the window, so they continue. Each tab keeps its selected znode and page.
 #include "vivarium/console.h"
 
-#include "ui/classroom/views/theatre.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/history/views/directory_pages.h"
 #include "ui/operate/views/ensemble_pages.h"
@@ -43,7 +43,7 @@ void Console::recreateWindow() {
         places.push_back({each->session(), each->connection(), each->tree().currentPath(),
                           each->page().tabs().currentIndex()});
     Session* const front = session();
-    Theatre& classroom = *theatre_;
+    ClassroomPage& classroom = *classroom_;
     const bool isInClassroom = window_->workspace() == &classroom;
     std::optional<OperatePage> operatePage;
     const DirectoryPages* const files =
@@ -68,8 +68,8 @@ void Console::recreateWindow() {
     if (front != nullptr) window_->connections().bringToFront(front);
     movingTabs_ = false;
     showFront();
-    theatre_->takeOver(classroom);
-    if (isInClassroom) window_->showWorkspace(theatre_);
+    classroom_->takeOver(classroom);
+    if (isInClassroom) window_->showWorkspace(classroom_);
     if (operatePage) window_->showOperate(*operatePage);
     if (files != nullptr) window_->operate()->showDirectory(files->directory()).showPage(files->page());
     if (!before->isVisible()) return;

@@ -21390,7 +21390,7 @@ A scan sends one read request per znode. It does not read values or change anyth
     </message>
 </context>
 <context>
-    <name>viv::StageView</name>
+    <name>viv::DiagramView</name>
     <message>
         <source>Ensemble view</source>
         <translation>集群视图</translation>
@@ -21744,7 +21744,7 @@ A scan sends one read request per znode. It does not read values or change anyth
     </message>
 </context>
 <context>
-    <name>viv::Theatre</name>
+    <name>viv::ClassroomPage</name>
     <message>
         <source>Votes</source>
         <translation>选票</translation>

@@ -172,7 +172,7 @@ void HealthArchive::record(std::shared_ptr<const zk::health::Report> report) {
 }
 
 void HealthArchive::history(zk::WallTime from, zk::WallTime to, std::size_t maxPoints, QObject* receiver,
-                            std::function<void(zk::health::History)> done) {
+                            std::function<void(zk::health::MetricHistory)> done) {
     afterWrites([store = store_, back = guarded(receiver, std::move(done)), from, to, maxPoints] {
         back(store->read([&](zk::health::Archive& archive) { return archive.history(from, to, maxPoints); }));
     });

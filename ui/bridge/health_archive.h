@@ -41,7 +41,7 @@ class HealthArchive : public QObject {
     void record(std::shared_ptr<const zk::health::Report> report);
     // Loads the members' history, as zk::health::Archive::history() describes.
     void history(zk::WallTime from, zk::WallTime to, std::size_t maxPoints, QObject* receiver,
-                 std::function<void(zk::health::History)> done);
+                 std::function<void(zk::health::MetricHistory)> done);
     // Loads at most `limit` events that are not older than `from`, newest first.
     void events(zk::WallTime from, std::size_t limit, QObject* receiver,
                 std::function<void(std::vector<zk::health::Event>)> done);

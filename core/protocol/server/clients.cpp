@@ -8,7 +8,7 @@
 
 namespace zk::server {
 
-Clients::Clients(Common& common, const History& history, Requests& requests, Word word)
+Clients::Clients(Common& common, const TxnHistory& history, Requests& requests, Word word)
     : common_(common), history_(history), requests_(requests), word_(std::move(word)),
       tokens_(common.config.limits.connections), pipeline_(common.config.limits) {}
 

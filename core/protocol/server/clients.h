@@ -57,7 +57,7 @@ class Clients {
     // input.
     using Word = std::function<std::optional<std::string>(std::string_view bytes)>;
 
-    Clients(Common& common, const History& history, Requests& requests, Word word);
+    Clients(Common& common, const TxnHistory& history, Requests& requests, Word word);
 
     void start();
     void tick();
@@ -174,7 +174,7 @@ class Clients {
     void describeWatches(admin::NodeStatus& status) const;
 
     Common& common_;
-    const History& history_;
+    const TxnHistory& history_;
     Requests& requests_;
     Word word_;
     RequestProbe* probe_ = nullptr; // Null unless a lab is tracing a session or is about to lose a response.

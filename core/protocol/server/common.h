@@ -1,4 +1,4 @@
-// Common is the state shared by Clients, History, Snapshots and Role: the configuration, the current time,
+// Common is the state shared by Clients, TxnHistory, Snapshots and Role: the configuration, the current time,
 // the queues to the disk and the driver, and the metrics. The driver is the event loop that performs the
 // server's I/O, and a turn is one iteration of that loop (see node.h).
 #pragma once

@@ -200,7 +200,7 @@ void Following::syncDue(std::uint64_t) {
     clients_.synced(origin);
 }
 
-Origin Following::applied(const jute::Txn& txn, const History::Waiting&) {
+Origin Following::applied(const jute::Txn& txn, const TxnHistory::Waiting&) {
     common_.measures.applied(txn, false, true);
     const auto place = writes_.find(txn.header.clientId);
     if (place == writes_.end()) return {};

@@ -60,7 +60,7 @@ class Following final : public State {
     Sentence persistAll(zab::LearnerReady& ready);
     void install(Zxid zxid);
     void forward(const WriteRequest& request);
-    Origin applied(const jute::Txn& txn, const History::Waiting& committed) override;
+    Origin applied(const jute::Txn& txn, const TxnHistory::Waiting& committed) override;
     void syncDue(std::uint64_t token) override;
 
     const Sid leader_;

@@ -21,12 +21,12 @@ class ViewSource : public zab::SnapshotSource {
 
 } // namespace
 
-History::History(Common& common, Recovered recovered)
+TxnHistory::TxnHistory(Common& common, Recovered recovered)
     : common_(common), currentEpoch_(recovered.currentEpoch), acceptedEpoch_(recovered.acceptedEpoch) {
     adopt(std::move(recovered));
 }
 
-void History::adopt(Recovered recovered) {
+void TxnHistory::adopt(Recovered recovered) {
     for (Sentence& warning : recovered.warnings)
         common_.tracer.log(trace::Severity::Warning, std::move(warning));
     Measures& measures = common_.measures;
@@ -47,7 +47,7 @@ void History::adopt(Recovered recovered) {
     useTree(std::move(recovered.tree));
 }
 
-void History::install(std::unique_ptr<tree::DataTree> tree) {
+void TxnHistory::install(std::unique_ptr<tree::DataTree> tree) {
     const Zxid zxid = tree->lastZxid();
     common_.members.adoptFromSnapshot(membersIn(*tree));
     useTree(std::move(tree));
@@ -59,12 +59,12 @@ void History::install(std::unique_ptr<tree::DataTree> tree) {
     if (wasLonger) common_.store.push(CutLog{zxid});
 }
 
-void History::truncate(Zxid last) {
+void TxnHistory::truncate(Zxid last) {
     truncating_ = true;
     common_.store.push(TruncateLog{last});
 }
 
-void History::save() {
+void TxnHistory::save() {
     saveMembers();
     lacksLog_ = false;
     sinceSnapshot_ = {};
@@ -73,21 +73,21 @@ void History::save() {
     common_.store.push(RollLog{});
 }
 
-void History::useTree(std::unique_ptr<tree::DataTree> tree) {
+void TxnHistory::useTree(std::unique_ptr<tree::DataTree> tree) {
     tree_ = std::move(tree);
     writeMembers();
 }
 
-void History::writeMembers() {
+void TxnHistory::writeMembers() {
     if (!common_.config.standalone())
         tree_->setConfig(config::quorumText(common_.members.at(tree_->lastZxid())), common_.wall.ms);
 }
 
-void History::saveMembers() {
+void TxnHistory::saveMembers() {
     if (auto members = common_.members.takeUnsaved()) common_.store.push(WriteMembers{std::move(members)});
 }
 
-void History::activateMembers(Zxid zxid) {
+void TxnHistory::activateMembers(Zxid zxid) {
     common_.members.agreeUpTo(zxid);
     saveMembers();
     const auto version = static_cast<std::int64_t>(common_.members.agreed().version);
@@ -95,7 +95,7 @@ void History::activateMembers(Zxid zxid) {
     if (version != 0 && (znode == nullptr || znode->stat().mzxid.value != version)) writeMembers();
 }
 
-std::shared_ptr<tree::View> History::view() const {
+std::shared_ptr<tree::View> TxnHistory::view() const {
     struct Holder {
         std::shared_ptr<tree::DataTree> tree; // Declared first, so that it outlives the view.
         std::unique_ptr<tree::View> view;
@@ -105,23 +105,23 @@ std::shared_ptr<tree::View> History::view() const {
     return {std::move(holder), view};
 }
 
-std::unique_ptr<zab::SnapshotSource> History::openSnapshot() {
+std::unique_ptr<zab::SnapshotSource> TxnHistory::openSnapshot() {
     ++common_.counters[Counter::SnapCount];
     return std::make_unique<ViewSource>(view());
 }
 
-void History::setCurrentEpoch(std::int64_t epoch) {
+void TxnHistory::setCurrentEpoch(std::int64_t epoch) {
     saveMembers(); // A server that claims an epoch must know the members of that epoch.
     currentEpoch_ = epoch;
     common_.store.push(WriteCurrentEpoch{epoch});
 }
 
-void History::setAcceptedEpoch(std::int64_t epoch) {
+void TxnHistory::setAcceptedEpoch(std::int64_t epoch) {
     acceptedEpoch_ = epoch;
     common_.store.push(WriteAcceptedEpoch{epoch});
 }
 
-zab::TxnBytes History::propose(Zxid zxid, std::string_view txn, Origin origin) {
+zab::TxnBytes TxnHistory::propose(Zxid zxid, std::string_view txn, Origin origin) {
     zab::TxnBytes bytes = txnRoom_.keep(txn);
     lastProposed_ = zxid;
     ++proposals_;
@@ -130,7 +130,7 @@ zab::TxnBytes History::propose(Zxid zxid, std::string_view txn, Origin origin) {
     return bytes;
 }
 
-bool History::keep(const zab::LogEntry& entry) {
+bool TxnHistory::keep(const zab::LogEntry& entry) {
     if (!jute::decodeTxn(*entry.txn, applying_)) return false;
     if (applying_.header.type == static_cast<std::int32_t>(jute::OpCode::Reconfig)) {
         auto members = config::parseMembers(std::get<jute::SetDataTxn>(applying_.body).data.value_or(""));
@@ -142,7 +142,7 @@ bool History::keep(const zab::LogEntry& entry) {
     return true;
 }
 
-void History::log(Zxid zxid, zab::TxnBytes bytes, bool onDisk) {
+void TxnHistory::log(Zxid zxid, zab::TxnBytes bytes, bool onDisk) {
     lastLogged_ = zxid;
     if (lastProposed_ < lastLogged_) lastProposed_ = lastLogged_;
     std::optional<trace::Logged> event;
@@ -159,18 +159,18 @@ void History::log(Zxid zxid, zab::TxnBytes bytes, bool onDisk) {
     if (event) common_.store.after([this, logged = std::move(*event)] { common_.tracer.tell(logged); });
 }
 
-History::Waiting History::takeFirst() {
+TxnHistory::Waiting TxnHistory::takeFirst() {
     Waiting first = std::move(waiting_.front());
     waiting_.pop_front();
     return first;
 }
 
-const jute::Txn& History::decode(const Waiting& waiting) {
+const jute::Txn& TxnHistory::decode(const Waiting& waiting) {
     ZK_ASSERT(jute::decodeTxn(*waiting.bytes, applying_).has_value());
     return applying_;
 }
 
-History::Committed History::apply(const Waiting& committed, bool watched) {
+TxnHistory::Committed TxnHistory::apply(const Waiting& committed, bool watched) {
     const jute::Txn& txn = decode(committed);
     if (common_.audit) common_.audit->applying(txn.header, *tree_);
     tree::Applied result = tree_->apply(txn, watched);
@@ -185,7 +185,7 @@ History::Committed History::apply(const Waiting& committed, bool watched) {
     return {txn, std::move(result)};
 }
 
-void History::remember(const Waiting& applied) {
+void TxnHistory::remember(const Waiting& applied) {
     if (!common_.config.standalone()) { // A standalone server has no learners to catch up.
         committedLog_.push_back({applied.zxid, applied.bytes});
         if (committedLog_.size() > common_.config.commitLogCount) committedLog_.pop_front();
@@ -194,7 +194,7 @@ void History::remember(const Waiting& applied) {
     sinceSnapshot_.bytes += applied.bytes->size();
 }
 
-void History::settle() {
+void TxnHistory::settle() {
     for (; !waiting_.empty() && waiting_.front().zxid <= lastLogged_; waiting_.pop_front()) {
         const jute::Txn& txn = decode(waiting_.front());
         if (common_.audit) common_.audit->applying(txn.header, *tree_);
@@ -206,7 +206,7 @@ void History::settle() {
     common_.members.dropBeyond(lastLogged_);
 }
 
-void History::describe(admin::NodeStatus& status, admin::Parts parts) const {
+void TxnHistory::describe(admin::NodeStatus& status, admin::Parts parts) const {
     status.zxid = tree_->lastZxid();
     status.epoch = currentEpoch_;
     status.znodes = tree_->znodeCount();
@@ -221,7 +221,7 @@ void History::describe(admin::NodeStatus& status, admin::Parts parts) const {
     if (parts.has(admin::Part::Ephemerals)) status.ephemeralsBySession = tree_->ephemeralsBySession();
 }
 
-void History::resetCounts() {
+void TxnHistory::resetCounts() {
     proposals_ = commits_ = 0;
     proposalSizes_ = {};
 }

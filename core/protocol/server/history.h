@@ -1,4 +1,4 @@
-// History tracks a server's transactions from the log to the tree.
+// TxnHistory tracks a server's transactions from the log to the tree.
 //
 // A transaction is added when it is logged, whether it was prepared here or proposed by the leader. It stays
 // encoded until it is committed, and is then applied to the tree in zxid order. The most recent committed
@@ -13,7 +13,7 @@
 
 namespace zk::server {
 
-class History : public zab::History {
+class TxnHistory : public zab::History {
   public:
     // A transaction that has not been applied yet. It stays encoded to save memory, as there can be
     // thousands.
@@ -28,7 +28,7 @@ class History : public zab::History {
         tree::Applied result;
     };
 
-    History(Common& common, Recovered recovered);
+    TxnHistory(Common& common, Recovered recovered);
 
     // Adopts the state read from disk after the log was truncated, but keeps the epochs. The caller must
     // abandon any snapshot of the previous tree that is still being written.

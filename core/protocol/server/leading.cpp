@@ -19,7 +19,7 @@ bool isWorthIt(std::size_t bytes, const tree::DataTree& tree, double factor) {
 
 // Returns the epoch that the new one must exceed. The version of a change is its zxid, so the new epoch must
 // also be beyond the current version. That version can be ahead if the data directories were emptied.
-std::int64_t epochToExceed(const History& history, const Common& common) {
+std::int64_t epochToExceed(const TxnHistory& history, const Common& common) {
     constexpr std::int64_t kHighestPlausibleEpoch = INT32_MAX / 2;
     const std::int64_t ofMembers =
         Zxid(static_cast<std::int64_t>(common.members.newest().version) - 1).epoch();

@@ -1,10 +1,11 @@
 // Node::Impl connects the four parts of a server.
 //
-//     Clients --Requests--> Role --> History, Snapshots
+//     Clients --Requests--> Role --> TxnHistory, Snapshots
 //        ^___________________|
 //
-// Clients passes writes to the Role. The Role has them logged and committed, applies them to History's tree
-// and notifies Clients. All parts share Common. Node::Impl itself handles status queries and admin commands.
+// Clients passes writes to the Role. The Role has them logged and committed, applies them to TxnHistory's
+// tree and notifies Clients. All parts share Common. Node::Impl itself handles status queries and admin
+// commands.
 #pragma once
 
 #include "server/role.h"
@@ -34,7 +35,7 @@ struct Node::Impl {
     void carryOut(admin::Effect effect, std::int64_t traceMask);
 
     Common common;
-    History history;
+    TxnHistory history;
     Snapshots snapshots;
     Role role;
     Clients clients;

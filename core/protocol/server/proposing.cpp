@@ -57,7 +57,7 @@ void Proposing::quotaExceeded(const QuotaExcess& excess) {
     common_.tracer.log(trace::Severity::Warning, excess.sentence);
 }
 
-Origin Proposing::applied(const jute::Txn& txn, const History::Waiting& committed) {
+Origin Proposing::applied(const jute::Txn& txn, const TxnHistory::Waiting& committed) {
     authority_->preparer.applied(committed.zxid);
     common_.measures.applied(txn, kind() == trace::ServerState::Leading, false);
     if (txn.header.type == static_cast<std::int32_t>(OpCode::CloseSession))
@@ -105,7 +105,7 @@ void Standalone::endTurn(bool submitsBatch) {
     std::size_t left =
         commits ? std::clamp(history_.waiting().size() / 2, kCommitsInATurn, kMostCommitsInATurn) : 0;
     for (; left > 0 && mayCommit(); --left) {
-        const History::Waiting first = history_.takeFirst();
+        const TxnHistory::Waiting first = history_.takeFirst();
         common_.tracer.tell(trace::Committed{first.zxid});
         apply(first);
         for (const Origin& origin : first.syncs)

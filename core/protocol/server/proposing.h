@@ -22,9 +22,9 @@ class Proposing : public State {
   protected:
     // Starts to serve, with the sessions that are in the tree.
     void takeAuthority();
-    // Turns the request into a transaction, adds it to History and returns it. Precondition: isServing().
+    // Turns the request into a transaction, adds it to TxnHistory and returns it. Precondition: isServing().
     zab::TxnBytes prepare(const WriteRequest& request, const Origin& origin, Zxid zxid);
-    Origin applied(const jute::Txn& txn, const History::Waiting& committed) override;
+    Origin applied(const jute::Txn& txn, const TxnHistory::Waiting& committed) override;
 
   private:
     void quotaExceeded(const QuotaExcess& excess);

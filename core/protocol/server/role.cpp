@@ -11,7 +11,7 @@ namespace zk::server {
 
 using trace::ServerState;
 
-Role::Role(Common& common, History& history, Snapshots& snapshots, Clients& clients)
+Role::Role(Common& common, TxnHistory& history, Snapshots& snapshots, Clients& clients)
     : common_(common), history_(history), port_(common), context_{common, history, snapshots, clients, port_},
       state_(std::make_unique<State>(context_, ServerState::Looking)) {}
 

@@ -13,7 +13,7 @@ namespace zk::server {
 class Role final : public Requests {
   public:
     // `clients` may be constructed after this object, but must be alive during every call.
-    Role(Common& common, History& history, Snapshots& snapshots, Clients& clients);
+    Role(Common& common, TxnHistory& history, Snapshots& snapshots, Clients& clients);
 
     void start();
     void tick();
@@ -78,7 +78,7 @@ class Role final : public Requests {
     void notePendingFromVote(Sid from, const election::Notification& notification);
 
     Common& common_;
-    History& history_;
+    TxnHistory& history_;
     QuorumPort port_;
     const StateContext context_;
     std::unique_ptr<State> state_;                 // Never null.

@@ -28,7 +28,7 @@ void Snapshots::chooseThreshold() {
 }
 
 void Snapshots::beginIfDue() {
-    const History::Volume& since = history_.sinceSnapshot();
+    const TxnHistory::Volume& since = history_.sinceSnapshot();
     if (view_ || inBackground_ > 0 ||
         (since.transactions < threshold_.transactions && since.bytes < threshold_.bytes))
         return;

@@ -15,7 +15,7 @@ class Snapshots {
     // Receives the snapshot's zxid once it is durable, or nothing if the snapshot was abandoned.
     using Done = std::function<void(std::optional<Zxid>)>;
 
-    Snapshots(Common& common, History& history) : common_(common), history_(history) {}
+    Snapshots(Common& common, TxnHistory& history) : common_(common), history_(history) {}
 
     void start();
     // Purges old snapshots and logs when the purge interval has passed.
@@ -43,13 +43,13 @@ class Snapshots {
     static void notify(std::vector<Done> callbacks, std::optional<Zxid> zxid);
 
     Common& common_;
-    History& history_;
+    TxnHistory& history_;
     std::shared_ptr<tree::View> view_; // The snapshot in progress, or null.
     Instant since_{};                  // When it was started.
     std::vector<Done> waiting_, next_; // Callbacks for this snapshot and the next.
     std::size_t inBackground_ = 0;
     std::vector<std::function<void()>> afterBackground_;
-    History::Volume threshold_;
+    TxnHistory::Volume threshold_;
     Instant purgeAt_ = kNever;
 };
 

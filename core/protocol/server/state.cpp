@@ -44,7 +44,7 @@ std::int32_t State::packetDataLimit() const {
 
 void State::persist(zab::Persist& duty) {
     std::visit(Overloaded{[&](zab::Append& append) {
-                              // The transaction is already in History, from propose() or keep().
+                              // The transaction is already in TxnHistory, from propose() or keep().
                               history_.log(append.entry.zxid, std::move(append.entry.txn), logs());
                           },
                           [&](zab::Truncate& truncate) {
@@ -72,7 +72,7 @@ void State::commitAndSync(const std::vector<zab::LogEntry>& committed,
     }
 }
 
-void State::apply(const History::Waiting& committed) {
+void State::apply(const TxnHistory::Waiting& committed) {
     const auto& [txn, result] = history_.apply(committed, clients_.hasWatches());
     const Origin origin = applied(txn, committed);
     // Before the server serves clients, its tree may be ahead, because an Apache leader's snapshot can

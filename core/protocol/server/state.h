@@ -14,7 +14,7 @@ namespace zk::server {
 // The parts of the server that every state works with. They outlive the states.
 struct StateContext {
     Common& common;
-    History& history;
+    TxnHistory& history;
     Snapshots& snapshots;
     Clients& clients;
     QuorumPort& port;
@@ -83,9 +83,9 @@ class State : public Requests {
     // order at which the leader received it.
     void commitAndSync(const std::vector<zab::LogEntry>& committed, const std::vector<zab::DueSync>& syncs);
     // Applies a committed transaction to the tree, and responds to the client that requested it.
-    void apply(const History::Waiting& committed);
+    void apply(const TxnHistory::Waiting& committed);
     // Called by apply() after the tree has changed. Returns the local request that the transaction completes.
-    virtual Origin applied(const jute::Txn& /*txn*/, const History::Waiting& committed) {
+    virtual Origin applied(const jute::Txn& /*txn*/, const TxnHistory::Waiting& committed) {
         return committed.origin;
     }
     virtual void syncDue(std::uint64_t /*token*/) {}
@@ -94,7 +94,7 @@ class State : public Requests {
     static inline const std::vector<jute::Id> kNobody;
 
     Common& common_;
-    History& history_;
+    TxnHistory& history_;
     Snapshots& snapshots_;
     Clients& clients_;
     QuorumPort& port_;

@@ -235,9 +235,9 @@ void Archive::prune() {
     limitArchiveRows(database, "sessions", "1", "id", "last_seen", now_, limits_.sessions);
 }
 
-Result<History> Archive::history(WallTime from, WallTime to, std::size_t maxPoints) {
-    return queryArchive<History>(*database_, [&] {
-        History loaded;
+Result<MetricHistory> Archive::history(WallTime from, WallTime to, std::size_t maxPoints) {
+    return queryArchive<MetricHistory>(*database_, [&] {
+        MetricHistory loaded;
         loaded.from = from;
         loaded.to = to;
         // Each tier narrows down when the record starts. The next finer one is used if it reaches that far.

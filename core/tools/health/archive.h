@@ -64,7 +64,7 @@ class Archive {
 
     // Returns the history between two times, with at most about `maxPoints` points per member. The resolution
     // is the best one that is stored for the whole span, assuming that `to` is the present.
-    Result<History> history(WallTime from, WallTime to, std::size_t maxPoints);
+    Result<MetricHistory> history(WallTime from, WallTime to, std::size_t maxPoints);
     // Returns at most `limit` events that are not older than `from`, the most recently recorded first.
     Result<std::vector<Event>> events(WallTime from, std::size_t limit);
     // Returns at most `limit` sessions, the most recently seen first. Their status is Ended. While a session

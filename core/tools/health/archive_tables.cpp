@@ -115,7 +115,7 @@ void writeSamples(SqlDatabase& database, const SampleRows& rows) {
     }
 }
 
-void readSamples(SqlDatabase& database, const Tier& tier, History& history) {
+void readSamples(SqlDatabase& database, const Tier& tier, MetricHistory& history) {
     SqlStatement row(database, "SELECT time, host, port, myid, interval_ms, states, zxid" +
                                    forEachMetricColumn(", @_min, @_max") +
                                    " FROM samples WHERE step = ? AND time BETWEEN ? AND ? ORDER BY time");

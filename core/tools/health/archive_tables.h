@@ -29,7 +29,7 @@ void create(SqlDatabase& database);
 // Merges the rows into those that exist.
 void writeSamples(SqlDatabase& database, const SampleRows& rows);
 // Reads the members of `history` from a tier. Its span and its step, a multiple of the tier's, must be set.
-void readSamples(SqlDatabase& database, const Tier& tier, History& history);
+void readSamples(SqlDatabase& database, const Tier& tier, MetricHistory& history);
 
 // Skips an event if another writer has stored the same one at about the same time.
 void writeEvents(SqlDatabase& database, const std::vector<Event>& events, std::int64_t writer);

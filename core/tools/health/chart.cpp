@@ -11,7 +11,7 @@ constexpr std::int64_t kShortestChartMs = 60'000, kChartDayMs = 86'400'000;
 
 // Returns the number of transactions that precede each epoch. An epoch starts at the highest progress that
 // any member had reached when the epoch first appeared.
-std::map<std::int64_t, double> chartEpochOffsets(const History& history) {
+std::map<std::int64_t, double> chartEpochOffsets(const MetricHistory& history) {
     struct Seen {
         std::int64_t time;
         Zxid zxid;
@@ -49,7 +49,7 @@ void extendChartRun(ChartRun& run, WallTime start, WallTime middle, Extremes ran
     run.points.push_back({middle, falls ? range.low : range.high});
 }
 
-std::vector<ChartRun> chartRuns(const History& history, Metric metric) {
+std::vector<ChartRun> chartRuns(const MetricHistory& history, Metric metric) {
     const bool isLevel =
         metric == Metric::Connections || metric == Metric::Znodes || metric == Metric::Watches;
     std::map<std::int64_t, double> offsets;
@@ -136,7 +136,7 @@ std::string zxidLabel(Zxid zxid) {
     return std::to_string(zxid.epoch()) + "\u00b7" + figureLabel(zxid.counter());
 }
 
-Chart chartOf(const History& history, Metric metric) {
+Chart chartOf(const MetricHistory& history, Metric metric) {
     Chart chart;
     chart.from = {std::min(history.from.ms, history.to.ms - kShortestChartMs)};
     chart.to = history.to;
@@ -161,7 +161,7 @@ Chart chartOf(const History& history, Metric metric) {
     return chart;
 }
 
-std::vector<ChartKey> chartKeys(const History& history, const std::vector<Member>& rows) {
+std::vector<ChartKey> chartKeys(const MetricHistory& history, const std::vector<Member>& rows) {
     std::vector<ChartKey> keys;
     auto lastRow = static_cast<Sid>(rows.size());
     for (const MemberHistory& member : history.members) {

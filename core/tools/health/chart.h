@@ -1,5 +1,5 @@
-// Turns a History into the lines, axes and labels of a chart. The console and the HTML report draw the same
-// charts from these values. The functions may be called on any thread.
+// Turns a MetricHistory into the lines, axes and labels of a chart. The console and the HTML report draw the
+// same charts from these values. The functions may be called on any thread.
 #pragma once
 
 #include "health/history.h"
@@ -22,7 +22,7 @@ struct ChartPoint {
 
 // A part of a member's line without a gap. It has at least one point.
 struct ChartRun {
-    std::size_t member = 0; // An index into History::members.
+    std::size_t member = 0; // An index into MetricHistory::members.
     std::vector<ChartPoint> points;
 };
 
@@ -36,7 +36,7 @@ struct Chart {
 // Returns the chart of one metric. Lines follow the highest value of each period. For connections, znodes and
 // watches, they also pass through the lowest one. Metric::Zxid shows the transactions since the start of the
 // chart, so its lines continue across epochs.
-Chart chartOf(const History& history, Metric metric);
+Chart chartOf(const MetricHistory& history, Metric metric);
 
 // Identifies a member in a chart.
 struct ChartKey {
@@ -45,7 +45,7 @@ struct ChartKey {
     std::string name;      // The id and the address.
 };
 // Returns one key for each member of the history. `rows` has the current members, in their displayed order.
-std::vector<ChartKey> chartKeys(const History& history, const std::vector<Member>& rows);
+std::vector<ChartKey> chartKeys(const MetricHistory& history, const std::vector<Member>& rows);
 
 // A label on a time axis.
 struct ChartTick {

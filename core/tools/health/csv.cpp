@@ -12,7 +12,8 @@ bool startsCsvFormula(std::string_view text) {
     return false;
 }
 
-std::string historyCsvRow(const History& history, const MemberHistory& member, const HistoryPoint& point) {
+std::string historyCsvRow(const MetricHistory& history, const MemberHistory& member,
+                          const HistoryPoint& point) {
     const auto elections = std::ranges::count_if(history.elections, [&](WallTime time) {
         return time.ms >= point.time.ms && time.ms < point.time.ms + history.step.count();
     });
@@ -43,7 +44,7 @@ std::string csvTextField(std::string_view text) {
     return field + '"';
 }
 
-std::string historyCsv(const History& history) {
+std::string historyCsv(const MetricHistory& history) {
     std::string csv = "\ufefftime,period_seconds,member,id,states,zxid,elections";
     for (std::size_t i = 0; i < kMetrics; ++i)
         for (const char* suffix : {"_min", "_max"})

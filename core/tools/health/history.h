@@ -1,5 +1,5 @@
-// History is the stored record of an ensemble's members over a span of time. Archive (archive.h) loads it,
-// and the charts and exports show it. These are plain values that may be passed between threads.
+// MetricHistory is the stored record of an ensemble's members over a span of time. Archive (archive.h) loads
+// it, and the charts and exports show it. These are plain values that may be passed between threads.
 #pragma once
 
 #include "health/report.h"
@@ -36,7 +36,7 @@ struct MemberHistory {
     std::vector<HistoryPoint> points; // Oldest first. A period without polls has no point.
 };
 
-struct History {
+struct MetricHistory {
     WallTime from, to;                    // `from` is later than requested if the record starts later.
     std::chrono::milliseconds step{1000}; // The length of each point's period.
     std::vector<MemberHistory> members;   // Sorted by id, then by address.

@@ -191,7 +191,7 @@ class HtmlReportWriter {
                     text(Core::tr("%1: %2", client::toString(member.address), member.problem)), "</p>\n");
     }
 
-    void writeCharts(const History& history) {
+    void writeCharts(const MetricHistory& history) {
         add("<h2>", text(Core::tr("History")), "</h2>\n<p class='quiet'>",
             text(Core::tr("From %1 to %2", localTime(history.from), localTime(history.to))), "</p>\n<p>");
         const std::vector<ChartKey> keys = chartKeys(history, report_.members);

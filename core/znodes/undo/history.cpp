@@ -115,10 +115,10 @@ std::string historyKey(const client::ConnectString& connect, const std::string& 
     return key + connect.chroot + (tunnelHost.empty() ? "" : " via " + lowered(tunnelHost));
 }
 
-History::History(const std::string& home, const std::string& key)
+ChangeHistory::ChangeHistory(const std::string& home, const std::string& key)
     : folder_(home + "/" + toHex(messageDigest("SHA-256", key)).substr(0, 32)) {}
 
-std::vector<Change> History::load() const {
+std::vector<Change> ChangeHistory::load() const {
     std::vector<Change> changes;
     for (const std::string& name : namesIn(folder_)) {
         if (!name.ends_with(kChangeSuffix)) continue;
@@ -131,16 +131,16 @@ std::vector<Change> History::load() const {
     return changes;
 }
 
-Result<void> History::save(const Change& change) const {
+Result<void> ChangeHistory::save(const Change& change) const {
     if (auto made = storage::privateDisk()->makeDirectories(folder_); !made) return made;
     return replaceRecordFile(folder_ + "/" + change.name + std::string(kChangeSuffix), encodeChange(change));
 }
 
-void History::remove(const Change& change) const {
+void ChangeHistory::remove(const Change& change) const {
     (void)storage::systemDisk()->remove(folder_ + "/" + change.name + std::string(kChangeSuffix));
 }
 
-void History::erase() const {
+void ChangeHistory::erase() const {
     std::error_code ignored;
     std::filesystem::remove_all(pathOf(folder_), ignored);
 }

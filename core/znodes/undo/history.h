@@ -47,10 +47,10 @@ inline constexpr std::chrono::days kLongestAge{30};
 // matter.
 std::string historyKey(const client::ConnectString& connect, const std::string& tunnelHost);
 
-class History {
+class ChangeHistory {
   public:
     // `home` holds the histories of all connections. `key` identifies the connection's servers.
-    History(const std::string& home, const std::string& key);
+    ChangeHistory(const std::string& home, const std::string& key);
 
     // Returns the changes, oldest first. Files that cannot be read are skipped and left as they are.
     std::vector<Change> load() const;

@@ -51,7 +51,7 @@ std::vector<std::string> entriesOf(const std::string& folder, std::string_view s
 
 } // namespace
 
-Result<std::unique_ptr<OperationLog>> OperationLog::begin(const History& history, Operation operation) {
+Result<std::unique_ptr<OperationLog>> OperationLog::begin(const ChangeHistory& history, Operation operation) {
     const auto disk = storage::privateDisk();
     auto log = std::make_unique<OperationLog>();
     log->folder_ = history.folder() + "/" + uniqueName(operation.atMs) + std::string(kOperationSuffix);
@@ -82,7 +82,7 @@ std::unique_ptr<OperationLog> OperationLog::openInterrupted(const std::string& f
     return log;
 }
 
-std::unique_ptr<OperationLog> OperationLog::takeInterrupted(const History& history) {
+std::unique_ptr<OperationLog> OperationLog::takeInterrupted(const ChangeHistory& history) {
     for (const std::string& folder : entriesOf(history.folder(), kOperationSuffix))
         if (auto log = openInterrupted(folder)) return log;
     return nullptr;

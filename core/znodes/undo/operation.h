@@ -28,9 +28,9 @@ struct Operation {
 class OperationLog {
   public:
     // Starts the log of a new operation.
-    static Result<std::unique_ptr<OperationLog>> begin(const History& history, Operation operation);
+    static Result<std::unique_ptr<OperationLog>> begin(const ChangeHistory& history, Operation operation);
     // Locks and returns the log of the oldest operation whose process has ended, or null if there is none.
-    static std::unique_ptr<OperationLog> takeInterrupted(const History& history);
+    static std::unique_ptr<OperationLog> takeInterrupted(const ChangeHistory& history);
     // Returns the interrupted operations of all connections, without locking them.
     static std::vector<Operation> findInterrupted(const std::string& home);
 

@@ -2,7 +2,7 @@
 
 namespace zk::undo {
 
-SharedLog::SharedLog(History history, Operation operation, std::shared_ptr<const acts::Images> plan,
+SharedLog::SharedLog(ChangeHistory history, Operation operation, std::shared_ptr<const acts::Images> plan,
                      std::function<void(const Error&)> failed)
     : history_(std::move(history)), operation_(std::move(operation)), plan_(std::move(plan)),
       failed_(std::move(failed)) {}

@@ -14,7 +14,7 @@ class SharedLog {
   public:
     // `plan` may be null; see OperationLog::plan(). `failed` is called once if the log cannot be written. The
     // operation continues in that case, but it cannot be fully recovered after a crash.
-    SharedLog(History history, Operation operation, std::shared_ptr<const acts::Images> plan,
+    SharedLog(ChangeHistory history, Operation operation, std::shared_ptr<const acts::Images> plan,
               std::function<void(const Error&)> failed);
 
     // Creates the log, unless that has been done.
@@ -29,7 +29,7 @@ class SharedLog {
     void check(const Result<void>& result);
 
     std::mutex mutex_;
-    const History history_;
+    const ChangeHistory history_;
     const Operation operation_;
     std::shared_ptr<const acts::Images> plan_;
     std::function<void(const Error&)> failed_;

@@ -2,7 +2,7 @@
 
 #include "admin/commands.h"
 #include "admin/status.h"
-#include "ui/classroom/views/theatre.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/common/models/state_look.h"
 #include "ui/value/models/text_encoding.h"
 #include "ui/znode/models/stat_model.h"
@@ -237,8 +237,8 @@ bool isCutOff(const QWidget& widget) {
 
 // Its texts are translated as files.
 bool isOfALesson(const QWidget& widget) {
-    const auto* presented = qobject_cast<const Theatre*>(widget.window());
-    if (presented != nullptr && presented->lesson() != nullptr && widget.inherits("viv::StageView"))
+    const auto* presented = qobject_cast<const ClassroomPage*>(widget.window());
+    if (presented != nullptr && presented->lesson() != nullptr && widget.inherits("viv::DiagramView"))
         return true;
     const QWidget* within = widget.parentWidget();
     const QLatin1String name("lesson");

@@ -4,8 +4,8 @@
 #include "tests/ui/screens/tour.h"
 
 #include "lesson/shipped.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/lesson_menu.h"
-#include "ui/classroom/views/theatre.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/window/views/welcome.h"
 
@@ -34,16 +34,17 @@ TEST_P(LessonPictures, OfWhatEachIsAbout) {
     const auto [theme, language] = GetParam();
     Tour tour(QString::fromLatin1(theme), Tour::Letters::Latin, {}, QString::fromLatin1(language));
     tour.window().resize(1440, 900);
-    auto* theatre = tour.window().findChild<Theatre*>();
-    tour.window().showWorkspace(theatre);
+    auto* classroom = tour.window().findChild<ClassroomPage*>();
+    tour.window().showWorkspace(classroom);
     const QString into = qEnvironmentVariable("VIV_PICTURES");
     for (std::size_t each = 0; each < zk::lesson::shipped().size(); ++each) {
         const std::string name(zk::lesson::shipped()[each].name);
-        const QPointer<LessonPlay> before = theatre->lesson();
-        theatre->findChild<LessonMenu*>()->open(each);
-        ASSERT_TRUE(tour.wait([&] { return theatre->lesson() != nullptr && theatre->lesson() != before; }))
-            << name;
-        LessonPlay& lesson = *theatre->lesson();
+        const QPointer<LessonPlay> before = classroom->lesson();
+        classroom->findChild<LessonMenu*>()->open(each);
+        ASSERT_TRUE(tour.wait([&] {
+            return classroom->lesson() != nullptr && classroom->lesson() != before;
+        })) << name;
+        LessonPlay& lesson = *classroom->lesson();
         const std::size_t key = keyStep(lesson.lesson());
         ASSERT_TRUE(tour.wait([&] {
             if (lesson.step() == key && lesson.isOver() && !lesson.keepsQuiet()) return true;
@@ -71,15 +72,15 @@ INSTANTIATE_TEST_SUITE_P(All, LessonPictures,
 
 TEST(FirstPage, StartsTheFirstLessonAndAValidLessonEndsTheErrorNotice) {
     Tour tour(QStringLiteral("light"), Tour::Letters::Latin, {}, QStringLiteral("en"));
-    auto* theatre = tour.window().findChild<Theatre*>();
+    auto* classroom = tour.window().findChild<ClassroomPage*>();
     const auto reaches = [&](const char* place) {
-        return tour.wait([&] { return theatre->model().lessonPlace().startsWith(QLatin1String(place)); });
+        return tour.wait([&] { return classroom->model().lessonPlace().startsWith(QLatin1String(place)); });
     };
     Q_EMIT tour.window().findChild<Welcome*>()->classroomAsked();
-    EXPECT_TRUE(theatre->isVisible());
+    EXPECT_TRUE(classroom->isVisible());
     ASSERT_TRUE(reaches("Lesson 1 of"));
 
-    auto* lessons = theatre->findChild<LessonMenu*>();
+    auto* lessons = classroom->findChild<LessonMenu*>();
     lessons->openFile(QStringLiteral("no-such-lesson.yaml"));
     EXPECT_TRUE(tour.window().notices().sentence().contains(QLatin1String("no-such-lesson.yaml")));
     lessons->openNext();

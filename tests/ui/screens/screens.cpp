@@ -2,15 +2,15 @@
 #include "tests/ui/screens/tour.h"
 
 #include "ui/changes/models/journal.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/comparison.h"
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/gif_writer.h"
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/lesson_gallery.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/letter_dialog.h"
 #include "ui/classroom/views/record_menu.h"
-#include "ui/classroom/views/stage_view.h"
-#include "ui/classroom/views/theatre.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/tree/views/address_bar.h"
@@ -155,76 +155,76 @@ void panels(Tour& tour) {
     ASSERT_TRUE(tour.go("/"));
 }
 
-void recordings(Tour& tour, Theatre& theatre) {
-    RecordMenu& records = theatre.records();
+void recordings(Tour& tour, ClassroomPage& classroom) {
+    RecordMenu& records = classroom.records();
     tour.look("menu-recording", *records.menu());
     const QTemporaryDir folder;
     const QString file = folder.filePath(tour.text("election"));
-    theatre.staged()->note(theatre.staged()->playback().moment(), tour.word("3 is the largest"));
+    classroom.staged()->note(classroom.staged()->playback().moment(), tour.word("3 is the largest"));
     records.save(file);
     ASSERT_TRUE(tour.wait([&] { return QFile::exists(file); }));
     records.openToCompare(file);
-    ASSERT_TRUE(tour.wait([&] { return theatre.comparison().other() != nullptr; }));
+    ASSERT_TRUE(tour.wait([&] { return classroom.comparison().other() != nullptr; }));
     tour.look("classroom-compared", tour.window());
     if (!GifWriter::isBuilt()) return;
-    theatre.staged()->playback().setSlowness(1000); // so that it takes a while
+    classroom.staged()->playback().setSlowness(1000); // so that it takes a while
     records.exportTo(folder.filePath(QStringLiteral("film.gif")));
     tour.look("film", *tour.dialog<QProgressDialog>());
     tour.closeDialogs();
 }
 
-void endings(Tour& tour, Theatre& theatre) {
-    StagedEnsemble& staged = *theatre.staged();
+void endings(Tour& tour, ClassroomPage& classroom) {
+    StagedEnsemble& staged = *classroom.staged();
     staged.playback().step(Playback::Step::State, false);
-    tour.press("fork", &theatre);
+    tour.press("fork", &classroom);
     ASSERT_TRUE(tour.wait([&] { return staged.endings().all().size() == 2; }));
-    QMenu& menu = *tour.child<QPushButton>("endings", &theatre)->menu();
+    QMenu& menu = *tour.child<QPushButton>("endings", &classroom)->menu();
     tour.look("menu-endings", menu);
     menu.actions().back()->trigger();
-    ASSERT_NE(theatre.comparison().other(), nullptr);
+    ASSERT_NE(classroom.comparison().other(), nullptr);
     tour.look("classroom-forked", tour.window());
 }
 
-void presentation(Tour& tour, Theatre& theatre, const char* name) {
-    tour.press("present", &theatre);
-    tour.look(name, theatre);
-    QTest::keyClick(&theatre, Qt::Key_Escape);
-    ASSERT_TRUE(tour.wait([&] { return !theatre.isWindow(); }));
+void presentation(Tour& tour, ClassroomPage& classroom, const char* name) {
+    tour.press("present", &classroom);
+    tour.look(name, classroom);
+    QTest::keyClick(&classroom, Qt::Key_Escape);
+    ASSERT_TRUE(tour.wait([&] { return !classroom.isWindow(); }));
 }
 
 void classroom(Tour& tour) {
-    auto* theatre = tour.window().findChild<Theatre*>();
-    tour.window().showWorkspace(theatre);
-    ASSERT_TRUE(tour.wait([&] { return theatre->staged() != nullptr; }));
-    Playback& playback = theatre->staged()->playback();
+    auto* classroom = tour.window().findChild<ClassroomPage*>();
+    tour.window().showWorkspace(classroom);
+    ASSERT_TRUE(tour.wait([&] { return classroom->staged() != nullptr; }));
+    Playback& playback = classroom->staged()->playback();
     playback.pause();
-    const zk::Instant votes = theatre->staged()->recording().start() + std::chrono::milliseconds(3);
+    const zk::Instant votes = classroom->staged()->recording().start() + std::chrono::milliseconds(3);
     ASSERT_TRUE(tour.wait([&] {
         playback.seek(votes);
-        return playback.moment() == votes && theatre->staged()->scene().servers.at(1).isUp();
+        return playback.moment() == votes && classroom->staged()->scene().servers.at(1).isUp();
     }));
     tour.look("classroom", tour.window());
-    tour.lookAtContextMenu("menu-stage", theatre->view());
-    if (!tour.child<QAbstractButton>("messages", theatre)->isChecked()) tour.press("messages", theatre);
-    QTest::keyClick(theatre->findChild<HappenedView*>(), Qt::Key_Return);
+    tour.lookAtContextMenu("menu-stage", classroom->view());
+    if (!tour.child<QAbstractButton>("messages", classroom)->isChecked()) tour.press("messages", classroom);
+    QTest::keyClick(classroom->findChild<HappenedView*>(), Qt::Key_Return);
     tour.look("letter", *tour.dialog<LetterDialog>());
     tour.closeDialogs();
-    presentation(tour, *theatre, "classroom-presented");
-    auto* lessons = theatre->findChild<LessonMenu*>();
+    presentation(tour, *classroom, "classroom-presented");
+    auto* lessons = classroom->findChild<LessonMenu*>();
     lessons->open(1);
-    ASSERT_TRUE(tour.wait([&] { return theatre->lesson() != nullptr; }));
-    LessonPlay& lesson = *theatre->lesson();
+    ASSERT_TRUE(tour.wait([&] { return classroom->lesson() != nullptr; }));
+    LessonPlay& lesson = *classroom->lesson();
     ASSERT_TRUE(tour.wait([&] { // to its second question, and what is right
         if (!lesson.isBusy() && (lesson.step() < 2 || !lesson.answered().revealed)) lesson.goOn();
         return lesson.step() == 2 && lesson.answered().revealed;
     }));
     tour.look("lesson", tour.window());
-    presentation(tour, *theatre, "lesson-presented");
+    presentation(tour, *classroom, "lesson-presented");
     lessons->click();
     tour.look("lesson-gallery", *tour.dialog<LessonGallery>());
     tour.closeDialogs();
-    endings(tour, *theatre);
-    recordings(tour, *theatre);
+    endings(tour, *classroom);
+    recordings(tour, *classroom);
     tour.window().showWorkspace(nullptr);
 }
 

@@ -5,10 +5,10 @@
 #include "tests/core/tools/inspect/directory_builder.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/preview_dialog.h"
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/lesson_gallery.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/note_line.h"
-#include "ui/classroom/views/stage_view.h"
 #include "ui/common/models/theme.h"
 #include "ui/connections/views/authenticate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
@@ -302,20 +302,20 @@ void createDialogShortcut(Typist& user) {
 }
 
 // Shows the classroom with its simulated servers, paused after their first election.
-Theatre& enterClassroom(Typist& user) {
-    Theatre& theatre = *user.window().findChild<Theatre*>();
-    user.window().showWorkspace(&theatre);
-    EXPECT_TRUE(user.wait([&] { return theatre.staged() != nullptr; }));
-    Playback& playback = theatre.staged()->playback();
+ClassroomPage& enterClassroom(Typist& user) {
+    ClassroomPage& classroom = *user.window().findChild<ClassroomPage*>();
+    user.window().showWorkspace(&classroom);
+    EXPECT_TRUE(user.wait([&] { return classroom.staged() != nullptr; }));
+    Playback& playback = classroom.staged()->playback();
     playback.pause();
-    const zk::Instant elected = theatre.staged()->recording().start() + std::chrono::seconds(2);
+    const zk::Instant elected = classroom.staged()->recording().start() + std::chrono::seconds(2);
     EXPECT_TRUE(user.wait([&] {
         playback.seek(elected);
-        return playback.moment() == elected && theatre.staged()->scene().servers.at(1).isUp();
+        return playback.moment() == elected && classroom.staged()->scene().servers.at(1).isUp();
     }));
-    theatre.view().choose(1);
-    user.focus(theatre.view());
-    return theatre;
+    classroom.view().choose(1);
+    user.focus(classroom.view());
+    return classroom;
 }
 
 void stageShortcuts(Typist& user) {
@@ -353,8 +353,8 @@ void stageShortcuts(Typist& user) {
 }
 
 void classroomShortcuts(Typist& user) {
-    Theatre& theatre = enterClassroom(user);
-    StagedEnsemble& staged = *theatre.staged();
+    ClassroomPage& classroom = enterClassroom(user);
+    StagedEnsemble& staged = *classroom.staged();
     Playback& playback = staged.playback();
     const zk::Instant last = playback.moment(), first = last - std::chrono::seconds(1);
     staged.note(first, "first");
@@ -365,7 +365,7 @@ void classroomShortcuts(Typist& user) {
     user.send("Esc");
     for (const zk::Instant each : {first, last}) // Unsaved notes would prevent the lesson from opening.
         staged.note(each, {});
-    user.focus(theatre.view());
+    user.focus(classroom.view());
     user.expect("PgUp", [&] { return playback.moment() < last; });
     const zk::Instant earlier = playback.moment();
     user.expect("PgDown", [&] { return playback.moment() > earlier; });
@@ -373,7 +373,7 @@ void classroomShortcuts(Typist& user) {
     playback.pause();
     user.expect("Alt+F", [&] { return staged.endings().all().size() == 2; });
     user.expectWindow<LessonGallery>("Alt+L");
-    user.focus(theatre.view());
+    user.focus(classroom.view());
     user.expect("Shift+F1", [] {
         return std::ranges::any_of(QApplication::topLevelWidgets(), [](const QWidget* each) {
             return each->isVisible() && each->inherits("QWhatsThat");
@@ -381,19 +381,19 @@ void classroomShortcuts(Typist& user) {
     });
     QWhatsThis::hideText();
     ASSERT_TRUE(user.wait([] { return QApplication::activePopupWidget() == nullptr; }));
-    user.focus(theatre.view());
-    user.expect("F5", [&] { return theatre.isFullScreen(); });
-    user.focus(theatre.view());
-    user.expect("Esc", [&] { return !theatre.isWindow(); });
+    user.focus(classroom.view());
+    user.expect("F5", [&] { return classroom.isFullScreen(); });
+    user.focus(classroom.view());
+    user.expect("Esc", [&] { return !classroom.isWindow(); });
 
-    theatre.findChild<LessonMenu*>()->open(1);
-    ASSERT_TRUE(user.wait([&] { return theatre.lesson() != nullptr; }));
-    LessonPlay& lesson = *theatre.lesson();
+    classroom.findChild<LessonMenu*>()->open(1);
+    ASSERT_TRUE(user.wait([&] { return classroom.lesson() != nullptr; }));
+    LessonPlay& lesson = *classroom.lesson();
     ASSERT_TRUE(user.wait([&] { // Skips to the end of the first step.
         if (!lesson.isBusy() && !lesson.isOver()) lesson.goOn();
         return lesson.isOver();
     }));
-    user.focus(theatre.view());
+    user.focus(classroom.view());
     user.expect("Alt+C", [&] { return lesson.step() == 1; });
     user.expect("Alt+H", [&] { return lesson.countsHands(); });
 }

@@ -96,25 +96,25 @@ TEST_F(SmallScreens, EveryPageFits) {
         expectFits(("operate-" + std::to_string(page)).c_str(), kSmallestWindow);
         EXPECT_FALSE(needsScrolling(*tour.window().operate()));
     }
-    tour.window().showWorkspace(tour.window().findChild<Theatre*>());
-    ASSERT_TRUE(tour.wait([this] { return tour.window().findChild<Theatre*>()->staged() != nullptr; }));
+    tour.window().showWorkspace(tour.window().findChild<ClassroomPage*>());
+    ASSERT_TRUE(tour.wait([this] { return tour.window().findChild<ClassroomPage*>()->staged() != nullptr; }));
     expectFits("classroom", kSmallestWindow);
-    EXPECT_FALSE(needsScrolling(*tour.window().findChild<Theatre*>()));
+    EXPECT_FALSE(needsScrolling(*tour.window().findChild<ClassroomPage*>()));
 }
 
 TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
-    auto* theatre = tour.window().findChild<Theatre*>();
-    auto* lessons = theatre->findChild<LessonMenu*>();
+    auto* classroom = tour.window().findChild<ClassroomPage*>();
+    auto* lessons = classroom->findChild<LessonMenu*>();
     lessons->open(1);
-    tour.window().showWorkspace(theatre);
-    ASSERT_TRUE(tour.wait([theatre] {
-        LessonPlay* const lesson = theatre->lesson();
+    tour.window().showWorkspace(classroom);
+    ASSERT_TRUE(tour.wait([classroom] {
+        LessonPlay* const lesson = classroom->lesson();
         if (lesson != nullptr && !lesson->isBusy() && !lesson->showsQuestion()) lesson->goOn();
         return lesson != nullptr && lesson->showsQuestion();
     }));
     for (const QSize size : {kLaptopWindow, kSmallestWindow}) {
         expectFits("lesson", size);
-        EXPECT_FALSE(needsScrolling(*theatre));
+        EXPECT_FALSE(needsScrolling(*classroom));
         lessons->click();
         auto* gallery = tour.dialog<LessonGallery>();
         EXPECT_EQ(gallery->size().boundedTo(size), gallery->size());
@@ -122,17 +122,17 @@ TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
         savePicture(*gallery, "gallery", size);
         tour.closeDialogs();
     }
-    StagedEnsemble& staged = *theatre->staged();
+    StagedEnsemble& staged = *classroom->staged();
     staged.playback().step(Playback::Step::State, false);
-    tour.press("fork", theatre);
+    tour.press("fork", classroom);
     ASSERT_TRUE(tour.wait([&] { return staged.endings().all().size() == 2; }));
     expectFits("fork", kSmallestWindow);
-    EXPECT_FALSE(needsScrolling(*theatre));
-    Q_EMIT theatre->findChild<TimeBar*>()->comparisonRequested(1);
-    ASSERT_TRUE(theatre->comparison().isVisible());
+    EXPECT_FALSE(needsScrolling(*classroom));
+    Q_EMIT classroom->findChild<TimeBar*>()->comparisonRequested(1);
+    ASSERT_TRUE(classroom->comparison().isVisible());
     expectFits("fork-compared", kSmallestWindow); // Two timelines need scrolling at this height.
     expectFits("fork-compared", kLaptopWindow);
-    EXPECT_FALSE(needsScrolling(*theatre));
+    EXPECT_FALSE(needsScrolling(*classroom));
 }
 
 TEST_F(SmallScreens, SevenServersAndTheirLagAreReadable) {

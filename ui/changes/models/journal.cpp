@@ -63,9 +63,8 @@ void Journal::trim() {
         const int last = int(entries_.size()) - 1;
         keep(entries_.back(), nullptr);
         if (folder_)
-            folder_->post([history = zk::undo::History(folder_->path(), key_), entry = entries_.back()] {
-                history.remove(entry);
-            });
+            folder_->post([history = zk::undo::ChangeHistory(folder_->path(), key_),
+                           entry = entries_.back()] { history.remove(entry); });
         beginRemoveRows({}, last, last);
         entries_.pop_back();
         endRemoveRows();

@@ -22,11 +22,11 @@ void Journal::storeIn(HistoryFolder& folder, const std::string& key) {
     const auto loaded = guarded(this, [this, key](std::vector<zk::undo::Change> changes) {
         if (key == key_) addLoaded(std::move(changes));
     });
-    folder.post([history = zk::undo::History(folder.path(), key), loaded] { loaded(history.load()); });
+    folder.post([history = zk::undo::ChangeHistory(folder.path(), key), loaded] { loaded(history.load()); });
     for (Entry& entry : entries_)
         store(entry);
     if (!former.empty())
-        folder.post([history = zk::undo::History(folder.path(), former)] { history.erase(); });
+        folder.post([history = zk::undo::ChangeHistory(folder.path(), former)] { history.erase(); });
     lookForInterruption();
 }
 
@@ -49,8 +49,9 @@ void Journal::store(Entry& entry) {
         if (Entry* const stored = find(id)) stored->unsaved = !result;
         if (!result) reportStorageError(result.error());
     });
-    folder_->post(
-        [history = zk::undo::History(folder_->path(), key_), entry, saved] { saved(history.save(entry)); });
+    folder_->post([history = zk::undo::ChangeHistory(folder_->path(), key_), entry, saved] {
+        saved(history.save(entry));
+    });
 }
 
 void Journal::reportStorageError(const zk::Error& error) {
@@ -78,7 +79,7 @@ Journal::Log Journal::beginOperation(Operation operation, std::shared_ptr<const 
     operation.place = key_;
     operation.atMs = QDateTime::currentMSecsSinceEpoch();
     auto log = std::make_shared<zk::undo::SharedLog>(
-        zk::undo::History(folder_->path(), key_), std::move(operation), std::move(plan),
+        zk::undo::ChangeHistory(folder_->path(), key_), std::move(operation), std::move(plan),
         guarded(this, [this](const zk::Error& error) { reportStorageError(error); }));
     folder_->post([log] { log->start(); });
     if (kept != nullptr) kept->beforeChange = [log](const Image& before) { log->announce(before); };
@@ -99,7 +100,7 @@ void Journal::lookForInterruption() {
         interruptedContents_ = contents;
         examineInterruption();
     });
-    folder_->post([history = zk::undo::History(folder_->path(), key_), found] {
+    folder_->post([history = zk::undo::ChangeHistory(folder_->path(), key_), found] {
         const std::shared_ptr<OperationLog> log = OperationLog::takeInterrupted(history);
         if (log) found(log, std::make_shared<const OperationLog::Contents>(log->read()));
     });

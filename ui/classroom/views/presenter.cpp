@@ -1,7 +1,7 @@
 #include "ui/classroom/views/presenter.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
@@ -65,7 +65,7 @@ constexpr double kPresentedTextFactor = 1.6;
 constexpr int kPresenterControlsMs = 2500;
 } // namespace
 
-Presenter::Presenter(QWidget& page, StageView& view, QAction& countHands)
+Presenter::Presenter(QWidget& page, DiagramView& view, QAction& countHands)
     : QObject(&page), page_(page), view_(view), ink_(new Ink(page)), controls_(new QFrame(&page)) {
     makeControls(countHands);
     page.installEventFilter(this);
@@ -73,7 +73,7 @@ Presenter::Presenter(QWidget& page, StageView& view, QAction& countHands)
     ink_->installEventFilter(this);
     hideControls_.setInterval(kPresenterControlsMs);
     connect(&hideControls_, &QTimer::timeout, this, [this] { showControls(controls_->underMouse()); });
-    connect(&view, &StageView::answerClicked, this, [this](std::size_t answer) {
+    connect(&view, &DiagramView::answerClicked, this, [this](std::size_t answer) {
         isCounting() ? countNext(answer) : view_.lesson()->answer(answer);
     });
 }

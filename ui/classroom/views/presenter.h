@@ -20,7 +20,7 @@ class QToolButton;
 namespace viv {
 
 class Ink;
-class StageView;
+class DiagramView;
 struct Slide;
 
 class Presenter : public QObject {
@@ -29,7 +29,7 @@ class Presenter : public QObject {
   public:
     // `page` must be in a box or grid layout, because those ignore a widget that has become a window. `view`
     // is a part of the page, and `countHands` is the action that turns hand counting on or off.
-    Presenter(QWidget& page, StageView& view, QAction& countHands);
+    Presenter(QWidget& page, DiagramView& view, QAction& countHands);
     // Enlarges the text of a widget during presentations. The widget must be a part of the page.
     void enlargeWhilePresenting(QWidget& widget);
     // Returns true in presentation mode, including while the page is briefly hidden as it enters or leaves
@@ -59,7 +59,7 @@ class Presenter : public QObject {
     bool press(const QKeyEvent& event);
 
     QWidget& page_;
-    StageView& view_;
+    DiagramView& view_;
     Ink* ink_;
     QWidget* controls_;
     QToolButton* pen_ = nullptr;

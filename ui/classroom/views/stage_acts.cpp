@@ -1,7 +1,7 @@
 #include "ui/classroom/views/stage_acts.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/question.h"
 
@@ -21,7 +21,7 @@ namespace {
 constexpr int kActionGroupGap = 12; // Between the actions on a server and those on the ensemble.
 }
 
-StageActs::StageActs(StageView& view, QWidget& page)
+StageActs::StageActs(DiagramView& view, QWidget& page)
     : QWidget(&page), view_(view), page_(page), row_(new QHBoxLayout(this)), more_(new QToolButton(this)),
       question_(new Question(&page)) {
     row_->setContentsMargins(0, 0, 0, 0);
@@ -62,8 +62,8 @@ StageActs::StageActs(StageView& view, QWidget& page)
     row_->addWidget(more_);
     connect(more_, &QToolButton::clicked, this,
             [this] { openMenu(more_->mapToGlobal(more_->rect().bottomLeft())); });
-    connect(&view_, &StageView::choiceChanged, this, &StageActs::refresh);
-    connect(&view_, &StageView::menuRequested, this, &StageActs::openMenu);
+    connect(&view_, &DiagramView::choiceChanged, this, &StageActs::refresh);
+    connect(&view_, &DiagramView::menuRequested, this, &StageActs::openMenu);
     refresh();
 }
 
@@ -183,7 +183,7 @@ void StageActs::openMenu(const QPoint& at) {
     menu->addSeparator();
     menu->addActions({heal_, startAll_, create_});
     menu->addSeparator();
-    menu->addAction(tr("What is t&his?"), &view_, &StageView::explainSelection);
+    menu->addAction(tr("What is t&his?"), &view_, &DiagramView::explainSelection);
     menu->popup(at);
 }
 

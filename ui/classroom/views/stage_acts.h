@@ -17,14 +17,14 @@ class QToolButton;
 namespace viv {
 
 class Question;
-class StageView;
+class DiagramView;
 
 class StageActs : public QWidget {
     Q_OBJECT
 
   public:
     // The shortcuts are active anywhere in `page`.
-    StageActs(StageView& view, QWidget& page);
+    StageActs(DiagramView& view, QWidget& page);
     void show(StagedEnsemble* staged);
     void openMenu(const QPoint& at);
     // Returns the widget that asks for confirmation before a disk is wiped.
@@ -47,7 +47,7 @@ class StageActs : public QWidget {
     const SceneServer* chosen() const;
     bool isCutOff() const;
 
-    StageView& view_;
+    DiagramView& view_;
     QWidget& page_;
     QHBoxLayout* row_;
     std::vector<QToolButton*> buttons_;

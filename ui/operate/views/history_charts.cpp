@@ -114,7 +114,7 @@ QString HistoryCharts::ensembleName() const {
     return listed(servers);
 }
 
-void HistoryCharts::query(std::size_t maxPoints, std::function<void(zk::health::History)> done) {
+void HistoryCharts::query(std::size_t maxPoints, std::function<void(zk::health::MetricHistory)> done) {
     const zk::WallTime to = now();
     health_.archive().history({to.ms - range_.count() * 1000}, to, maxPoints, this, std::move(done));
 }
@@ -135,9 +135,9 @@ void HistoryCharts::reload() {
     outdated_ = loading_;
     if (loading_) return;
     loading_ = true;
-    query(kHistoryChartPoints, [this](zk::health::History history) {
+    query(kHistoryChartPoints, [this](zk::health::MetricHistory history) {
         loading_ = false;
-        history_ = std::make_shared<const zk::health::History>(std::move(history));
+        history_ = std::make_shared<const zk::health::MetricHistory>(std::move(history));
         for (const Column& column : columns_)
             display(column);
         if (outdated_) reload();
@@ -193,19 +193,19 @@ void HistoryCharts::saveReport() {
                &HistoryCharts::saveReportTo);
 }
 
-bool HistoryCharts::canExport(const zk::health::History& history) {
+bool HistoryCharts::canExport(const zk::health::MetricHistory& history) {
     if (history.members.empty())
         Q_EMIT failed(tr("Nothing was exported, because this time range has no history yet."));
     return !history.members.empty();
 }
 
 void HistoryCharts::exportImageTo(const QString& file) {
-    query(kHistoryImagePoints, [this, file](zk::health::History history) {
+    query(kHistoryImagePoints, [this, file](zk::health::MetricHistory history) {
         if (!canExport(history)) return;
         const auto keys = zk::health::chartKeys(history, health_.report()->members);
-        const QImage image =
-            historyImage(ensembleName(), std::make_shared<const zk::health::History>(std::move(history)),
-                         keys, {columns_[0].metric, columns_[1].metric, columns_[2].metric});
+        const QImage image = historyImage(
+            ensembleName(), std::make_shared<const zk::health::MetricHistory>(std::move(history)), keys,
+            {columns_[0].metric, columns_[1].metric, columns_[2].metric});
         write(file, [image] {
             QBuffer png;
             image.save(&png, "PNG");
@@ -215,9 +215,9 @@ void HistoryCharts::exportImageTo(const QString& file) {
 }
 
 void HistoryCharts::exportCsvTo(const QString& file) {
-    query(kHistoryCsvPoints, [this, file](zk::health::History history) {
+    query(kHistoryCsvPoints, [this, file](zk::health::MetricHistory history) {
         if (!canExport(history)) return;
-        write(file, [all = std::make_shared<const zk::health::History>(std::move(history))] {
+        write(file, [all = std::make_shared<const zk::health::MetricHistory>(std::move(history))] {
             return QByteArray::fromStdString(zk::health::historyCsv(*all));
         });
     });
@@ -233,7 +233,8 @@ void HistoryCharts::saveReportTo(const QString& file) {
     input->translate = translateHistoryReport;
     input->utcOffset = std::chrono::seconds(QDateTime::fromMSecsSinceEpoch(now().ms).offsetFromUtc());
     // The archive responds in the order of the requests.
-    query(kHistoryChartPoints, [input](zk::health::History history) { input->history = std::move(history); });
+    query(kHistoryChartPoints,
+          [input](zk::health::MetricHistory history) { input->history = std::move(history); });
     health_.archive().events({now().ms - range_.count() * 1000}, kHistoryReportEvents, this,
                              [this, file, input](std::vector<zk::health::Event> events) {
                                  input->events = std::move(events);

@@ -55,20 +55,20 @@ class HistoryCharts : public QWidget {
     QToolButton* makeTitle(std::size_t position);
     zk::WallTime now() const;
     QString ensembleName() const;
-    void query(std::size_t maxPoints, std::function<void(zk::health::History)> done);
+    void query(std::size_t maxPoints, std::function<void(zk::health::MetricHistory)> done);
     void takeReport();
     void reload();
     void display(const Column& column);
     void askForFile(const QString& title, const QString& filter, const QString& suffix,
                     void (HistoryCharts::*save)(const QString&));
-    bool canExport(const zk::health::History& history);
+    bool canExport(const zk::health::MetricHistory& history);
     // Calls `content` and writes its result, both in the background.
     void write(const QString& file, std::function<QByteArray()> content);
 
     EnsembleHealth& health_;
     std::array<Column, 3> columns_;
     std::chrono::seconds range_ = std::chrono::hours(1);
-    std::shared_ptr<const zk::health::History> history_;
+    std::shared_ptr<const zk::health::MetricHistory> history_;
     bool loading_ = false, outdated_ = false; // `outdated_`: another load is needed after the current one.
 };
 

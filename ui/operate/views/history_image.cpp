@@ -41,7 +41,7 @@ std::vector<HistoryLegendEntry> historyLegend(const std::vector<zk::health::Char
     return entries;
 }
 
-QString historySpanText(const zk::health::History& history) {
+QString historySpanText(const zk::health::MetricHistory& history) {
     const auto text = [](zk::WallTime time) {
         return QDateTime::fromMSecsSinceEpoch(time.ms).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss t"));
     };
@@ -50,7 +50,7 @@ QString historySpanText(const zk::health::History& history) {
 
 } // namespace
 
-QImage historyImage(const QString& title, const std::shared_ptr<const zk::health::History>& history,
+QImage historyImage(const QString& title, const std::shared_ptr<const zk::health::MetricHistory>& history,
                     const std::vector<zk::health::ChartKey>& keys,
                     const std::vector<zk::health::Metric>& metrics) {
     HistoryPlot plot;

@@ -9,7 +9,7 @@ namespace viv {
 
 // Returns an image in the current theme with the title, the time range, a legend and one chart per metric.
 // `keys` has one entry for each member of the history.
-QImage historyImage(const QString& title, const std::shared_ptr<const zk::health::History>& history,
+QImage historyImage(const QString& title, const std::shared_ptr<const zk::health::MetricHistory>& history,
                     const std::vector<zk::health::ChartKey>& keys,
                     const std::vector<zk::health::Metric>& metrics);
 

@@ -85,7 +85,7 @@ HistoryPlot::HistoryPlot(QWidget* parent)
     valueAxis_->hide();
 }
 
-void HistoryPlot::display(std::shared_ptr<const zk::health::History> history,
+void HistoryPlot::display(std::shared_ptr<const zk::health::MetricHistory> history,
                           std::vector<zk::health::ChartKey> keys, zk::health::Metric shown) {
     history_ = std::move(history);
     keys_ = std::move(keys);

@@ -28,8 +28,8 @@ class HistoryPlot : public QChartView {
     explicit HistoryPlot(QWidget* parent = nullptr);
 
     // `keys` has one entry for each member of the history.
-    void display(std::shared_ptr<const zk::health::History> history, std::vector<zk::health::ChartKey> keys,
-                 zk::health::Metric shown);
+    void display(std::shared_ptr<const zk::health::MetricHistory> history,
+                 std::vector<zk::health::ChartKey> keys, zk::health::Metric shown);
     // Shows the values of the period that starts at this time, or hides them.
     void select(std::optional<zk::WallTime> time);
     // Pass false for an exported chart. The right end of its time axis is not labelled "now".
@@ -72,7 +72,7 @@ class HistoryPlot : public QChartView {
 
     QValueAxis *timeAxis_, *valueAxis_;
     std::vector<QLineSeries*> series_; // Series n shows run n of `lines_`.
-    std::shared_ptr<const zk::health::History> history_;
+    std::shared_ptr<const zk::health::MetricHistory> history_;
     std::vector<zk::health::ChartKey> keys_;
     zk::health::Metric metric_{};
     zk::health::Chart lines_;           // Its runs are sorted, the longest first.

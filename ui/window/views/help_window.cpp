@@ -304,7 +304,7 @@ QString HelpWindow::pageAbout(const QWidget* widget) {
         {"viv::EnsemblePanel", "labs.md"},
         {"viv::FaultBar", "faults.md"},
         {"viv::LogPanel", "labs.md"},
-        {"viv::Theatre", "classroom.md"},
+        {"viv::ClassroomPage", "classroom.md"},
         {"viv::ConnectionsPanel", "connections.md"},
         {"viv::FindingCard", "findings.md"},
         {"viv::HistoryCharts", "charts.md"},

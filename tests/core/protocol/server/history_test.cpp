@@ -9,7 +9,7 @@ TEST_F(HistoryTest, WhatIsProposedWaitsUntilItIsApplied) {
     const Zxid zxid = propose("/a", {3, 4});
     EXPECT_EQ(history->tree().find("/a"), nullptr);
     ASSERT_EQ(history->waiting().size(), 1U);
-    const History::Waiting first = history->takeFirst();
+    const TxnHistory::Waiting first = history->takeFirst();
     EXPECT_EQ(first.origin.connection, 3U);
     EXPECT_EQ(history->apply(first, false).txn.header.zxid, zxid);
     EXPECT_NE(history->tree().find("/a"), nullptr);

@@ -15,7 +15,7 @@ class Parts : public ::testing::Test {
         store = *storage::Store::open(disk, {config.dataDir, "", 64 * 1024, true, true});
         common = std::make_unique<Common>(config, 1, trace);
         common->setTime(Instant(std::chrono::seconds(1000)), {1'700'000'000'000});
-        history = std::make_unique<History>(*common, *recover(*store, config));
+        history = std::make_unique<TxnHistory>(*common, *recover(*store, config));
         authority.emplace(history->tree(), common->config, common->now);
         authority->sessions.open(kSession, 10000, common->now);
     }
@@ -46,7 +46,7 @@ class Parts : public ::testing::Test {
     std::unique_ptr<storage::Store> store;
     Recorder trace;
     std::unique_ptr<Common> common;
-    std::unique_ptr<History> history;
+    std::unique_ptr<TxnHistory> history;
     std::optional<Authority> authority;
 };
 

@@ -11,7 +11,7 @@ class SnapshotsTest : public Parts {
 
     void create(const std::string& path) {
         propose(path);
-        const History::Waiting created = history->takeFirst();
+        const TxnHistory::Waiting created = history->takeFirst();
         history->log(created.zxid, created.bytes, true);
         history->apply(created, false);
         authority->preparer.applied(created.zxid);

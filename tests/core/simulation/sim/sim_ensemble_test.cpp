@@ -16,9 +16,9 @@ using trace::ServerState;
 using namespace std::chrono_literals;
 
 // A simulated ensemble with an observer. Each request blocks until it completes.
-class Theatre : ensemble::Observer {
+class ClassroomPage : ensemble::Observer {
   public:
-    explicit Theatre(int servers = 3, bool olderElection = false) {
+    explicit ClassroomPage(int servers = 3, bool olderElection = false) {
         ensemble::SimulationOptions options;
         options.servers = servers;
         options.olderElection = olderElection;
@@ -81,10 +81,10 @@ class Theatre : ensemble::Observer {
 // A blocking client of the simulated ensemble.
 class Visitor {
   public:
-    explicit Visitor(Theatre& theatre) {
+    explicit Visitor(ClassroomPage& classroom) {
         client::Options options;
-        options.connect = *client::parseConnectString(theatre->view().connectString);
-        connection_ = theatre.dialer->dial(options, [expired = expired](const client::Status& status) {
+        options.connect = *client::parseConnectString(classroom->view().connectString);
+        connection_ = classroom.dialer->dial(options, [expired = expired](const client::Status& status) {
             if (status.state == client::SessionState::Expired) *expired = true;
         });
     }
@@ -117,34 +117,34 @@ class Visitor {
 };
 
 TEST(SimEnsemble, TheOlderElectionFindsALeaderToo) {
-    Theatre theatre(3, true);
-    theatre.runTo(5s);
-    EXPECT_EQ(theatre.in(ServerState::Leading), std::vector<Sid>{3});
-    EXPECT_TRUE(theatre.serves(1));
-    EXPECT_TRUE(std::any_of(theatre.events.begin(), theatre.events.end(), [](const std::string& event) {
+    ClassroomPage classroom(3, true);
+    classroom.runTo(5s);
+    EXPECT_EQ(classroom.in(ServerState::Leading), std::vector<Sid>{3});
+    EXPECT_TRUE(classroom.serves(1));
+    EXPECT_TRUE(std::any_of(classroom.events.begin(), classroom.events.end(), [](const std::string& event) {
         return event.find("vote sent to server 2: leader -") != std::string::npos;
     })) << "it asks instead of telling";
 }
 
 TEST(SimEnsemble, StandsStillUntilItIsToldToGoOn) {
-    Theatre theatre(5);
-    EXPECT_EQ(theatre.time().now(), Instant());
-    EXPECT_EQ(theatre.in(ServerState::Looking).size(), 5U);
-    theatre.runTo(10s);
-    EXPECT_EQ(theatre.time().now(), Instant(10s));
-    EXPECT_EQ(theatre.in(ServerState::Leading).size(), 1U);
-    EXPECT_EQ(theatre.in(ServerState::Following).size(), 4U);
-    theatre.runTo(5s);
-    EXPECT_EQ(theatre.time().now(), Instant(10s)) << "that has been";
+    ClassroomPage classroom(5);
+    EXPECT_EQ(classroom.time().now(), Instant());
+    EXPECT_EQ(classroom.in(ServerState::Looking).size(), 5U);
+    classroom.runTo(10s);
+    EXPECT_EQ(classroom.time().now(), Instant(10s));
+    EXPECT_EQ(classroom.in(ServerState::Leading).size(), 1U);
+    EXPECT_EQ(classroom.in(ServerState::Following).size(), 4U);
+    classroom.runTo(5s);
+    EXPECT_EQ(classroom.time().now(), Instant(10s)) << "that has been";
 }
 
 TEST(SimEnsemble, TellsTheSameOfTheSameActs) {
     const auto play = [] {
-        Theatre theatre;
-        theatre.runTo(5s);
-        theatre.outcome([&](auto done) { theatre->act(Verb::Crash, 3, done); });
-        theatre.runTo(20s);
-        return theatre.events;
+        ClassroomPage classroom;
+        classroom.runTo(5s);
+        classroom.outcome([&](auto done) { classroom->act(Verb::Crash, 3, done); });
+        classroom.runTo(20s);
+        return classroom.events;
     };
     const auto events = play();
     EXPECT_GT(events.size(), 20U);
@@ -152,135 +152,135 @@ TEST(SimEnsemble, TellsTheSameOfTheSameActs) {
 }
 
 TEST(SimEnsemble, ALeaderThatIsNotHeardIsReplacedAndTakenBack) {
-    Theatre theatre;
-    theatre.runTo(10s);
-    const Sid leader = theatre.in(ServerState::Leading).front();
-    for (const Sid other : theatre.in(ServerState::Following))
-        theatre.link(LinkVerb::Cut, leader, other);
-    EXPECT_EQ(theatre->view().cuts.size(), 2U);
-    theatre.runTo(60s);
-    ASSERT_EQ(theatre.in(ServerState::Leading).size(), 1U);
-    EXPECT_NE(theatre.in(ServerState::Leading).front(), leader);
-    EXPECT_FALSE(theatre.serves(leader));
-    for (const ensemble::Link& cut : theatre->view().cuts)
-        theatre.link(LinkVerb::Heal, cut.from, cut.to);
-    theatre.runTo(180s);
-    EXPECT_TRUE(theatre.serves(leader));
+    ClassroomPage classroom;
+    classroom.runTo(10s);
+    const Sid leader = classroom.in(ServerState::Leading).front();
+    for (const Sid other : classroom.in(ServerState::Following))
+        classroom.link(LinkVerb::Cut, leader, other);
+    EXPECT_EQ(classroom->view().cuts.size(), 2U);
+    classroom.runTo(60s);
+    ASSERT_EQ(classroom.in(ServerState::Leading).size(), 1U);
+    EXPECT_NE(classroom.in(ServerState::Leading).front(), leader);
+    EXPECT_FALSE(classroom.serves(leader));
+    for (const ensemble::Link& cut : classroom->view().cuts)
+        classroom.link(LinkVerb::Heal, cut.from, cut.to);
+    classroom.runTo(180s);
+    EXPECT_TRUE(classroom.serves(leader));
 }
 
 TEST(SimEnsemble, ItsTreeIsBrowsedAndEditedWhileTheTimeStands) {
-    Theatre theatre;
-    theatre.runTo(10s);
-    Visitor visitor(theatre);
+    ClassroomPage classroom;
+    classroom.runTo(10s);
+    Visitor visitor(classroom);
     EXPECT_EQ(visitor.create("/a"), true);
     EXPECT_EQ(visitor.has("/a"), true);
     EXPECT_EQ(visitor.has("/b"), false);
-    EXPECT_LT(theatre.time().now(), Instant(11s)) << "an answer takes some milliseconds";
+    EXPECT_LT(classroom.time().now(), Instant(11s)) << "an answer takes some milliseconds";
 }
 
 TEST(SimEnsemble, InThePastNobodyHasWrittenWhatCameLater) {
-    Theatre theatre;
-    theatre.runTo(10s);
+    ClassroomPage classroom;
+    classroom.runTo(10s);
     {
-        Visitor early(theatre);
+        Visitor early(classroom);
         EXPECT_EQ(early.create("/early"), true);
     }
-    theatre.runTo(20s);
-    Visitor late(theatre);
+    classroom.runTo(20s);
+    Visitor late(classroom);
     EXPECT_EQ(late.create("/late"), true);
-    theatre.returnTo(15s);
+    classroom.returnTo(15s);
     EXPECT_TRUE(*late.expired) << "so that whoever shows the tree reads it anew";
-    Visitor visitor(theatre);
+    Visitor visitor(classroom);
     EXPECT_EQ(visitor.has("/early"), true);
     EXPECT_EQ(visitor.has("/late"), false);
 }
 
 TEST(SimEnsemble, InThePastLinksAreCutAsTheyWere) {
-    Theatre theatre;
-    theatre.link(LinkVerb::Cut, 1, 2);
-    theatre.runTo(10s);
-    theatre.link(LinkVerb::Heal, 1, 2);
-    theatre.link(LinkVerb::Cut, 2, 3);
-    theatre.runTo(20s);
-    theatre.returnTo(5s);
-    EXPECT_EQ(theatre->view().cuts, (ensemble::Links{{1, 2}}));
+    ClassroomPage classroom;
+    classroom.link(LinkVerb::Cut, 1, 2);
+    classroom.runTo(10s);
+    classroom.link(LinkVerb::Heal, 1, 2);
+    classroom.link(LinkVerb::Cut, 2, 3);
+    classroom.runTo(20s);
+    classroom.returnTo(5s);
+    EXPECT_EQ(classroom->view().cuts, (ensemble::Links{{1, 2}}));
 }
 
 TEST(SimEnsemble, ALargerZxidBeatsALargerId) {
-    Theatre theatre;
-    theatre.runTo(10s);
-    EXPECT_EQ(theatre.in(ServerState::Leading), std::vector<Sid>{3});
-    EXPECT_EQ(theatre.act(Verb::Advance, 1), "Server 1 is running. Stop it first.");
-    theatre.all(Verb::Stop);
-    EXPECT_EQ(theatre.act(Verb::Advance, 1), "");
-    EXPECT_EQ(theatre.act(Verb::Advance, 1), "") << "twice: the same znode, written again";
-    EXPECT_NE(theatre.act(Verb::Advance, 2), "") << "1 is ahead of it";
-    theatre.all(Verb::Start);
-    theatre.runTo(20s);
-    EXPECT_EQ(theatre.in(ServerState::Leading), std::vector<Sid>{1});
-    EXPECT_EQ(Visitor(theatre).has("/only-on-1"), true) << "now all have it";
+    ClassroomPage classroom;
+    classroom.runTo(10s);
+    EXPECT_EQ(classroom.in(ServerState::Leading), std::vector<Sid>{3});
+    EXPECT_EQ(classroom.act(Verb::Advance, 1), "Server 1 is running. Stop it first.");
+    classroom.all(Verb::Stop);
+    EXPECT_EQ(classroom.act(Verb::Advance, 1), "");
+    EXPECT_EQ(classroom.act(Verb::Advance, 1), "") << "twice: the same znode, written again";
+    EXPECT_NE(classroom.act(Verb::Advance, 2), "") << "1 is ahead of it";
+    classroom.all(Verb::Start);
+    classroom.runTo(20s);
+    EXPECT_EQ(classroom.in(ServerState::Leading), std::vector<Sid>{1});
+    EXPECT_EQ(Visitor(classroom).has("/only-on-1"), true) << "now all have it";
 }
 
 TEST(SimEnsemble, WhatOnlyAFormerLeaderHasIsGoneWhenItComesBack) {
-    Theatre theatre;
-    theatre.runTo(10s);
-    EXPECT_EQ(Visitor(theatre).create("/of-all"), true);
-    theatre.runTo(15s);
-    EXPECT_EQ(theatre.act(Verb::Crash, 3), "");
-    EXPECT_EQ(theatre.act(Verb::Advance, 3), "");
-    EXPECT_GT(theatre->view().servers[2].zxid, theatre->view().servers[1].zxid);
-    theatre.runTo(25s);
-    EXPECT_EQ(theatre.in(ServerState::Leading), std::vector<Sid>{2});
-    EXPECT_EQ(theatre.act(Verb::Start, 3), "");
-    theatre.runTo(40s);
-    EXPECT_TRUE(theatre.serves(3));
-    EXPECT_EQ(Visitor(theatre).has("/of-all"), true);
-    EXPECT_EQ(Visitor(theatre).has("/only-on-3"), false);
+    ClassroomPage classroom;
+    classroom.runTo(10s);
+    EXPECT_EQ(Visitor(classroom).create("/of-all"), true);
+    classroom.runTo(15s);
+    EXPECT_EQ(classroom.act(Verb::Crash, 3), "");
+    EXPECT_EQ(classroom.act(Verb::Advance, 3), "");
+    EXPECT_GT(classroom->view().servers[2].zxid, classroom->view().servers[1].zxid);
+    classroom.runTo(25s);
+    EXPECT_EQ(classroom.in(ServerState::Leading), std::vector<Sid>{2});
+    EXPECT_EQ(classroom.act(Verb::Start, 3), "");
+    classroom.runTo(40s);
+    EXPECT_TRUE(classroom.serves(3));
+    EXPECT_EQ(Visitor(classroom).has("/of-all"), true);
+    EXPECT_EQ(Visitor(classroom).has("/only-on-3"), false);
 }
 
 TEST(SimEnsemble, AServerThatIsWipedStartsAsANewOne) {
-    Theatre theatre;
-    theatre.runTo(10s);
-    EXPECT_EQ(Visitor(theatre).create("/a"), true);
-    theatre.runTo(20s);
-    const Zxid before = theatre->view().servers[0].zxid;
-    EXPECT_EQ(theatre.act(Verb::Wipe, 1), "Server 1 is running. Stop it first.");
-    theatre.all(Verb::Stop);
-    EXPECT_EQ(theatre.act(Verb::Wipe, 1), "");
-    EXPECT_EQ(theatre->view().servers[0].zxid, Zxid());
-    theatre.returnTo(15s);
-    EXPECT_EQ(theatre->view().servers[0].zxid, before) << "it has not been wiped yet";
-    theatre.all(Verb::Stop);
-    theatre.all(Verb::Wipe);
-    theatre.all(Verb::Start);
-    theatre.runTo(30s);
-    EXPECT_EQ(Visitor(theatre).has("/a"), false);
+    ClassroomPage classroom;
+    classroom.runTo(10s);
+    EXPECT_EQ(Visitor(classroom).create("/a"), true);
+    classroom.runTo(20s);
+    const Zxid before = classroom->view().servers[0].zxid;
+    EXPECT_EQ(classroom.act(Verb::Wipe, 1), "Server 1 is running. Stop it first.");
+    classroom.all(Verb::Stop);
+    EXPECT_EQ(classroom.act(Verb::Wipe, 1), "");
+    EXPECT_EQ(classroom->view().servers[0].zxid, Zxid());
+    classroom.returnTo(15s);
+    EXPECT_EQ(classroom->view().servers[0].zxid, before) << "it has not been wiped yet";
+    classroom.all(Verb::Stop);
+    classroom.all(Verb::Wipe);
+    classroom.all(Verb::Start);
+    classroom.runTo(30s);
+    EXPECT_EQ(Visitor(classroom).has("/a"), false);
 }
 
 TEST(SimEnsemble, ADialerMayLiveLonger) {
     std::shared_ptr<ensemble::Dialer> dialer;
     std::shared_ptr<ensemble::Dialer::Connection> connection;
     {
-        Theatre theatre;
-        dialer = theatre.dialer;
+        ClassroomPage classroom;
+        dialer = classroom.dialer;
         client::Options options;
-        options.connect = *client::parseConnectString(theatre->view().connectString);
+        options.connect = *client::parseConnectString(classroom->view().connectString);
         connection = dialer->dial(options, {});
     }
     connection->use([](client::Client&) { FAIL() << "there is no ensemble any more"; });
 }
 
 TEST(SimEnsemble, AConnectionMayEndWithTheLastUseOfIt) {
-    Theatre theatre;
-    theatre.runTo(10s);
+    ClassroomPage classroom;
+    classroom.runTo(10s);
     client::Options options;
-    options.connect = *client::parseConnectString(theatre->view().connectString);
-    auto connection = theatre.dialer->dial(options, {});
+    options.connect = *client::parseConnectString(classroom->view().connectString);
+    auto connection = classroom.dialer->dial(options, {});
     ensemble::Dialer::Connection& used = *connection;
     used.use([held = std::move(connection)](client::Client&) {});
-    theatre.runTo(15s); // Closing the session takes a few milliseconds, before or after this call.
-    theatre.runTo(20s);
-    EXPECT_EQ(theatre.time().now(), Instant(20s));
+    classroom.runTo(15s); // Closing the session takes a few milliseconds, before or after this call.
+    classroom.runTo(20s);
+    EXPECT_EQ(classroom.time().now(), Instant(20s));
 }
 
 TEST(SimEnsemble, RefusesWhatMakesNoEnsemble) {
@@ -291,8 +291,8 @@ TEST(SimEnsemble, RefusesWhatMakesNoEnsemble) {
         ASSERT_FALSE(opened.has_value());
         EXPECT_TRUE(opened.error().message().ends_with(".")) << opened.error().message();
     }
-    Theatre theatre;
-    EXPECT_NE(theatre.outcome([&](auto done) { theatre->addServer(false, done); }), "");
+    ClassroomPage classroom;
+    EXPECT_NE(classroom.outcome([&](auto done) { classroom->addServer(false, done); }), "");
 }
 
 } // namespace

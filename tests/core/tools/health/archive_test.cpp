@@ -35,7 +35,7 @@ class ArchiveFile : public testing::Test {
             record(reportAt(from + minute * kMinute, 1, kMinute));
         flush();
     }
-    History load(std::int64_t from, std::int64_t to, std::size_t maxPoints = 360) {
+    MetricHistory load(std::int64_t from, std::int64_t to, std::size_t maxPoints = 360) {
         flush();
         return archive->history(second(from), second(to), maxPoints).value();
     }
@@ -82,7 +82,7 @@ TEST_F(ArchiveFile, KeepsStatesAndMetricsAcrossRestarts) {
     record(next);
     open();
 
-    const History history = load(105 - kHour, 105);
+    const MetricHistory history = load(105 - kHour, 105);
     EXPECT_EQ(history.from.ms, second(100).ms);
     EXPECT_EQ(history.step.count(), 1000);
     ASSERT_EQ(history.members.size(), 3U);
@@ -114,7 +114,7 @@ TEST_F(ArchiveFile, ASpikeAndADipSurviveInEveryTier) {
     }
     for (const auto& [range, step] :
          {std::pair(kHour, 10), std::pair(kDay, 300), std::pair(7 * kDay, 1800)}) {
-        const History history = load(now - range, now);
+        const MetricHistory history = load(now - range, now);
         EXPECT_EQ(history.step, std::chrono::seconds(step));
         ASSERT_EQ(history.members.size(), 1U);
         EXPECT_LE(history.members[0].points.size(), 361U);
@@ -132,7 +132,7 @@ TEST_F(ArchiveFile, AShortRecordKeepsItsResolutionInALongRange) {
     EXPECT_TRUE(load(0, 7 * kDay).members.empty());
     for (std::int64_t time = 0; time <= 60; time += 5)
         record(reportAt(7 * kDay + 130 + time));
-    const History history = load(190, 7 * kDay + 190);
+    const MetricHistory history = load(190, 7 * kDay + 190);
     EXPECT_EQ(history.from.ms, second(7 * kDay + 130).ms);
     EXPECT_EQ(history.members.at(0).points.size(), 13U);
 }
@@ -167,7 +167,7 @@ TEST_F(ArchiveFile, RowLimitsKeepWhatIsNearestToThePresent) {
         one[0].id = 100 + time;
         record(withSessions(withEvent(reportAt(time, 1), Event::Kind::Election, toSentence(time)), one));
     }
-    const History history = load(0, 19);
+    const MetricHistory history = load(0, 19);
     EXPECT_EQ(count("samples WHERE step = 1"), 10);
     EXPECT_EQ(history.from.ms, second(10).ms);
     ASSERT_EQ(history.elections.size(), 5U);
@@ -229,7 +229,7 @@ TEST_F(ArchiveFile, TwoWritersShareAFileWithoutDuplicates) {
     setValue(seen.members[0], Metric::Latency, 7);
     ASSERT_TRUE(other.record(seen) && other.flush());
     record(withEvent(reportAt(5, 1), Event::Kind::Election, text));
-    const History history = load(0, 5, 1);
+    const MetricHistory history = load(0, 5, 1);
     EXPECT_EQ(history.elections.size(), 2U);
     EXPECT_EQ(history.members.at(0).points.at(0).value(Metric::Latency), (Extremes{2, 7}));
 }
@@ -244,7 +244,7 @@ TEST_F(ArchiveFile, ALockDelaysWritesUpToALimit) {
         ASSERT_FALSE(flushed);
         EXPECT_EQ(flushed.error().code, boost::system::errc::device_or_resource_busy);
     }));
-    const History history = load(0, 5);
+    const MetricHistory history = load(0, 5);
     ASSERT_EQ(history.members.size(), 1U);
     EXPECT_EQ(history.members[0].points.size(), 1U);
 }

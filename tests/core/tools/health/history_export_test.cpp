@@ -1,4 +1,4 @@
-// Tests what is made from a History: charts, CSV and the HTML report.
+// Tests what is made from a MetricHistory: charts, CSV and the HTML report.
 #include "health/archive.h"
 #include "health/chart.h"
 #include "health/csv.h"
@@ -10,7 +10,7 @@
 namespace zk::health::invented {
 namespace {
 
-History historyFromReports(const std::vector<Report>& reports, std::size_t maxPoints = 360) {
+MetricHistory historyFromReports(const std::vector<Report>& reports, std::size_t maxPoints = 360) {
     Archive archive;
     EXPECT_TRUE(archive.open({}));
     for (const Report& report : reports)
@@ -39,7 +39,7 @@ TEST(HistoryChart, LinesHaveGapsWhereNothingIsKnown) {
     for (const int time : {0, 5, 10, 15, 20, 100, 105})
         reports.push_back(reportAt(time, 2));
     freeze(reports[2].members[1]);
-    const History history = historyFromReports(reports);
+    const MetricHistory history = historyFromReports(reports);
     std::vector<std::pair<std::size_t, std::size_t>> runs;
     for (const ChartRun& run : chartOf(history, Metric::Latency).runs)
         runs.emplace_back(run.member, run.points.size());
@@ -65,7 +65,8 @@ TEST(HistoryChart, ZxidProgressContinuesAcrossEpochs) {
 
 TEST(HistoryChart, ClientsShowDipsAndLatencyShowsPeaks) {
     const auto line = [](Metric metric) {
-        const History history = historyFromReports(reportsWithValues(metric, {40, 40, 40, 3, 40, 40}), 3);
+        const MetricHistory history =
+            historyFromReports(reportsWithValues(metric, {40, 40, 40, 3, 40, 40}), 3);
         return chartRunValues(chartOf(history, metric).runs.at(0));
     };
     EXPECT_EQ(line(Metric::Connections), (std::vector<double>{40, 40, 3, 40}));
@@ -104,7 +105,7 @@ TEST(HistoryChart, AMemberWithoutAnIdIsColouredByItsRow) {
     Report report = reportAt(0);
     report.members[0].id = 7;
     report.members[1].id = report.members[2].id = std::nullopt;
-    const History history = historyFromReports({report});
+    const MetricHistory history = historyFromReports({report});
     report.members.erase(report.members.begin() + 1);
     const auto keys = chartKeys(history, report.members);
     ASSERT_EQ(keys.size(), 3U);

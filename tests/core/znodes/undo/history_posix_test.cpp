@@ -11,7 +11,7 @@ namespace {
 TEST(HistoryFiles, ArePrivateWhateverTheUmask) {
     const ScratchFolder home;
     const mode_t former = ::umask(0);
-    const History history(home.path, "servers");
+    const ChangeHistory history(home.path, "servers");
     EXPECT_TRUE(history.save({.roots = {"/a"}, .name = uniqueName(1)}));
     EXPECT_TRUE(OperationLog::begin(history, {Operation::Kind::Delete, {"/a"}}));
     ::umask(former);

@@ -30,7 +30,7 @@ class HistoryOnDisk : public testing::Test {
     }
 
     ScratchFolder home;
-    History history{home.path, "servers"};
+    ChangeHistory history{home.path, "servers"};
 };
 
 TEST_F(HistoryOnDisk, RestoresEveryField) {
@@ -66,7 +66,7 @@ TEST_F(HistoryOnDisk, RestoresEveryField) {
         return std::tie(of.path, of.bytes, of.acl, of.stat.czxid, of.stat.aversion, of.deleted);
     };
     EXPECT_TRUE(std::ranges::equal(*loaded[0].before, images, {}, parts, parts));
-    EXPECT_TRUE(History(home.path, "other servers").load().empty());
+    EXPECT_TRUE(ChangeHistory(home.path, "other servers").load().empty());
 }
 
 TEST_F(HistoryOnDisk, SkipsAndKeepsAFileOfAnotherVersion) {

@@ -70,7 +70,7 @@ class Scenario {
 
     // Adds what the interrupted operation did to the history in `home`, and continues with that history.
     void recover(const std::string& home) {
-        history_ = History(home, "servers");
+        history_ = ChangeHistory(home, "servers");
         const auto log = OperationLog::takeInterrupted(history_);
         if (!log) return; // The process ended while it was still reading.
         loggedPlan_ = log->read().wanted;
@@ -155,7 +155,7 @@ class Scenario {
     }
 
     const Kind kind_;
-    History history_;
+    ChangeHistory history_;
     acts::Branch file_;
     std::optional<acts::Images> loggedPlan_; // Set if recover() found a log.
     acts::Subtree::Report report_;

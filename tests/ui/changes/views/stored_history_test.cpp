@@ -57,7 +57,7 @@ class StoredHistory : public ShopWindow {
     // Simulates a process that was killed after it had created the first of two znodes.
     void interruptWrite(Operation operation) {
         operation.atMs = QDateTime::currentMSecsSinceEpoch();
-        const zk::undo::History history(console->history().path(), "127.0.0.1:2181");
+        const zk::undo::ChangeHistory history(console->history().path(), "127.0.0.1:2181");
         const auto log = zk::undo::OperationLog::begin(history, operation);
         ASSERT_TRUE(log);
         ASSERT_TRUE((*log)->plan(
@@ -67,7 +67,7 @@ class StoredHistory : public ShopWindow {
     }
     // Simulates a move of /app to another connection that was killed after it had deleted /app/a/x.
     void interruptSourceDeletion() {
-        const zk::undo::History history(console->history().path(), "127.0.0.1:2181");
+        const zk::undo::ChangeHistory history(console->history().path(), "127.0.0.1:2181");
         const auto log =
             zk::undo::OperationLog::begin(history, {.kind = Operation::Kind::DeleteSource,
                                                     .roots = {"/app"},
@@ -160,7 +160,7 @@ TEST_F(StoredHistory, FollowsARenamedLabAndIsDeletedWithIt) {
     reopen();
     console->moveLabHistory("lab", "other");
     ASSERT_EQ(files(), 1);
-    EXPECT_EQ(zk::undo::History(console->history().path(), "lab:other").load().size(), 1U);
+    EXPECT_EQ(zk::undo::ChangeHistory(console->history().path(), "lab:other").load().size(), 1U);
     console->moveLabHistory("other", {});
     EXPECT_EQ(files(), 0);
 }
@@ -283,11 +283,11 @@ TEST_F(StoredHistory, AnInterruptedImportIsFinishedWithoutItsFile) {
 TEST_F(StoredHistory, AnInterruptedAclChangeIsFinished) {
     const std::vector<zk::jute::Acl> readable{{1, {"world", "anyone"}}};
     {
-        const auto log =
-            zk::undo::OperationLog::begin(zk::undo::History(console->history().path(), "127.0.0.1:2181"),
-                                          {.kind = Operation::Kind::SetAcl,
-                                           .roots = {"/app"},
-                                           .atMs = QDateTime::currentMSecsSinceEpoch()});
+        const auto log = zk::undo::OperationLog::begin(
+            zk::undo::ChangeHistory(console->history().path(), "127.0.0.1:2181"),
+            {.kind = Operation::Kind::SetAcl,
+             .roots = {"/app"},
+             .atMs = QDateTime::currentMSecsSinceEpoch()});
         ASSERT_TRUE(log);
         ASSERT_TRUE((*log)->plan({{"/app", {}, readable, {}}}));
     }

@@ -1,8 +1,8 @@
 // Tests that actions take effect at the playback position and discard all later events.
+#include "tests/ui/classroom/views/classroom_fixture.h"
 #include "tests/ui/classroom/views/staging.h"
-#include "tests/ui/classroom/views/theatre_fixture.h"
 
-#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/time_bar.h"
 
 #include <QAction>
@@ -121,7 +121,7 @@ TEST(Stage, AZnodeIsProposedAcknowledgedAndCommitted) {
 
 TEST(Stage, ALineDrawnAcrossLinksCutsThemAndJoinsThemAgain) {
     Staging two(2);
-    StageView view;
+    DiagramView view;
     view.resize(900, 500);
     view.show(&two.staged);
     const auto draw = [&] {
@@ -140,7 +140,7 @@ TEST(Stage, ALineDrawnAcrossLinksCutsThemAndJoinsThemAgain) {
 
 TEST(Stage, ArrowsChooseAServer) {
     Staging three(3);
-    StageView view;
+    DiagramView view;
     view.show(&three.staged);
     EXPECT_EQ(view.chosen(), 1);
     QTest::keyClick(&view, Qt::Key_Right);
@@ -171,7 +171,7 @@ class Paints : public QObject {
 TEST(Stage, IsPaintedOnlyWhileSomethingMoves) {
     Staging three(3);
     Paints paints;
-    StageView view;
+    DiagramView view;
     view.installEventFilter(&paints);
     view.show(&three.staged);
     view.setVisible(true);

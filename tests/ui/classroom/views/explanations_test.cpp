@@ -1,10 +1,10 @@
 // Tests the classroom's tooltips and message details.
+#include "tests/ui/classroom/views/classroom_fixture.h"
 #include "tests/ui/classroom/views/staging.h"
-#include "tests/ui/classroom/views/theatre_fixture.h"
 
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/letter_dialog.h"
-#include "ui/classroom/views/stage_view.h"
 
 #include <QApplication>
 #include <QHelpEvent>
@@ -30,7 +30,7 @@ bool has(const std::string& text, const char* part) {
 
 TEST(Explanations, TheViewShowsTheExplanationOfTheItemUnderThePointer) {
     Staging two(2);
-    StageView view;
+    DiagramView view;
     view.resize(900, 500);
     view.show(&two.staged);
     view.setVisible(true);

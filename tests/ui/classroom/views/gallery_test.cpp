@@ -2,9 +2,9 @@
 #include "tests/ui/classroom/simulated_stage.h"
 #include "tests/ui/support/patience.h"
 #include "ui/classroom/models/built_in_lessons.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/lesson_gallery.h"
 #include "ui/classroom/views/lesson_menu.h"
-#include "ui/classroom/views/theatre.h"
 
 #include <gtest/gtest.h>
 
@@ -144,13 +144,13 @@ TEST_F(Gallery, AFileWithWarningsIsPlayed) {
 TEST(FirstLesson, IsFollowedByTheSecond) {
     SimulatedStage stage;
     ClassroomModel model(stage);
-    const Theatre theatre(model);
+    const ClassroomPage classroom(model);
     const auto reaches = [&model](std::size_t index) {
         return QTest::qWaitFor([&] { return model.lessonPlace() == builtInLessonPlace(index); }, kPatienceMs);
     };
     model.teachFirst();
     ASSERT_TRUE(reaches(0));
-    theatre.findChild<LessonMenu*>()->openNext();
+    classroom.findChild<LessonMenu*>()->openNext();
     EXPECT_TRUE(reaches(1));
 }
 

@@ -1,7 +1,7 @@
 // Checks every frame on which a lesson stops, and free play, as a projector shows them. If VIV_PICTURES names
 // a directory, the frames at 1280×720 are saved in it. VIV_LESSON selects the lessons whose name contains it.
+#include "tests/ui/classroom/views/classroom_fixture.h"
 #include "tests/ui/classroom/views/painted_texts.h"
-#include "tests/ui/classroom/views/theatre_fixture.h"
 
 #include "lesson/shipped.h"
 #include "ui/classroom/models/words.h"
@@ -112,7 +112,7 @@ struct LayoutScreen {
     int width, height;
 };
 
-class SlideLayout : public TheatreFixture, public testing::WithParamInterface<LayoutScreen> {
+class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<LayoutScreen> {
   protected:
     void SetUp() override {
         if (std::string_view(GetParam().language) == "zh") {
@@ -120,20 +120,20 @@ class SlideLayout : public TheatreFixture, public testing::WithParamInterface<La
             QCoreApplication::installTranslator(&chinese);
         }
         present({GetParam().width, GetParam().height});
-        theatre->staged()->playback().pause();
+        classroom->staged()->playback().pause();
     }
 
     void checkFrame(const QString& name, const QString& caption = {}) {
         view.refresh();
         const Frame frame = view.frame();
-        const QStringList faults = unreadableTexts(*theatre) + layoutCollisions(frame) +
+        const QStringList faults = unreadableTexts(*classroom) + layoutCollisions(frame) +
                                    invisibleReferences(frame, caption) +
-                                   missingServerFacts(frame, theatre->staged()->scene(), view.view());
+                                   missingServerFacts(frame, classroom->staged()->scene(), view.view());
         if (!faults.empty()) ADD_FAILURE() << name.toStdString() << ": " << faults.join(u"; ").toStdString();
         const QString folder = qEnvironmentVariable("VIV_PICTURES");
         if (folder.isEmpty() || GetParam().height != 720) return;
         const QString file = QStringLiteral("%1-%2.png").arg(QLatin1String(GetParam().language), name);
-        EXPECT_TRUE(theatre->grab().save(QDir(folder).filePath(file)));
+        EXPECT_TRUE(classroom->grab().save(QDir(folder).filePath(file)));
     }
 
     void checkLesson(const QString& name) {
@@ -142,7 +142,7 @@ class SlideLayout : public TheatreFixture, public testing::WithParamInterface<La
             ASSERT_TRUE(wait([this] { return isReady(); }));
             if (!lesson().isOver()) continue;
             ASSERT_EQ(lesson().problem().english(), "") << name.toStdString();
-            const Slide slide = slideOf(*theatre->staged(), &lesson());
+            const Slide slide = slideOf(*classroom->staged(), &lesson());
             const char* const stop = !slide.question ? "" : slide.question->revealed ? "r" : "q";
             checkFrame(QStringLiteral("%1-%2%3").arg(name).arg(lesson().step() + 1).arg(QLatin1String(stop)),
                        slide.question ? QString() : slide.caption);
@@ -152,7 +152,7 @@ class SlideLayout : public TheatreFixture, public testing::WithParamInterface<La
 
     // Pauses at doubling intervals, from the first votes until the ensemble is idle.
     void checkFreePlay(const QString& name) {
-        Playback& playback = theatre->staged()->playback();
+        Playback& playback = classroom->staged()->playback();
         const Instant start = playback.moment();
         for (const int micros :
              {300, 600, 1200, 2400, 5000, 100'000, 202'000, 204'000, 208'000, 1'000'000, 15'000'000}) {
@@ -185,20 +185,20 @@ TEST_P(SlideLayout, OfEveryStopOfEveryLesson) {
 
 TEST_P(SlideLayout, OfFreePlay) {
     for (const int servers : {3, 5, 7, 9}) {
-        const QPointer<StagedEnsemble> before = theatre->staged();
+        const QPointer<StagedEnsemble> before = classroom->staged();
         model.setSize(servers, 0);
         ASSERT_TRUE(wait([&] {
-            return before != theatre->staged() && theatre->staged() != nullptr &&
-                   theatre->staged()->scene().voters() == servers;
+            return before != classroom->staged() && classroom->staged() != nullptr &&
+                   classroom->staged()->scene().voters() == servers;
         }));
         checkFreePlay(QStringLiteral("free%1").arg(servers));
         StagedEnsemble::Links between;
         for (Sid low = 1; low <= servers / 2 + 1; ++low)
             for (Sid high = servers / 2 + 2; high <= servers; ++high)
                 between.emplace_back(low, high);
-        theatre->staged()->setLinks(between, true);
+        classroom->staged()->setLinks(between, true);
         ASSERT_TRUE(
-            wait([&] { return theatre->staged()->recording().links().size() == 2 * between.size(); }));
+            wait([&] { return classroom->staged()->recording().links().size() == 2 * between.size(); }));
         checkFreePlay(QStringLiteral("free%1-split").arg(servers));
     }
 }

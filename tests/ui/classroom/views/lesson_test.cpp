@@ -1,5 +1,5 @@
 // Tests lessons in the normal window.
-#include "tests/ui/classroom/views/theatre_fixture.h"
+#include "tests/ui/classroom/views/classroom_fixture.h"
 
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/lesson_panel.h"
@@ -16,9 +16,9 @@
 namespace viv::test {
 namespace {
 
-class LessonWindow : public TheatreFixture {
+class LessonWindow : public ClassroomFixture {
   protected:
-    LessonPanel& panel() const { return *theatre->findChild<LessonPanel*>(); }
+    LessonPanel& panel() const { return *classroom->findChild<LessonPanel*>(); }
     QPushButton& mainButton() const { return child<QPushButton>("continue"); }
     // Returns true if a label of the panel starts with this text and is not covered or scrolled away.
     bool showsWhole(const char* start) const {
@@ -52,7 +52,7 @@ TEST_F(LessonWindow, TheRemoteWorksWhicheverWidgetHasTheFocus) {
     press("Alt+H PgDown PgDown");
     int tried = 0;
     QList<QPointer<QWidget>> widgets; // A question's widgets are recreated.
-    for (QWidget* each : theatre->findChildren<QWidget*>())
+    for (QWidget* each : classroom->findChildren<QWidget*>())
         if (each->isVisible() && each->isEnabled() && each->focusPolicy() != Qt::NoFocus) widgets += each;
     for (const QPointer<QWidget>& each : widgets) {
         if (!each) continue;
@@ -103,12 +103,12 @@ TEST_F(LessonWindow, EachStepSelectsItsView) {
     EXPECT_EQ(lesson().step(), 1U);
     EXPECT_EQ(view.view(), View::Logs);
     model.choose(0);
-    ASSERT_TRUE(wait([&] { return theatre->lesson() == nullptr; }));
+    ASSERT_TRUE(wait([&] { return classroom->lesson() == nullptr; }));
     EXPECT_FALSE(child<QToolButton>("view-clients").isEnabled());
 }
 
 TEST_F(LessonWindow, TheTimelineOfMessagesIsCollapsibleAndResizable) {
-    const auto& messages = *theatre->findChild<HappenedView*>();
+    const auto& messages = *classroom->findChild<HappenedView*>();
     EXPECT_FALSE(messages.isVisible());
     saveScreenshot("free");
     window.resize(1900, 950);
@@ -118,10 +118,10 @@ TEST_F(LessonWindow, TheTimelineOfMessagesIsCollapsibleAndResizable) {
     EXPECT_FALSE(messages.isVisible());
     window.resize(kProjectorPage);
     child<QToolButton>("messages").click();
-    ASSERT_TRUE(wait([&] { return messages.isVisible() && theatre->size() == kProjectorPage; }));
+    ASSERT_TRUE(wait([&] { return messages.isVisible() && classroom->size() == kProjectorPage; }));
     saveScreenshot("messages");
     const int before = messages.height();
-    QWidget* const divider = theatre->findChild<QSplitter*>()->handle(1);
+    QWidget* const divider = classroom->findChild<QSplitter*>()->handle(1);
     QTest::mousePress(divider, Qt::LeftButton, {}, {50, 2});
     QTest::mouseMove(divider, {50, -78});
     QTest::mouseRelease(divider, Qt::LeftButton, {}, {50, 2});
@@ -129,10 +129,10 @@ TEST_F(LessonWindow, TheTimelineOfMessagesIsCollapsibleAndResizable) {
 }
 
 TEST_F(LessonWindow, FitsASmallScreen) {
-    const auto fits = [&] { return theatre->minimumSizeHint().expandedTo(kSmallPage) == kSmallPage; };
+    const auto fits = [&] { return classroom->minimumSizeHint().expandedTo(kSmallPage) == kSmallPage; };
     window.resize(kSmallPage);
     EXPECT_TRUE(wait(fits));
-    for (const QSpinBox* each : theatre->findChildren<QSpinBox*>())
+    for (const QSpinBox* each : classroom->findChildren<QSpinBox*>())
         EXPECT_EQ(each->buttonSymbols(), QAbstractSpinBox::UpDownArrows);
     saveScreenshot("small-free");
     std::string manySteps = kTwoQuestions;

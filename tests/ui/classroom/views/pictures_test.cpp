@@ -3,8 +3,8 @@
 #include "tests/ui/classroom/views/staging.h"
 #include "tests/ui/support/many_votes.h"
 
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/happened_view.h"
-#include "ui/classroom/views/stage_view.h"
 #include "ui/classroom/views/time_bar.h"
 #include "ui/common/views/style.h"
 
@@ -38,12 +38,12 @@ class Page : public QWidget {
         time.show(staged);
     }
 
-    StageView stage;
+    DiagramView stage;
     HappenedView happened;
     TimeBar time;
 };
 
-class TheatrePictures : public testing::TestWithParam<std::string> {
+class ClassroomPictures : public testing::TestWithParam<std::string> {
   protected:
     void SetUp() override { applyTheme(*qApp, *themeNamed(QString::fromStdString(GetParam()))); }
 
@@ -54,7 +54,7 @@ class TheatrePictures : public testing::TestWithParam<std::string> {
         ASSERT_FALSE(picture.isNull());
         const QString folder = qEnvironmentVariable("VIV_PICTURES");
         if (folder.isEmpty()) return;
-        const QString file = QStringLiteral("theatre-%1-%2.png")
+        const QString file = QStringLiteral("classroom-%1-%2.png")
                                  .arg(QString::fromLatin1(name), QString::fromStdString(GetParam()));
         EXPECT_TRUE(picture.save(QDir(folder).filePath(file)));
         page.show(nullptr);
@@ -63,7 +63,7 @@ class TheatrePictures : public testing::TestWithParam<std::string> {
     Page page;
 };
 
-TEST_P(TheatrePictures, OfFiveServersOneAfterAnother) {
+TEST_P(ClassroomPictures, OfFiveServersOneAfterAnother) {
     Staging five(5);
     five.start({1});
     five.go(300);
@@ -85,7 +85,7 @@ TEST_P(TheatrePictures, OfFiveServersOneAfterAnother) {
     take(five, "led");
 }
 
-TEST_P(TheatrePictures, OfASplitRoom) {
+TEST_P(ClassroomPictures, OfASplitRoom) {
     Staging some(7, 2);
     some.start({1, 2, 3, 4, 5, 6, 7, 8, 9});
     some.go(1500);
@@ -101,7 +101,7 @@ TEST_P(TheatrePictures, OfASplitRoom) {
     take(some, "split-later");
 }
 
-INSTANTIATE_TEST_SUITE_P(All, TheatrePictures, testing::Values("light", "dark", "contrast"),
+INSTANTIATE_TEST_SUITE_P(All, ClassroomPictures, testing::Values("light", "dark", "contrast"),
                          [](const auto& test) { return test.param; });
 
 // Counts translated texts. A full redraw of the timeline formats its time labels again.

@@ -1,5 +1,5 @@
 // Tests presentation mode and the keys of a presentation remote.
-#include "tests/ui/classroom/views/theatre_fixture.h"
+#include "tests/ui/classroom/views/classroom_fixture.h"
 
 #include "lesson/shipped.h"
 #include "ui/classroom/views/stage_acts.h"
@@ -15,19 +15,19 @@
 namespace viv::test {
 namespace {
 
-class Presentation : public TheatreFixture {
+class Presentation : public ClassroomFixture {
   protected:
     bool says(const char* key, const char* part) const {
         return textWithKey(view, key).find(part) != std::string::npos;
     }
     QWidget& controls() const {
-        return *theatre->findChild<QWidget*>(QStringLiteral("card"), Qt::FindDirectChildrenOnly);
+        return *classroom->findChild<QWidget*>(QStringLiteral("card"), Qt::FindDirectChildrenOnly);
     }
     // Plays the whole course, which Page Down also leads from one lesson to the next.
     void pageThroughEveryLesson(bool countsHands) {
         for (const auto& shipped : zk::lesson::shipped()) {
             SCOPED_TRACE(std::string(shipped.name));
-            const QPointer<LessonPlay> current = theatre->lesson();
+            const QPointer<LessonPlay> current = classroom->lesson();
             ASSERT_EQ(lesson().countsHands(), countsHands);
             ASSERT_EQ(lesson().lesson().title, zk::lesson::read(shipped.text).lesson.title);
             for (std::size_t left = 4 * lesson().lesson().steps.size(); !lesson().isFinished(); --left) {
@@ -35,7 +35,7 @@ class Presentation : public TheatreFixture {
                 press("PgDown");
                 ASSERT_EQ(lesson().problem().english(), "");
                 ASSERT_TRUE(lesson().answered().hands.empty());
-                if (theatre->isWindow()) { // The counts and the notices must not shrink the diagram.
+                if (classroom->isWindow()) { // The counts and the notices must not shrink the diagram.
                     EXPECT_EQ(itemWithKey(view, "band").bounds, QRectF(0, 570, 1280, 150)) << lesson().step();
                 }
             }
@@ -50,14 +50,14 @@ TEST_F(Presentation, PageDownAloneFinishesEveryLessonWhileHandsAreCounted) {
     ASSERT_TRUE(wait([&] { return isReady(); }));
     press("Alt+H");
     present();
-    theatre->setUpdatesEnabled(false); // Painting would take most of the time.
+    classroom->setUpdatesEnabled(false); // Painting would take most of the time.
     pageThroughEveryLesson(true);
 }
 
 TEST_F(Presentation, PageDownAloneFinishesEveryLessonInTheWindow) {
     model.teachFirst();
     ASSERT_TRUE(wait([&] { return isReady(); }));
-    theatre->setUpdatesEnabled(false);
+    classroom->setUpdatesEnabled(false);
     pageThroughEveryLesson(false);
 }
 
@@ -74,7 +74,7 @@ TEST_F(Presentation, ShowsOnlyTheSlideAtAnyResolution) {
     for (const auto& [pixels, units] :
          {std::pair(QSize(1366, 768), QSize(1281, 720)), std::pair(QSize(1920, 1080), QSize(1280, 720)),
           std::pair(QSize(1024, 768), QSize(1024, 768))}) {
-        theatre->resize(pixels);
+        classroom->resize(pixels);
         EXPECT_TRUE(wait([&, size = pixels] { return view.size() == size; }));
         EXPECT_EQ(view.frame().size.toSize(), units);
         EXPECT_EQ(textWithKey(view, "title"), "Two questions");
@@ -82,8 +82,8 @@ TEST_F(Presentation, ShowsOnlyTheSlideAtAnyResolution) {
     }
     saveScreenshot("slide-4x3");
     press("Esc");
-    EXPECT_FALSE(theatre->isWindow());
-    EXPECT_TRUE(wait([&] { return theatre->size() == window.size(); }));
+    EXPECT_FALSE(classroom->isWindow());
+    EXPECT_TRUE(wait([&] { return classroom->size() == window.size(); }));
     EXPECT_EQ(textWithKey(view, "caption"), "");
     EXPECT_TRUE(child<QWidget>("continue").isVisible());
 }
@@ -127,7 +127,7 @@ TEST_F(Presentation, ReturnsToASuspendedLesson) {
     press("PgDown");
     EXPECT_TRUE(wait([&] { return isReady() && !lesson().isLeft(); }));
     EXPECT_EQ(lesson().step(), 1U);
-    EXPECT_TRUE(view.hasFocus() && view.size() == theatre->size());
+    EXPECT_TRUE(view.hasFocus() && view.size() == classroom->size());
 }
 
 TEST_F(Presentation, ShowsAFailedStepAndAllOfALongText) {
@@ -145,16 +145,16 @@ TEST_F(Presentation, ShowsAFailedStepAndAllOfALongText) {
 
 TEST_F(Presentation, WorksWithoutALesson) {
     present();
-    Playback& playback = theatre->staged()->playback();
+    Playback& playback = classroom->staged()->playback();
     press("Space V");
     EXPECT_FALSE(playback.plays());
     EXPECT_EQ(view.view(), View::Logs);
     EXPECT_EQ(textWithKey(view, "playback"), "Paused");
     press("V V PgDown");
     EXPECT_EQ(view.view(), View::Votes);
-    EXPECT_TRUE(wait([&] { return playback.moment() > theatre->staged()->recording().start(); }));
+    EXPECT_TRUE(wait([&] { return playback.moment() > classroom->staged()->recording().start(); }));
     EXPECT_FALSE(controls().isVisible());
-    QTest::mouseMove(theatre->windowHandle(), {300, 300});
+    QTest::mouseMove(classroom->windowHandle(), {300, 300});
     EXPECT_TRUE(controls().isVisible());
     saveScreenshot("slide-free");
     press(".");
@@ -162,20 +162,20 @@ TEST_F(Presentation, WorksWithoutALesson) {
         playback.advance(std::chrono::milliseconds(200));
         return says("playback", "Skipping idle time");
     }));
-    model.replay(theatre->staged()->kept(), QStringLiteral("file"));
+    model.replay(classroom->staged()->kept(), QStringLiteral("file"));
     EXPECT_EQ(textWithKey(view, "title"), "Replay");
 }
 
 TEST_F(Presentation, ShowsConfirmationsAndErrors) {
     present();
-    Question& question = theatre->findChild<StageActs*>()->question();
+    Question& question = classroom->findChild<StageActs*>()->question();
     bool confirmed = false;
     question.ask(
         QStringLiteral("Wipe the disk?"), QStringLiteral("Wipe"), [&] { confirmed = true; },
         Question::Focus::Takes);
-    Q_EMIT theatre->said(QStringLiteral("It failed."));
+    Q_EMIT classroom->said(QStringLiteral("It failed."));
     EXPECT_TRUE(question.isVisible());
-    EXPECT_TRUE(theatre->findChild<QuietMessage*>()->isVisible());
+    EXPECT_TRUE(classroom->findChild<QuietMessage*>()->isVisible());
     saveScreenshot("slide-confirmation");
     press("Space");
     EXPECT_TRUE(confirmed);
@@ -193,7 +193,7 @@ TEST_F(Presentation, ErasesTheDrawingBeforeEChoosesAnAnswer) {
     QTest::mouseMove(&ink, {120, 190});
     QTest::mouseRelease(&ink, Qt::LeftButton, {}, {120, 190});
     press("Esc"); // Turns off the pen and keeps the drawing.
-    EXPECT_TRUE(theatre->isWindow() && ink.isVisible());
+    EXPECT_TRUE(classroom->isWindow() && ink.isVisible());
     press("E");
     EXPECT_FALSE(ink.isVisible() || lesson().answered().revealed);
     press("E");

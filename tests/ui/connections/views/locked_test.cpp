@@ -12,7 +12,7 @@
 #include "tree/path.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/views/changes_panel.h"
-#include "ui/classroom/views/theatre.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/views/connections_panel.h"
 #include "ui/labs/views/ensemble_panel.h"
@@ -107,7 +107,7 @@ class Locked : public LabWindow {
         if (isOutside(name) || (!only.isEmpty() && name != only)) return false;
         for (; one != nullptr; one = one->parent())
             if (qobject_cast<const EnsemblePanel*>(one) != nullptr ||
-                qobject_cast<const Theatre*>(one) != nullptr ||
+                qobject_cast<const ClassroomPage*>(one) != nullptr ||
                 qobject_cast<const ConnectionsPanel*>(one) != nullptr)
                 return false;
         return true;

@@ -2,7 +2,7 @@
 #include "tests/ui/support/fake_window.h"
 #include "tests/ui/support/lab_window.h"
 
-#include "ui/classroom/views/theatre.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/common/views/table.h"
 #include "ui/faults/models/lab_session_list.h"
 #include "ui/faults/views/fault_bar.h"
@@ -189,7 +189,7 @@ TEST_F(FaultsWindow, TheSessionsPageStallsAndDelaysASession) {
     press("applyFault");
     ASSERT_TRUE(barShows(ofApp("latency 300 ms, jitter 20 ms"))) << bar();
     EXPECT_GE(create("/slow"), 299);
-    for (QWidget* workspace : std::vector<QWidget*>{nullptr, window().findChild<Theatre*>()}) {
+    for (QWidget* workspace : std::vector<QWidget*>{nullptr, window().findChild<ClassroomPage*>()}) {
         window().showWorkspace(workspace);
         EXPECT_NE(bar(), "");
     }
@@ -198,21 +198,21 @@ TEST_F(FaultsWindow, TheSessionsPageStallsAndDelaysASession) {
 }
 
 TEST_F(FaultsWindow, PresentationModeListsAndClearsTheFaults) {
-    Theatre& theatre = *window().findChild<Theatre*>();
-    window().showWorkspace(&theatre);
+    ClassroomPage& classroom = *window().findChild<ClassroomPage*>();
+    window().showWorkspace(&classroom);
     console->lab()->faults().slowDisk(leader, std::chrono::milliseconds(5));
     ASSERT_TRUE(wait([&] { return !bar().empty(); }));
     const QString listed = fromUtf8(bar());
-    EXPECT_EQ(shownChild<QLabel>(theatre, "faultList"), nullptr) << "the window has the only list";
-    theatre.findChild<QToolButton*>(QStringLiteral("present"))->click();
-    ASSERT_TRUE(theatre.isWindow());
-    const QLabel* const list = shownChild<QLabel>(theatre, "faultList");
+    EXPECT_EQ(shownChild<QLabel>(classroom, "faultList"), nullptr) << "the window has the only list";
+    classroom.findChild<QToolButton*>(QStringLiteral("present"))->click();
+    ASSERT_TRUE(classroom.isWindow());
+    const QLabel* const list = shownChild<QLabel>(classroom, "faultList");
     ASSERT_NE(list, nullptr);
     EXPECT_EQ(list->text(), listed);
-    shownChild<QPushButton>(theatre, "clearFaults")->click();
+    shownChild<QPushButton>(classroom, "clearFaults")->click();
     EXPECT_TRUE(barShows(""));
     EXPECT_TRUE(console->lab()->faults().view().faults.empty());
-    theatre.close();
+    classroom.close();
 }
 
 TEST_F(FaultsWindow, AServersConnectionsPageDisconnectsASession) {

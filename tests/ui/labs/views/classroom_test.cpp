@@ -2,9 +2,9 @@
 #include "tests/ui/support/lab_window.h"
 
 #include "local/ask_and_wait.h"
+#include "ui/classroom/views/classroom_page.h"
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/record_menu.h"
-#include "ui/classroom/views/stage_view.h"
-#include "ui/classroom/views/theatre.h"
 
 #include <QAction>
 #include <QComboBox>
@@ -29,29 +29,29 @@ class Classroom : public LabWindow {
             return console->lab() != nullptr &&
                    console->lab()->standing().state() == Standing::State::Serving;
         }));
-        theatre = console->window().findChild<Theatre*>();
-        console->window().showWorkspace(theatre);
+        classroom = console->window().findChild<ClassroomPage*>();
+        console->window().showWorkspace(classroom);
         QTest::keyClick(which(), Qt::Key_Down); // below the simulated one
         ASSERT_TRUE(
-            wait([this] { return theatre->staged() != nullptr && !theatre->staged()->isSimulated(); }));
+            wait([this] { return classroom->staged() != nullptr && !classroom->staged()->isSimulated(); }));
     }
     // The ensembles that the classroom offers.
     QComboBox* which() const {
-        for (auto* each : theatre->findChildren<QComboBox*>())
+        for (auto* each : classroom->findChildren<QComboBox*>())
             if (each->accessibleName() == QLatin1String("Ensemble to show")) return each;
         return nullptr;
     }
     // Returns the leader that the classroom shows, or 0.
     Sid leader() const {
-        const Prediction now = theatre->staged()->scene().predict();
+        const Prediction now = classroom->staged()->scene().predict();
         return now.kind == Prediction::Kind::Leads ? now.leader : 0;
     }
 
-    Theatre* theatre = nullptr;
+    ClassroomPage* classroom = nullptr;
 };
 
 TEST_F(Classroom, ShowsWhomTheServersOfALabElectAndWhy) {
-    StagedEnsemble& staged = *theatre->staged();
+    StagedEnsemble& staged = *classroom->staged();
     staged.playback().setSlowness(1);
     ASSERT_TRUE(wait([this] { return leader() != 0; }));
     const Sid first = leader();
@@ -67,7 +67,7 @@ TEST_F(Classroom, ShowsWhomTheServersOfALabElectAndWhy) {
 TEST_F(Classroom, ARecordingOfALabShowsWhatTheLabShowed) {
     QTemporaryDir kept;
     const QString file = kept.filePath(QStringLiteral("class.jsonl"));
-    StagedEnsemble& lab = *theatre->staged();
+    StagedEnsemble& lab = *classroom->staged();
     lab.playback().setSlowness(1);
     ASSERT_TRUE(wait([this] { return leader() != 0; }));
     const Sid first = leader();
@@ -79,18 +79,18 @@ TEST_F(Classroom, ARecordingOfALabShowsWhatTheLabShowed) {
         return std::ranges::none_of(servers, [](const auto& each) { return each.second.isUp(); });
     }));
     bool written = false;
-    QObject::connect(&theatre->records(), &RecordMenu::written, theatre, [&] { written = true; });
-    theatre->records().save(file);
+    QObject::connect(&classroom->records(), &RecordMenu::written, classroom, [&] { written = true; });
+    classroom->records().save(file);
     ASSERT_TRUE(wait([&] { return written; }));
     const zk::recording::Recorded before = lab.kept();
     std::vector<ElectionScene> shown;
     for (const zk::trace::Event& event : before.events)
         shown.push_back(lab.recording().sceneAt(event.at));
-    theatre->records().open(file);
-    ASSERT_TRUE(wait([this] { return !theatre->staged()->isLive(); }));
-    EXPECT_FALSE(theatre->staged()->takesActs());
+    classroom->records().open(file);
+    ASSERT_TRUE(wait([this] { return !classroom->staged()->isLive(); }));
+    EXPECT_FALSE(classroom->staged()->takesActs());
 
-    zk::recording::Recorded after = theatre->staged()->kept();
+    zk::recording::Recorded after = classroom->staged()->kept();
     zk::recording::shift(after, before.start - after.start); // in a file it begins at 0
     Recording later;
     later.begin(after);
@@ -104,7 +104,7 @@ TEST_F(Classroom, ARecordingOfALabShowsWhatTheLabShowed) {
 // Qt ignores a shortcut that two actions share.
 TEST_F(Classroom, EachKeyIsForOneThing) {
     QList<QKeySequence> keys;
-    for (const QAction* each : theatre->actions()) {
+    for (const QAction* each : classroom->actions()) {
         EXPECT_FALSE(keys.contains(each->shortcut())) << each->shortcut().toString().toStdString();
         keys += each->shortcut();
     }
@@ -113,30 +113,30 @@ TEST_F(Classroom, EachKeyIsForOneThing) {
 
 // The main window also uses F5, to reload the tree.
 TEST_F(Classroom, GoesOnAsItWasWhenItsAudienceHasGone) {
-    StageView& picture = theatre->view();
+    DiagramView& picture = classroom->view();
     picture.choose(2);
     QTest::keyClick(&picture, Qt::Key_F5);
-    EXPECT_TRUE(theatre->isWindow());
+    EXPECT_TRUE(classroom->isWindow());
     console->window().resize(console->window().size() + QSize(10, 10));
     QCoreApplication::processEvents();
-    EXPECT_TRUE(theatre->isFullScreen()) << "whatever is laid out in the window behind it";
+    EXPECT_TRUE(classroom->isFullScreen()) << "whatever is laid out in the window behind it";
     EXPECT_EQ(picture.chosen(), 2);
-    QPushButton button(theatre);
+    QPushButton button(classroom);
     QSignalSpy pressed(&button, &QPushButton::clicked);
     QTest::keyClick(&button, Qt::Key_Return); // as in the window
     EXPECT_EQ(pressed.count(), 1);
     QTest::keyClick(&picture, Qt::Key_Escape);
-    EXPECT_FALSE(theatre->isWindow());
+    EXPECT_FALSE(classroom->isWindow());
     EXPECT_EQ(picture.chosen(), 2);
-    EXPECT_TRUE(theatre->staged()->playback().plays());
+    EXPECT_TRUE(classroom->staged()->playback().plays());
 }
 
 TEST_F(Classroom, PlaysNothingWhileNobodySeesIt) {
-    EXPECT_TRUE(theatre->staged()->playback().plays());
+    EXPECT_TRUE(classroom->staged()->playback().plays());
     console->window().showWorkspace(nullptr);
-    EXPECT_FALSE(theatre->staged()->playback().plays());
-    console->window().showWorkspace(theatre);
-    EXPECT_TRUE(theatre->staged()->playback().follows());
+    EXPECT_FALSE(classroom->staged()->playback().plays());
+    console->window().showWorkspace(classroom);
+    EXPECT_TRUE(classroom->staged()->playback().follows());
 }
 
 TEST_F(Classroom, ShowsOfSomebodyElsesEnsembleWhatItsServersAnswer) {
@@ -154,20 +154,20 @@ TEST_F(Classroom, ShowsOfSomebodyElsesEnsembleWhatItsServersAnswer) {
     Connection connection;
     connection.hosts = QString::fromStdString(others->ensemble->view().connectString);
     console->connectTo(options, connection);
-    console->window().showWorkspace(theatre);
+    console->window().showWorkspace(classroom);
     ASSERT_EQ(which()->count(), 3);
     QTest::keyClick(which(), Qt::Key_End);
-    ASSERT_TRUE(wait([this] { return theatre->staged()->isOnlyWatched() && leader() != 0; }));
+    ASSERT_TRUE(wait([this] { return classroom->staged()->isOnlyWatched() && leader() != 0; }));
     const auto servers = others->ensemble->view().servers;
     EXPECT_EQ(servers[std::size_t(leader() - 1)].state, ServerState::Leading);
-    EXPECT_TRUE(theatre->staged()->scene().servers.at(1).inferred);
-    const StagedEnsemble* const staged = theatre->staged();
+    EXPECT_TRUE(classroom->staged()->scene().servers.at(1).inferred);
+    const StagedEnsemble* const staged = classroom->staged();
     console->settings().set(Choice::Language, QStringLiteral("zh_CN")); // Recreates the window.
-    ASSERT_TRUE(wait([this] { return console->window().findChild<Theatre*>() != theatre; }));
-    theatre = console->window().findChild<Theatre*>();
-    EXPECT_EQ(theatre->staged(), staged);
+    ASSERT_TRUE(wait([this] { return console->window().findChild<ClassroomPage*>() != classroom; }));
+    classroom = console->window().findChild<ClassroomPage*>();
+    EXPECT_EQ(classroom->staged(), staged);
     console->closeSession(console->session());
-    EXPECT_EQ(theatre->staged(), nullptr) << "what is closed is not on the stage";
+    EXPECT_EQ(classroom->staged(), nullptr) << "what is closed is not on the stage";
 }
 
 } // namespace

@@ -260,11 +260,11 @@ TEST_F(CompareRecovery, FinishingADeletionKeepsToTheSelectedZnodes) {
             selected.push_back({path, {}, {}, keeper.find(path)->stat});
     });
     {
-        const auto log =
-            zk::undo::OperationLog::begin(zk::undo::History(console->history().path(), "127.0.0.1:2181"),
-                                          {.kind = Operation::Kind::Delete,
-                                           .roots = {"/app/a"},
-                                           .atMs = QDateTime::currentMSecsSinceEpoch()});
+        const auto log = zk::undo::OperationLog::begin(
+            zk::undo::ChangeHistory(console->history().path(), "127.0.0.1:2181"),
+            {.kind = Operation::Kind::Delete,
+             .roots = {"/app/a"},
+             .atMs = QDateTime::currentMSecsSinceEpoch()});
         ASSERT_TRUE(log);
         ASSERT_TRUE((*log)->plan(selected));
     }

@@ -56,7 +56,7 @@ class HealthArchiveTest : public testing::Test {
     static std::size_t points(HealthArchive& archive) {
         std::size_t count = 0;
         archive.history(invented::second(0), invented::second(3000), 3600, &archive,
-                        [&](const zk::health::History& loaded) {
+                        [&](const zk::health::MetricHistory& loaded) {
                             count = loaded.members.empty() ? 0 : loaded.members[0].points.size();
                         });
         settleArchives();

@@ -1,7 +1,7 @@
 // Tests that changing the language keeps everything that is open in the window.
 #include "tests/ui/support/fake_window.h"
 
-#include "ui/classroom/views/theatre.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/tree/views/browser.h"
 #include "ui/window/views/settings_dialog.h"
@@ -80,14 +80,14 @@ TEST_F(LanguageTest, IsChosenInTheSettingsWhichStayOpen) {
 
 TEST_F(LanguageTest, LeavesTheClassroomAsItIs) {
     startLab();
-    auto* theatre = console->window().findChild<Theatre*>();
-    console->window().showWorkspace(theatre);
-    ASSERT_TRUE(wait([&] { return theatre->staged() != nullptr; }));
-    const StagedEnsemble* const staged = theatre->staged();
+    auto* classroom = console->window().findChild<ClassroomPage*>();
+    console->window().showWorkspace(classroom);
+    ASSERT_TRUE(wait([&] { return classroom->staged() != nullptr; }));
+    const StagedEnsemble* const staged = classroom->staged();
     choose(QStringLiteral("zh_CN"));
-    theatre = console->window().findChild<Theatre*>();
-    EXPECT_TRUE(theatre->isVisible());
-    ASSERT_EQ(theatre->staged(), staged);
+    classroom = console->window().findChild<ClassroomPage*>();
+    EXPECT_TRUE(classroom->isVisible());
+    ASSERT_EQ(classroom->staged(), staged);
     EXPECT_TRUE(staged->playback().follows());
 }
 

@@ -2,7 +2,7 @@
 // what they see.
 #include "tests/ui/support/fake_window.h"
 
-#include "ui/classroom/views/theatre.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/common/models/theme.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connect_dialog.h"
@@ -63,7 +63,7 @@ TEST_F(Window, LeadsToTheClassroomFromItsFirstPage) {
     auto* watch = button("Watch an election");
     ASSERT_NE(watch, nullptr);
     watch->click();
-    EXPECT_TRUE(console->window().findChild<Theatre*>()->isVisible());
+    EXPECT_TRUE(console->window().findChild<ClassroomPage*>()->isVisible());
 }
 
 TEST_F(Window, ALabThatCannotBeOpenedIsASentence) {
@@ -152,7 +152,7 @@ TEST_F(Window, TheNextConnectionIsSeenFromTheClassroom) {
     console->connectTo(console->session()->options(), production());
     ASSERT_TRUE(connected());
     MainWindow& window = console->window();
-    window.showWorkspace(window.findChild<Theatre*>());
+    window.showWorkspace(window.findChild<ClassroomPage*>());
     ASSERT_NE(window.workspace(), nullptr);
     QTest::keyClick(&window, Qt::Key_Tab, Qt::ControlModifier);
     EXPECT_EQ(window.workspace(), nullptr);

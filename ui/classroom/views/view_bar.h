@@ -10,19 +10,19 @@ class QToolButton;
 
 namespace viv {
 
-class StageView;
+class DiagramView;
 
 class ViewBar : public QWidget {
     Q_OBJECT
 
   public:
     // The view must outlive the bar.
-    ViewBar(StageView& view, QWidget* parent);
+    ViewBar(DiagramView& view, QWidget* parent);
     QToolButton& messagesButton() { return *messages_; }
     void refresh();
 
   private:
-    StageView& view_;
+    DiagramView& view_;
     QButtonGroup* views_;
     QLabel *status_, *playback_;
     QToolButton* messages_;

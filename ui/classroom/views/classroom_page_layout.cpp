@@ -1,6 +1,8 @@
 // Creates the widgets of the classroom page, lays them out and connects them.
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/comparison.h"
 #include "ui/classroom/views/course_export.h"
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/lesson_panel.h"
@@ -8,10 +10,8 @@
 #include "ui/classroom/views/presenter.h"
 #include "ui/classroom/views/record_menu.h"
 #include "ui/classroom/views/stage_acts.h"
-#include "ui/classroom/views/stage_view.h"
-#include "ui/classroom/views/theatre.h"
-#include "ui/classroom/views/theatre_view_bar.h"
 #include "ui/classroom/views/time_bar.h"
+#include "ui/classroom/views/view_bar.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/quiet_message.h"
@@ -71,8 +71,8 @@ class ArrowSpinBox : public QSpinBox {
 
 } // namespace
 
-Theatre::Theatre(ClassroomModel& model, QWidget* parent)
-    : QWidget(parent), model_(model), panel_(new LessonPanel(*this)), view_(new StageView(this)),
+ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
+    : QWidget(parent), model_(model), panel_(new LessonPanel(*this)), view_(new DiagramView(this)),
       happened_(new HappenedView(this)), time_(new TimeBar(this)) {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
@@ -120,7 +120,7 @@ Theatre::Theatre(ClassroomModel& model, QWidget* parent)
 }
 
 // Creates the diagram with its bar, and below them the collapsible timeline of messages.
-QWidget* Theatre::makeWorkArea() {
+QWidget* ClassroomPage::makeWorkArea() {
     const auto stack = [](QWidget* parent, std::initializer_list<QWidget*> parts) {
         auto* column = new QVBoxLayout(parent);
         column->setContentsMargins(0, 0, 0, 0);
@@ -138,12 +138,12 @@ QWidget* Theatre::makeWorkArea() {
     work->setSizes({700, 300});
     work->setHandleWidth(5);
     work->setChildrenCollapsible(false);
-    connect(&viewBar_->messagesButton(), &QToolButton::clicked, this, &Theatre::showMessages);
-    connect(view_, &StageView::messageRequested, happened_, &HappenedView::open);
+    connect(&viewBar_->messagesButton(), &QToolButton::clicked, this, &ClassroomPage::showMessages);
+    connect(view_, &DiagramView::messageRequested, happened_, &HappenedView::open);
     return work;
 }
 
-void Theatre::addShortcuts() {
+void ClassroomPage::addShortcuts() {
     const auto add = [this](Qt::Key key, auto act) {
         auto* action = new QAction(this);
         action->setShortcut(key);
@@ -161,7 +161,7 @@ void Theatre::addShortcuts() {
 }
 
 // Creates the toolbar, with the choice of ensemble and the actions on it.
-QWidget* Theatre::makeHead() {
+QWidget* ClassroomPage::makeHead() {
     auto* head = new QFrame(this);
     head->setObjectName(QStringLiteral("toolbar"));
     which_ = new QComboBox(head);
@@ -208,7 +208,7 @@ QWidget* Theatre::makeHead() {
     return head;
 }
 
-LessonMenu* Theatre::makeLessonMenu(QWidget* head) {
+LessonMenu* ClassroomPage::makeLessonMenu(QWidget* head) {
     auto* lessons = new LessonMenu(head);
     connect(lessons, &LessonMenu::chosen, this,
             [this](const zk::lesson::Lesson& chosen, const QString& place) {
@@ -216,17 +216,17 @@ LessonMenu* Theatre::makeLessonMenu(QWidget* head) {
             });
     connect(lessons, &LessonMenu::freePlayChosen, this,
             [this] { replaceEnsemble([this] { model_.choose(0); }); });
-    connect(lessons, &LessonMenu::refused, this, &Theatre::said);
-    connect(lessons, &LessonMenu::warned, this, &Theatre::said);
+    connect(lessons, &LessonMenu::refused, this, &ClassroomPage::said);
+    connect(lessons, &LessonMenu::warned, this, &ClassroomPage::said);
     connect(lessons, &LessonMenu::courseExportRequested, this,
             [this] { exportCourseInteractively(*this, model_.stage()); });
     return lessons;
 }
 
-RecordMenu* Theatre::makeRecords(QWidget* head) {
+RecordMenu* ClassroomPage::makeRecords(QWidget* head) {
     auto* records = new RecordMenu(head);
     records->setModel(&model_);
-    connect(view_, &StageView::viewChanged, records, [this, records] { records->setView(view_->view()); });
+    connect(view_, &DiagramView::viewChanged, records, [this, records] { records->setView(view_->view()); });
     connect(records, &RecordMenu::opened, this,
             [this](const auto& recorded, const QString& name) { model_.replay(*recorded, name); });
     connect(records, &RecordMenu::compared, this, [this](const auto& other, const QString& name) {
@@ -237,11 +237,11 @@ RecordMenu* Theatre::makeRecords(QWidget* head) {
     });
     connect(records, &RecordMenu::written, this,
             [this](const QString& file) { done_->tell(tr("Saved to %1").arg(file)); });
-    connect(records, &RecordMenu::failed, this, &Theatre::said);
+    connect(records, &RecordMenu::failed, this, &ClassroomPage::said);
     return records;
 }
 
-QWidget* Theatre::makeFaultArea() {
+QWidget* ClassroomPage::makeFaultArea() {
     auto* area = new QWidget(this);
     faults_ = new FaultBar(area);
     for (QPushButton* button : faults_->findChildren<QPushButton*>())
@@ -256,29 +256,29 @@ QWidget* Theatre::makeFaultArea() {
     return area;
 }
 
-void Theatre::setLabs(const std::vector<OpenLab*>& labs) {
+void ClassroomPage::setLabs(const std::vector<OpenLab*>& labs) {
     faults_->setLabs(labs);
 }
 
-void Theatre::makePresenter() {
+void ClassroomPage::makePresenter() {
     presenter_ = new Presenter(*this, *view_, panel_->countHands());
     presenter_->enlargeWhilePresenting(acts_->question());
     presenter_->enlargeWhilePresenting(*done_);
     presenter_->enlargeWhilePresenting(*faults_);
-    connect(presenter_, &Presenter::stepRequested, this, &Theatre::step);
+    connect(presenter_, &Presenter::stepRequested, this, &ClassroomPage::step);
     connect(presenter_, &Presenter::playRequested, time_, &TimeBar::playOrPause);
-    connect(presenter_, &Presenter::moved, this, &Theatre::takeFocus);
+    connect(presenter_, &Presenter::moved, this, &ClassroomPage::takeFocus);
     connect(presenter_, &Presenter::aboutToMove, this, [this](bool presenting) {
         presenting_ = presenting;
         arrange();
     });
     // The window that normally shows errors is covered during a presentation.
-    connect(this, &Theatre::said, done_, [this](const QString& sentence) {
+    connect(this, &ClassroomPage::said, done_, [this](const QString& sentence) {
         if (presenting_) done_->tell(sentence);
     });
 }
 
-QWidget* Theatre::makePresentButton(QWidget* head) {
+QWidget* ClassroomPage::makePresentButton(QWidget* head) {
     auto* present = new QToolButton(head);
     present->setObjectName(QStringLiteral("present"));
     present->setIcon(icon(QStringLiteral("present")));
@@ -290,7 +290,7 @@ QWidget* Theatre::makePresentButton(QWidget* head) {
     return present;
 }
 
-QWidget* Theatre::makeFilters() {
+QWidget* ClassroomPage::makeFilters() {
     auto* bar = new QWidget(this);
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(16, 6, 16, 4);

@@ -1,4 +1,4 @@
-// StageView is the interactive view of the classroom's diagram. A click or the arrow keys select a server,
+// DiagramView is the interactive view of the classroom's diagram. A click or the arrow keys select a server,
 // and the context menu lists the actions on it. Dragging across links cuts or restores them. In presentation
 // mode, the view shows the whole slide.
 #pragma once
@@ -14,11 +14,11 @@
 
 namespace viv {
 
-class StageView : public Picture {
+class DiagramView : public Picture {
     Q_OBJECT
 
   public:
-    explicit StageView(QWidget* parent = nullptr);
+    explicit DiagramView(QWidget* parent = nullptr);
     // Shows an ensemble. Null clears the view.
     void show(StagedEnsemble* staged);
     // Sets the lesson that runs on the ensemble, or null. A lesson starts without a selected server.

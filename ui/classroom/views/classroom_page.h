@@ -1,4 +1,4 @@
-// Theatre is the classroom page. It contains the diagram, the lesson's sidebar, the timeline of messages and
+// ClassroomPage contains the diagram, the lesson's sidebar, the timeline of messages and
 // the playback controls. It shows a simulated ensemble with or without a lesson, an open lab or connection,
 // or a recording.
 #pragma once
@@ -28,26 +28,26 @@ class Presenter;
 class QuietMessage;
 class RecordMenu;
 class StageActs;
-class StageView;
+class DiagramView;
 class TimeBar;
 class ViewBar;
 
-class Theatre : public QWidget {
+class ClassroomPage : public QWidget {
     Q_OBJECT
 
   public:
     // The model must outlive the widget.
-    explicit Theatre(ClassroomModel& model, QWidget* parent = nullptr);
-    ~Theatre() override;
+    explicit ClassroomPage(ClassroomModel& model, QWidget* parent = nullptr);
+    ~ClassroomPage() override;
 
     ClassroomModel& model() { return model_; }
     // Copies the position in the list of lessons from the classroom page of a previous window.
-    void takeOver(const Theatre& former);
+    void takeOver(const ClassroomPage& former);
     // Sets the labs whose active faults are listed in presentation mode, which covers the window's own list.
     void setLabs(const std::vector<OpenLab*>& labs);
     // Returns the ensemble that is shown, or null if there is none.
     StagedEnsemble* staged() const { return model_.staged(); }
-    StageView& view() { return *view_; }
+    DiagramView& view() { return *view_; }
     RecordMenu& records() { return *records_; }
     Comparison& comparison() { return *comparison_; }
     // Returns the current lesson, or null if there is none.
@@ -93,7 +93,7 @@ class Theatre : public QWidget {
     QLabel* empty_;
     LessonMenu* lessons_;
     LessonPanel* panel_;
-    StageView* view_;
+    DiagramView* view_;
     StageActs* acts_;
     RecordMenu* records_;
     Presenter* presenter_;

@@ -1,7 +1,7 @@
-#include "ui/classroom/views/theatre_view_bar.h"
+#include "ui/classroom/views/view_bar.h"
 
 #include "ui/classroom/models/meanings.h"
-#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/plain_text.h"
@@ -14,7 +14,7 @@
 
 namespace viv {
 
-ViewBar::ViewBar(StageView& view, QWidget* parent)
+ViewBar::ViewBar(DiagramView& view, QWidget* parent)
     : QWidget(parent), view_(view), views_(new QButtonGroup(this)), status_(new CutLabel(this)),
       playback_(new CutLabel(this)), messages_(new QToolButton(this)) {
     auto* row = new QHBoxLayout(this);
@@ -50,8 +50,8 @@ ViewBar::ViewBar(StageView& view, QWidget* parent)
     row->addSpacing(8);
     row->addWidget(messages_);
     connect(views_, &QButtonGroup::idClicked, this, [this](int id) { view_.setView(View(id)); });
-    connect(&view, &StageView::viewChanged, this, &ViewBar::refresh);
-    connect(&view, &StageView::statusChanged, this, &ViewBar::refresh);
+    connect(&view, &DiagramView::viewChanged, this, &ViewBar::refresh);
+    connect(&view, &DiagramView::statusChanged, this, &ViewBar::refresh);
     refresh();
 }
 

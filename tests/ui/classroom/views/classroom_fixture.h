@@ -6,8 +6,8 @@
 #include "tests/ui/support/patience.h"
 
 #include "lesson/reader.h"
-#include "ui/classroom/views/stage_view.h"
-#include "ui/classroom/views/theatre.h"
+#include "ui/classroom/views/classroom_page.h"
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/common/views/style.h"
 
 #include <gtest/gtest.h>
@@ -25,13 +25,13 @@
 namespace viv::test {
 
 // Returns the item of the view's frame that has this key, or an empty item.
-inline FrameItem itemWithKey(const StageView& view, const char* key) {
+inline FrameItem itemWithKey(const DiagramView& view, const char* key) {
     const auto found = std::ranges::find(view.frame().items, QString::fromLatin1(key), &FrameItem::key);
     return found == view.frame().items.end() ? FrameItem() : *found;
 }
 
 // Returns the texts of that item, separated by spaces.
-inline std::string textWithKey(const StageView& view, const char* key) {
+inline std::string textWithKey(const DiagramView& view, const char* key) {
     QStringList texts;
     for (const Shape& shape : itemWithKey(view, key).shapes)
         if (shape.kind == Shape::Kind::Text) texts += shape.text;
@@ -39,7 +39,7 @@ inline std::string textWithKey(const StageView& view, const char* key) {
 }
 
 // Returns the first link between two servers, in widget coordinates.
-inline QLine firstLinkOf(const StageView& view) {
+inline QLine firstLinkOf(const DiagramView& view) {
     for (const FrameItem& item : view.frame().items)
         if (item.peer)
             return {view.toWidget(item.shapes.front().points.front()),
@@ -47,7 +47,7 @@ inline QLine firstLinkOf(const StageView& view) {
     return {};
 }
 
-class TheatreFixture : public testing::Test {
+class ClassroomFixture : public testing::Test {
   protected:
     // The size of the page in a window that fills a screen of 1280×720 or 960×540 pixels.
     static constexpr QSize kProjectorPage{1272, 604}, kSmallPage{952, 424};
@@ -72,15 +72,15 @@ steps:
   - {title: A lock, text: Client A creates /lock., show: clients, do: [A: create -e /lock mine]}
 )";
 
-    TheatreFixture() : model(stage), theatre(new Theatre(model, &window)), view(theatre->view()) {
+    ClassroomFixture() : model(stage), classroom(new ClassroomPage(model, &window)), view(classroom->view()) {
         if (qApp->styleSheet().isEmpty()) applyTheme(*qApp, *themeNamed(QStringLiteral("light")));
         auto* row = new QHBoxLayout(&window);
         row->setContentsMargins(0, 0, 0, 0);
-        row->addWidget(theatre);
+        row->addWidget(classroom);
         window.resize(kProjectorPage);
         window.show();
         window.activateWindow();
-        EXPECT_TRUE(wait([this] { return window.isActiveWindow() && theatre->staged() != nullptr; }));
+        EXPECT_TRUE(wait([this] { return window.isActiveWindow() && classroom->staged() != nullptr; }));
     }
 
     // Unlike QTest::qWaitFor(), this wakes up for every event, which matters for hundreds of short waits.
@@ -95,49 +95,49 @@ steps:
         }
         return true;
     }
-    LessonPlay& lesson() const { return *theatre->lesson(); }
-    bool isReady() const { return theatre->lesson() != nullptr && !lesson().isBusy(); }
+    LessonPlay& lesson() const { return *classroom->lesson(); }
+    bool isReady() const { return classroom->lesson() != nullptr && !lesson().isBusy(); }
     void teach(const std::string& text) {
         const auto read = zk::lesson::read(text);
         ASSERT_TRUE(read.faults.empty()) << read.faults.front().what;
-        const QPointer<LessonPlay> before = theatre->lesson();
+        const QPointer<LessonPlay> before = classroom->lesson();
         model.teach(read.lesson, QStringLiteral("mine.yaml"));
         ASSERT_TRUE(wait([&] { return before.isNull() && isReady(); }));
-        theatre->staged()->playback().pause(); // Only the test moves the lesson.
+        classroom->staged()->playback().pause(); // Only the test moves the lesson.
     }
     // Sends each of these keys, such as "1 7 Tab", to the widget that has the focus.
     void press(const char* keys) {
         for (const QString& key : QString::fromLatin1(keys).split(QLatin1Char(' '))) {
             QWidget* const focused = QApplication::focusWidget();
-            QTest::keySequence(focused != nullptr ? focused : theatre, QKeySequence(key));
+            QTest::keySequence(focused != nullptr ? focused : classroom, QKeySequence(key));
         }
-        EXPECT_TRUE(wait([this] { return theatre->lesson() == nullptr || isReady(); }));
+        EXPECT_TRUE(wait([this] { return classroom->lesson() == nullptr || isReady(); }));
     }
     void present(QSize screen = {1280, 720}) {
         view.setFocus();
         press("F5");
-        ASSERT_TRUE(wait([this] { return QApplication::activeWindow() == theatre && view.hasFocus(); }));
-        theatre->resize(screen);
+        ASSERT_TRUE(wait([this] { return QApplication::activeWindow() == classroom && view.hasFocus(); }));
+        classroom->resize(screen);
         ASSERT_TRUE(wait([&] { return view.size() == screen; }));
     }
     template <class Widget>
     Widget& child(const char* name) const {
-        return *theatre->findChild<Widget*>(QString::fromLatin1(name));
+        return *classroom->findChild<Widget*>(QString::fromLatin1(name));
     }
     void saveScreenshot(const char* name) const {
         const QString folder = qEnvironmentVariable("VIV_PICTURES");
         if (folder.isEmpty()) return;
         for (int level = 0; level < 8; ++level) // Each pass updates one level of layouts.
             QCoreApplication::processEvents();
-        const QString file = QStringLiteral("theatre-%1.png").arg(QString::fromLatin1(name));
-        EXPECT_TRUE(theatre->grab().save(QDir(folder).filePath(file)));
+        const QString file = QStringLiteral("classroom-%1.png").arg(QString::fromLatin1(name));
+        EXPECT_TRUE(classroom->grab().save(QDir(folder).filePath(file)));
     }
 
     SimulatedStage stage;
     ClassroomModel model;
     QWidget window;
-    Theatre* theatre;
-    StageView& view;
+    ClassroomPage* classroom;
+    DiagramView& view;
 };
 
 } // namespace viv::test

@@ -1,7 +1,8 @@
-#include "ui/classroom/views/theatre.h"
+#include "ui/classroom/views/classroom_page.h"
 
 #include "ui/bridge/text.h"
 #include "ui/classroom/views/comparison.h"
+#include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/lesson_panel.h"
@@ -9,9 +10,8 @@
 #include "ui/classroom/views/presenter.h"
 #include "ui/classroom/views/record_menu.h"
 #include "ui/classroom/views/stage_acts.h"
-#include "ui/classroom/views/stage_view.h"
-#include "ui/classroom/views/theatre_view_bar.h"
 #include "ui/classroom/views/time_bar.h"
+#include "ui/classroom/views/view_bar.h"
 
 #include <QComboBox>
 #include <QLabel>
@@ -29,16 +29,16 @@ namespace {
 constexpr int kPageHeightForMessages = 720; // On a lower page, the timeline of messages starts collapsed.
 }
 
-Theatre::~Theatre() {
+ClassroomPage::~ClassroomPage() {
     if (viewing_) model_.removeViewer();
 }
 
-void Theatre::followModel() {
-    connect(&model_, &ClassroomModel::sourcesChanged, this, &Theatre::showSources);
-    connect(&model_, &ClassroomModel::currentChanged, this, &Theatre::showCurrent);
-    connect(&model_, &ClassroomModel::ensembleChanged, this, &Theatre::showEnsemble);
-    connect(&model_, &ClassroomModel::lessonChanged, this, &Theatre::showLesson);
-    connect(&model_, &ClassroomModel::actionRefused, this, &Theatre::said);
+void ClassroomPage::followModel() {
+    connect(&model_, &ClassroomModel::sourcesChanged, this, &ClassroomPage::showSources);
+    connect(&model_, &ClassroomModel::currentChanged, this, &ClassroomPage::showCurrent);
+    connect(&model_, &ClassroomModel::ensembleChanged, this, &ClassroomPage::showEnsemble);
+    connect(&model_, &ClassroomModel::lessonChanged, this, &ClassroomPage::showLesson);
+    connect(&model_, &ClassroomModel::actionRefused, this, &ClassroomPage::said);
     // The Recording menu warns about unsaved notes only for recordings that were passed to its show().
     for (StagedEnsemble* each : {model_.hiddenRecording(), model_.staged()})
         records_->show(each);
@@ -48,11 +48,11 @@ void Theatre::followModel() {
     showLesson();
 }
 
-void Theatre::takeOver(const Theatre& former) {
+void ClassroomPage::takeOver(const ClassroomPage& former) {
     lessons_->takeOver(*former.lessons_);
 }
 
-void Theatre::showSources() {
+void ClassroomPage::showSources() {
     using Kind = ClassroomModel::Source::Kind;
     which_->clear();
     for (const ClassroomModel::Source& source : model_.sources()) {
@@ -67,7 +67,7 @@ void Theatre::showSources() {
 }
 
 // The number of servers can be chosen only for a simulation without a lesson.
-void Theatre::showCurrent() {
+void ClassroomPage::showCurrent() {
     which_->setCurrentIndex(model_.current());
     const bool free = lesson() == nullptr && model_.current() == 0;
     for (const auto& [box, count] :
@@ -79,13 +79,13 @@ void Theatre::showCurrent() {
 }
 
 // Calls `replace`, after a confirmation if unsaved notes would be lost. A recording from a file is kept.
-void Theatre::replaceEnsemble(const std::function<void()>& replace) {
+void ClassroomPage::replaceEnsemble(const std::function<void()>& replace) {
     if (staged() == nullptr || staged()->recording().isOver() || !staged()->hasNewNotes()) return replace();
     showCurrent(); // The toolbar must not show the new choice if the user declines.
     records_->letGo(replace);
 }
 
-void Theatre::showEnsemble() {
+void ClassroomPage::showEnsemble() {
     using enum ClassroomModel::Problem;
     comparison_->end();
     if (viewing_) present(staged());
@@ -100,7 +100,7 @@ void Theatre::showEnsemble() {
     }
 }
 
-void Theatre::showLesson() {
+void ClassroomPage::showLesson() {
     if (lesson() != nullptr) {
         wantsMessages_.reset();
         connect(lesson(), &LessonPlay::changed, viewBar_, &ViewBar::refresh);
@@ -115,7 +115,7 @@ void Theatre::showLesson() {
 }
 
 // Shows and hides the parts of the page. In presentation mode, only the view remains.
-void Theatre::arrange() {
+void ClassroomPage::arrange() {
     const bool showsMessages =
         wantsMessages_.value_or(lesson() == nullptr && height() >= kPageHeightForMessages);
     for (QWidget* each : std::initializer_list<QWidget*>{head_, viewBar_, time_})
@@ -127,40 +127,40 @@ void Theatre::arrange() {
     viewBar_->messagesButton().setChecked(showsMessages);
 }
 
-void Theatre::showMessages(bool shown) {
+void ClassroomPage::showMessages(bool shown) {
     wantsMessages_ = shown;
     arrange();
 }
 
-void Theatre::takeFocus() {
+void ClassroomPage::takeFocus() {
     panel_->isVisible() ? panel_->takeFocus() : view_->setFocus();
 }
 
 // The presenter hides and shows this widget to move it to a window of its own. Those events must not add or
 // remove a viewer of the model.
-void Theatre::showEvent(QShowEvent* event) {
+void ClassroomPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     if (!presenter_->isOn()) setViewing(true);
 }
 
-void Theatre::hideEvent(QHideEvent* event) {
+void ClassroomPage::hideEvent(QHideEvent* event) {
     QWidget::hideEvent(event);
     if (!presenter_->isOn()) setViewing(false);
 }
 
-void Theatre::resizeEvent(QResizeEvent* event) {
+void ClassroomPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     arrange();
 }
 
-void Theatre::setViewing(bool viewing) {
+void ClassroomPage::setViewing(bool viewing) {
     if (viewing == viewing_) return;
     viewing_ = viewing;
     viewing ? model_.addViewer() : model_.removeViewer();
     present(viewing ? staged() : nullptr);
 }
 
-void Theatre::present(StagedEnsemble* staged) {
+void ClassroomPage::present(StagedEnsemble* staged) {
     view_->show(staged);
     happened_->show(staged);
     acts_->show(staged);
@@ -170,13 +170,13 @@ void Theatre::present(StagedEnsemble* staged) {
 
 // If there is a lesson, the step keys move through it, so that a remote can drive it. Both keys return to a
 // suspended lesson.
-void Theatre::step(bool forwards) {
+void ClassroomPage::step(bool forwards) {
     if (lesson() == nullptr) return time_->step(forwards);
     forwards || lesson()->isLeft() ? panel_->goOn() : lesson()->goBack();
 }
 
 // Both recordings are aligned at their first LOOKING.
-void Theatre::compare(const zk::recording::Recorded& other, const QString& name) {
+void ClassroomPage::compare(const zk::recording::Recorded& other, const QString& name) {
     if (staged() == nullptr) return;
     zk::recording::Recorded one = staged()->kept(), second = other;
     const Instant moment = zk::recording::firstLooking(one);

@@ -1,4 +1,4 @@
-#include "ui/classroom/views/stage_view.h"
+#include "ui/classroom/views/diagram_view.h"
 
 #include "ui/classroom/models/frame_painter.h"
 #include "ui/classroom/models/words.h"
@@ -31,21 +31,21 @@ bool strokeCrosses(const QLineF& stroke, const FrameItem& link) {
 
 } // namespace
 
-StageView::StageView(QWidget* parent) : Picture(parent) {
+DiagramView::DiagramView(QWidget* parent) : Picture(parent) {
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Ensemble view"));
     setMouseTracking(true);
     setAttribute(Qt::WA_OpaquePaintEvent);
 }
 
-void StageView::show(StagedEnsemble* staged) {
+void DiagramView::show(StagedEnsemble* staged) {
     if (staged_) staged_->playback().disconnect(this);
     staged_ = staged;
     chosen_.reset();
     if (staged != nullptr) {
-        connect(&staged->playback(), &Playback::moved, this, &StageView::followPlayback);
-        connect(&staged->playback(), &Playback::skippingChanged, this, &StageView::refresh);
-        connect(&staged->playback(), &Playback::changed, this, &StageView::refresh);
+        connect(&staged->playback(), &Playback::moved, this, &DiagramView::followPlayback);
+        connect(&staged->playback(), &Playback::skippingChanged, this, &DiagramView::refresh);
+        connect(&staged->playback(), &Playback::changed, this, &DiagramView::refresh);
         const auto& servers = staged->scene().servers;
         if (!servers.empty() && !lesson_) chosen_ = servers.begin()->first;
     }
@@ -53,18 +53,18 @@ void StageView::show(StagedEnsemble* staged) {
     Q_EMIT choiceChanged();
 }
 
-void StageView::follow(LessonPlay* lesson) {
+void DiagramView::follow(LessonPlay* lesson) {
     if (lesson == lesson_) return;
     if (lesson_) lesson_->disconnect(this);
     lesson_ = lesson;
     chosenView_.reset();
     chosen_.reset();
-    if (lesson != nullptr) connect(lesson, &LessonPlay::changed, this, &StageView::followStep);
+    if (lesson != nullptr) connect(lesson, &LessonPlay::changed, this, &DiagramView::followStep);
     refresh();
     Q_EMIT choiceChanged();
 }
 
-void StageView::followStep() {
+void DiagramView::followStep() {
     if (!lesson_->isBusy() && std::exchange(step_, lesson_->step()) != lesson_->step()) {
         chosenView_.reset();
         QToolTip::hideText();
@@ -73,14 +73,14 @@ void StageView::followStep() {
 }
 
 // Playback moves 60 times a second even if the ensemble is idle, so this avoids needless layouts.
-void StageView::followPlayback() {
+void DiagramView::followPlayback() {
     const bool moved = std::exchange(moving_, isMoving()); // One more layout is needed after motion ends.
     if (moved || moving_ || staged_->recording().countAt(staged_->playback().moment()) != events_ ||
         staged_->scene() != scene_ || playbackText() != status_.playback)
         refresh();
 }
 
-bool StageView::isMoving() const {
+bool DiagramView::isMoving() const {
     if (view_ == View::Timeline || followsLesson()) return true;
     const Playback& playback = staged_->playback();
     const Instant moment = playback.moment();
@@ -93,14 +93,14 @@ bool StageView::isMoving() const {
 
 // --- Selection and view ---
 
-void StageView::choose(std::optional<Sid> sid) {
+void DiagramView::choose(std::optional<Sid> sid) {
     if (sid == chosen_) return;
     chosen_ = sid;
     refresh();
     Q_EMIT choiceChanged();
 }
 
-void StageView::chooseNext(int step) {
+void DiagramView::chooseNext(int step) {
     std::vector<Sid> all;
     if (staged_)
         for (const auto& [sid, server] : staged_->scene().servers)
@@ -112,25 +112,25 @@ void StageView::chooseNext(int step) {
     choose(all[std::size_t((at + step + count) % count)]);
 }
 
-void StageView::setView(View view) {
+void DiagramView::setView(View view) {
     if (!offers(view)) return;
     chosenView_ = view;
     refresh();
 }
 
-void StageView::showNextView() {
+void DiagramView::showNextView() {
     const View next = view_ == View::Clients ? View::Votes : View(int(view_) + 1);
     setView(offers(next) ? next : View::Votes);
 }
 
 // --- Layout and painting ---
 
-void StageView::setSlideEditor(std::function<void(Slide&)> edit) {
+void DiagramView::setSlideEditor(std::function<void(Slide&)> edit) {
     editSlide_ = std::move(edit);
     refresh();
 }
 
-void StageView::refresh() {
+void DiagramView::refresh() {
     const View viewBefore = view_;
     const double scaleBefore = scale_;
     const Status statusBefore = std::exchange(status_, {});
@@ -156,7 +156,7 @@ void StageView::refresh() {
     if (status_ != statusBefore) Q_EMIT statusChanged();
 }
 
-QString StageView::playbackText() const {
+QString DiagramView::playbackText() const {
     const Playback& playback = staged_->playback();
     if (staged_->isOnlyWatched()) return tr("Polled every second; votes and messages not visible");
     if (editSlide_ && playback.isSkipping())
@@ -171,7 +171,7 @@ QString StageView::playbackText() const {
 }
 
 // The smallest text of the diagram has the size of the view's font, unless the view is very large or small.
-double StageView::diagramScale(const DiagramInput& input) const {
+double DiagramView::diagramScale(const DiagramInput& input) const {
     const auto fitting = [this](QSizeF units) {
         return std::min(width() / units.width(), height() / units.height());
     };
@@ -180,7 +180,7 @@ double StageView::diagramScale(const DiagramInput& input) const {
     return std::min(scale, fitting(leastDiagramSize(input, QSizeF(size()) / scale)));
 }
 
-Frame StageView::layOut(const DiagramInput& input) {
+Frame DiagramView::layOut(const DiagramInput& input) {
     if (size().isEmpty()) return {};
     if (!editSlide_) {
         scale_ = diagramScale(input);
@@ -195,7 +195,7 @@ Frame StageView::layOut(const DiagramInput& input) {
     return frame;
 }
 
-void StageView::paintEvent(QPaintEvent*) {
+void DiagramView::paintEvent(QPaintEvent*) {
     const Theme& theme = themeOf(*this);
     QPainter painter(this);
     painter.fillRect(rect(), theme.ground);
@@ -214,18 +214,18 @@ void StageView::paintEvent(QPaintEvent*) {
     }
 }
 
-void StageView::resizeEvent(QResizeEvent*) {
+void DiagramView::resizeEvent(QResizeEvent*) {
     refresh();
 }
 
-void StageView::changeEvent(QEvent* event) {
+void DiagramView::changeEvent(QEvent* event) {
     Picture::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) refresh();
 }
 
 // --- Input ---
 
-void StageView::mousePressEvent(QMouseEvent* event) {
+void DiagramView::mousePressEvent(QMouseEvent* event) {
     if (!staged_) return;
     const FrameItem* const item = itemAt(event->position());
     if (item != nullptr && item->server && !item->peer) return choose(item->server);
@@ -234,13 +234,13 @@ void StageView::mousePressEvent(QMouseEvent* event) {
     if (staged_->takesActs()) stroke_ = QLineF(event->position(), event->position());
 }
 
-void StageView::mouseMoveEvent(QMouseEvent* event) {
+void DiagramView::mouseMoveEvent(QMouseEvent* event) {
     if (!stroke_) return;
     stroke_->setP2(event->position());
     update();
 }
 
-void StageView::mouseReleaseEvent(QMouseEvent*) {
+void DiagramView::mouseReleaseEvent(QMouseEvent*) {
     if (!stroke_) return;
     const QLineF line(stroke_->p1() / scale_, stroke_->p2() / scale_);
     stroke_.reset();
@@ -248,7 +248,7 @@ void StageView::mouseReleaseEvent(QMouseEvent*) {
     if (staged_) cutAcross(line);
 }
 
-void StageView::mouseDoubleClickEvent(QMouseEvent* event) {
+void DiagramView::mouseDoubleClickEvent(QMouseEvent* event) {
     const FrameItem* const item = itemAt(event->position());
     if (item == nullptr || !item->index || item->role == FrameItem::Role::Answer)
         return mousePressEvent(event);
@@ -256,7 +256,7 @@ void StageView::mouseDoubleClickEvent(QMouseEvent* event) {
 }
 
 // Cuts the links that the line crosses. If all of them are already cut, restores them.
-void StageView::cutAcross(const QLineF& line) {
+void DiagramView::cutAcross(const QLineF& line) {
     StagedEnsemble::Links links;
     for (const FrameItem& item : frame_.items)
         if (item.server && item.peer && strokeCrosses(line, item))
@@ -267,7 +267,7 @@ void StageView::cutAcross(const QLineF& line) {
     if (!links.empty()) staged_->setLinks(links, cut);
 }
 
-void StageView::keyPressEvent(QKeyEvent* event) {
+void DiagramView::keyPressEvent(QKeyEvent* event) {
     if (!staged_ || event->modifiers() & (Qt::AltModifier | Qt::ControlModifier | Qt::MetaModifier))
         return Picture::keyPressEvent(event);
     switch (event->key()) {
@@ -282,7 +282,7 @@ void StageView::keyPressEvent(QKeyEvent* event) {
     }
 }
 
-void StageView::contextMenuEvent(QContextMenuEvent* event) {
+void DiagramView::contextMenuEvent(QContextMenuEvent* event) {
     if (!staged_) return;
     const bool byMouse = event->reason() == QContextMenuEvent::Mouse;
     Q_EMIT menuRequested(byMouse ? event->globalPos() : mapToGlobal(outside(selectionPoint())));
@@ -291,7 +291,7 @@ void StageView::contextMenuEvent(QContextMenuEvent* event) {
 // --- Explanations ---
 
 // Without a selection, this is the first server or client.
-QPointF StageView::selectionPoint() const {
+QPointF DiagramView::selectionPoint() const {
     const auto found = std::ranges::find_if(frame_.items, [this](const FrameItem& item) {
         return item.role == FrameItem::Role::Client ||
                (item.role == FrameItem::Role::Server && (!chosen_ || item.server == chosen_));
@@ -299,7 +299,7 @@ QPointF StageView::selectionPoint() const {
     return found == frame_.items.end() ? area().center() : inside(found->bounds.center() * scale_);
 }
 
-QString StageView::explain(QPointF place) const {
+QString DiagramView::explain(QPointF place) const {
     const FrameItem* const item = itemAt(outside(place));
     return item == nullptr ? QString() : item->explanation;
 }
