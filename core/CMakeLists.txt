@@ -1,19 +1,17 @@
-# The modules of the core, bottom layer first; each folder declares itself with zk_module().
-set(modules base sasl jute trace config tree storage election zab admin client server ensemble)
-if(NOT VIV_LIBRARY_ONLY)
-  list(APPEND modules acts formats codecs summary)
-endif()
-if(NOT VIV_DECODERS_ONLY)
-  list(APPEND modules lab net host control local vivarium)
-  if(NOT VIV_LIBRARY_ONLY)
-    list(APPEND modules undo health shell inspect recording lesson examine monitor launch load)
-  endif()
-endif()
-if(NOT VIV_LIBRARY_ONLY)
-  list(APPEND modules sim) # the decoders' tests have servers in it
+# The modules of the core, by group, each after those that it depends on. Each folder declares itself with zk_module().
+set(modules
+  common/base common/sasl common/jute common/trace common/config
+  protocol/tree protocol/storage protocol/election protocol/zab protocol/admin protocol/client protocol/server
+  znodes/acts znodes/formats znodes/codecs znodes/summary znodes/undo
+  runtime/ensemble runtime/lab runtime/net runtime/host runtime/control runtime/local runtime/launch
+  tools/health tools/shell tools/inspect tools/examine tools/monitor tools/load
+  simulation/sim simulation/recording simulation/lesson
+  vivarium)
+if(VIV_LIBRARY_ONLY)
+  list(FILTER modules EXCLUDE REGEX "^(znodes|tools|simulation)/|/launch$")
+elseif(VIV_DECODERS_ONLY)
+  list(FILTER modules INCLUDE REGEX "^(common|protocol)/|/(acts|formats|codecs|summary|ensemble|sim)$")
 endif()
 foreach(module IN LISTS modules)
-  file(GLOB folder ${module}/CMakeLists.txt */${module}/CMakeLists.txt)
-  cmake_path(GET folder PARENT_PATH folder)
-  add_subdirectory(${folder})
+  add_subdirectory(${module})
 endforeach()

@@ -25,6 +25,9 @@ CHECKS = {
 
 
 def fingerprint(patterns):
+    for pattern in patterns:
+        if not any(ROOT.glob(pattern)):
+            sys.exit(f"tests/slow_checks.py: no file matches {pattern}. Correct or remove the pattern.")
     files = sorted({file for pattern in patterns for file in ROOT.glob(pattern) if file.is_file()})
     digest = hashlib.sha256()
     for file in files:

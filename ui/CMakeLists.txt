@@ -3,8 +3,17 @@
 #   FEATURE/models/   library zk_models: state and logic, without widgets
 #   FEATURE/views/    library zk_views: widgets
 # Headers are included by their full path, as "ui/tree/models/tree_model.h".
-set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTORCC ON)
+
+# zk_moc(TARGET pattern...): adds the code that moc generates for the headers that match.
+function(zk_moc target)
+  zk_glob(headers ${ARGN})
+  set(script ${PROJECT_SOURCE_DIR}/ui/moc.cmake)
+  set(output ${CMAKE_CURRENT_BINARY_DIR}/${target}_moc.cpp)
+  add_custom_command(OUTPUT ${output} DEPENDS ${headers} ${script} VERBATIM
+    COMMAND ${CMAKE_COMMAND} -DMOC=$<TARGET_FILE:Qt6::moc> -DOUTPUT=${output} "-DHEADERS=${headers}" -P ${script})
+  target_sources(${target} PRIVATE ${output})
+endfunction()
 
 zk_glob(bridge bridge/*.cpp)
 zk_glob(models */models/*.cpp)
@@ -29,13 +38,15 @@ zk_module(bridge
   SOURCES ${bridge} ${CMAKE_CURRENT_BINARY_DIR}/plurals.qrc
   DEPENDS inspect shell formats health undo ensemble
   EXTERNAL Qt6::Core Qt6::Network Qt6Keychain::Qt6Keychain)
+zk_moc(zk_bridge bridge/*.h)
 target_compile_definitions(zk_bridge PUBLIC QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII)
 
 zk_module(models
   SOURCES ${models}
   DEPENDS bridge codecs recording lesson
   EXTERNAL Qt6::Gui)
-set_target_properties(zk_models PROPERTIES UNITY_BUILD_BATCH_SIZE 28)
+zk_moc(zk_models */models/*.h)
+set_target_properties(zk_models PROPERTIES UNITY_BUILD_BATCH_SIZE 64)
 target_include_directories(zk_models PRIVATE ${YAML_INCLUDE})
 target_link_libraries(zk_models PRIVATE ${YAML_LIBRARY})
 
@@ -43,9 +54,11 @@ zk_module(views
   SOURCES ${views} ${PROJECT_SOURCE_DIR}/resources/vivarium.qrc ${CMAKE_CURRENT_BINARY_DIR}/help.qrc
   DEPENDS models
   EXTERNAL Qt6::Widgets Qt6::Svg Qt6::Charts)
+zk_moc(zk_views */views/*.h)
 zk_precompiled(zk_widgets_pch EXTERNAL zk::bridge Qt6::Widgets
   HEADERS <QApplication> <QCheckBox> <QComboBox> <QDialog> <QFormLayout> <QHeaderView> <QKeyEvent> <QLabel> <QLineEdit> <QMenu>
-          <QPainter> <QPointer> <QPushButton> <QSpinBox> <QTimer> <QToolButton> <ensemble/ensemble.h>)
+          <QPainter> <QPointer> <QPushButton> <QSpinBox> <QTimer> <QToolButton> <QAbstractTableModel> <QDialogButtonBox>
+          <QFileDialog> <QScrollBar> <QTreeView> <ui/bridge/acts.h> <ui/bridge/session.h> <ui/bridge/text.h>)
 zk_quick_build(zk_widgets_pch)
 target_precompile_headers(zk_views REUSE_FROM zk_widgets_pch)
 target_include_directories(zk_views PRIVATE ${QSCINTILLA_INCLUDE})

@@ -1,5 +1,4 @@
 # The console: everything but main() is a library of objects, which the window's test drives too.
-set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTORCC ON)
 
 # What the window says in Chinese, compiled into the program. `cmake --build --preset release --target translations` brings
@@ -21,6 +20,7 @@ add_custom_target(translations WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM 
 
 add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_history.cpp console_labs.cpp console_language.cpp console_quit.cpp
             home.cpp lab_desk.cpp language.cpp ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
+zk_moc(vivarium_console *.h)
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)
 target_link_libraries(vivarium_console PUBLIC zk_options zk::views)
 

@@ -12,6 +12,7 @@ import sys
 LINES_MAX = 800
 FUNCTION_LINES_MAX = 70
 SOURCES = {".h", ".cpp"}
+FOLDERS = ("core", "ui", "app", "tests")
 
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore", "latch",
                   "barrier", "stop_token"}
@@ -118,11 +119,18 @@ class Tree:
         self.found.append(f"{path}:{line}: {what}")
 
     def check(self):
-        for folder in ("core", "ui", "app", "tests"):
+        for folder in FOLDERS:
             for file in sorted((self.root / folder).rglob("*")):
                 if file.suffix in SOURCES and file.is_file():
                     self.check_file(file, file.relative_to(self.root).as_posix())
         return self.found
+
+    def unmatched(self):
+        """Returns the places and modules that select no file. After a move, their rules would check nothing."""
+        paths = [file.relative_to(self.root).as_posix() for folder in FOLDERS for file in (self.root / folder).rglob("*")]
+        modules = set(map(module_of, paths))
+        places = [start for start in (*THREAD_PLACES, *ASIO_PLACES, *MACHINES) if not any(path.startswith(start) for path in paths)]
+        return [f"tests/tidy/tidy.py:1: no file belongs to {name}" for name in places + sorted(set(self.below) - modules)]
 
     def check_file(self, file, path):
         text = file.read_text(encoding="utf-8")
@@ -181,7 +189,8 @@ class Tree:
 
 
 def main():
-    found = Tree(sys.argv[1], pathlib.Path(sys.argv[2]).read_text().splitlines()).check()
+    tree = Tree(sys.argv[1], pathlib.Path(sys.argv[2]).read_text().splitlines())
+    found = tree.check() + tree.unmatched()
     print("\n".join(found) if found else "tidy")
     return 1 if found else 0
 

@@ -70,7 +70,8 @@ class Planted(unittest.TestCase):
         self.assertClean("core/protocol/storage/disk_posix.cpp", "#include <unistd.h>\n#include <sys/file.h>\n")
 
     def test_what_macos_lacks(self):
-        self.assertFinds("core/protocol/storage/disk_posix.cpp", "int f(int a) {\n    return ::fdatasync(a);\n}\n", "_posix.cpp:2: macOS lacks")
+        self.assertFinds("core/protocol/storage/disk_posix.cpp", "int f(int a) {\n    return ::fdatasync(a);\n}\n",
+                         "_posix.cpp:2: macOS lacks")
         self.assertFinds("core/runtime/net/a.cpp", 'std::ifstream file("/proc/self/exe");\n', "macOS lacks")
         self.assertClean("core/runtime/net/a_linux.cpp", 'std::ifstream file("/proc/self/exe");\n')
         self.assertClean("core/protocol/storage/disk_posix.cpp",
@@ -97,16 +98,30 @@ class Planted(unittest.TestCase):
         cases = "".join(f"    case {n}: return {n};\n" for n in range(90))
         self.assertClean("core/protocol/tree/a.cpp", "int f(int a) {\n    switch (a) {\n" + cases + "    }\n}\n")
 
-    def test_layer_guard_of_the_build(self):
+    def test_a_place_or_module_without_files_is_reported(self):
+        with tempfile.TemporaryDirectory() as folder:
+            (pathlib.Path(folder) / "core/runtime/host/a.cpp").mkdir(parents=True)
+            found = [line.split()[-1] for line in tidy.Tree(folder, ["host:net", "net:"]).unmatched()]
+        self.assertLessEqual({"core/runtime/net/", "net"}, set(found))
+        self.assertFalse({"core/runtime/host/", "host"} & set(found))
+
+    def test_guards_of_the_build(self):
+        planted = (("core/common/jute", "DEPENDS", "DEPENDS storage", "jute may not depend on storage"),
+                   ("core/runtime/lab", "DEPENDS", "DEPENDS acts", "lab may not depend on acts"),
+                   ("ui", "DEPENDS bridge", "DEPENDS bridge monitor", "models may not depend on a driver"),
+                   ("ui", "*/views/*.cpp", "*/moved/*.cpp", "No file matches */moved/*.cpp"))
         with tempfile.TemporaryDirectory() as folder:
             copy = pathlib.Path(folder) / "copy"
-            shutil.copytree(ROOT, copy, ignore=shutil.ignore_patterns("build", ".git", "vectors"))
-            module = copy / "core/common/jute/CMakeLists.txt"
-            module.write_text(module.read_text().replace("DEPENDS", "DEPENDS storage"))
-            done = subprocess.run(["cmake", "-S", copy, "-B", copy / "build", "-DVIV_LIBRARY_ONLY=ON", "-G", "Ninja"],
-                                  capture_output=True, text=True)
-            self.assertNotEqual(done.returncode, 0)
-            self.assertIn("jute may not depend on storage", done.stderr)
+            shutil.copytree(ROOT, copy, ignore=shutil.ignore_patterns("build", ".git", "tests"))
+            for module, old, new, message in planted:
+                file = copy / module / "CMakeLists.txt"
+                original = file.read_text()
+                file.write_text(original.replace(old, new))
+                done = subprocess.run(["cmake", "-S", copy, "-B", copy / "build", "-DVIV_TESTS=OFF", "-G", "Ninja"],
+                                      capture_output=True, text=True)
+                file.write_text(original)
+                self.assertNotEqual(done.returncode, 0)
+                self.assertIn(message, done.stderr)
 
 
 class PlantedInDocuments(unittest.TestCase):

@@ -17,20 +17,48 @@
 
 namespace viv {
 
+// The parts of guarded() that do not depend on the function's type. Keeping them out of the template saves
+// much compile time.
+namespace detail {
+
+struct Erased {
+    virtual ~Erased() = default;
+    virtual void run() {}
+};
+
+template <class Function>
+struct ErasedFunction final : Erased {
+    explicit ErasedFunction(Function&& given) : function(std::move(given)) {}
+    Function function;
+};
+
+template <class Function, class... Values>
+struct ErasedCall final : Erased {
+    template <class... Given>
+    explicit ErasedCall(Function& called, Given&&... given)
+        : function(called), values(std::forward<Given>(given)...) {}
+    void run() override { std::apply(function, std::move(values)); }
+    Function& function;
+    std::tuple<Values...> values;
+};
+
+// Both functions take ownership of their Erased argument.
+struct Guard {
+    Guard(QObject* receiver, Erased* owned);
+    void post(Erased* call) const;
+
+    QPointer<QObject> alive;
+    std::shared_ptr<Erased> function;
+};
+
+} // namespace detail
+
 template <class Function>
 auto guarded(QObject* receiver, Function function) {
-    auto shared = std::make_shared<Function>(std::move(function));
-    return [alive = QPointer<QObject>(receiver), shared](auto&&... values) {
-        QCoreApplication* application = QCoreApplication::instance();
-        if (application == nullptr) return; // the program has ended
-        auto held = std::make_shared<std::tuple<std::decay_t<decltype(values)>...>>(
-            std::forward<decltype(values)>(values)...);
-        QMetaObject::invokeMethod(
-            application,
-            [alive, shared, held] {
-                if (alive) std::apply(*shared, std::move(*held));
-            },
-            Qt::QueuedConnection);
+    auto* const held = new detail::ErasedFunction<Function>(std::move(function));
+    return [guard = detail::Guard(receiver, held), held](auto&&... values) {
+        guard.post(new detail::ErasedCall<Function, std::decay_t<decltype(values)>...>(
+            held->function, std::forward<decltype(values)>(values)...));
     };
 }
 

@@ -2,6 +2,14 @@
 
 namespace zk {
 
+Sentence::Sentence(Said said) : said_(std::make_shared<const Said>(std::move(said))) {}
+Sentence::Sentence(std::string_view text, std::initializer_list<Sentence> values)
+    : Sentence(Said{std::string(text), values}) {}
+Sentence::Sentence(const Sentence& other) noexcept = default;
+Sentence& Sentence::operator=(const Sentence& other) noexcept = default;
+Sentence& Sentence::operator=(Sentence&& other) noexcept = default;
+Sentence::~Sentence() = default;
+
 Sentence Sentence::data(std::string words) {
     if (words.empty()) return {};
     return Sentence(Said{std::move(words), {}, true});
@@ -40,6 +48,30 @@ std::string Sentence::translated(std::string (*translate)(std::string_view text)
 bool Sentence::operator==(const Sentence& other) const {
     return said_ == other.said_ ||
            (isData() == other.isData() && text() == other.text() && values() == other.values());
+}
+
+Sentence toSentence(const std::string& value) {
+    return Sentence::data(value);
+}
+
+Sentence toSentence(std::string_view value) {
+    return Sentence::data(std::string(value));
+}
+
+Sentence toSentence(const char* value) {
+    return Sentence::data(value);
+}
+
+Sentence toSentence(char value) {
+    return Sentence::data(std::string(1, value));
+}
+
+Sentence toSentence(const boost::system::error_code& code) {
+    return Sentence::phrase(code.message());
+}
+
+Sentence toSentence(const std::error_code& code) {
+    return Sentence::phrase(code.message());
 }
 
 } // namespace zk

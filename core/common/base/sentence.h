@@ -11,6 +11,7 @@
 #include <boost/system/error_code.hpp>
 
 #include <concepts>
+#include <initializer_list>
 #include <memory>
 #include <ostream>
 #include <string>
@@ -25,6 +26,13 @@ namespace zk {
 class Sentence {
   public:
     Sentence() = default; // Creates an empty message.
+    // These are not inline, because the code for them would be repeated at thousands of places.
+    Sentence(const Sentence& other) noexcept;
+    Sentence(Sentence&& other) noexcept = default;
+    Sentence& operator=(const Sentence& other) noexcept;
+    Sentence& operator=(Sentence&& other) noexcept;
+    ~Sentence();
+
     // Returns a message that is never translated.
     static Sentence data(std::string words);
     // Returns a message whose text is only known at run time, such as the message of an error code or one
@@ -54,7 +62,8 @@ class Sentence {
         std::vector<Sentence> values;
         bool isData = false;
     };
-    explicit Sentence(Said said) : said_(std::make_shared<const Said>(std::move(said))) {}
+    explicit Sentence(Said said);
+    Sentence(std::string_view text, std::initializer_list<Sentence> values);
 
     std::shared_ptr<const Said> said_;
 };
@@ -67,26 +76,14 @@ inline std::ostream& operator<<(std::ostream& out, const Sentence& sentence) {
 inline const Sentence& toSentence(const Sentence& value) {
     return value;
 }
-inline Sentence toSentence(std::string value) {
-    return Sentence::data(std::move(value));
-}
-inline Sentence toSentence(std::string_view value) {
-    return Sentence::data(std::string(value));
-}
-inline Sentence toSentence(const char* value) {
-    return Sentence::data(value);
-}
-inline Sentence toSentence(char value) {
-    return Sentence::data(std::string(1, value));
-}
-inline Sentence toSentence(std::integral auto value) {
-    return Sentence::data(std::to_string(value));
-}
-inline Sentence toSentence(const boost::system::error_code& code) {
-    return Sentence::phrase(code.message());
-}
-inline Sentence toSentence(const std::error_code& code) {
-    return Sentence::phrase(code.message());
+Sentence toSentence(const std::string& value);
+Sentence toSentence(std::string_view value);
+Sentence toSentence(const char* value);
+Sentence toSentence(char value);
+Sentence toSentence(const boost::system::error_code& code);
+Sentence toSentence(const std::error_code& code);
+Sentence toSentence(std::integral auto value) {
+    return toSentence(std::to_string(value));
 }
 
 // The translation context of all messages in core.
@@ -117,7 +114,7 @@ struct Core {
     template <class... Values>
     static Sentence tr(std::type_identity_t<Text<sizeof...(Values)>> text, const Values&... values) {
         static_assert((!std::is_array_v<Values> && ...), "put string literals in the message text");
-        return Sentence(Sentence::Said{std::string(text.text()), {toSentence(values)...}});
+        return Sentence(text.text(), {toSentence(values)...});
     }
 };
 

@@ -15,5 +15,5 @@ foreach(tool moc rcc)
   add_executable(Qt6::${tool} IMPORTED)
   set_target_properties(Qt6::${tool} PROPERTIES IMPORTED_LOCATION ${QT6_INSTALL_PREFIX}/lib/qt6/${tool})
 endforeach()
-set(Qt6Core_VERSION_MAJOR 6) # AUTOMOC reads these.
+set(Qt6Core_VERSION_MAJOR 6) # AUTORCC reads these.
 set(Qt6Core_VERSION_MINOR 11)
