@@ -123,18 +123,19 @@ void Console::makePanels() {
             [this, changes] { changes->setBrowser(&window_->connections().current()); });
     addShell();
     if (monitored_) window_->addOperate(*monitored_, directories_, saved_);
-    classroom_ = new ClassroomPage(classroom_);
-    window_->addWorkspace(classroom_, tr("Classroom"), QKeySequence(tr("Ctrl+2")));
-    connect(classroom_, &ClassroomPage::said, window_.get(), [this](const QString& sentence) {
+    classroomPage_ = new ClassroomPage(classroom_);
+    window_->addWorkspace(classroomPage_, tr("Classroom"), QKeySequence(tr("Ctrl+2")));
+    connect(classroomPage_, &ClassroomPage::said, window_.get(), [this](const QString& sentence) {
         window_->say(sentence)->until(&classroom_, &ClassroomModel::currentChanged);
     });
-    connect(&classroom_->records(), &RecordMenu::opened, window_.get(),
-            [this] { window_->showWorkspace(classroom_); });
+    connect(&classroomPage_->records(), &RecordMenu::opened, window_.get(),
+            [this] { window_->showWorkspace(classroomPage_); });
     connect(window_.get(), &MainWindow::classroomAsked, this, [this] {
-        classroom_->records().letGo([this] { classroom_.teachFirst(); });
-        window_->showWorkspace(classroom_);
+        classroomPage_->records().letGo([this] { classroom_.teachFirst(); });
+        window_->showWorkspace(classroomPage_);
     });
-    connect(window_.get(), &MainWindow::openRecordingAsked, &classroom_->records(), &RecordMenu::askToOpen);
+    connect(window_.get(), &MainWindow::openRecordingAsked, &classroomPage_->records(),
+            &RecordMenu::askToOpen);
 }
 
 void Console::joinWindow() {
@@ -231,10 +232,10 @@ void Console::open() {
 
 // A picture of it shows how it ended.
 void Console::playRecording() {
-    RecordMenu& records = classroom_->records();
+    RecordMenu& records = classroomPage_->records();
     if (!choices_.screenshot.isEmpty()) {
         connect(&records, &RecordMenu::opened, this, [this, &records] {
-            classroom_->staged()->playback().seek(classroom_->staged()->recording().end());
+            classroomPage_->staged()->playback().seek(classroomPage_->staged()->recording().end());
             records.exportTo(choices_.screenshot);
         });
         connect(&records, &RecordMenu::written, this, [this] { Q_EMIT screenshotTaken(true); });
@@ -410,7 +411,7 @@ void Console::showFront() {
     for (const auto& each : open_)
         if (each->ensemble() != nullptr) all.push_back(each.get());
     window_->showLab(front, all);
-    classroom_->setLabs(all);
+    classroomPage_->setLabs(all);
     if (!movingTabs_) classroom_.setLabs(all, remotes());
     zxids_->draw(progress());
     commits_->draw(progress());

@@ -173,7 +173,7 @@ class Console : public QObject {
     ZxidChart* zxids_ = nullptr;
     CommitsChart* commits_ = nullptr;
     LogPanel* logPanel_ = nullptr;
-    ClassroomPage* classroom_ = nullptr;
+    ClassroomPage* classroomPage_ = nullptr;
     QTimer camera_;
     std::unique_ptr<LabDesk> labs_;
     std::unique_ptr<BackgroundLabs> background_;

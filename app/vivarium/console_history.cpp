@@ -161,7 +161,7 @@ void Console::closeTab(Session* session) {
 }
 
 void Console::quitUnlessHistoryIsLost() {
-    const auto quit = [this] { classroom_->records().letGo([this] { askToClose(); }); };
+    const auto quit = [this] { classroomPage_->records().letGo([this] { askToClose(); }); };
     QStringList names;
     int copies = 0;
     for (const auto& each : sessions_) {

@@ -43,7 +43,7 @@ void Console::recreateWindow() {
         places.push_back({each->session(), each->connection(), each->tree().currentPath(),
                           each->page().tabs().currentIndex()});
     Session* const front = session();
-    ClassroomPage& classroom = *classroom_;
+    ClassroomPage& classroom = *classroomPage_;
     const bool isInClassroom = window_->workspace() == &classroom;
     std::optional<OperatePage> operatePage;
     const DirectoryPages* const files =
@@ -68,8 +68,8 @@ void Console::recreateWindow() {
     if (front != nullptr) window_->connections().bringToFront(front);
     movingTabs_ = false;
     showFront();
-    classroom_->takeOver(classroom);
-    if (isInClassroom) window_->showWorkspace(classroom_);
+    classroomPage_->takeOver(classroom);
+    if (isInClassroom) window_->showWorkspace(classroomPage_);
     if (operatePage) window_->showOperate(*operatePage);
     if (files != nullptr) window_->operate()->showDirectory(files->directory()).showPage(files->page());
     if (!before->isVisible()) return;
